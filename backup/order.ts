@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { command } from "../inventory/command";
+import { command, missingStack } from "../inventory/command";
 import { UsageError } from "../restore/order";
 
 export const usage = `${command("backup", "state --stack STACK")}
@@ -14,8 +14,7 @@ export function parseOrder(args: readonly string[]): { readonly stack: string } 
   const { positionals, values } = parsed(args);
   if (positionals.join(" ") !== "state")
     throw new UsageError(`write what to back up, \`state\`:\n\n${usage}`);
-  if (values.stack === undefined)
-    throw new UsageError("--stack is missing; it goes after `--`, so that npm passes it on");
+  if (values.stack === undefined) throw new UsageError(missingStack());
   return { stack: values.stack };
 }
 

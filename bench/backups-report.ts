@@ -28,7 +28,7 @@ lowest priority, and also removes old backups.
 | nightly backup, Croft | ${spread(nightly.croft)} | \`systemctl start croft-backup\` |
 | nightly backup, by hand | ${spread(nightly.borg)} | \`borg create\` |
 | first backup, Croft | ${first.toFixed(1)} | \`systemctl start croft-backup\` |
-| the cluster goes back to its snapshot | ${cluster.restore.toFixed(0)} | \`npm run restore -- --stack lab --cluster --yes\` |
+| the cluster goes back to its snapshot | ${cluster.restore.toFixed(0)} | \`npx croft restore --stack lab --cluster --yes\` |
 | the other control planes join it | ${cluster.up.toFixed(0)} | \`pulumi up\` |
 `;
 }

@@ -1,4 +1,4 @@
-import { command } from "../inventory/command";
+import { command, missingStack } from "../inventory/command";
 import { didYouMean } from "../inventory/suggest";
 import { commandLine } from "../power/order";
 import { UsageError } from "../restore/order";
@@ -32,7 +32,6 @@ export function parseOrder(args: readonly string[]): Order {
   const [word, ...hosts] = positionals;
   const act = word === undefined ? "roles" : acts.find((one) => one === word);
   if (act === undefined) throw new UsageError(`${word} is unknown; ${didYouMean(word!, acts)}`);
-  if (stack === undefined)
-    throw new UsageError("--stack is missing; it goes after `--`, so that npm passes it on");
+  if (stack === undefined) throw new UsageError(missingStack());
   return { act, stack, hosts, yes };
 }

@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { command } from "../inventory/command";
+import { command, missingStack } from "../inventory/command";
 import { didYouMean } from "../inventory/suggest";
 import { UsageError } from "../restore/order";
 
@@ -35,8 +35,7 @@ export function parseOrder(args: readonly string[]): Order {
   const act = acts.find((one) => one === word);
   if (act === undefined)
     throw new UsageError(word === "" ? usage : `${word} is unknown; ${didYouMean(word, acts)}`);
-  if (stack === undefined)
-    throw new UsageError("--stack is missing; it goes after `--`, so that npm passes it on");
+  if (stack === undefined) throw new UsageError(missingStack());
   if (act === "cycle" && hosts.length === 0)
     throw new UsageError("cycle is for hosts that hang; name them");
   return { act, stack, hosts, yes };

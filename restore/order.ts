@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { command } from "../inventory/command";
+import { command, missingStack } from "../inventory/command";
 import { absolutePath } from "../inventory/schema/texts";
 
 /** What the command line asks for. */
@@ -41,8 +41,7 @@ export function parseOrder(args: readonly string[]): Order {
   const { values, positionals } = parsed(args);
   const { stack, at, to, cluster = false, yes = false } = values;
   const [host, path, ...more] = positionals;
-  if (stack === undefined)
-    throw new UsageError("--stack is missing; it goes after `--`, so that npm passes it on");
+  if (stack === undefined) throw new UsageError(missingStack());
   if (more.length > 0) throw new UsageError(`${more.join(" ")}: name one path at a time`);
   for (const folder of [path, to])
     if (folder !== undefined && !absolutePath.safeParse(folder).success)

@@ -2,7 +2,7 @@
 # OptiPlexes on a network of their own, installed by MaaS, which runs on a small Zotac. Only the Zotac is in both
 # networks, so the OptiPlexes are reached through it.
 #
-# Before the first preview: put your addresses here, and run `npm run trust -- --stack maas` to add each machine's
+# Before the first preview: put your addresses here, and run `npx croft trust --stack maas` to add each machine's
 # public host key. A twin of this site needs neither.
 site: maas
 
@@ -11,7 +11,7 @@ classes:
   rack:
     architecture: amd64
     roles: [load-balancer]
-  # Their roles are at each host, where `npm run maas -- --stack maas` writes what the tags say.
+  # Their roles are at each host, where `npx croft maas --stack maas` writes what the tags say.
   optiplex:
     architecture: amd64
     user: ubuntu

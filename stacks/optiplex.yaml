@@ -2,7 +2,7 @@
 # Six Dell OptiPlex 9020 Micro as the cluster, and two Lenovo M93 outside it: the load balancer, and the monitoring host,
 # which takes over the balancer's address if that one fails.
 #
-# Before the first preview: put your addresses and disks here, and run `npm run trust -- --stack optiplex` to add each
+# Before the first preview: put your addresses and disks here, and run `npx croft trust --stack optiplex` to add each
 # machine's public host key. A twin of this site needs none of these.
 site: optiplex
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema.json
 # Four Raspberry Pi 4B on one PoE switch: a controller and as many workers as you want.
 #
-# Before the first preview: put your addresses here, and run `npm run trust -- --stack pi` to add each machine's public
+# Before the first preview: put your addresses here, and run `npx croft trust --stack pi` to add each machine's public
 # host key. A twin of this site needs neither.
 site: pi
 

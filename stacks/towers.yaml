@@ -2,7 +2,7 @@
 # Two towers full of disks at home, and a small server at a provider. All three are control planes, so that any
 # one may fail. Workloads and data stay at home.
 #
-# Before the first preview: put your addresses and disks here, and run `npm run trust -- --stack towers` to add each
+# Before the first preview: put your addresses and disks here, and run `npx croft trust --stack towers` to add each
 # machine's public host key. A twin of this site needs none of these.
 site: towers
 

@@ -3,7 +3,7 @@
 # server and holds a copy of every Ceph object. There is no spare machine for a load balancer. On each host, the
 # API's name resolves to its own API server first.
 #
-# Before the first preview: put your addresses and disks here, and run `npm run trust -- --stack trio` to add each
+# Before the first preview: put your addresses and disks here, and run `npx croft trust --stack trio` to add each
 # machine's public host key. A twin of this site needs none of these.
 site: trio
 

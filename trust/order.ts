@@ -1,4 +1,4 @@
-import { command } from "../inventory/command";
+import { command, missingStack } from "../inventory/command";
 import { didYouMean } from "../inventory/suggest";
 
 /** What the command line asks for. */
@@ -52,8 +52,7 @@ export function parseOrder(args: readonly string[]): Order {
       fingerprints.set(host, fingerprint);
     }
   }
-  if (stack === undefined)
-    throw new UsageError("--stack is missing; it goes after `--`, so that npm passes it on");
+  if (stack === undefined) throw new UsageError(missingStack());
   // If any option names hosts, only those are meant.
   const named = [...new Set([...hosts, ...replace, ...fingerprints.keys()])];
   return { stack, hosts: named, replace, fingerprints };

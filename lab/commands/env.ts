@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { command, silentCommand } from "../../inventory/command";
+import { command } from "../../inventory/command";
 import { Engine } from "../engine/engine";
 import { labVariables, renderExports } from "../engine/environment";
 import { cacheFolder, projectRoot, stackPaths } from "../paths";
@@ -10,7 +10,7 @@ import type { Command } from "./command";
 /** Writes nothing but shell commands to standard output. */
 export const env: Command = {
   usage: "env",
-  summary: `print variables for your shell; use eval "$(${silentCommand("lab", "env")})"`,
+  summary: `print variables for your shell; use eval "$(${command("lab", "env")})"`,
   async run({ stack, progress }) {
     const paths = stackPaths(projectRoot(), stack);
     if (!existsSync(paths.overlay)) {

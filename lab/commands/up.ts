@@ -1,4 +1,4 @@
-import { command, silentCommand } from "../../inventory/command";
+import { command } from "../../inventory/command";
 import type { Command, CommandInput } from "./command";
 import { raiseHosts } from "./hosts";
 
@@ -32,7 +32,7 @@ function closing({ stack }: CommandInput, outputs: Readonly<Record<string, unkno
   return [
     "",
     `Stack ${stack} is up. Things to try:`,
-    `  eval "$(${silentCommand("lab", `env${option}`)})"    # makes pulumi and kubectl in this shell use the lab`,
+    `  eval "$(${command("lab", `env${option}`)})"    # makes pulumi and kubectl in this shell use the lab`,
     "  pulumi preview    # no changes: every host was read and is as declared",
     ...(outputs["kubeconfig"] === undefined ? [] : ["  kubectl get nodes -o wide"]),
     ...(typeof page === "string" ? [`  curl ${page}`] : []),

@@ -139,14 +139,14 @@ test("only the locked file gets to Helm", () => {
   expect(faults([{ sha256: "0".repeat(64) }])).toEqual([
     {
       path: "releases.wiki.chart",
-      reason: `${path} is not the locked file; delete it, and run "npm run artifacts:lock"`,
+      reason: `${path} is not the locked file; delete it, and run "npx croft lock"`,
     },
   ]);
   expect(faults([])).toEqual([
     {
       path: "releases.wiki.chart",
       reason:
-        'reg.example/charts/wiki/1.2.3/all has no hash in the lock file; add it with "npm run artifacts:lock"',
+        'reg.example/charts/wiki/1.2.3/all has no hash in the lock file; add it with "npx croft lock"',
     },
   ]);
 });

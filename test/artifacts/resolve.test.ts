@@ -65,7 +65,7 @@ describe("resolving an artifact", () => {
       "amd64",
       [],
       "artifacts.tool/1.2.3/amd64",
-      'has no hash in the lock file; add it with "npm run artifacts:lock"',
+      'has no hash in the lock file; add it with "npx croft lock"',
     ],
     [
       "an artifact with only another version's hash",
@@ -73,7 +73,7 @@ describe("resolving an artifact", () => {
       "amd64",
       [{ ...lock[0]!, version: "1.2.2" }],
       "artifacts.tool/1.2.3/amd64",
-      'has no hash in the lock file, which has only tool/1.2.2/amd64; add it with "npm run artifacts:lock"',
+      'has no hash in the lock file, which has only tool/1.2.2/amd64; add it with "npx croft lock"',
     ],
     [
       "an artifact with only another architecture's hash",
@@ -81,7 +81,7 @@ describe("resolving an artifact", () => {
       "amd64",
       [{ ...lock[0]!, architecture: "arm64" }],
       "artifacts.tool/1.2.3/amd64",
-      'has no hash in the lock file, which has only tool/1.2.3/arm64; add it with "npm run artifacts:lock"',
+      'has no hash in the lock file, which has only tool/1.2.3/arm64; add it with "npx croft lock"',
     ],
   ];
   test.each(faults)("refuses %s", (_title, name, architecture, locked, path, reason) =>
@@ -148,7 +148,7 @@ describe("lock file", () => {
 
   // Broken by: the schema library's own messages, "expected string, received undefined".
   test("every fault of a row says what is wrong and how to fix it", () => {
-    const learn = 'correct it, or delete the file and run "npm run artifacts:lock"';
+    const learn = 'correct it, or delete the file and run "npx croft lock"';
     const text = "artifacts: [{ name: 7, architecture: mips, source: s, sha256: x, size: 3 }]";
     expect(parseLock(text).faults).toEqual([
       { path: "lock.artifacts.0.name", reason: `must be text; ${learn}` },

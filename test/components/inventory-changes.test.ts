@@ -187,7 +187,7 @@ test("a host that the others need cannot be declared stopped", () => {
   });
   expect(faults.sort().reverse()).toEqual([
     "hosts.node3.state: stops the cluster, which needs 2 of its 3 control planes; start another one first, or switch the " +
-      "whole site off with `npm run power -- off --stack STACK`",
+      "whole site off with `npx croft power off --stack STACK`",
     "hosts.node3.state: stops Ceph, which can do without one of its hosts at a time; start the other one first",
   ]);
 });

@@ -77,7 +77,7 @@ test("meanwhile, preview and up say so in one sentence, with the command that en
     const words = [run, "--non-interactive", ...(run === "up" ? ["--yes"] : [])];
     const { code, stdout, stderr } = await site.run("pulumi", words);
     expect(code).not.toBe(0);
-    const said = `the site is switched off ("npm run power -- on --stack ${stack}" switches it on)`;
+    const said = `the site is switched off ("npx croft power on --stack ${stack}" switches it on)`;
     // Once for its resource, and once at the end.
     expect((stdout + stderr).split(said).length - 1, stdout + stderr).toBeLessThanOrEqual(2);
     expect(stdout + stderr).toContain(said);

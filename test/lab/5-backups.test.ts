@@ -133,7 +133,7 @@ test("the repositories follow a changed passphrase", async () => {
 test("a lost state comes back, and the next preview is empty", async () => {
   const remarks = async () => (await site.previewWithRemarks()).remarks.map(({ text }) => text);
   expect(await remarks()).toEqual([
-    "warning: gate: its backups lack the state after the last `pulumi up`; add it with `npm run backup -- state`",
+    "warning: gate: its backups lack the state after the last `pulumi up`; add it with `npx croft backup state`",
   ]);
   const kept = await site.run("node", ["dist/backup/main.js", "state", "--stack", "lab"]);
   expect(kept.stdout, kept.stderr).toBe("The state of lab is in the backups of gate.\n");

@@ -74,8 +74,8 @@ test("roles go from the tags into the inventory, and only they", async () => {
   expect(lines).toEqual([
     "opti1: control-plane, worker",
     "opti2: worker",
-    "opti1: MaaS has installed nothing there (Ready); `npm run maas -- deploy --stack rack` does it",
-    "opti2: has Ubuntu's jammy, not noble; `npm run maas -- reset --stack rack opti2` installs it anew",
+    "opti1: MaaS has installed nothing there (Ready); `npx croft maas deploy --stack rack` does it",
+    "opti2: has Ubuntu's jammy, not noble; `npx croft maas reset --stack rack opti2` installs it anew",
   ]);
   expect(simulator.userData.size).toBe(0);
 });
@@ -119,8 +119,8 @@ test("a machine released by hand, and roles that differ, are remarks", () => {
   simulator.add("opti2", { tag_names: ["k8s-store"] });
   const site = maasSiteOf(texts(text));
   expect(remarks(site, [...simulator.machines.values()].slice(1), "rack")).toEqual([
-    "opti2: MaaS has installed nothing there (Ready); `npm run maas -- deploy --stack rack` does it",
-    "opti2: its tags in MaaS make it storage, and the inventory no role; `npm run maas -- --stack rack` writes the former there",
+    "opti2: MaaS has installed nothing there (Ready); `npx croft maas deploy --stack rack` does it",
+    "opti2: its tags in MaaS make it storage, and the inventory no role; `npx croft maas --stack rack` writes the former there",
   ]);
 });
 

@@ -35,7 +35,7 @@ test("hosts stand where they are, with what runs on them and what everybody can 
   expect([mesh, peers]).toEqual(["WireGuard, 10.9.8.0/24", ["laptop"]]);
 });
 
-// `npm run picture -- --stack optiplex --to docs/optiplex.svg` writes it.
+// `npx croft picture --stack optiplex --to docs/optiplex.svg` writes it.
 test("the README's picture shows the inventory as it is", () =>
   expect(renderPicture(planPicture(siteOf(stackDocument("optiplex"))))).toBe(
     readFileSync("docs/optiplex.svg", "utf8"),

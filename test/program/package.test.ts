@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { command, silentCommand } from "../../inventory/command";
+import { missingStack } from "../../inventory/command";
 
 const root = join(__dirname, "../..");
 
@@ -58,13 +58,7 @@ test("what the package imports is installed with it", () => {
   expect([...strange].filter((name) => !Object.hasOwn(dependencies, name))).toEqual([]);
 });
 
-test.each([
-  [false, "npm run artifacts:lock", "npm run lab -- --stack home"],
-  [true, "npx croft lock", "npx croft lab --stack home"],
-])("commands are named as they are called (installed: %s)", (installed, lock, lab) => {
-  expect(command("lock", "", installed)).toBe(lock);
-  expect(command("lab", "--stack home", installed)).toBe(lab);
+test("only a person whose option npm has kept is told of `--`", () => {
+  expect(missingStack({})).toBe("--stack is missing; write it like --stack home");
+  expect(missingStack({ npm_config_stack: "true" })).toContain("it goes after `--`");
 });
-
-test("a command inside $(...) prints nothing else", () =>
-  expect(silentCommand("lab", "env")).toBe("npm run -s lab -- env"));

@@ -233,7 +233,7 @@ describe.runIf(canServe)("servers that come and go", () => {
     const [dark, starting] = await Promise.all([say([]), say([at("b", 1)])]);
     mute.close();
     expect(dark).toEqual([
-      'No host at home answers: the site is switched off ("npm run power -- on --stack den" switches it on), or this ' +
+      'No host at home answers: the site is switched off ("npx croft power on --stack den" switches it on), or this ' +
         "workstation cannot reach its network",
       "the site is switched off, as reported above",
     ]);

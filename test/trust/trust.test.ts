@@ -135,7 +135,7 @@ ${more.inner ? `    hostKey: ${more.inner}\n` : ""}${more.extra ?? ""}mesh: { ki
     expect(said).toContain(
       `gate: refused: its key has changed from ${printOf(gate, "other")} (pinned) to ${printOf(gate)}.`,
     );
-    expect(said).toContain("npm run trust -- --stack home --replace gate");
+    expect(said).toContain("npx croft trust --stack home --replace gate");
     const replaced = await run(text, ["--replace", "gate"], ["yes"]);
     expect(replaced.said).toContain(`${printOf(gate)}, in place of ${printOf(gate, "other")}`);
     expect(replaced.written).toBe(inventory({ gate: gate.hostKey }));

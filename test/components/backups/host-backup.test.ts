@@ -89,7 +89,7 @@ test("a state that was not backed up after the last run is told", async () => {
   await kind.create(host, declared);
   const { warnings } = (await kind.read(host, { ...declared, lastUp: "today" }))!;
   expect(warnings).toEqual([
-    "a: its backups lack the state after the last `pulumi up`; add it with `npm run backup -- state`",
+    "a: its backups lack the state after the last `pulumi up`; add it with `npx croft backup state`",
   ]);
   await host.run(access, { text: "printf today >/var/lib/croft/backups/state" });
   expect((await kind.read(host, { ...declared, lastUp: "today" }))?.warnings).toEqual([]);

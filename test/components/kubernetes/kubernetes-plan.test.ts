@@ -145,6 +145,6 @@ test("a version other than the artifacts' and a missing hash are reported togeth
   });
   expect(faults.map(({ path, reason }) => `${path}: ${reason}`)).toEqual([
     "kubernetes.version: is v1.35.3, but the artifacts are v1.36.2",
-    'artifacts.kubelet/1.36.2/amd64: has no hash in the lock file; add it with "npm run artifacts:lock"',
+    'artifacts.kubelet/1.36.2/amd64: has no hash in the lock file; add it with "npx croft lock"',
   ]);
 });

@@ -6,7 +6,7 @@ export const cases = faultCases("host keys", [
     title: "no host key",
     edits: [[`    hostKey: ${hostKey("A")}\n`, ""]],
     faults: [
-      "site.yaml:13:3 hosts.gw.hostKey: is missing; fetch and check it with `npm run trust -- --stack STACK gw`",
+      "site.yaml:13:3 hosts.gw.hostKey: is missing; fetch and check it with `npx croft trust --stack STACK gw`",
     ],
   },
   {

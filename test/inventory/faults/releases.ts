@@ -220,7 +220,7 @@ releases: { visits: { chart: charts/visits } }
     title: "a published chart that nobody has fetched",
     edits: [["chart: charts/visits", "chart: oci://ghcr.io/absent\n    version: 1.2.3"]],
     faults: [
-      'site.yaml:62:5 releases.visits.chart: oci://ghcr.io/absent 1.2.3 is not in the project yet; run "npm run artifacts:lock"',
+      'site.yaml:62:5 releases.visits.chart: oci://ghcr.io/absent 1.2.3 is not in the project yet; run "npx croft lock"',
     ],
   },
   {
