@@ -60,12 +60,11 @@ export class Backups extends pulumi.ComponentResource {
     const { site, hosts, mesh } = args;
     const plans = planBackups(site);
     for (const plan of plans) {
-      const { host, keeper, repository } = plan;
+      const { host, keeper, repository, hostKey } = plan;
       const { access, ready } = hosts[host.name]!;
       const own = `${name}-${host.name}`;
       const service = renderUnit(plan);
       const { to, keep } = site.backups!;
-      const hostKey = "url" in to ? to.hostKey : keeper!.hostKey;
       const files = new Files(
         own,
         {
@@ -99,7 +98,7 @@ export class Backups extends pulumi.ComponentResource {
             files,
             ...way,
             ...(keeper ? mesh.between([host.name, keeper.name]) : []),
-            ...("url" in to || to.host !== undefined ? [] : args.storage!.ready),
+            ...("folder" in to && to.host === undefined ? args.storage!.ready : []),
           ],
         },
       );

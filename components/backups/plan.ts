@@ -3,7 +3,7 @@ import { planNfs } from "../nfs/plan";
 import type { ComponentFault } from "../refuse";
 import { isWithin } from "../../inventory/checks/mounts";
 import { alias, home } from "./live/places";
-import type { OwnFolder } from "./words";
+import type { Backups, OwnFolder, Target } from "./words";
 
 /** The backups of one host. */
 export interface HostBackupPlan {
@@ -12,6 +12,8 @@ export interface HostBackupPlan {
   readonly repository: string;
   /** The managed host that has the repository, which may be the host itself. @default absent: somebody else's server */
   readonly keeper?: Host;
+  /** Of the server with the repository. */
+  readonly hostKey: string;
   readonly folders: readonly string[];
   /** Folders inside those that are left out. */
   readonly exclude: readonly string[];
@@ -22,6 +24,18 @@ export interface HostBackupPlan {
 /** What a cluster is restored from: its snapshot, its keys, and Croft's record of the node. */
 const clusterFolders = [`${home}/cluster`, "/etc/kubernetes", "/var/lib/croft/kubernetes"];
 
+/** What the backup of a whole machine leaves out. */
+const transient = [
+  ...["/dev", "/proc", "/run", "/sys", "/tmp", "/var/tmp", "/var/lib/lxcfs"],
+  ...["/swap.img", "/swapfile", "/var/swap"],
+  // Downloaded again.
+  ...["/snap", "/var/cache", "/var/lib/containerd", "/var/lib/containers/storage/overlay"],
+  // Volumes are mounted here a second time.
+  ...["/var/lib/kubelet/plugins", "/var/lib/kubelet/pods"],
+  // A copy of it that is made while it runs does not start. The cluster has its snapshot.
+  "/var/lib/etcd",
+];
+
 /**
  * One plan for each host that has something to back up, in name order; none for a site without a `backups` section. Each
  * has a repository of its own: Borg locks one for the whole of a backup, and no host should read another one's.
@@ -29,14 +43,10 @@ const clusterFolders = [`${home}/cluster`, "/etc/kubernetes", "/var/lib/croft/ku
 export function planBackups(site: Site): readonly HostBackupPlan[] {
   const { backups } = site;
   if (backups === undefined) return [];
-  const { to } = backups;
   return site.hosts
     .map((host): HostBackupPlan => {
-      const place =
-        "url" in to
-          ? { repository: `${to.url}/${host.name}` }
-          : placeOf(host, `${to.folder}/${host.name}`, keepers(site, to));
-      const sources = sourcesOf(site, host, backups.folders);
+      const place = placeOf(site, host, backups.to);
+      const sources = sourcesOf(site, host, backups);
       const cluster = host === firstPresent(withRole(site, "control-plane"));
       const folders = cluster ? [...sources.folders, ...clusterFolders] : sources.folders;
       return { host, ...place, ...sources, folders, cluster };
@@ -58,19 +68,40 @@ function keepers({ hosts }: Site, { host }: OwnFolder): readonly Host[] {
   return host === undefined ? mountingHosts(hosts) : hosts.filter(({ name }) => name === host);
 }
 
-function placeOf(host: Host, folder: string, keepers: readonly Host[]) {
-  return keepers.includes(host)
-    ? { repository: folder, keeper: host }
-    : { repository: `ssh://${alias}${folder}`, keeper: firstPresent(keepers)! };
+function placeOf(site: Site, host: Host, to: Target) {
+  if ("url" in to) return { repository: `${to.url}/${host.name}`, hostKey: to.hostKey };
+  if ("repositories" in to) {
+    const { url, hostKey } = to.repositories[host.name]!;
+    return { repository: url, hostKey };
+  }
+  const all = keepers(site, to);
+  const keeper = all.includes(host) ? host : firstPresent(all)!;
+  const way = keeper === host ? "" : `ssh://${alias}`;
+  return { repository: `${way}${to.folder}/${host.name}`, keeper, hostKey: keeper.hostKey };
 }
 
 /** What is on a shared filesystem is backed up by one host. */
-function sourcesOf(site: Site, host: Host, folders: readonly string[]) {
+function sourcesOf(site: Site, host: Host, { folders, to }: Backups) {
   const others = shared(site).flatMap(({ mountPoint, by }) => (by === host ? [] : [mountPoint]));
-  return {
-    folders: folders.filter((folder) => !others.some((mount) => isWithin(folder, mount))),
-    exclude: others.filter((mount) => folders.some((folder) => isWithin(mount, folder))),
-  };
+  const own = folders.filter((folder) => !others.some((mount) => isWithin(folder, mount)));
+  if (!folders.includes("/")) {
+    const exclude = others.filter((mount) => folders.some((folder) => isWithin(mount, folder)));
+    return { folders: own, exclude };
+  }
+  const unnamed = transient.filter((one) => !folders.some((folder) => isWithin(folder, one)));
+  const kept = "folder" in to ? pathsTo(site, host, to) : [];
+  return { folders: own, exclude: [...unnamed, ...others, ...kept] };
+}
+
+/** Where a host sees the folder with the repositories. What is shared over NFS has two paths. */
+function pathsTo(site: Site, host: Host, to: OwnFolder): string[] {
+  const { folder } = to;
+  const { nfs } = site;
+  const roots = nfs === undefined ? [] : [...new Set([nfs.directory, nfs.mountPoint])];
+  const root = roots.find((one) => isWithin(folder, one));
+  if (root !== undefined) return roots.map((one) => one + folder.slice(root.length));
+  const isShared = shared(site).some(({ mountPoint }) => isWithin(folder, mountPoint));
+  return isShared || to.host === host.name ? [folder] : [];
 }
 
 /** Where hosts have the same files, and who backs these up. */

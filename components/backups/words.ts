@@ -1,19 +1,19 @@
 import { z } from "zod";
 import { shown } from "../../inventory/one-line";
 import { hostKey, withoutComment } from "../../inventory/schema/ssh-key";
-import { absolutePath, text } from "../../inventory/schema/texts";
+import { absolutePath, named, text } from "../../inventory/schema/texts";
 import { section } from "../layer";
 
 export interface Backups {
   readonly to: Target;
-  /** Absolute paths, sorted. */
+  /** Absolute paths, sorted. "/" is the whole machine. */
   readonly folders: readonly string[];
   /** How many of the newest are kept, one of each day, week and month. */
   readonly keep: { readonly daily: number; readonly weekly: number; readonly monthly: number };
 }
 
-/** Where the backups are. Below it, each host has a repository of its own. */
-export type Target = OwnFolder | OthersServer;
+/** Where the backups are. Each host has a repository of its own. */
+export type Target = OwnFolder | OthersServer | Repositories;
 
 /** A folder of a managed host; without a host, of the shared filesystem. */
 export interface OwnFolder {
@@ -25,6 +25,12 @@ export interface OthersServer {
   /** "ssh://u123@box.example.com/./home" */
   readonly url: string;
   readonly hostKey: string;
+}
+
+/** At a provider that names each repository itself. */
+export interface Repositories {
+  /** By host, for every host. Each URL is that of the repository itself. */
+  readonly repositories: Readonly<Record<string, OthersServer>>;
 }
 
 export const defaults = {
@@ -41,16 +47,36 @@ export function folderOf(to: string): OwnFolder | undefined {
 
 export const isUrl = (to: string) => to.startsWith("ssh://");
 
-const target = text((value) => {
-  if (/^ssh:\/\/[^/]*:[^/]*@/.test(value))
-    return "has a password, but an inventory holds no secrets; hosts log in with keys of their own";
-  const known = isUrl(value)
-    ? /^ssh:\/\/([\w.-]+@)?([\w.-]+|\[[\da-f:]+\])(:\d+)?(\/[\w.~-]+)+$/i.test(value)
-    : /^[\w.:/-]+$/.test(value) && folderOf(value) !== undefined;
-  return known
-    ? undefined
-    : `${shown(value)} is no place for backups; write a host and a folder, like nas:/srv/backups`;
+const sshUrl = /^ssh:\/\/([\w.-]+@)?([\w.-]+|\[[\da-f:]+\])(:\d+)?(\/[\w.~-]+)+$/i;
+
+const place = (known: (value: string) => boolean, instead: string) =>
+  text((value) => {
+    if (/^ssh:\/\/[^/]*:[^/]*@/.test(value))
+      return "has a password, but an inventory holds no secrets; hosts log in with keys of their own";
+    return known(value) ? undefined : `${shown(value)} is no place for backups; write ${instead}`;
+  });
+
+const target = place(
+  (value) =>
+    isUrl(value) ? sshUrl.test(value) : /^[\w.:/-]+$/.test(value) && folderOf(value) !== undefined,
+  "a host and a folder, like nas:/srv/backups",
+);
+
+const exampleUrl = "ssh://a1b2c3d4@a1b2c3d4.repo.borgbase.com/./repo";
+const exampleKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI...";
+
+const repository = z.strictObject({
+  url: place((value) => sshUrl.test(value), `a URL like ${exampleUrl}`)
+    .describe("URL of the repository, as its provider shows it.")
+    .meta({ examples: [exampleUrl] }),
+  hostKey: hostKey
+    .describe("Public ed25519 host key of its server.")
+    .meta({ examples: [exampleKey] }),
 });
+
+const source = text((value) =>
+  value === "/" ? undefined : absolutePath.safeParse(value).error?.issues[0]?.message,
+);
 
 const kept = (what: string, least: number, usual: number) =>
   z
@@ -64,20 +90,26 @@ const kept = (what: string, least: number, usual: number) =>
 const words = z
   .strictObject({
     to: target
+      .optional()
       .describe(
-        "Where they go: a folder of a host (`nas:/srv/backups`), a folder of the shared filesystem (`/srv/home/backups`), or somebody else's server (`ssh://u123@box.example.com/./home`). Letters, digits and . _ - between the slashes. Each host gets a repository of its own in it.",
+        "Where they go: a folder of a host (`nas:/srv/backups`), a folder of the shared filesystem (`/srv/home/backups`), or somebody else's server (`ssh://u123@box.example.com/./home`). Letters, digits and . _ - between the slashes. Each host gets a repository of its own in it. Required unless there are `repositories`.",
       )
       .meta({ examples: ["nas:/srv/backups"] }),
     hostKey: hostKey
       .optional()
       .describe("Public ed25519 host key of the server, for `ssh://` only.")
-      .meta({ examples: ["ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI..."] }),
+      .meta({ examples: [exampleKey] }),
+    repositories: named(repository)
+      .optional()
+      .describe(
+        "In place of `to`, for a provider that names each repository itself, like BorgBase: one for every host, by the host's name.",
+      ),
     folders: z
-      .array(absolutePath)
+      .array(source)
       .min(1, { error: "is empty; name a folder, or remove it to use the default" })
       .optional()
       .describe(
-        "What is backed up of each host. A host may lack some of them. What is on the shared filesystem is backed up once.",
+        "What is backed up of each host; `/` is the whole machine. A host may lack some of them. What is on the shared filesystem is backed up once.",
       )
       .meta({ default: defaults.folders }),
     keep: z
@@ -93,14 +125,18 @@ const words = z
     "Encrypted backups of every host, each night. They need a passphrase ([backups.md](backups.md)).",
   );
 
+function targetOf({ to, hostKey = "", repositories = {} }: z.infer<typeof words>): Target {
+  const server = ({ url, hostKey }: OthersServer) => ({ url, hostKey: withoutComment(hostKey) });
+  if (to !== undefined) return folderOf(to) ?? server({ url: to, hostKey });
+  const each = Object.entries(repositories).map(([host, one]) => [host, server(one)] as const);
+  return { repositories: Object.fromEntries(each) };
+}
+
 export const backupsSection = section(
   words.optional(),
   (backups): Backups | undefined =>
     backups && {
-      to: folderOf(backups.to) ?? {
-        url: backups.to,
-        hostKey: withoutComment(backups.hostKey ?? ""),
-      },
+      to: targetOf(backups),
       folders: [...new Set(backups.folders ?? defaults.folders)].sort(),
       keep: {
         daily: backups.keep?.daily ?? defaults.keep.daily,

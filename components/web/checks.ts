@@ -26,25 +26,9 @@ function certificateFindings({ inventory, isRefused }: Draft): Finding[] {
           ],
     );
   if (certificates !== "letsencrypt") return [];
-  return [
-    ...(email === undefined && !isRefused(["web", "email"])
-      ? [
-          {
-            path: ["web"],
-            reason:
-              "lacks `email`, which `certificates: letsencrypt` needs; add it like `email: me@example.org`",
-          },
-        ]
-      : []),
-    ...(acme === undefined && !isRefused(["web", "acme"]) && unowned.test(domain)
-      ? [
-          {
-            path: ["web", "domain"],
-            reason: `${domain} is unknown outside your network, so Let's Encrypt cannot certify its names; write a domain that you own, or \`certificates: own\``,
-          },
-        ]
-      : []),
-  ];
+  if (acme !== undefined || isRefused(["web", "acme"]) || !unowned.test(domain)) return [];
+  const reason = `${domain} is unknown outside your network, so Let's Encrypt cannot certify its names; write a domain that you own, or \`certificates: own\``;
+  return [{ path: ["web", "domain"], reason }];
 }
 
 export function webFindings(draft: Draft): Finding[] {

@@ -51,7 +51,9 @@ const words = z
       .meta({ examples: ["own"] }),
     email: email
       .optional()
-      .describe("Your address, for Let's Encrypt, which needs one.")
+      .describe(
+        "Address of the site's account at the authority, if not `hostmaster@` and the domain. Let's Encrypt sends no reminders to it.",
+      )
       .meta({ examples: ["me@example.org"] }),
     acme: z
       .strictObject({
@@ -73,7 +75,9 @@ const words = z
 
 export const webSection = section(words.optional(), (web): Web | undefined => {
   if (web === undefined) return undefined;
-  const { email, acme: { server, authority } = defaults } = web;
-  const acme = email && { server, email, ...(authority && { authority }) };
-  return { domain: canonical(web.domain), ...(acme && { acme }) };
+  const domain = canonical(web.domain);
+  if (web.certificates === "own") return { domain };
+  // Let's Encrypt needs no address, but Debian's lego does not start without one.
+  const { email = `hostmaster@${domain}`, acme: { server, authority } = defaults } = web;
+  return { domain, acme: { server, email, ...(authority && { authority }) } };
 });

@@ -112,6 +112,38 @@ test("somebody else's server gets a key of each host", async () => {
   expect(Object.keys(backup.inputs).sort()).toEqual(Object.keys(kind.facets).sort());
 });
 
+test("a provider's own names of repositories stay as they are", () => {
+  const urlOf = (name: string) => `ssh://${name}@${name}.repo.borgbase.com/./repo`;
+  const names = site.hosts.map(({ name }) => name);
+  const repositories = Object.fromEntries(
+    names.map((name) => [name, { url: urlOf(name), hostKey: `key of ${name}` }]),
+  );
+  const plans = planBackups(smallSite({ backups: { ...backups, to: { repositories } } }));
+  expect(plans.map(({ repository, hostKey, keeper }) => [repository, hostKey, keeper])).toEqual(
+    names.map((name) => [urlOf(name), `key of ${name}`, undefined]),
+  );
+});
+
+// Broken by: backups that contain the earlier ones, or /proc.
+test("a whole machine is backed up without the repositories, and what others back up", () => {
+  const whole = { ...backups, folders: ["/", "/var/cache/own"] };
+  const left = (of: Partial<Site>) =>
+    planBackups(smallSite(of)).map(({ exclude }) =>
+      exclude.filter((path) => /srv|proc|cache/.test(path)).join(" "),
+    );
+  expect(left({ storage, backups: whole })).toEqual([
+    "/proc /srv/home",
+    "/proc /srv/home /srv/kept",
+    "/proc",
+    "/proc /srv/home",
+  ]);
+  const nfs = { host: "node2", directory: "/srv/share", mountPoint: "/srv/all" };
+  const to = { host: "node2", folder: "/srv/share/kept" };
+  expect(left({ nfs, backups: { ...whole, to } }).at(-1)).toBe(
+    "/proc /srv/share/kept /srv/all/kept",
+  );
+});
+
 test("a host finds the keeper in the mesh, and knows its key", () => {
   expect(renderSsh(gate1!)).toContain("  HostName 10.9.8.12\n  Port 2212\n  User root\n");
   expect(renderKnownHosts("ssh-ed25519 AAAA")).toBe("backups ssh-ed25519 AAAA\n");

@@ -3,6 +3,13 @@ import { faultCases } from "../support/cases";
 
 const section = (text: string) => [["\nreleases:\n", `\nbackups: ${text}\nreleases:\n`]] as const;
 
+const urlOf = (user: string) => `ssh://${user}@${user}.repo.borgbase.com/./repo`;
+const entry = (host: string, user = host) =>
+  `\n    ${host}: { url: ${urlOf(user)}, hostKey: ${hostKey("Z")} }`;
+/** With one for each host but nas, after these. */
+const repositories = (first: string) =>
+  `\n  repositories:${first}${["gw", "den", "attic"].map((host) => entry(host)).join("")}`;
+
 export const cases = faultCases("backups", [
   {
     title: "a folder of a host",
@@ -31,6 +38,40 @@ export const cases = faultCases("backups", [
     edits: section("{ to: ssh://u1@box.example.com/./home }"),
     faults: [
       "site.yaml:59:1 backups: lacks `hostKey`, the server's public key; add it as its provider publishes it",
+    ],
+  },
+  { title: "whole machines", edits: section("{ to: nas:/srv/backups, folders: [/] }"), faults: [] },
+  {
+    title: "no place",
+    edits: section("{ folders: [/etc] }"),
+    faults: ["site.yaml:59:1 backups: lacks `to`; add it like `to: nas:/srv/backups`"],
+  },
+  { title: "a repository for each host", edits: section(repositories(entry("nas"))), faults: [] },
+  {
+    title: "one repository at BorgBase for all hosts",
+    edits: section(`{ to: ${urlOf("a1")} }`),
+    faults: [
+      "site.yaml:59:12 backups.to: is one repository at BorgBase, and every host needs its own; in place of `to` and `hostKey`, write `repositories: { attic: { url: ssh://a1@a1.repo.borgbase.com/./repo, hostKey: ... } }`, with an entry for each host",
+    ],
+  },
+  {
+    title: "a host without a repository",
+    edits: section(repositories("")),
+    faults: [
+      "site.yaml:60:3 backups.repositories: has none for nas; add one for each host, like `nas: { url: ssh://..., hostKey: ... }`",
+    ],
+  },
+  {
+    title: "the repository of a misspelt host",
+    edits: section(repositories(entry("nsa"))),
+    faults: ["site.yaml:61:5 backups.repositories.nsa: there is no host nsa; did you mean nas?"],
+  },
+  {
+    title: "a repository of two hosts, and another place besides",
+    edits: section(`\n  to: nas:/srv/backups${repositories(entry("nas", "gw"))}`),
+    faults: [
+      "site.yaml:60:3 backups.to: does not go with `repositories`; remove this",
+      "site.yaml:63:11 backups.repositories.gw.url: is already the repository of nas; make another one at the provider, and write its URL",
     ],
   },
   {

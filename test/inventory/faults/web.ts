@@ -57,10 +57,17 @@ export const cases = faultCases("web", [
     faults: [],
   },
   {
-    title: "Let's Encrypt without an email address, for names that it cannot find",
+    title: "Let's Encrypt without an email address",
+    edits: [
+      ...pages,
+      ["home.internal, certificates: own", "example.org, certificates: letsencrypt"],
+    ],
+    faults: [],
+  },
+  {
+    title: "Let's Encrypt for names that it cannot find",
     edits: [...pages, ["certificates: own", "certificates: letsencrypt"]],
     faults: [
-      "site.yaml:59:1 web: lacks `email`, which `certificates: letsencrypt` needs; add it like `email: me@example.org`",
       "site.yaml:59:8 web.domain: home.internal is unknown outside your network, so Let's Encrypt cannot certify its names; write a domain that you own, or `certificates: own`",
     ],
   },
