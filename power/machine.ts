@@ -34,10 +34,12 @@ export async function settle({ access, session }: Machine): Promise<undefined> {
 /** Shuts a settled machine down, and cuts its power when it is off. @returns what it is then */
 export async function shutDown(machine: Machine): Promise<string> {
   const { access, session, found, pause } = machine;
+  const fault = found?.preparation && (await session.run(access, found.preparation)).stdout;
   await session.run(access, { text: POWER_OFF });
   if (!(await becomes("silent", machine)))
     throw new Error("is still on, so it keeps its power; look at its screen");
-  if (found?.off === undefined) return "off";
+  if (found?.off === undefined)
+    return fault ? `off, but may need your hand to start: ${fault}` : "off";
   await pause(LAST_SECONDS);
   try {
     // Some controllers refuse to switch off what is off.

@@ -1,5 +1,6 @@
 import type { NeedsOf } from "../layer";
 import { renderChrony } from "./render";
+import { wakingFiles } from "./wake-on-lan";
 
 /**
  * Once a package has replaced a library, needrestart restarts all units that still use the old one, in Ubuntu by default.
@@ -12,9 +13,19 @@ const undisturbed = {
 };
 
 /** What every host has, whatever runs on it. */
-export const hostNeeds: NeedsOf = (site, { facing }) => ({
-  packages: ["ca-certificates", "chrony", "curl", ...(facing === "internet" ? ["nftables"] : [])],
+export const hostNeeds: NeedsOf = (site, { facing, power }) => ({
+  packages: [
+    "ca-certificates",
+    "chrony",
+    "curl",
+    ...(facing === "internet" ? ["nftables"] : []),
+    ...(power?.kind === "wake-on-lan" ? ["ethtool"] : []),
+  ],
   // The operating system itself.
   memoryMiB: 256,
-  files: { "/etc/chrony/chrony.conf": renderChrony(site.timeServers), ...undisturbed },
+  files: {
+    "/etc/chrony/chrony.conf": renderChrony(site.timeServers),
+    ...undisturbed,
+    ...(power?.kind === "wake-on-lan" && wakingFiles(power.mac)),
+  },
 });

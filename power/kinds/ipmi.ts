@@ -5,7 +5,8 @@ const PATIENCE_SECONDS = 30;
 
 /** The machine's own controller, through Debian's ipmitool on this workstation. @see ipmitool(1), chassis power */
 export function ipmi(address: string, user: string, password: Password): Switch {
-  const device = ["-I", "lanplus", "-H", address, "-U", user, "-E"];
+  // Enough to switch. By default it asks for an administrator's session, which is refused to a user with fewer rights.
+  const device = ["-I", "lanplus", "-H", address, "-U", user, "-L", "OPERATOR", "-E"];
   const power = async (command: string) =>
     ipmitool([...device, "chassis", "power", command], await password());
   return {

@@ -1,4 +1,5 @@
 import { createSocket } from "node:dgram";
+import { ALLOW_WAKING } from "../../components/host/wake-on-lan";
 import type { Switch } from "../switch";
 
 /**
@@ -9,6 +10,7 @@ import type { Switch } from "../switch";
  */
 export function wakeOnLan(network: string, mac: string, port = 9): Switch {
   return {
+    preparation: { text: ALLOW_WAKING, vars: { mac } },
     on: () =>
       new Promise((resolve, reject) => {
         const socket = createSocket("udp4");

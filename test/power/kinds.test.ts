@@ -28,6 +28,11 @@ test.each<[string, number, (outlets: Outlets) => Promise<Switch>]>([
   ["shelly", 1, async (outlets) => shelly(await shellySimulator(outlets))],
   ["tasmota", 1, async (outlets) => tasmota(await tasmotaSimulator(outlets))],
   [
+    "tasmota by a name that it does not know",
+    1,
+    async (outlets) => tasmota((await tasmotaSimulator(outlets)).replace("127.0.0.1", "localhost")),
+  ],
+  [
     "digital-loggers",
     3,
     async (outlets) =>
@@ -100,7 +105,7 @@ test("ipmitool gets the password in its environment only", async () => {
   const controller = ipmi("192.0.2.71", "ADMIN", password);
   expect(await controller.state?.()).toBe("on");
   await controller.off?.();
-  const words = "-I lanplus -H 192.0.2.71 -U ADMIN -E chassis power";
+  const words = "-I lanplus -H 192.0.2.71 -U ADMIN -L OPERATOR -E chassis power";
   expect(readFileSync(join(folder, "calls"), "utf8")).toBe(
     `sesame: ${words} status\nsesame: ${words} off\n`,
   );

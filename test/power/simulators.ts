@@ -42,11 +42,17 @@ export function shellySimulator(outlets: Outlets): Promise<string> {
   });
 }
 
+/** Tasmota hangs up on other requests, unless its SetOption128 is on. */
+export function isFromOwnPage({ headers, socket }: IncomingMessage): boolean {
+  return headers.referer?.startsWith(`http://${socket.localAddress}`) ?? false;
+}
+
 export function tasmotaSimulator(outlets: Outlets): Promise<string> {
   return serve((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? "", "http://device");
     const [command, value] = (searchParams.get("cmnd") ?? "").toLowerCase().split(" ");
     if (pathname !== "/cm") return void response.writeHead(404).end();
+    if (!isFromOwnPage(request)) return void response.destroy();
     if (command !== "power") return void response.end('{"Command":"Unknown"}');
     if (value !== undefined) outlets[1] = value === "on";
     response.end(JSON.stringify({ POWER: outlets[1] ? "ON" : "OFF" }));

@@ -63,7 +63,7 @@ export async function stop(session: Session, inputs: Inputs): Promise<void> {
   if (others.length > 0) await tellCluster(session, others, "drain", host);
   session.progress("shutting down");
   await settle(machine);
-  await naming(host, () => shutDown(machine));
+  session.progress(await naming(host, () => shutDown(machine)));
   // Left cordoned, it would get no pods when it is back.
   if (others.length > 0) await tellCluster(session, others, "release", host);
 }
