@@ -1,6 +1,9 @@
 import { randomBytes } from "node:crypto";
 import { send } from "../power/ask";
 
+/** MaaS answers a change only when it has reached the machine's power controller, and is slow to list while it installs. */
+const PATIENCE_SECONDS = { list: 60, change: 240 };
+
 /** A machine, as MaaS describes it. */
 export interface Machine {
   readonly system_id: string;
@@ -31,29 +34,36 @@ export class MaasClient {
   }
 
   async machines(): Promise<readonly Machine[]> {
-    return (await (await this.ask("machines/")).json()) as Machine[];
+    return (await (await this.ask("machines/", PATIENCE_SECONDS.list)).json()) as Machine[];
   }
 
   /** Installs a machine that is ready. Returns when that has begun. @param userData for cloud-init */
   async deploy(id: string, ubuntu: string, userData: string): Promise<void> {
     const user_data = Buffer.from(userData).toString("base64");
-    await this.act(id, "deploy", { distro_series: ubuntu, user_data });
+    await this.act(`${encodeURIComponent(id)}/?op=deploy`, { distro_series: ubuntu, user_data });
+  }
+
+  /** Takes a machine that is ready. */
+  async allocate(id: string): Promise<void> {
+    await this.act("?op=allocate", { system_id: id });
   }
 
   /** Switches a machine off and gives it up. Returns when that has begun. */
-  async release(id: string): Promise<void> {
-    await this.act(id, "release", {});
+  async release(id: string, disks: "erase" | "keep"): Promise<void> {
+    // Both ends of each disk. Overwriting all of it takes hours.
+    const fields = disks === "erase" ? { erase: "true", quick_erase: "true" } : {};
+    await this.act(`${encodeURIComponent(id)}/?op=release`, fields);
   }
 
-  private async act(id: string, op: string, fields: Record<string, string>): Promise<void> {
+  private async act(path: string, fields: Record<string, string>): Promise<void> {
     const body = new FormData();
     for (const [name, value] of Object.entries(fields)) body.append(name, value);
-    await this.ask(`machines/${encodeURIComponent(id)}/?op=${op}`, { method: "POST", body });
+    await this.ask(`machines/${path}`, PATIENCE_SECONDS.change, { method: "POST", body });
   }
 
-  private async ask(path: string, request: RequestInit = {}): Promise<Response> {
+  private async ask(path: string, seconds: number, request: RequestInit = {}): Promise<Response> {
     const headers = { Authorization: authorization(this.key), Accept: "application/json" };
-    const answer = await send(this.base + path, { ...request, headers });
+    const answer = await send(this.base + path, { ...request, headers }, seconds);
     if (answer.ok) return answer;
     const { host } = new URL(this.base);
     if (answer.status === 401) throw new Error(`MaaS at ${host} refuses the API key`);

@@ -8,7 +8,7 @@ import { type Known, knownHosts, type MaasSite, remarks, rolesOf } from "./remar
 /** The environment of a run. */
 export interface MaasRoom {
   readonly site: MaasSite;
-  readonly client: Pick<MaasClient, "machines" | "deploy" | "release">;
+  readonly client: Pick<MaasClient, "machines" | "allocate" | "deploy" | "release">;
   readonly say: (line: string) => void;
   /** Asks a person. @default absent: nobody is there */
   readonly ask?: (question: string) => Promise<string>;
@@ -81,13 +81,25 @@ function hasNoSystem({ machine }: Known): boolean {
 async function deploy(known: readonly Known[], room: MaasRoom): Promise<boolean> {
   if (known.length === 0) room.say("All machines that MaaS knows have a system.");
   return forEach(known, room, async ({ host, machine }) => {
+    await makeDeployable(machine, room);
     const { pinned, userData } = room.makeHostKey();
-    await room.client.deploy(machine.system_id, room.site.maas.ubuntu, userData);
+    // First: MaaS installs it even if its answer is lost, and nobody would know the key then.
     room.write(host.name, "hostKey", pinned);
+    await room.client.deploy(machine.system_id, room.site.maas.ubuntu, userData);
     room.say(`${host.name}: MaaS installs Ubuntu's ${room.site.maas.ubuntu}`);
     await becomes("Deployed", machine, room);
     return "is installed";
   });
+}
+
+/** @throws Error for one that MaaS would refuse: it may still have a system, whose host key has to stay in the inventory */
+async function makeDeployable(machine: Machine, room: MaasRoom): Promise<void> {
+  const { system_id: id, status_name: status } = machine;
+  if (["Ready", "Allocated"].includes(status)) return;
+  if (status !== "Failed deployment")
+    throw new Error(`is ${status} in MaaS; run this again when it is Ready there`);
+  await room.client.release(id, "keep");
+  await becomes("Ready", machine, room);
 }
 
 /** Releases only what the inventory allows to erase. */
@@ -110,12 +122,11 @@ async function reset(known: readonly Known[], order: Order, room: MaasRoom): Pro
     return false;
   }
   const released: Known[] = [];
-  const all = await forEach(known, room, async (one) => {
-    if (one.machine.status_name !== "Ready") {
-      await room.client.release(one.machine.system_id);
-      await becomes("Ready", one.machine, room);
-    }
-    released.push(one);
+  const all = await forEach(known, room, async ({ host, machine }) => {
+    // One that was released by hand still has its data, and only a release erases them.
+    if (machine.status_name === "Ready") await room.client.allocate(machine.system_id);
+    await room.client.release(machine.system_id, "erase");
+    released.push({ host, machine: await becomes("Ready", machine, room) });
     return "is released";
   });
   const installed = await deploy(released, room);
@@ -146,12 +157,12 @@ async function becomes(
   wanted: string,
   { system_id: id }: Machine,
   { client, pause }: MaasRoom,
-): Promise<void> {
+): Promise<Machine> {
   let status = "";
   for (let look = 0; look < LOOKS; look += 1) {
     const found = (await client.machines()).find(({ system_id }) => system_id === id);
     status = found?.status_name ?? "gone";
-    if (status === wanted) return;
+    if (found?.status_name === wanted) return found;
     if (/fail|broken|gone/i.test(status)) break;
     await pause(LOOK_SECONDS);
   }

@@ -79,7 +79,7 @@ test("one is erased, installed anew, and back in the cluster", { timeout: 2_400_
 });
 
 test("a preview names the one that somebody has released by hand", async () => {
-  await new MaasClient(url, simulator.key).release("id-opti3");
+  await new MaasClient(url, simulator.key).release("id-opti3", "erase");
   await eventually("its end", 60, async () => {
     return simulator.machines.get("id-opti3")?.status_name === "Ready" || undefined;
   });

@@ -1,5 +1,5 @@
 /** What the command does to machines of a simulated MaaS, and to an inventory. No real MaaS has been asked. */
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { InventoryError } from "../../inventory/inventory-error";
 import { MaasClient } from "../../maas/client";
 import { makeHostKey } from "../../maas/host-key";
@@ -94,6 +94,43 @@ test("a machine without a system gets one, with the host key that the inventory 
   expect(text).not.toContain("PRIVATE");
 });
 
+test("a power controller may take half a minute", async () => {
+  const fast = 20;
+  const timeout = AbortSignal.timeout.bind(AbortSignal);
+  const clock = vi.spyOn(AbortSignal, "timeout").mockImplementation((time) => timeout(time / fast));
+  onTestFinished(() => clock.mockRestore());
+  simulator.controllerMilliseconds = 30_000 / fast;
+  expect(await does("deploy")).toBe(true);
+});
+
+test("the host key is in the inventory when the installation begins", async () => {
+  let then = "";
+  const idle = () => Promise.resolve();
+  simulator = new MaasSimulator({
+    install: async () => void (then = text),
+    erase: idle,
+    cutPower: idle,
+  });
+  simulator.add("opti1");
+  await does("deploy");
+  expect(then).toContain("hostKey: ssh-ed25519 ");
+  expect(then).toBe(text);
+});
+
+test("a machine that MaaS would not install gets no other host key", async () => {
+  simulator.add("opti1", { status_name: "Rescue mode" });
+  expect(await does("deploy")).toBe(false);
+  expect(lines).toEqual(["opti1: is Rescue mode in MaaS; run this again when it is Ready there"]);
+  expect(text).toBe(inventory());
+});
+
+test("a failed installation is made again, and erases no other disk", async () => {
+  simulator.add("opti1", { status_name: "Failed deployment" });
+  expect(await does("deploy")).toBe(true);
+  expect(states()[0]).toBe("opti1 Deployed");
+  expect(simulator.erased).toEqual([]);
+});
+
 test("nothing is released without a word in the inventory", async () => {
   await expect(does("reset")).rejects.toThrow(
     "nothing may erase opti1, opti2; to allow it, write under `maas` in the inventory: erase: [opti1, opti2]",
@@ -107,6 +144,7 @@ test("reset releases, installs and converges; one that fails is named, and the o
   text = inventory("  erase: [rack]\n");
   expect(await does("reset")).toBe(true);
   expect(converged).toBe(1);
+  expect(simulator.erased.sort()).toEqual(["opti1 quickly", "opti2 quickly"]);
   expect(simulator.machines.get("id-opti2")?.distro_series).toBe("noble");
   simulator.broken.add("opti1");
   expect(await does("reset")).toBe(false);

@@ -4,6 +4,7 @@
  */
 import type { IncomingMessage } from "node:http";
 import { buffer } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Machine } from "../../maas/client";
 import { serve } from "../power/simulators";
 
@@ -12,9 +13,14 @@ export interface Hardware {
   /** Ends when the new system answers. @param userData for cloud-init */
   install(hostname: string, userData: string): Promise<void>;
   erase(hostname: string): Promise<void>;
+  cutPower(hostname: string): Promise<void>;
 }
 
-const nothing: Hardware = { install: () => Promise.resolve(), erase: () => Promise.resolve() };
+const nothing: Hardware = {
+  install: () => Promise.resolve(),
+  erase: () => Promise.resolve(),
+  cutPower: () => Promise.resolve(),
+};
 
 export class MaasSimulator {
   readonly key = "consumer:token:secr&t";
@@ -25,6 +31,10 @@ export class MaasSimulator {
   readonly broken = new Set<string>();
   /** Why machines could not be installed or erased. */
   readonly failures: unknown[] = [];
+  /** Whose disks were erased, and how: "opti1 quickly". */
+  readonly erased: string[] = [];
+  /** How long a power controller takes. The answer to a change waits for it. */
+  controllerMilliseconds = 0;
 
   constructor(private readonly hardware = nothing) {}
 
@@ -75,18 +85,25 @@ export class MaasSimulator {
     const { pathname, searchParams } = new URL(request.url ?? "", "http://maas");
     if (pathname === "/MAAS/api/2.0/machines/" && request.method === "GET")
       return [200, [...this.machines.values()]];
-    const id = /^\/MAAS\/api\/2\.0\/machines\/([^/]+)\/$/.exec(pathname)?.[1] ?? "";
-    const machine = this.machines.get(id);
-    if (machine === undefined) return [404, "No Machine matches the given query."];
     const type = request.headers["content-type"] ?? "";
     const body = new Response(new Uint8Array(await buffer(request)), {
       headers: { "Content-Type": type },
     });
     const form = await body.formData();
+    const id =
+      request.url === "/MAAS/api/2.0/machines/?op=allocate"
+        ? String(form.get("system_id"))
+        : (/^\/MAAS\/api\/2\.0\/machines\/([^/]+)\/$/.exec(pathname)?.[1] ?? "");
+    const machine = this.machines.get(id);
+    if (machine === undefined) return [404, "No Machine matches the given query."];
     const { hostname, status_name: state } = machine;
     switch (searchParams.get("op")) {
+      case "allocate":
+        if (state !== "Ready") return [409, "No available machine matches constraints"];
+        this.become(id, { status_name: "Allocated" });
+        break;
       case "deploy": {
-        if (!["Ready", "Allocated", "Failed deployment"].includes(state))
+        if (!["Ready", "Allocated"].includes(state))
           return [409, `Can't deploy a machine that is in the '${state}' state`];
         const userData = Buffer.from(String(form.get("user_data")), "base64").toString();
         this.userData.set(hostname, userData);
@@ -99,12 +116,22 @@ export class MaasSimulator {
         break;
       }
       case "release":
-        this.become(id, { status_name: "Releasing", distro_series: "" });
-        this.follow(id, this.hardware.erase(hostname), ["Ready", "Releasing failed"]);
+        if (["Ready", "Releasing"].includes(state)) break;
+        if (form.get("erase") === "true") {
+          this.erased.push(
+            `${hostname} ${form.get("quick_erase") === "true" ? "quickly" : "fully"}`,
+          );
+          this.become(id, { status_name: "Disk erasing", distro_series: "" });
+          this.follow(id, this.hardware.erase(hostname), ["Ready", "Failed disk erasing"]);
+        } else {
+          this.become(id, { status_name: "Releasing", distro_series: "" });
+          this.follow(id, this.hardware.cutPower(hostname), ["Ready", "Releasing failed"]);
+        }
         break;
       default:
         return [400, "Unrecognised operation"];
     }
+    await sleep(this.controllerMilliseconds);
     return [200, this.machines.get(id)];
   }
 
