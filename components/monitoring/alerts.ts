@@ -12,7 +12,7 @@ interface Alert {
 }
 
 /** Disks of the host itself. What cannot be written, such as a CD, is always full. */
-const free = `(node_filesystem_avail_bytes{fstype!~"tmpfs|ceph|fuse.*"} / node_filesystem_size_bytes and node_filesystem_readonly == 0)`;
+const free = `(node_filesystem_avail_bytes{fstype!~"tmpfs|ceph|nfs.*|fuse.*"} / node_filesystem_size_bytes and node_filesystem_readonly == 0)`;
 
 /**
  * What somebody at home has to act on, and nothing else. A rule about something that a site does not have stays silent.
@@ -35,7 +35,8 @@ const alerts: Readonly<Record<string, Alert>> = {
       "`du -xhd2 {{ $labels.mountpoint }} | sort -h | tail` shows there what takes the space.",
   },
   DiskFailing: {
-    expr: "smartmon_device_smart_healthy == 0",
+    // Debian's collector also prints 0 for a disk without SMART. NVMe has it always, and never says that it is enabled.
+    expr: 'smartmon_device_smart_healthy == 0 and (smartmon_device_smart_enabled == 1 or smartmon_device_smart_enabled{type=~"nvme.*|snt.*"})',
     for: "20m",
     summary: "{{ $labels.disk }} of {{ $labels.instance }} says that it fails",
     description:

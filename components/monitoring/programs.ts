@@ -1,4 +1,5 @@
 import type { Host, Site } from "../../inventory/site";
+import { planNfs } from "../nfs/plan";
 import { renderAlerts } from "./alerts";
 import { cephManagers, inMesh, planJobs, planProbes, ports } from "./plan";
 import { relay } from "./relay";
@@ -30,10 +31,13 @@ export function programsOf(site: Site, host: Host): readonly Program[] {
     ...(host.roles.includes("control-plane") ? [relay(host, "etcd", ports.etcd)] : []),
     ...(cephManagers(site).includes(host) ? [relay(host, "Ceph", ports.ceph)] : []),
   ];
+  // The server of a shared directory would count its disk a second time there.
+  const share = planNfs(site);
+  const again = share?.bound && share.server.name === host.name ? `|^${share.mountPoint}$` : "";
   const exporter = packaged("prometheus-node-exporter", [
     `--web.listen-address=${inMesh(host, ports.exporter)}`,
     // Containers and pods come and go, and say nothing about the host's own disks and network.
-    "--collector.filesystem.mount-points-exclude=^/(dev|proc|run|sys|var/lib/(containerd|containers|kubelet))/.+",
+    `--collector.filesystem.mount-points-exclude=^/(dev|proc|run|sys|var/lib/(containerd|containers|kubelet))/.+${again}`,
     "--collector.netclass.ignored-devices=^veth.+",
     "--collector.netdev.device-exclude=^veth.+",
     // Five numbers for each unit of the host.

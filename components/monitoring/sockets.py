@@ -6,10 +6,12 @@ path leads to the watts in the JSON that the URL answers with.
 import json
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from http.client import HTTPException
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from socket import AF_INET, AF_INET6
-from urllib.request import urlopen
+from socket import AF_INET, AF_INET6, gethostbyname
+from urllib.parse import urlsplit
+from urllib.request import Request, urlopen
 
 # Bytes of an answer. No socket has that much to say.
 LONGEST = 1 << 20
@@ -19,10 +21,18 @@ with open(file) as text:
     sockets = json.load(text)
 
 
+def request(url):
+    """Tasmota answers only what comes from its own page, which it knows by its IPv4 address. Others do not mind."""
+    asking = Request(url)
+    with suppress(OSError):
+        asking.add_header("Referer", "http://%s/" % gethostbyname(urlsplit(url).hostname))
+    return asking
+
+
 def line(host):
     """Nothing for a socket that does not answer with a number; its reason is in the journal."""
     try:
-        with urlopen(sockets[host]["url"], timeout=5) as answer:
+        with urlopen(request(sockets[host]["url"]), timeout=5) as answer:
             value = json.loads(answer.read(LONGEST))
         for key in sockets[host]["path"]:
             value = value[int(key) if isinstance(value, list) else key]

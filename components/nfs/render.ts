@@ -24,7 +24,8 @@ export function renderServerDropIn({ directory }: NfsPlan): string {
     "[Service]",
     "ExecStartPre=",
     `ExecStartPre=/usr/bin/mkdir -p ${directory}`,
-    "ExecStartPre=/usr/sbin/exportfs -r",
+    // It fails for any stale line of the owner's in /etc/exports, and still exports the rest.
+    "ExecStartPre=-/usr/sbin/exportfs -r",
     "",
   ].join("\n");
 }

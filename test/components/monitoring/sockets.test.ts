@@ -12,6 +12,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { renderSockets } from "../../../components/monitoring/sockets";
 import type { Power } from "../../../inventory/site";
 import { host, smallSite } from "../../support/site";
+import { isFromOwnPage } from "../../power/simulators";
 import { eventually } from "../../lab/support/site";
 
 /** Answers by path and query. */
@@ -38,6 +39,7 @@ const stranger = createConnections((connection) => connection.end("SSH-2.0-OpenS
 const folder = mkdtempSync(join(tmpdir(), "croft-sockets-"));
 beforeAll(async () => {
   simulator = createServer((request, response) => {
+    if (request.url?.startsWith("/cm?") && !isFromOwnPage(request)) return void response.destroy();
     const page = pages[request.url ?? ""];
     response.writeHead(page === undefined ? 404 : 200).end(JSON.stringify(page));
   });
@@ -52,7 +54,7 @@ afterAll(() => {
 
 test("each socket's watts are told by its host, and a socket that answers something else is left out", async () => {
   const [at, elsewhere] = [simulator, stranger].map(
-    (server) => `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    (server) => `http://localhost:${(server.address() as AddressInfo).port}/`,
   ) as [string, string];
   const address = "plug.lan";
   const sockets: Readonly<Record<string, Power>> = {

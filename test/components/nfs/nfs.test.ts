@@ -4,12 +4,14 @@
  */
 import { expect, test } from "vitest";
 import { planHost } from "../../../components/host/plan";
+import { renderAlerts } from "../../../components/monitoring/alerts";
 import { planNfs } from "../../../components/nfs/plan";
 import {
   renderAutomount,
   renderBind,
   renderExports,
   renderMount,
+  renderServerDropIn,
   unitOf,
 } from "../../../components/nfs/render";
 import { planVolumes } from "../../../components/volumes/plan";
@@ -31,6 +33,19 @@ test("all nodes have the directory, and only those", () => {
 test("without other nodes, nothing is exported", () => {
   const alone = planNfs(smallSite({ hosts: nodes("node1"), nfs }))!;
   expect(renderExports(alone)).toBe("# No other host needs /srv/share.\n");
+});
+
+test("a stale line in /etc/exports does not stop the server", () =>
+  expect(renderServerDropIn(plan)).toContain("\nExecStartPre=-/usr/sbin/exportfs -r\n"));
+
+test("monitoring counts the directory's disk once", () => {
+  const watched = smallSite({ nfs, monitoring: { keep: "90d", grafana: false } });
+  const { server, mountPoint } = planNfs(watched)!;
+  const options = planHost(watched, server).files["/etc/default/prometheus-node-exporter"]!;
+  const excluded = new RegExp(/mount-points-exclude=(\S+)/.exec(options)![1]!);
+  const mounts = ["/", mountPoint, `${mountPoint}2`];
+  expect(mounts.filter((path) => excluded.test(path))).toEqual([mountPoint]);
+  expect(renderAlerts()).toMatch(/fstype!~"[^"]*\|nfs\.\*/);
 });
 
 test("a server that is no node, or has the directory in that place already, mounts nothing", () => {

@@ -18,7 +18,7 @@ tests:
               summary: node1 does not answer
               description: "Look at its power and network. If it has to stay away, declare it `state: offline`, so that it stops no run of Croft."
 
-  - name: a disk that fills within a day, and one that is full; not one with space for days, nor a CD
+  - name: a disk that fills within a day, and one that is full; not one with space for days, nor a CD, nor another host's
     interval: 5m
     input_series:
       - { series: 'node_filesystem_avail_bytes{instance="a", mountpoint="/"}', values: "300-1x130" }
@@ -39,6 +39,9 @@ tests:
       - { series: 'node_filesystem_avail_bytes{instance="c", mountpoint="/cd"}', values: "0x130" }
       - { series: 'node_filesystem_size_bytes{instance="c", mountpoint="/cd"}', values: "1000x130" }
       - { series: 'node_filesystem_readonly{instance="c", mountpoint="/cd"}', values: "1x130" }
+      - { series: 'node_filesystem_avail_bytes{instance="d", fstype="nfs4"}', values: "20x130" }
+      - { series: 'node_filesystem_size_bytes{instance="d", fstype="nfs4"}', values: "1000x130" }
+      - { series: 'node_filesystem_readonly{instance="d", fstype="nfs4"}', values: "0x130" }
     alert_rule_test:
       - eval_time: 10h
         alertname: DiskFull
@@ -52,11 +55,31 @@ tests:
               summary: /srv of c is full within a day
               description: "`du -xhd2 /srv | sort -h | tail` shows there what takes the space."
 
-  - name: disks that say of themselves that they fail
+  - name: disks that say of themselves that they fail; not one without SMART
     interval: 5m
     input_series:
       - { series: 'smartmon_device_smart_healthy{instance="a", disk="/dev/sda"}', values: "0x9" }
+      - { series: 'smartmon_device_smart_enabled{instance="a", disk="/dev/sda"}', values: "1x9" }
       - { series: 'smartmon_device_smart_healthy{instance="a", disk="/dev/sdb"}', values: "1x9" }
+      - { series: 'smartmon_device_smart_enabled{instance="a", disk="/dev/sdb"}', values: "1x9" }
+      - { series: 'smartmon_device_smart_healthy{instance="a", disk="/dev/sdc"}', values: "0x9" }
+      - { series: 'smartmon_device_smart_enabled{instance="a", disk="/dev/sdc"}', values: "0x9" }
+      - {
+          series: 'smartmon_device_smart_healthy{instance="a", disk="/dev/nvme0", type="nvme"}',
+          values: "0x9",
+        }
+      - {
+          series: 'smartmon_device_smart_enabled{instance="a", disk="/dev/nvme0", type="nvme"}',
+          values: "0x9",
+        }
+      - {
+          series: 'smartmon_device_smart_healthy{instance="a", disk="/dev/nvme1", type="nvme"}',
+          values: "1x9",
+        }
+      - {
+          series: 'smartmon_device_smart_enabled{instance="a", disk="/dev/nvme1", type="nvme"}',
+          values: "0x9",
+        }
     alert_rule_test:
       - eval_time: 30m
         alertname: DiskFailing
@@ -64,7 +87,11 @@ tests:
           - exp_labels: { instance: a, disk: /dev/sda }
             exp_annotations:
               summary: /dev/sda of a says that it fails
-              description: "Save what is on this disk only, and replace it. If it is Ceph's, remove it from the inventory first: `pulumi up` then moves its data to the others."
+              description: &replace "Save what is on this disk only, and replace it. If it is Ceph's, remove it from the inventory first: `pulumi up` then moves its data to the others."
+          - exp_labels: { instance: a, disk: /dev/nvme0, type: nvme }
+            exp_annotations:
+              summary: /dev/nvme0 of a says that it fails
+              description: *replace
 
   - name: one of three members of etcd is away
     interval: 1m
