@@ -56,6 +56,8 @@ export function planStorage(site: Site): StoragePlan | undefined {
       // A dead OSD blocks its data until it counts as down. By default two other hosts have to report it, and with fewer than
       // three hosts that takes 15 minutes.
       ...(hosts.length < 3 ? { "mon/mon_osd_min_down_reporters": "1" } : {}),
+      // Clients name their region when they make a bucket, unless it is us-east-1, and a gateway knows only its own.
+      ...(storage.objects && { "global/rgw_relaxed_region_enforcement": "true" }),
       "global/mon_allow_pool_delete": "false",
       "global/osd_pool_default_min_size": String(minimumCopies),
       "global/osd_pool_default_size": String(copies),

@@ -17,7 +17,7 @@ export interface StorageHostArgs extends HostPartArgs {
 /**
  * What a host needs before it can join Ceph.
  *
- * Creates: the registry mirror if the site has one; cephadm; Ceph's image; the orchestrator's key.
+ * Creates: the registry mirror if the site has one; cephadm; Ceph's image with its user; the orchestrator's key.
  *
  * Delete removes what was downloaded and written.
  */

@@ -80,6 +80,11 @@ test("a client uploads, lists, downloads and deletes", async () => {
   expect(await s3("photos", "ls s3://album")).toBe("");
 });
 
+test("a bucket is made in any region", async () => {
+  expect(await s3("photos", "--region=eu-central-1 mb s3://abroad")).toContain("created");
+  expect(await s3("photos", "rb s3://abroad")).toContain("removed");
+});
+
 test("the home reaches it too", async () => {
   const answer = await site.fetch(await site.output("objects"));
   expect(answer).toContain("ListAllMyBucketsResult");

@@ -98,6 +98,8 @@ export interface ClusterFacts {
    * "noout node3". Sorted.
    */
   readonly flags: readonly string[];
+  /** How much of a disk may be used before Ceph takes no more data, in percent. */
+  readonly fullPercent: number;
   /** By which pools choose their OSDs. */
   readonly rules: readonly RuleFacts[];
   /** Hosts in the CRUSH map that are under another root than ours, or under none. */

@@ -40,6 +40,8 @@ export function parseFacts(text: string): ClusterFacts {
     gateways: gateways(raw.status.servicemap?.services?.rgw?.daemons ?? {}),
     osds: osds(raw),
     flags: [...(dump.flags_set ?? []), ...groupFlags(dump)].sort(),
+    // Ceph prints 0.95 as 0.94999998807907104.
+    fullPercent: Number(((dump.full_ratio ?? 0.95) * 100).toPrecision(4)),
     rules,
     strayHosts: strayHosts(raw.osdTree?.nodes ?? []),
     pools: (dump.pools ?? []).map((p: any) => ({

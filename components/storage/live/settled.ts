@@ -7,6 +7,7 @@ export const settled = {
   },
   directory: { rights: "as made" },
   host: { maintenance: false, adminFiles: "in place", units: "enabled" },
+  image: { user: "known to the host" },
   metrics: { served: "http://127.0.0.1:9283/" },
   mount: { mounted: true, pods: "on this mount", enabled: true, files: "as declared" },
 } as const;

@@ -64,3 +64,30 @@ test("a warning is shown, and is neither a difference nor waited for", async () 
     warnings: [`Ceph warns: ${slow.BLUESTORE_SLOW_OP_ALERT}`],
   });
 });
+
+// Broken by: waiting ten minutes, as for errors that pass.
+test.each([
+  [
+    0.0003,
+    "Ceph takes no more data, since its disks count as full from 0.03 % on, and not from 95 %; to restore the limits, run on node1: " +
+      "cephadm shell -- sh -c 'ceph osd set-full-ratio 0.95; ceph osd set-backfillfull-ratio 0.9; ceph osd set-nearfull-ratio 0.85'",
+  ],
+  [
+    0.95,
+    "Ceph takes no more data, since a disk is 95 % full; delete data, or add disks to the inventory and let Ceph move data there; " +
+      "`cephadm shell -- ceph osd df` on node1 shows how full each is",
+  ],
+])("disks that are full at %d are explained, and end the run at once", async (ratio, advice) => {
+  forgetLooks();
+  const stdout = JSON.stringify({
+    ...documents,
+    status: status("HEALTH_ERR", { OSD_FULL: "3 full osd(s)" }),
+    osdDump: { ...documents.osdDump, full_ratio: Math.fround(ratio) },
+  });
+  const session = new FakeSession({ node1: { stdout } });
+  const declared = { members: [access("node1")], gate: "storage", status: "HEALTH_OK" };
+  const live = (await kind.read(session, declared))!;
+  expect(live.warnings).toEqual([advice, "Ceph warns: 3 full osd(s)"]);
+  await expect(kind.update(session, live.inputs, declared, ["status"])).rejects.toThrow(advice);
+  expect(session.ran).toEqual([]);
+});

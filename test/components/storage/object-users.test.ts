@@ -82,6 +82,19 @@ test("what somebody has changed of a user is reported, and goes back", async () 
   expect(machine.text("user-photos")).toContain("me@example.org");
 });
 
+// Broken by: leaving `active` out, which Ceph 19 reads as false.
+test("a key that is not active is reported, and activated", async () => {
+  const key = { user: "photos", access_key: photos.accessKey, secret_key: photos.secretKey };
+  const data = { keys: [{ ...key, active: false }] };
+  const machine = gateway({ "user-photos": JSON.stringify({ data }) });
+  const live = (await users.read(machine, photos))!.inputs;
+  expect(live).toEqual({ ...photos, settings: ["inactive key"] });
+  await users.update(machine, live, photos, ["settings"]);
+  expect(JSON.parse(machine.text("user-photos")!)).toMatchObject({
+    data: { keys: [{ ...key, active: true }] },
+  });
+});
+
 // Broken by: removing it with its data, or leaving it its keys.
 test("a user that leaves loses its keys, and its buckets stay", async () => {
   const machine = gateway({ buckets: "" });

@@ -12,6 +12,7 @@ import { liveSpecification } from "../../../components/storage/kinds/ceph-servic
 import { forgetLooks } from "../../../components/storage/live/look";
 import { parseFacts } from "../../../components/storage/live/parse-facts";
 import { gatewayHosts, objectPools, objectsUrl } from "../../../components/storage/objects";
+import { planStorage } from "../../../components/storage/plan";
 import { renderSpecification } from "../../../components/storage/render";
 import type { Host, Site } from "../../../inventory/site";
 import { ancestors, difference } from "../../support/graph";
@@ -46,6 +47,9 @@ test("two storage hosts have a gateway, with memory for it, behind every balance
     ],
   });
 });
+
+test("buckets can be made in any region", () =>
+  expect(planStorage(small)!.config["global/rgw_relaxed_region_enforcement"]).toBe("true"));
 
 // Broken by: a balancer that takes the port on which the gateway of the same host listens.
 test("a balancer with a gateway of its own leaves the port to that", () => {

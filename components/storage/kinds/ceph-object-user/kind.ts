@@ -31,7 +31,11 @@ const usual = {
 };
 
 type Found = Readonly<Record<string, unknown>> & {
-  readonly keys: readonly { readonly access_key: string; readonly secret_key: string }[];
+  readonly keys: readonly {
+    readonly access_key: string;
+    readonly secret_key: string;
+    readonly active: boolean;
+  }[];
 };
 
 /** What somebody has changed. Ceph leaves out `system` and `admin` unless they are set. */
@@ -42,7 +46,11 @@ function changedSettings(found: Found): string[] {
     if (isDeepStrictEqual(live, wish)) return [];
     return [typeof live === "object" ? name : `${name} ${String(live)}`];
   });
-  return [...changed, ...(found.keys.length > 1 ? [`${found.keys.length} keys`] : [])];
+  return [
+    ...changed,
+    ...(found.keys.every(({ active }) => active) ? [] : ["inactive key"]),
+    ...(found.keys.length > 1 ? [`${found.keys.length} keys`] : []),
+  ];
 }
 
 /** Hosts with a gateway, according to the monitors. */
@@ -83,7 +91,8 @@ async function ask(reader: Reader, via: HostAccess, user: string): Promise<Said>
 
 const put = (session: Session, inputs: CephObjectUserInputs) => {
   const { user, accessKey, secretKey } = inputs;
-  const keys = [{ user, access_key: accessKey, secret_key: secretKey }];
+  // From Ceph 19 on, a key is inactive unless it says otherwise.
+  const keys = [{ user, access_key: accessKey, secret_key: secretKey, active: true }];
   return run(session, inputs, "put", JSON.stringify({ ...usual, keys }));
 };
 

@@ -61,7 +61,11 @@ def read():
     """Prints its properties, or null without such a user. Keys leave the host only as hashes."""
     found = properties()
     if found is not None:
-        found["keys"] = [{name: sha(key[name]) for name in ("access_key", "secret_key")} for key in found["keys"]]
+        found["keys"] = [
+            # Before Ceph 19, all keys are active, and none says so.
+            {"active": key.get("active", True), **{name: sha(key[name]) for name in ("access_key", "secret_key")}}
+            for key in found["keys"]
+        ]
     print(json.dumps(found))
 
 

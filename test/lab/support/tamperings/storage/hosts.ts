@@ -46,6 +46,13 @@ export const storageHostTamperings: readonly Tampering[] = [
     proof: { command: `grep -c ' croft-ceph$' ${keys}`, prints: "1" },
   },
   {
+    title: "the daemons' user removed",
+    host: "node1",
+    command: "userdel --force croft-ceph 2>/dev/null",
+    rows: [row("croft:storage:CephImage", "storage-node1", "user")],
+    proof: { command: "getent passwd 167 | cut -d: -f1,4", prints: "croft-ceph:167" },
+  },
+  {
     title: "the daemons' image under another name",
     host: "node3",
     command: "podman untag $(podman image ls --format '{{.Repository}}:{{.Tag}}' | grep ceph/ceph)",
