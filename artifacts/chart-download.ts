@@ -1,7 +1,7 @@
 import { parse } from "yaml";
 import type { PublishedChart } from "../inventory/published-chart";
 import { chartOnMirror, sha256Of, type WantedChart } from "./charts";
-import { askRegistry } from "./registry-digest";
+import { askRegistry, registryAt } from "./registry-digest";
 
 /**
  * The .tgz of a published chart, from the site's mirror if it holds it, else from the chart's registry or repository.
@@ -39,7 +39,7 @@ async function fromRegistry({ url, version }: PublishedChart): Promise<Buffer> {
   const { host, hostname, pathname } = new URL(url.replace(/^oci:/, "http:"));
   // As other clients do: a registry on the workstation itself needs no TLS.
   const scheme = /^(localhost|127\..*|\[::1\])$/.test(hostname) ? "http" : "https";
-  const base = `${scheme}://${host}/v2${pathname}`;
+  const base = `${scheme}://${registryAt(host)}/v2${pathname}`;
   const get = async (path: string, accept: string) => {
     const response = await askRegistry(`${base}/${path}`, { headers: { accept } }, fetch);
     return answered(response, `${base}/${path}`);

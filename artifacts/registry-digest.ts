@@ -12,6 +12,11 @@ export function splitReference(reference: string): {
   return { host, repository, tag };
 }
 
+/** Who serves what is named after this host. Docker Hub's images and charts are named after its website. */
+export function registryAt(host: string): string {
+  return host === "docker.io" ? "registry-1.docker.io" : host;
+}
+
 /** URL where a registry issues tokens, from its WWW-Authenticate header. */
 export function tokenUrl(challenge: string): string | undefined {
   const words = Object.fromEntries(
@@ -50,9 +55,7 @@ export async function askRegistry(url: string, init: RequestInit, ask: Fetch): P
  */
 export async function registryDigest(reference: string, ask: Fetch = fetch): Promise<string> {
   const { host, repository, tag } = splitReference(reference);
-  // Docker Hub's images are named after its website.
-  const registry = host === "docker.io" ? "registry-1.docker.io" : host;
-  const url = `https://${registry}/v2/${repository}/manifests/${tag}`;
+  const url = `https://${registryAt(host)}/v2/${repository}/manifests/${tag}`;
   const response = await askRegistry(url, { method: "HEAD", headers: { accept } }, ask);
   const digest = response.headers.get("docker-content-digest") ?? "";
   if (!response.ok || !/^sha256:[0-9a-f]{64}$/.test(digest))

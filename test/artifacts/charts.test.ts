@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { downloadChart } from "../../artifacts/chart-download";
 import { chartRow, chartsIn, keepCharts, sha256Of } from "../../artifacts/charts";
 import { chartFaults } from "../../components/releases/artifacts";
@@ -56,6 +56,17 @@ test.each([
 ])("a chart comes from %s", async (_, url, version) =>
   expect(await downloadChart({ url: here(url), version })).toEqual(chart),
 );
+
+test("a chart of Docker Hub comes from its registry, and not from its website", async () => {
+  const asked = vi.spyOn(globalThis, "fetch").mockResolvedValue(new Response("", { status: 404 }));
+  onTestFinished(() => asked.mockRestore());
+  await expect(
+    downloadChart({ url: "oci://docker.io/some/wiki", version: "1.2.3" }),
+  ).rejects.toThrow("HTTP 404");
+  expect(asked.mock.calls.map(([url]) => url)).toEqual([
+    "https://registry-1.docker.io/v2/some/wiki/manifests/1.2.3",
+  ]);
+});
 
 test("a chart whose registry is gone comes from the site's mirror", async () => {
   const wanted = { url: "oci://gone.example/charts/wiki", version: "1.2.3" };
