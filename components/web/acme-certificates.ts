@@ -56,7 +56,7 @@ export class AcmeCertificates extends pulumi.ComponentResource {
         { parent: this, dependsOn: [...ready] },
       );
     });
-    const visits = renderVisits();
+    const visits = renderVisits(plan);
     const inCluster = { parent: this, provider, dependsOn: [args.traefik] };
     const service = new KubernetesService(name, visits.service, inCluster);
     const ingress = new Ingress(name, visits.ingress, { ...inCluster, dependsOn: [service] });

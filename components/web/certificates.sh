@@ -39,11 +39,19 @@ certify() {
   answer_here
   made=$(mktemp -d "$work/croft-certificate.XXXXXX")
   trap 'rm -rf "$made"' EXIT
+  # Debian's lego does not know its version. lego 5 has its options after the command, and keeps accounts in another form.
+  if LEGO_PATH=$made lego run --help | grep -q -e --http.address; then
+    before=run option=--http.address after='' account=$accounts/v5
+    mkdir -p "$account"
+  else
+    before='' option=--http.port after=run account=$accounts
+  fi
   # Only the account stays on the host. Another host makes one of its own.
-  ln -s "$accounts" "$made/accounts"
+  ln -s "$account" "$made/accounts"
   if [ -e "${0%/*}/authority.pem" ]; then export LEGO_CA_CERTIFICATES="${0%/*}/authority.pem"; fi
-  lego --accept-tos --server "$server" --email "$email" --path "$made" \
-    --http --http.port "$listen:$port" --domains "$2" run >/dev/null
+  # lego 5 says on stdout why it has failed.
+  lego $before --accept-tos --server "$server" --email "$email" --path "$made" \
+    --http "$option" "$listen:$port" --domains "$2" $after >&2
   kubectl create secret tls "${1#*/}" --namespace "${1%/*}" --dry-run=client -o yaml \
     --cert "$made/certificates/$2.crt" --key "$made/certificates/$2.key" |
     kubectl label --local -f - -o yaml "$label=yes" |
@@ -78,5 +86,6 @@ while :; do
         if due "$certificate"; then sh "$0" "$secret" "$name" </dev/null || :; fi
       done
   fi
-  sleep 21600
+  # Some authorities certify for one day, which leaves eight hours.
+  sleep 3600
 done

@@ -60,7 +60,10 @@ WantedBy=multi-user.target
  * Lets an ACME server's visit to any page through to the Service, which has no pods: `certificates.sh` says where it leads.
  * @see doc.traefik.io, "Traefik & Kubernetes with Ingress", "Annotations"
  */
-export function renderVisits() {
+export function renderVisits({ pages }: WebPlan) {
+  // The priority of other routes is the length of their rule: 27 more than its name for a page, which must come later, and
+  // at least 91 more for cert-manager's route to one proof, which must come first.
+  const priority = Math.max(90, ...pages.map(({ host }) => host.length + 28));
   const metadata = { name: service, namespace: traefik };
   const backend = { service: { name: service, port: { number: 80 } } };
   const path = { path: "/.well-known/acme-challenge/", pathType: "Prefix", backend };
@@ -72,8 +75,7 @@ export function renderVisits() {
         ...metadata,
         annotations: {
           [`${router}.entrypoints`]: "http",
-          // Otherwise a page with a long name would come first.
-          [`${router}.priority`]: "1000000",
+          [`${router}.priority`]: String(priority),
           // Nobody is behind it most of the time.
           "pulumi.com/skipAwait": "true",
         },

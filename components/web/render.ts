@@ -54,6 +54,8 @@ export function renderTraefik({ front, balancers, acme }: WebPlan, image: string
                 ...(acme === undefined ? [] : ["--entrypoints.http.allowacmebypass=true"]),
                 `--entrypoints.https.address=:${ports.https}`,
                 "--entrypoints.https.http.tls=true",
+                // For a whole request. The default of a minute cuts off the upload of a video.
+                "--entrypoints.https.transport.respondingtimeouts.readtimeout=12h",
                 ...(balancers.length === 0
                   ? []
                   : [`--entrypoints.https.proxyprotocol.trustedips=${balancers.join(",")}`]),
