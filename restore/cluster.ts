@@ -20,6 +20,8 @@ const START =
   BORG +
   shellFile(__dirname, "start-cluster.sh", { BACKUP_HOME: home });
 
+const RESTART = ENVIRONMENT + shellFile(__dirname, "restart-watchers.sh");
+
 /** Brings back the cluster on the one control plane that has its snapshot. `pulumi up` lets the others join again. */
 export async function restoreCluster(
   { stack, at, yes }: Order,
@@ -34,6 +36,7 @@ export async function restoreCluster(
   const members = withRole(site, "control-plane").filter(({ state }) => state === "present");
   say(`The cluster goes back to ${archive.time}: what was changed in it since then is lost.`);
   say(`  It stops on ${members.map(({ name }) => name).join(", ")}, and starts on ${host.name}.`);
+  say("  On every node, the kubelet and all containers with a token for the API restart.");
   say("  What etcd has now is kept in /var/lib/etcd.before-restore.");
   if (!yes && !(await agreed(around))) return false;
   // All of them first: those with the later data would be the majority.
@@ -43,6 +46,28 @@ export async function restoreCluster(
     { text: START, vars: { repository, archive: archive.name } },
     { timeoutSeconds: PATIENCE_SECONDS },
   );
+  const restarted = await restartWatchers(around);
   say(`The cluster is back on ${host.name}. Run \`pulumi up\` now: the others join it again.`);
-  return true;
+  return restarted;
+}
+
+/** A node that fails keeps nobody from the others. @returns whether none did */
+async function restartWatchers({ site, session, say }: Surroundings): Promise<boolean> {
+  const nodes = new Set([...withRole(site, "control-plane"), ...withRole(site, "worker")]);
+  const present = [...nodes].filter(({ state }) => state === "present");
+  const done = await Promise.all(
+    present.map(async (node) => {
+      const vars = { control_plane: node.roles.includes("control-plane") ? "yes" : "no" };
+      try {
+        await session.run(accessOf(node), { text: RESTART, vars });
+        return true;
+      } catch (error) {
+        say(
+          `${node.name} may see no changes of the cluster; reboot it. ${(error as Error).message.trim()}`,
+        );
+        return false;
+      }
+    }),
+  );
+  return done.every(Boolean);
 }

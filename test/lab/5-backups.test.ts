@@ -1,6 +1,6 @@
 /**
  * Backups of the lab's hosts: made, restored, and found again after everything that goes with them has been changed by hand.
- * Not proved here: somebody else's server.
+ * Not proved here: somebody else's server, and a restored cluster with a worker that is no control plane.
  */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -166,8 +166,31 @@ test("a preview tells of backups that are missing", async () => {
   ]);
 });
 
-// Broken by: a member that still had the later data.
-test("the cluster comes back after its data and keys were deleted on all control planes", async () => {
+const nodes = ["node1", "node2", "node3"];
+const kubectl = (words: string) => site.on("workstation", `kubectl ${words}`);
+
+/** Writes a key of no meaning to etcd so many times. @returns the revision after that */
+async function revisionAfter(writes: number): Promise<number> {
+  const curl = `curl -sS --no-progress-meter --cacert ca.crt --cert healthcheck-client.crt --key healthcheck-client.key -d '{"key":"YWdl"}'`;
+  const kv = "https://localhost:2379/v3/kv";
+  const write = writes === 0 ? ":" : `${curl} --parallel '${kv}/put?n=[1-${writes}]' >/dev/null`;
+  const said = await site.on("node1", `cd /etc/kubernetes/pki/etcd; ${write}; ${curl} ${kv}/range`);
+  return Number((JSON.parse(said) as { header: { revision: string } }).header.revision);
+}
+
+/** Makes a Service, which answers on a node only once its kube-proxy has heard of it. */
+async function proxiesSee(name: string): Promise<void> {
+  const expose = `expose deployment visits --name ${name} --port 80 --target-port 8080`;
+  const address = await kubectl(`-n visits ${expose} -o jsonpath={.spec.clusterIP}`);
+  const visit = `curl -s -m 3 -o /dev/null -w '%{http_code}' http://${address}/livez; true`;
+  for (const node of nodes)
+    await eventually(`the Service ${name} on ${node}`, 90, async () =>
+      (await site.on(node, visit)).trim() === "200" ? true : undefined,
+    );
+}
+
+// Broken by: a member that still had the later data; a kube-proxy that waits for the revisions after those it has seen.
+test("the cluster comes back from an old snapshot after its data and keys were deleted on all control planes", async () => {
   const page = await site.output("page");
   const visits = async () => {
     const said = await eventually("the page", 120, () => site.fetch(page));
@@ -175,8 +198,11 @@ test("the cluster comes back after its data and keys were deleted on all control
   };
   await site.on("node1", "systemctl start croft-backup");
   const count = await visits();
-  for (const node of ["node1", "node2", "node3"])
-    await site.on(node, "rm -rf /var/lib/etcd/* /etc/kubernetes");
+  const saved = await revisionAfter(0);
+  const seen = await revisionAfter(10_000);
+  expect(seen - saved).toBeGreaterThan(5000);
+  await proxiesSee("lost");
+  for (const node of nodes) await site.on(node, "rm -rf /var/lib/etcd/* /etc/kubernetes");
   const began = Date.now();
   const done = await restore("--cluster", "--yes");
   expect(done.code, `${done.stdout}\n${done.stderr}`).toBe(0);
@@ -185,5 +211,15 @@ test("the cluster comes back after its data and keys were deleted on all control
   const [first, second] = [restored - began, Date.now() - restored].map((ms) => ms / 1000);
   process.stderr.write(`the cluster was back after ${first} s, and whole after ${second} s more\n`);
   expect(await visits()).toBe(count + 1);
+  expect(await kubectl("-n visits get service lost --ignore-not-found")).toBe("");
+  try {
+    await proxiesSee("later");
+  } finally {
+    await kubectl("-n visits delete service later --ignore-not-found");
+  }
+  // Each node has one, which is gone only when its kubelet has seen that.
+  await kubectl("-n kube-system delete pod -l k8s-app=kube-proxy --timeout=120s");
+  await kubectl("-n kube-system rollout status daemonset/kube-proxy --timeout=120s");
+  expect(await revisionAfter(0), "etcd must not have caught up by itself").toBeLessThan(seen);
   await site.quiet(300);
 }, 3_600_000);

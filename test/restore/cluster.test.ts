@@ -32,9 +32,13 @@ const files = {
   "data/member/snap/db": "later data",
 };
 
-async function said(host: StandInHost, yes: boolean): Promise<string[]> {
+async function said(host: StandInHost, yes: boolean, hosts = smallSite().hosts): Promise<string[]> {
   const lines: string[] = [];
-  const around = { site: smallSite({ backups }), session: host, say: (l: string) => lines.push(l) };
+  const around = {
+    site: smallSite({ backups, hosts }),
+    session: host,
+    say: (l: string) => lines.push(l),
+  };
   const done = await restore({ stack: "home", cluster: true, yes }, around);
   return [...lines, String(done)];
 }
@@ -56,11 +60,46 @@ test("the cluster starts from its snapshot, first as its only member", async () 
   ]);
 });
 
+const withWorker = smallSite().hosts.map((host) =>
+  host.name === "node2" ? { ...host, roles: ["worker" as const] } : host,
+);
+/** A node with two containers, of which `proxy` has a token. */
+const node = (stop: string) => {
+  const crictl = `case $* in
+    *" ps --quiet") echo page proxy ;;
+    *" ps "*) echo 1f ;;
+    *" inspect proxy") echo '"containerPath": "/var/run/secrets/kubernetes.io/serviceaccount",' ;;
+    *" stop "*" p"*) ${stop} ;;
+  esac`;
+  return new StandInHost({ ...programs, crictl }, { ...files, "own/member": "digest" });
+};
+
+// Broken by: leaving them running. They have seen later revisions than the snapshot has.
+test("once the cluster is back, what watches it restarts on every node", async () => {
+  const host = node('echo "stop $8" >>"$host/log"');
+  expect((await said(host, true, withWorker)).at(-1)).toBe("true");
+  expect(host.text("log")!.split("\n").slice(-5, -1)).toEqual([
+    "systemctl start kubelet.service ",
+    "stop proxy",
+    "stop proxy",
+    "systemctl restart kubelet.service ",
+  ]);
+});
+
+test("a node where that fails is named", async () => {
+  expect((await said(node("exit 1"), true, withWorker)).slice(-3)).toEqual([
+    expect.stringMatching(/^node2 may see no changes of the cluster; reboot it\./),
+    expect.stringMatching(/^The cluster is back on node1/),
+    "false",
+  ]);
+});
+
 test("it says what is lost, and does nothing without a yes", async () => {
   const host = new StandInHost(programs, files);
   expect(await said(host, false)).toEqual([
     "The cluster goes back to 2026-11-30 02:13:05: what was changed in it since then is lost.",
     "  It stops on node1, node2, and starts on node1.",
+    "  On every node, the kubelet and all containers with a token for the API restart.",
     "  What etcd has now is kept in /var/lib/etcd.before-restore.",
     "Nothing was changed: there is nobody to ask. Add --yes to restore it.",
     "false",
