@@ -13,9 +13,22 @@ snapshot() {
       --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key snapshot save $data/croft-backup.db &&
     mv $data/croft-backup.db "$HOME/cluster/etcd.db" && cp -r $data/member/wal "$HOME/cluster/"
 }
+configuration=$1
+matic() { borgmatic --config "$configuration" --verbosity 0 --syslog-verbosity -1 "$@"; }
+files() {
+  case $(borgmatic --version) in
+    # Ubuntu 22.04's frees no space by itself, and would read the whole repository every night.
+    1.5.*)
+      matic prune create && matic borg compact || return
+      [ -n "$(find "$HOME/checked" -mtime -30 2>/dev/null)" ] || { matic check && touch "$HOME/checked"; } ;;
+    1.*) matic ;;
+    # A host may lack some of the folders. Earlier versions refuse a configuration that says so.
+    *) matic --no-source-directories-must-exist ;;
+  esac
+}
 saved=yes
 if [ "${cluster-}" = yes ]; then snapshot || saved=no; fi
-borgmatic --config "$1" --verbosity 0 --syslog-verbosity -1 || exit
+files || exit
 [ "$saved" = yes ] || { echo "error: there is no snapshot of the cluster in this backup" >&2; exit 1; }
 touch "$HOME/done"
 # For the node exporter, on a host that has one.

@@ -16,8 +16,9 @@ import {
 import type { HostBackupPlan } from "./plan";
 
 /**
- * In sections, which Debian 12's borgmatic demands and later ones still read.
- * @see borgmatic/config/schema.yaml of borgmatic 1.7.7
+ * In sections, which Debian 12's borgmatic demands and later ones still read. Without `checks`, whose frequency 1.5
+ * refuses: later ones check once a month by themselves.
+ * @see borgmatic/config/schema.yaml of borgmatic 1.5.20, 1.7.7 and 2.1.10
  */
 export function renderBorgmatic(
   { repository, folders, exclude }: HostBackupPlan,
@@ -44,8 +45,6 @@ export function renderBorgmatic(
       keep_weekly: keep.weekly,
       keep_monthly: keep.monthly,
     },
-    // It reads the whole repository.
-    consistency: { checks: [{ name: "repository", frequency: "1 month" }] },
   });
 }
 

@@ -43,6 +43,19 @@ test("a backup that fails is none", async () => {
   expect(host.text("backups/done")).toBeUndefined();
 });
 
+test.each([
+  ["1.5.20", ["prune create", "borg compact", "check", "prune create", "borg compact"]],
+  ["1.7.7", ["", ""]],
+  ["2.1.10", ["--no-source-directories-must-exist", "--no-source-directories-must-exist"]],
+])("two nights with borgmatic %s", async (version, calls) => {
+  const host = new StandInHost({
+    borgmatic: `if [ $1 = --version ]; then echo ${version}; else shift 6; echo "$*" >>"$host/log"; fi`,
+  });
+  await make(host, "no");
+  await make(host, "no");
+  expect(host.text("log")).toBe(`${calls.join("\n")}\n`);
+});
+
 const unit = (cluster: string) => ({ "systemd/croft-backup.service": `cluster=${cluster}\n` });
 const changing = { text: `${BACK_UP_CLUSTER}back_up_cluster` };
 

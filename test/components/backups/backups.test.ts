@@ -161,6 +161,8 @@ test("borgmatic gets the folders, and what to keep", () => {
     location: { repositories: ["/srv/kept/gate2"], source_directories: ["/etc", "/home"] },
     retention: { keep_daily: 7, keep_weekly: 4, keep_monthly: 12 },
   });
+  // borgmatic 1.5 refuses it.
+  expect(renderBorgmatic(gate2!, backups.keep)).not.toContain("frequency");
 });
 
 const datacentre = (of: Site, passphrase?: string) => () =>

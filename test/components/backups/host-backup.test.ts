@@ -122,3 +122,25 @@ test.each([
   await host.run(access, { text: `cd /var/lib/croft/backups && ${text}` });
   expect((await kind.read(host, declared))?.warnings).toEqual(warnings);
 });
+
+test("an older copy of the repository is told, with a command that keeps Borg's counter", async () => {
+  const said =
+    "Cache, or information obtained from the security directory is newer than repository";
+  const journalctl = `case $* in *INVOCATION_ID=1f) echo '${said}' ;; *) echo 'Error running configuration file' ;; esac`;
+  const notes = [
+    ".cache/borg/a/config",
+    ".config/borg/security/a/manifest-timestamp",
+    ".config/borg/security/a/nonce",
+  ].map((path) => `backups/${path}`);
+  const host = new StandInHost(
+    { borg, journalctl, systemctl: '[ "$1" != show ] || echo 1f' },
+    Object.fromEntries(notes.map((path) => [path, "kept"])),
+  );
+  await kind.create(host, declared);
+  const [warning = ""] = (await kind.read(host, declared))!.warnings!;
+  expect(warning).toMatch(/^a: its last backup has failed: its repository is older than the one/);
+  await host.run(access, { text: warning.split("`")[1]! });
+  expect(notes.map((path) => host.text(path))).toEqual([undefined, undefined, "kept"]);
+  const refusing = new StandInHost({ borg: `[ $1 = init ] || { echo '${said}' >&2; exit 2; }` });
+  await expect(kind.create(refusing, declared)).rejects.toThrow(/is older than .* `rm -rf /);
+});

@@ -21,6 +21,7 @@ fi
 if ! said=$(borg list --last 1 "$repository" 2>&1 >/dev/null); then
   case $said in
     *"is incorrect"*) echo "$repository was encrypted with another passphrase; set backupPassphrase to that one" >&2 ;;
+    *"is newer than repository"*) printf '%s\n' "$OLDER" >&2 ;;
     *) printf '%s\n' "$said" >&2 ;;
   esac
   exit 1

@@ -11,7 +11,13 @@ import type { HostBackupInputs } from "./resource";
 const READ =
   BORG + LAST_WORDS + shellFile(__dirname, "read.sh", { BACKUP_UNIT: unit, STATE_NOTE: stateNote });
 
-const APPLY = BORG + shellFile(__dirname, "apply.sh", { SSH_KEY: sshKey });
+/**
+ * Only the owner knows that nobody else has put it there. Borg's other notes stay: one keeps it from encrypting twice with
+ * the same counter.
+ */
+const OLDER = `its repository is older than the one that it knows; if you have put an older copy there, accept it as root on that host with \`rm -rf ${home}/.cache/borg ${home}/.config/borg/security/*/manifest-timestamp && systemctl start ${unit}\``;
+
+const APPLY = BORG + shellFile(__dirname, "apply.sh", { SSH_KEY: sshKey, OLDER });
 
 /** A shared filesystem that does not answer has lost nothing. */
 const LOOK = WITHIN + shellFile(__dirname, "look.sh");
@@ -86,7 +92,9 @@ const withoutState = (host: string) =>
   `${host}: its backups lack the state after the last \`pulumi up\`; add it with \`${command("backup", "state")}\``;
 
 /** What somebody has to know who relies on these backups. */
-function warningsOf(host: string, { newest, since, now, failed }: Answer["facts"]): string[] {
+function warningsOf(host: string, facts: Answer["facts"]): string[] {
+  const { newest, since, now, older } = facts;
+  const failed = older === undefined ? facts["failed"] : OLDER;
   const age = Number(now) - Number(newest ?? since);
   const why = failed === undefined ? "" : `, and the last attempt has failed: ${failed}`;
   if (age > OLD_SECONDS) {

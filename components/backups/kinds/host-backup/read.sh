@@ -8,5 +8,9 @@ if [ -f "$HOME/repository" ]; then
   if [ -f "$STATE_NOTE" ]; then factf state <"$STATE_NOTE"; fi
   fact since "$(stat -c %Y "$HOME/repository")"
   fact now "$(date +%s)"
-  if systemctl -q is-failed "$BACKUP_UNIT"; then fact failed "$(last_words "$BACKUP_UNIT")"; fi
+  if systemctl -q is-failed "$BACKUP_UNIT"; then
+    fact failed "$(last_words "$BACKUP_UNIT")"
+    attempt=$(systemctl show -P InvocationID "$BACKUP_UNIT")
+    if journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$attempt" | grep -q 'is newer than repository'; then fact older yes; fi
+  fi
 fi
