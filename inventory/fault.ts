@@ -23,6 +23,8 @@ export interface Finding {
   readonly reason: string;
   /** The key that a misspelt one was probably meant to be. It is then not reported as missing. */
   readonly meant?: Path;
+  /** It may work on some sites, so the inventory is accepted. @default absent: it is refused */
+  readonly warning?: true;
 }
 
 /** @returns "hosts.nas.disks[0]"; keys that hold a dot or a bracket are quoted */

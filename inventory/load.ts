@@ -18,10 +18,11 @@ export interface SiteFiles {
 
 /**
  * Reads an inventory and looks for the charts it names. Faults name the files as they were given here.
+ * @param warn is given a line for each thing that is accepted but probably does not work
  * @throws InventoryError with all faults at once
  */
-export function loadSite(files: SiteFiles): Site {
-  return readSite(textsOf(files));
+export function loadSite(files: SiteFiles, warn?: (line: string) => void): Site {
+  return readSite(textsOf(files), warn);
 }
 
 /** What there is to read of an inventory. @throws InventoryError if a file cannot be read */

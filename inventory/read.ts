@@ -2,8 +2,10 @@ import { siteOf } from "./build";
 import { crossFindings } from "./checks/all";
 import type { ChartPlace } from "./checks/all";
 import { type Draft, draftOf } from "./draft";
-import { type Fault, inReadingOrder, type Path } from "./fault";
+import { withFittingExamples } from "./examples";
+import { type Fault, type Finding, inReadingOrder, type Path, renderFault } from "./fault";
 import { InventoryError } from "./inventory-error";
+import { withListsMended } from "./lists";
 import { isFromOverlay, overlaid } from "./overlay";
 import { parseYaml } from "./parse";
 import { inventory as schema } from "./schema/inventory";
@@ -22,10 +24,12 @@ export interface Texts {
 
 /**
  * Turns the text of an inventory into a site; pure.
+ * @param warn is given a line for each thing that is accepted but probably does not work
  * @throws InventoryError with all faults at once, in reading order
  */
-export function readSite(texts: Texts): Site {
-  const { source, draft, faults } = examine(texts);
+export function readSite(texts: Texts, warn?: (line: string) => void): Site {
+  const { source, draft, faults, warnings } = examine(texts);
+  for (const warning of warnings) warn?.(renderFault(warning));
   if (faults.length > 0) throw new InventoryError(faults);
   return siteOf(schema.parse(source.value), draft);
 }
@@ -37,6 +41,8 @@ export interface Examination {
   readonly draft: Draft;
   /** In reading order. */
   readonly faults: readonly Fault[];
+  /** What is accepted but probably does not work, in reading order. */
+  readonly warnings: readonly Fault[];
 }
 
 /** @throws InventoryError when a text cannot be read at all */
@@ -46,8 +52,9 @@ export function examine(texts: Texts): Examination {
   // A file that could not be parsed as a whole lacks things that are in it, and faults about those would mislead.
   if (unreadable.length > 0) throw new InventoryError(inReadingOrder(unreadable, files));
 
-  const refused = schemaFindings(source.value);
-  const draft = draftOf(source.value, refused);
+  const meant = withListsMended(source.value);
+  const refused = schemaFindings(meant.value);
+  const draft = draftOf(meant.value, refused);
   const cross = crossFindings(draft, {
     isOverlaid: (path) => isFromOverlay(source, path),
     chartAt: texts.chartAt ?? (() => "chart"),
@@ -55,12 +62,21 @@ export function examine(texts: Texts): Examination {
       text === undefined ? [] : [{ path: JSON.parse(key) as Path, text }],
     ),
   });
-  const faults = [...refused, ...cross].map((finding) => locate(source, finding));
-  return { source, draft, faults: inReadingOrder(faults, files) };
+  const all = [...meant.findings, ...withFittingExamples(refused, draft), ...cross];
+  const located = (findings: readonly Finding[]) =>
+    inReadingOrder(
+      findings.map((finding) => locate(source, finding)),
+      files,
+    );
+  const faults = located(all.filter(({ warning }) => !warning));
+  const warnings = located(all.filter(({ warning }) => warning)).filter(
+    ({ path }) => !faults.some((fault) => fault.path === path),
+  );
+  return { source, draft, faults, warnings };
 }
 
 function sourceOf({ inventory, overlay }: Texts): { source: Source; faults: readonly Fault[] } {
-  const base = parseYaml(inventory, "`site`, `hosts` and `mesh`");
+  const base = parseYaml(inventory, "`site`, `classes`, `hosts` and `mesh`");
   if (overlay === undefined) return base;
   const over = parseYaml(overlay, "one key");
   const faults = [...base.faults, ...over.faults];

@@ -19,6 +19,9 @@ all faults are shown at once, each with its place, what is wrong, and what to wr
 stacks/home.yaml:14:5 hosts.nas.mesh: 10.66.0.1 is already used by hosts.gw; write a free address in 10.66.0.0/24
 \`\`\`
 
+What is allowed but probably does not work, such as a private address that another home has to reach, is a warning of the same
+form in each preview.
+
 An **overlay**, a second file that the environment variable \`CROFT_OVERLAY\` names, is merged over the inventory before it is
 checked: mappings key by key, everything else as a whole. It holds what differs when the same site is reached another way: addresses,
 ports, users, host keys, disks, artifacts. Its entries for hosts that the inventory does not have are ignored. From outside, for

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { command } from "./command";
 import { type Finding, type Path, pathText } from "./fault";
 import { inventory } from "./schema/inventory";
 import { codeOf, onOneLine } from "./one-line";
@@ -31,7 +32,7 @@ function findings(issue: z.core.$ZodIssue): Finding[] {
   const path = issue.path.map((step) => (typeof step === "symbol" ? String(step) : step));
   if (issue.code !== "unrecognized_keys") return [{ path, reason: reason(issue, path) }];
   const around = isMapping(issue.input) ? issue.input : {};
-  return issue.keys.map((key) => unknownKey([...path, key], around[key]));
+  return issue.keys.map((key) => unknownKey([...path, key], around));
 }
 
 /** Quotes of a word processor, which YAML takes for letters. */
@@ -82,7 +83,7 @@ function typeReason(expected: string, input: unknown, path: Path): string {
     case "boolean":
       return "must be true or false";
     case "array":
-      return "must be a list; put each entry on its own line, after a hyphen and a space";
+      return `must be a list; ${instead(path)}`;
     default:
       return `must be a mapping; ${
         typeof input === "string" && /^[a-z][\w-]*:(?!\/\/)\S/i.test(input)
@@ -101,15 +102,20 @@ function instead(path: Path): string {
   const key = path.at(-1);
   if (typeof key === "number") {
     const list = metaAt(path.slice(0, -1)).examples?.[0];
-    return Array.isArray(list) ? `write a line like \`- ${onOneLine(list[0])}\`` : "write a value";
+    return Array.isArray(list) ? `write one like ${onOneLine(list[0])}` : "write a value";
   }
   if (example === undefined || key === undefined) return below(schemaAt(path));
-  return `write a line like \`${key}: ${onOneLine(example)}\``;
+  const then =
+    pathText(path) === "hosts"
+      ? `, then fetch its key with \`${command("trust", "--stack STACK")}\``
+      : "";
+  return `write a line like \`${key}: ${onOneLine(example)}\`${then}`;
 }
 
 function below(schema: z.ZodType | undefined): string {
   if (schema instanceof z.ZodObject)
-    return `write its fields indented below it (${Object.keys(schema.shape).join(", ")})`;
+    return `write its fields between { and } (${Object.keys(schema.shape).join(", ")})`;
+  if (schema instanceof z.ZodArray) return "write its entries between [ and ]";
   return schema instanceof z.ZodRecord
     ? "write indented `name: value` lines below it"
     : "write a value";
@@ -119,6 +125,8 @@ function below(schema: z.ZodType | undefined): string {
 function isOptional(path: Path): boolean {
   // Optional in the schema, because they may be written elsewhere, but required.
   if (["architecture", "hostKey"].includes(String(path.at(-1)))) return false;
+  // Other lines depend on these.
+  if (["hosts", "classes"].includes(String(path[0])) && path.length <= 2) return false;
   const around = schemaAt(path.slice(0, -1));
   return (
     schemaAt(path, false) instanceof z.ZodOptional ||

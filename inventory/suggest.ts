@@ -3,16 +3,31 @@ import { shown } from "./one-line";
 /** Words that resemble a known one and mean something else: a 32-bit architecture, or the opposite of offline. */
 const ownWords = ["armel", "armhf", "armv6", "armv7", "online"];
 
+/** What `uname -m` and other tools call the same thing. */
+const synonyms = new Map([
+  ["x86_64", "amd64"],
+  ["aarch64", "arm64"],
+  ["master", "control-plane"],
+]);
+
 /** The known word that was probably meant: at most two letters are wrong, and less than half of the word. */
 export function suggest(word: string, known: readonly string[]): string | undefined {
   if (ownWords.includes(word.toLowerCase())) return undefined;
+  const same = synonyms.get(word.toLowerCase());
+  if (same !== undefined && known.includes(same)) return same;
+  // Of two that are as near, the one with the same letters: "amr64" is arm64.
+  const letters = (text: string) => [...text.toLowerCase()].sort().join("");
+  const differs = (candidate: string) => Number(letters(candidate) !== letters(word));
   const near = known
     // Otherwise, a very long key would be compared with every word.
     .filter(({ length }) => Math.abs(length - word.length) <= 2)
     .map((candidate) => ({ candidate, distance: distance(word, candidate) }))
     .filter(({ candidate, distance: d }) => d <= 2 && d * 2 < candidate.length)
     .sort(
-      (one, other) => one.distance - other.distance || (one.candidate < other.candidate ? -1 : 1),
+      (one, other) =>
+        one.distance - other.distance ||
+        differs(one.candidate) - differs(other.candidate) ||
+        (one.candidate < other.candidate ? -1 : 1),
     );
   return near[0]?.candidate;
 }

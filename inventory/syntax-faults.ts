@@ -1,6 +1,6 @@
 import { type Document, visit, type YAMLError } from "yaml";
 import { codeOf } from "./one-line";
-import { isQuote, words } from "./syntax-words";
+import { isQuote, noEntry, words } from "./syntax-words";
 
 /** An error in YAML syntax, in words for a person. */
 export interface SyntaxFault {
@@ -13,7 +13,7 @@ export interface SyntaxFault {
 
 /** The syntax errors of a text, without those that only follow from another. */
 export function syntaxFaults(document: Document.Parsed, text: string): SyntaxFault[] {
-  const first = oddSpace(document, text) ?? indentedStart(document, text);
+  const first = oddSpace(document, text) ?? indentedStart(document, text) ?? title(document, text);
   if (first !== undefined) return [first];
   return worthTelling([...document.errors, ...document.warnings]).map((error) => ({
     offset: openQuote(document, error) ?? error.pos[0],
@@ -51,6 +51,13 @@ function indentedStart(document: Document.Parsed, text: string): SyntaxFault | u
   if (text.charAt(error.pos[0] - 1) !== "\n") return undefined;
   const reason = "this line is indented, but the keys after it are not; remove its leading spaces";
   return { offset: before.length - start.length, wholeLine: true, reason };
+}
+
+/** A title above the first key is read as the whole document, and the library blames what follows it. */
+function title({ errors }: Document.Parsed, text: string): SyntaxFault | undefined {
+  const [all = "", line] = /^(?:(?:---|[ \t]*(?:#.*)?)\r?\n)*([\p{L}\d=].*)/u.exec(text) ?? [];
+  if (errors.length === 0 || line === undefined || /:(\s|$)/.test(line)) return undefined;
+  return { offset: all.length - line.length, wholeLine: true, reason: noEntry };
 }
 
 /** Where a quote was opened that is never closed. The library reports where its text ends, which may be far below. */

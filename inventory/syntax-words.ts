@@ -4,6 +4,9 @@ import { noTags, tooDeep } from "./walk";
 export const noDirectives =
   "lines that begin with % are not supported; remove this one (the file is read as YAML 1.2)";
 
+export const noEntry =
+  "this line is not `name: value`; write a colon and a plain space after a name, or # before a remark";
+
 export function isQuote(message: string): boolean {
   return /^Missing closing .quote$/.test(message);
 }
@@ -22,7 +25,7 @@ export function words({ code, message }: YAMLError): string {
     case "RESOURCE_EXHAUSTION":
       return tooDeep;
     case "MULTILINE_IMPLICIT_KEY":
-      return "this line is not `name: value`; write a colon and a plain space after the name, or remove the line";
+      return noEntry;
     case "BLOCK_AS_IMPLICIT_KEY":
       return "a second `name: value` begins on this line; put it on its own line, or put the value in quotes";
     case "BLOCK_IN_FLOW":

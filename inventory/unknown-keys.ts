@@ -3,10 +3,10 @@ import { type Finding, type Path, pathText } from "./fault";
 import { inventory } from "./schema/inventory";
 import { schemaAt, shapeAt } from "./schema-at";
 import { isMapping } from "./source";
-import { didYouMean, suggest } from "./suggest";
+import { suggest } from "./suggest";
 
-/** A finding for an unknown key, with the key that was probably meant. @param value the key's value */
-export function unknownKey(path: Path, value: unknown): Finding {
+/** A finding for an unknown key, with the key that was probably meant. @param mapping the one that has the key */
+export function unknownKey(path: Path, mapping: Readonly<Record<string, unknown>>): Finding {
   const around = path.slice(0, -1);
   const key = String(path.at(-1));
   const known = Object.keys(shapeAt(around) ?? {});
@@ -17,23 +17,35 @@ export function unknownKey(path: Path, value: unknown): Finding {
   }
   if (path[0] === "releases" && path.length === 3 && ofRepositories.includes(key)) {
     const reason =
-      "is unknown here; write the repository's URL and the chart's name after `chart:`, like https://charts.example.org/wiki";
+      "is unknown here; remove it, and write the repository's URL and the chart's name together, like `chart: https://charts.example.org/wiki` and `version: 1.2.3`";
     return { path, reason };
   }
-  return (
-    tooFarIn(path, value) ?? {
-      path,
-      reason: `is unknown${suggest(key, known) === undefined ? " here" : ""}; ${didYouMean(key, known)}`,
-      ...meantBy(around, suggest(key, known)),
-    }
-  );
+  const outside = tooFarIn(path, mapping[key]);
+  if (outside !== undefined) return outside;
+  const absent = known.filter((other) => !Object.hasOwn(mapping, other));
+  const meant = suggest(key, absent) ?? byValue(path, mapping[key], absent);
+  return meant === undefined
+    ? { path, reason: `is unknown here; remove it (known here: ${known.sort().join(", ")})` }
+    : { path, reason: `is unknown; did you mean ${meant}?`, meant: [...around, meant] };
 }
 
 /** Where other tools have a repository's URL. */
 const ofRepositories = ["repo", "repository"];
 
-function meantBy(around: Path, key: string | undefined): Pick<Finding, "meant"> {
-  return key === undefined ? {} : { meant: [...around, key] };
+/**
+ * The only absent key that takes the value, if more speaks for it: it is required (`ip` for `address`), ends like the
+ * written one (`mtu` for `linkMtu`), or is a whole section (`k8s` for `kubernetes`).
+ */
+function byValue(path: Path, value: unknown, absent: readonly string[]): string | undefined {
+  const written = String(path.at(-1)).toLowerCase();
+  const isSection = path.length === 1 && isMapping(value);
+  const [only, second] = absent.filter((key) => {
+    const schema = schemaAt([...path.slice(0, -1), key], false);
+    const likely =
+      isSection || !(schema instanceof z.ZodOptional) || key.toLowerCase().endsWith(written);
+    return likely && schema?.safeParse(value).success;
+  });
+  return second === undefined ? only : undefined;
 }
 
 /** If the key is valid at an outer level, a finding that names the nearest one. */

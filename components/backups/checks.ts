@@ -1,7 +1,8 @@
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
-import { didYouMean } from "../../inventory/suggest";
+import { ownValue } from "../../inventory/source";
+import { didYouMean, suggest } from "../../inventory/suggest";
 import { isWithin } from "../../inventory/checks/mounts";
 import { defaults, folderOf, isUrl, type OwnFolder } from "./words";
 
@@ -12,7 +13,12 @@ export function backupsFindings(draft: Draft): Finding[] {
   if (repositories !== undefined) return repositoriesFindings(draft);
   if (to === undefined) {
     if (["to", "repositories"].some((field) => draft.isRefused(["backups", field]))) return [];
-    return [{ path: ["backups"], reason: "lacks `to`; add it like `to: nas:/srv/backups`" }];
+    // An only host would back up to itself.
+    const example =
+      draft.hosts.length > 1
+        ? `\`to: ${exampleHost(draft)}:/srv/backups\``
+        : "`to: ssh://u123@box.example.com/./home`, with that server's public key as `hostKey`";
+    return [{ path: ["backups"], reason: `lacks \`to\`; add it like ${example}` }];
   }
   if (/^ssh:\/\/[^/]*\.repo\.borgbase\.com[:/]/.test(to)) {
     const reason = `is one repository at BorgBase, and every host needs its own; in place of \`to\` and \`hostKey\`, write \`repositories: { ${draft.hosts[0]?.name ?? "nas"}: { url: ${to}, hostKey: ... } }\`, with an entry for each host`;
@@ -22,7 +28,8 @@ export function backupsFindings(draft: Draft): Finding[] {
   const wrong = own && (placeFault(draft, own) ?? loopFault(draft, own));
   return [
     ...(wrong === undefined ? [] : [{ path: ["backups", "to"], reason: wrong }]),
-    ...hostKeyFindings(draft, isUrl(to)),
+    // Whether a key is needed depends on how that is mended.
+    ...(wrong === undefined ? hostKeyFindings(draft, isUrl(to)) : []),
   ];
 }
 
@@ -60,23 +67,39 @@ function repositoriesFindings({ inventory, hosts, isRefused }: Draft): Finding[]
   return findings;
 }
 
-/** Why there is no such place on the site. */
-function placeFault(
+function exampleHost({ hosts }: Draft): string {
+  return (hosts.find(({ name }) => name === "nas") ?? hosts[0])?.name ?? "nas";
+}
+
+/** No host is offered unless its name is similar: the backups were meant to be on another machine. */
+function hostFault(
   { inventory, hosts, isRefused }: Draft,
-  { host, folder }: OwnFolder,
+  host: string,
+  folder: string,
 ): string | undefined {
-  if (host !== undefined) {
-    const names = hosts.map(({ name }) => name);
-    return names.includes(host)
-      ? undefined
-      : `there is no host ${shown(host)}; ${didYouMean(host, names)}`;
-  }
+  const names = hosts.map(({ name }) => name);
+  if (names.includes(host) || isRefused(["hosts"]) || isRefused(["hosts", host])) return undefined;
+  const server = (at = host) =>
+    `write ssh://USER@${at.includes(":") ? `[${at}]` : at}${folder}, with your user on that machine, which needs Borg, and its public key as \`hostKey\``;
+  const neighbour = ownValue(inventory.neighbours ?? {}, host);
+  if (neighbour !== undefined)
+    return `${host} is a neighbour, which Croft does not manage; ${server(neighbour.address)}`;
+  const meant = hosts.find(({ address }) => address === host)?.name ?? suggest(host, names);
+  return meant === undefined
+    ? `${shown(host)} is none of the hosts that Croft manages; ${server()}`
+    : `there is no host ${shown(host)}; did you mean ${meant}:${folder}?`;
+}
+
+/** Why there is no such place on the site. */
+function placeFault(draft: Draft, { host, folder }: OwnFolder): string | undefined {
+  if (host !== undefined) return hostFault(draft, host, folder);
+  const { inventory, isRefused } = draft;
   const place = ["storage", "filesystem", "mountPoint"];
   if (place.some((_, n) => isRefused(place.slice(0, n + 1)))) return undefined;
   const mountPoint = inventory.storage?.filesystem?.mountPoint;
   if (mountPoint !== undefined && isWithin(folder, mountPoint)) return undefined;
   const below = mountPoint === undefined ? "" : `, or a folder below ${mountPoint}`;
-  return `${folder} is not on a shared filesystem; write which host has it, like nas:${folder}${below}`;
+  return `${folder} is not on a shared filesystem; write which host has it, like ${exampleHost(draft)}:${folder}${below}`;
 }
 
 /** Why a backup would contain earlier ones, or go with what makes it. That of a whole machine leaves them out. */

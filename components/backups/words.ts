@@ -52,7 +52,7 @@ const sshUrl = /^ssh:\/\/([\w.-]+@)?([\w.-]+|\[[\da-f:]+\])(:\d+)?(\/[\w.~-]+)+$
 const place = (known: (value: string) => boolean, instead: string) =>
   text((value) => {
     if (/^ssh:\/\/[^/]*:[^/]*@/.test(value))
-      return "has a password, but an inventory holds no secrets; hosts log in with keys of their own";
+      return "has a password, but an inventory holds no secrets; remove the password: hosts log in with keys of their own, and need only the server's as `hostKey`";
     return known(value) ? undefined : `${shown(value)} is no place for backups; write ${instead}`;
   });
 

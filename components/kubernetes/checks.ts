@@ -1,6 +1,6 @@
 import { apiPort } from "../../inventory/api-port";
 import { command } from "../../inventory/command";
-import { roleWithoutSection } from "../../inventory/checks/roles";
+import { clusterAdvice, rolesAdvice, roleWithoutSection } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { quoted } from "../../inventory/one-line";
@@ -43,7 +43,7 @@ export function kubernetesNetworks({ inventory: { kubernetes } }: Draft): OwnNet
  */
 export function kubernetesFindings(draft: Draft): Finding[] {
   return [
-    ...roleWithoutSection(draft, ["control-plane", "worker"], "kubernetes"),
+    ...roleWithoutSection(draft, ["control-plane", "worker"], "kubernetes", clusterAdvice(draft)),
     ...withoutControlPlane(draft),
     ...withoutMajority(draft),
     ...wordFindings(draft),
@@ -53,11 +53,11 @@ export function kubernetesFindings(draft: Draft): Finding[] {
   ];
 }
 
-function withoutControlPlane({ inventory, hosts, rolesKnown }: Draft): Finding[] {
+function withoutControlPlane(draft: Draft): Finding[] {
+  const { inventory, hosts, rolesKnown } = draft;
   const has = hosts.some(({ roles }) => roles.includes("control-plane"));
   if (!rolesKnown || has || inventory.kubernetes === undefined) return [];
-  const reason =
-    "no host has the role control-plane; give it to one host, or to three so that any one may fail";
+  const reason = `no host has the role control-plane; give it to one (of three, any one may fail): ${rolesAdvice(draft, ["control-plane"], isNode)}`;
   return [{ path: ["kubernetes"], reason }];
 }
 
@@ -104,7 +104,8 @@ function apiNamesakes({ inventory: { kubernetes, domain = "", ...inventory } }: 
 }
 
 /** Labels and taints of hosts that are not nodes would silently do nothing. */
-function withoutNode({ inventory, hosts, rolesKnown }: Draft): Finding[] {
+function withoutNode(draft: Draft): Finding[] {
+  const { inventory, hosts, rolesKnown } = draft;
   if (!rolesKnown) return [];
   return (["classes", "hosts"] as const).flatMap((section) =>
     Object.entries(inventory[section] ?? {}).flatMap(([name, entry]) => {
@@ -114,11 +115,15 @@ function withoutNode({ inventory, hosts, rolesKnown }: Draft): Finding[] {
       if (its.length === 0 || its.some(isNode)) return [];
       const none =
         section === "hosts" ? `${name} is not a node` : "no host of this class is a node";
+      const join =
+        section === "hosts"
+          ? rolesAdvice(draft, ["worker"], (host) => host.name === name)
+          : "add the role worker to the class";
       return (["labels", "taints"] as const)
         .filter((field) => Object.keys(entry?.[field] ?? []).length > 0)
         .map((field) => ({
           path: [section, name, field],
-          reason: `${none} of the cluster, but only nodes have ${field}; remove them, or add the role worker or control-plane`,
+          reason: `${none} of the cluster, but only nodes have ${field}; remove them${inventory.kubernetes ? `, or ${join}` : ""}`,
         }));
     }),
   );

@@ -27,10 +27,13 @@ export const defaults = {
   containerd: "2.2.0",
 } as const;
 
+/** What messages and the reference offer. */
+export const exampleVersion = "v1.36.8";
+
 function unknownImages(version: string): string | undefined {
   if (clusterImagesOf(version) !== undefined) return undefined;
   const known = Object.keys(kubeadmImages).join(", ");
-  return `${version} needs images that Croft does not know; write a version of ${known}`;
+  return `${version} needs images that Croft does not know; write a version of ${known}, like ${exampleVersion}`;
 }
 
 const movingAddress = text((value) => {
@@ -42,22 +45,22 @@ const movingAddress = text((value) => {
 
 const words = z
   .strictObject({
-    version: version(/^v(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/, "v1.36.8", unknownImages)
+    version: version(/^v(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/, exampleVersion, unknownImages)
       .describe(
         "Version of all Kubernetes programs. To upgrade, one node at a time, write a later patch release or the next minor version.",
       )
-      .meta({ examples: ["v1.36.8"] }),
+      .meta({ examples: [exampleVersion] }),
     containerd: version(/^2(\.(0|[1-9]\d*)){2}$/, "2.3.8")
       .optional()
       .describe(
         "Version of containerd, which runs the containers. Write one that is supported: the default is what sites have that state none.",
       )
       .meta({ default: defaults.containerd, examples: ["2.3.8"] }),
-    podNetwork: network
+    podNetwork: network(defaults.podNetwork)
       .optional()
       .describe("Network of all pods; each node gets a /24 of it (a /64 with IPv6).")
       .meta({ default: defaults.podNetwork }),
-    serviceNetwork: network
+    serviceNetwork: network(defaults.serviceNetwork)
       .optional()
       .describe("Network of the services' virtual addresses.")
       .meta({ default: defaults.serviceNetwork }),

@@ -1,5 +1,6 @@
 import { apiPort } from "../../inventory/api-port";
 import { networkAround } from "../../inventory/checks/networks";
+import { hasPages } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { contains, networkOf, parseAddress, parseNetwork } from "../../inventory/network";
@@ -17,18 +18,15 @@ export function loadBalancerFindings(draft: Draft): Finding[] {
   return [...idleFindings(draft), ...addressFindings(draft)];
 }
 
-/** A control plane has an API server of its own, so what it can pass on are pages, exposed releases and the object storage. */
 function idleFindings({ inventory, hosts, rolesKnown, isRefused }: Draft): Finding[] {
-  const exposed = Object.values(inventory.releases ?? {}).some((release) => release?.expose);
   const refused = isRefused(["web"]) || isRefused(["releases"]) || isRefused(["storage"]);
-  const serves = inventory.web !== undefined || inventory.storage?.objects !== undefined || exposed;
-  if (!rolesKnown || serves || refused) return [];
+  if (!rolesKnown || hasPages(inventory) || refused) return [];
   return hosts
     .filter(({ roles }) => roles.includes("load-balancer") && roles.includes("control-plane"))
     .map((host) => ({
       path: ["hosts", host.name, "roles"],
       reason:
-        "a control plane can only balance pages, and there are none; remove load-balancer, or add a `web` section",
+        "a control plane can only balance pages, and there are none; remove the role load-balancer, or add a `web` section",
     }));
 }
 

@@ -1,5 +1,6 @@
 import type { OwnNetwork } from "../layer";
-import { defaults } from "./words";
+import { type Carrier, defaults } from "./words";
+import type { Surroundings } from "../../inventory/checks/all";
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { isPrivate } from "../../inventory/network";
@@ -12,12 +13,17 @@ export function meshNetworks({ inventory }: Draft): OwnNetwork[] {
 }
 
 /** The mesh's settings, and whether its members can reach each other. */
-export function meshFindings(draft: Draft): Finding[] {
+export function meshFindings(draft: Draft, around: Surroundings): Finding[] {
+  const unrelayed = unrelayedFindings(draft);
   return [
     ...preferenceFindings(draft),
     ...portFindings(draft),
     ...hiddenFindings(draft),
-    ...unrelayedFindings(draft),
+    ...unrelayed,
+    // Both ask for the same line.
+    ...privateWarnings(draft, around).filter(
+      ({ path }) => !unrelayed.some((fault) => fault.path[1] === path[1]),
+    ),
     ...peerFindings(draft),
   ];
 }
@@ -47,15 +53,52 @@ function hiddenFindings({ hosts, inventory }: Draft): Finding[] {
   if (hosts.some(({ behind }) => behind === undefined)) return [];
   const other = hosts.find(({ behind }) => behind !== first.behind);
   if (other === undefined) return [];
-  const ports = { wireguard: "WireGuard's port", tinc: "tinc's port", both: "both ports" };
   return [
     {
       path: ["hosts", other.name, "behind"],
       reason:
         `every host is behind a router, so none can relay between ${first.name} (behind ${first.behind}) and ${other.name} (behind ${other.behind}); ` +
-        `forward ${ports[kind]} to one host, remove its \`behind\` line, and write its router's public name as \`address\`, and the present address as \`ssh\``,
+        forwarding(kind, "one host, remove its `behind` line"),
     },
   ];
+}
+
+/** How a host at home becomes one that all others can connect to. */
+function forwarding(kind: Carrier | "both", to: string): string {
+  const ports = { wireguard: "WireGuard's port", tinc: "tinc's port", both: "both ports" };
+  return `forward ${ports[kind]} to ${to}, and write its router's public name as \`address\`, and the present address as \`ssh\``;
+}
+
+/**
+ * A host behind a router connects to those behind none, and finds no private address of another home. That is no fault,
+ * since its router may stand inside their network, as the routers between an overlay's machines do.
+ */
+function privateWarnings(
+  { hosts, inventory, isRefused }: Draft,
+  { isOverlaid }: Surroundings,
+): Finding[] {
+  const { kind } = inventory.mesh ?? {};
+  const open = hosts.filter(
+    ({ name, behind }) => behind === undefined && !isRefused(["hosts", name, "behind"]),
+  );
+  if (kind === undefined || open.length === hosts.length) return [];
+  const unreached = open.filter(
+    ({ name, address = "" }) => isPrivate(address) && !isOverlaid(["hosts", name, "address"]),
+  );
+  const relay = open.find((host) => !unreached.includes(host)) ?? unreached[0];
+  const router = hosts.find(({ behind }) => behind !== undefined)?.behind ?? "home";
+  // tinc finds a way through any host that both reach.
+  return unreached
+    .filter((host) => kind !== "tinc" || host === relay)
+    .map((host) => ({
+      path: ["hosts", host.name, "address"],
+      reason:
+        `${host.address} is a private address, which hosts behind the router of another home cannot reach; ` +
+        (host === relay
+          ? `${forwarding(kind, host.name)}, or write \`behind: ${router}\` if it is in that home too`
+          : "add your name for this host's router, like `behind: home`"),
+      warning: true,
+    }));
 }
 
 /**

@@ -44,7 +44,7 @@ const words = z
         "With `kind: both` only: which of the two carries the traffic. A host switches to it once all its peers have answered on it.",
       )
       .meta({ default: defaults.prefer }),
-    network: network
+    network: network("10.66.0.0/24")
       .describe(
         "Network of all mesh addresses; it must not overlap the site's other networks. Like them, it must be IPv6 or inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16.",
       )

@@ -22,14 +22,16 @@ const duration = text((value) => {
   return unit === "y" && Number(count) > 100 ? `${value} is too long; write up to 100y` : undefined;
 });
 
+/** What messages and the reference offer. */
+export const exampleWebhook = "https://ntfy.example.org/home?template=alertmanager";
+
 const webhook = text((value) => {
-  const example = "https://ntfy.example.org/home?template=alertmanager";
   // The value may contain a password, so the message does not repeat it.
   if (value.includes("@"))
-    return `has a user or password, but an inventory holds no secrets; write one like ${example}`;
+    return `has a user or password, but an inventory holds no secrets; write one like ${exampleWebhook}`;
   return /^https?:\/\/[^\s/]/.test(value) && !/\s/.test(value) && URL.canParse(value)
     ? undefined
-    : `${shown(value)} is not a web address; write one like ${example}`;
+    : `${shown(value)} is not a web address; write one like ${exampleWebhook}`;
 });
 
 const words = z
@@ -42,9 +44,9 @@ const words = z
       .strictObject({
         webhook: webhook
           .describe(
-            "URL that Alertmanager sends each alert to, as JSON. ntfy makes messages of it with `?template=alertmanager`.",
+            "URL that Alertmanager sends each alert to, as JSON. ntfy makes messages of it with `?template=alertmanager`; Discord, Pushover and Slack do not take it.",
           )
-          .meta({ examples: ["https://ntfy.example.org/home?template=alertmanager"] }),
+          .meta({ examples: [exampleWebhook] }),
       })
       .optional()
       .describe("Where alerts go. Without this, they only show in Prometheus and Alertmanager."),

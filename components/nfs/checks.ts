@@ -13,8 +13,15 @@ export function nfsFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
   const { host, directory, mountPoint } = inventory.nfs ?? {};
   const findings: Finding[] = [];
   const names = hosts.map(({ name }) => name);
-  if (host !== undefined && !names.includes(host) && !isRefused(["hosts"])) {
-    const reason = `there is no host ${shown(host)}; ${didYouMean(host, names)}`;
+  if (
+    host !== undefined &&
+    !names.includes(host) &&
+    !isRefused(["hosts"]) &&
+    !isRefused(["hosts", host])
+  ) {
+    const reason = Object.hasOwn(inventory.neighbours ?? {}, host)
+      ? `${host} is a neighbour, but Croft shares only what a managed host has; write the host that is to keep the files`
+      : `there is no host ${shown(host)}; ${didYouMean(host, names)}`;
     findings.push({ path: ["nfs", "host"], reason });
   }
   for (const [field, path] of Object.entries({ directory, mountPoint })) {

@@ -1,4 +1,5 @@
 import type { ChartPlace, Surroundings } from "../../inventory/checks/all";
+import { rolesAdvice, workerFindings } from "../../inventory/checks/roles";
 import { command } from "../../inventory/command";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
@@ -24,7 +25,7 @@ export function releasesListeners({ inventory }: Draft, host: DraftHost): Listen
 export function releasesFindings(draft: Draft, { chartAt }: Surroundings): Finding[] {
   const releases = Object.entries(draft.inventory.releases ?? {});
   return [
-    ...(releases.length === 0 ? [] : clusterFindings(draft)),
+    ...(releases.length === 0 ? [] : workerFindings(draft, "releases", "releases need a cluster")),
     ...releases.flatMap(([name, release]) => {
       const path: Path = ["releases", name];
       return [
@@ -34,22 +35,6 @@ export function releasesFindings(draft: Draft, { chartAt }: Surroundings): Findi
       ];
     }),
     ...exposeFindings(draft),
-  ];
-}
-
-function clusterFindings({ inventory, hosts, rolesKnown, isRefused }: Draft): Finding[] {
-  if (!("kubernetes" in inventory) && !isRefused(["kubernetes"])) {
-    // In that case the missing section is reported for the host.
-    if (rolesKnown && hosts.some(isNode)) return [];
-    const reason = "releases need a cluster; add a `kubernetes` section, or remove them";
-    return [{ path: ["releases"], reason }];
-  }
-  if (!rolesKnown || hosts.some(({ roles }) => roles.includes("worker"))) return [];
-  return [
-    {
-      path: ["releases"],
-      reason: "no host has the role worker, which releases need; give it to one",
-    },
   ];
 }
 
@@ -167,7 +152,10 @@ function plainTwin(name: string, releases: Releases): string | undefined {
   });
 }
 
-function exposeFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
+function exposeFindings(draft: Draft): Finding[] {
+  const { inventory, hosts, rolesKnown } = draft;
+  // Then `expose` is a fault as a whole, which the checks of `web` report.
+  if ("web" in inventory) return [];
   const balanced = hosts.some(({ roles }) => roles.includes("load-balancer"));
   const users = { balancer: new Map<number, string>(), node: new Map<number, string>() };
   return Object.entries(inventory.releases ?? {}).flatMap(([name, release]) => {
@@ -175,9 +163,10 @@ function exposeFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
     const expose = release?.expose;
     if (expose === undefined) return [];
     const findings: Finding[] = [];
-    if (rolesKnown && !balanced) {
-      const reason =
-        "no host has the role load-balancer, which this needs; give it to one, or remove this";
+    // A balancer would be of no use to a port that was refused.
+    if (rolesKnown && !balanced && expose.port !== undefined) {
+      const advice = rolesAdvice(draft, ["load-balancer"], (host) => !isNode(host));
+      const reason = `no host has the role load-balancer, which this needs; give it to one: ${advice}, or remove this`;
       findings.push({ path, reason });
     }
     const plain = expose.port === 443 && plainTwin(name, inventory.releases ?? {});
@@ -195,7 +184,7 @@ function exposeFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
         else {
           const reason =
             port === 443 && other === name
-              ? "is for port 443 beside port 80; write port: 80, or remove this"
+              ? `is for port 443 beside port 80; ${users.balancer.has(80) ? "" : "write port: 80, or "}remove this`
               : where === "node"
                 ? `${port} is already used by releases.${other}; write another`
                 : `${port} is already used by releases.${other}; write a \`page\` for each of them in place of \`expose\`, and a \`web\` section`;

@@ -35,7 +35,7 @@ const chart = text((value) => {
     return "has a user or password, but an inventory holds no secrets; fetch the chart with `helm pull`, and write the file's path, like charts/wiki-1.0.tgz";
   return /^(oci|https?):\/\/[\w.:[\]-]+(\/\w[\w.-]*)+$/.test(value)
     ? undefined
-    : "is not a chart's URL; write one like oci://registry.example.org/charts/wiki or https://charts.example.org/wiki, which is the repository's URL and the chart's name";
+    : "is not a chart's URL; write one like oci://registry.example.org/charts/wiki or https://charts.example.org/wiki, which is the repository's URL and the chart's name, with its `version`";
 });
 
 const release = z
@@ -54,9 +54,7 @@ const release = z
       .meta({ examples: ["charts/visits", "oci://registry.example.org/charts/wiki"] }),
     version: version(/^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/, "1.2.3")
       .optional()
-      .describe(
-        "Version of a published chart. `npm run artifacts:lock` fetches it and locks its hash.",
-      )
+      .describe("Version of a published chart. `npx croft lock` fetches it and locks its hash.")
       .meta({ examples: ["1.2.3"] }),
     values: z
       .record(z.string(), z.unknown())
@@ -68,7 +66,10 @@ const release = z
       .strictObject({
         port: z
           .literal([80, 443], {
-            error: "the load balancers serve only ports 80 and 443; write one of them",
+            error: ({ input }) =>
+              typeof input === "number"
+                ? "the load balancers pass on only web pages, at ports 80 and 443; for anything else, remove `expose` and give the chart a Service of type NodePort, which answers at its node port on every node"
+                : undefined,
           })
           .describe("80 for plain HTTP, 443 for TLS, which is passed through encrypted.")
           .meta({ examples: [80] }),

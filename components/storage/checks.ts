@@ -1,5 +1,5 @@
-import { defaults } from "./words";
-import { roleWithoutSection } from "../../inventory/checks/roles";
+import { defaults, exampleVersion } from "./words";
+import { rolesAdvice, roleWithoutSection } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
@@ -22,7 +22,7 @@ export function storageListeners({ inventory }: Draft, { roles }: DraftHost): Li
 
 export function storageFindings(draft: Draft): Finding[] {
   return [
-    ...roleWithoutSection(draft, ["storage"], "storage"),
+    ...roleWithoutSection(draft, ["storage"], "storage", sectionAdvice(draft)),
     ...diskFindings(draft),
     ...replicaFindings(draft),
     ...standstillFindings(draft),
@@ -31,6 +31,15 @@ export function storageFindings(draft: Draft): Finding[] {
     ...userFindings(draft),
     ...eraseFindings(draft),
   ];
+}
+
+function sectionAdvice({ hosts }: Draft): string {
+  const stores = hosts.filter(({ roles }) => roles.includes("storage"));
+  const replicas = Math.min(stores.length, defaults.replicas);
+  const add = `add \`storage: { version: ${exampleVersion}, replicas: ${replicas}, filesystem: { mountPoint: /srv/home } }\``;
+  return stores.every(({ disks }) => disks.length > 0)
+    ? add
+    : `${add} and the \`disks\` of each such host, or remove the role`;
 }
 
 /** An entry that matches nothing would make people believe that it protects or allows something. */
@@ -46,7 +55,8 @@ function eraseFindings({ inventory, hosts }: Draft): Finding[] {
   });
 }
 
-function diskFindings({ hosts, inventory, rolesKnown, isRefused }: Draft): Finding[] {
+function diskFindings(draft: Draft): Finding[] {
+  const { hosts, inventory, rolesKnown, isRefused } = draft;
   return hosts.flatMap((host) => {
     const path = ["hosts", host.name, "disks"];
     const findings: Finding[] = host.disks.flatMap((disk, index) => {
@@ -63,9 +73,10 @@ function diskFindings({ hosts, inventory, rolesKnown, isRefused }: Draft): Findi
       });
     }
     if (!stores && host.disks.length > 0) {
+      const role = rolesAdvice(draft, ["storage"], (other) => other === host);
       findings.push({
         path,
-        reason: "only hosts with the role storage can have disks; add the role, or remove them",
+        reason: `only hosts with the role storage can have disks; ${inventory.storage ? `${role}, or ` : ""}remove them`,
       });
     }
     return findings;
@@ -87,7 +98,8 @@ function standstillFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] 
     .map(({ name }) => ({ path: ["hosts", name, "state"], reason }));
 }
 
-function replicaFindings({ inventory, hosts, rolesKnown, isRefused }: Draft): Finding[] {
+function replicaFindings(draft: Draft): Finding[] {
+  const { inventory, hosts, rolesKnown, isRefused } = draft;
   const { storage } = inventory;
   const stores = hosts.filter(({ roles }) => roles.includes("storage")).length;
   const replicas = storage?.replicas ?? defaults.replicas;
@@ -98,9 +110,9 @@ function replicaFindings({ inventory, hosts, rolesKnown, isRefused }: Draft): Fi
       path: ["storage", "replicas"],
       reason:
         replicas === 1
-          ? "no host has the role storage to keep the copy; give it to one"
+          ? `no host has the role storage to keep the copy; give it to one, with \`disks\`: ${rolesAdvice(draft, ["storage"], ({ disks }) => disks.length > 0)}`
           : `${replicas} copies need ${replicas} hosts with the role storage, but there ${stores === 1 ? "is 1" : `are ${stores}`}; ` +
-            "add hosts, or write a smaller number",
+            `add such hosts with \`disks\`${stores === 0 ? "" : `, or write \`replicas: ${stores}\``}`,
     },
   ];
 }
@@ -114,7 +126,9 @@ function mountingPeerFindings({ inventory, isRefused }: Draft): Finding[] {
     if (named.indexOf(name) < index)
       return [{ path, reason: `${name} is listed twice; remove one` }];
     if (peers.includes(name)) return [];
-    return [{ path, reason: `there is no peer ${shown(name)}; ${didYouMean(name, peers)}` }];
+    const others = peers.filter((peer) => !named.includes(peer));
+    const advice = others.length === 0 ? "remove it" : didYouMean(name, others);
+    return [{ path, reason: `there is no peer ${shown(name)}; ${advice}` }];
   });
 }
 

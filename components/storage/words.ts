@@ -50,6 +50,9 @@ export const defaults = {
   filesystem: "home",
 } as const;
 
+/** What messages and the reference offer. */
+export const exampleVersion = "18.2.7";
+
 /** The filesystem's metadata servers and its client have the same name. @see cephadm, MDSSpec; Ceph, "User Management" */
 const filesystemName = text((value) => {
   const reason = labelReason(value);
@@ -74,9 +77,9 @@ const directory = z
 
 const words = z
   .strictObject({
-    version: version(/^(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/, "18.2.7")
+    version: version(/^(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/, exampleVersion)
       .describe("Version of all Ceph daemons.")
-      .meta({ examples: ["18.2.7"] }),
+      .meta({ examples: [exampleVersion] }),
     replicas: z
       .int()
       .min(1)

@@ -1,15 +1,20 @@
+import { clusterAdvice } from "../../inventory/checks/roles";
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 
-export function volumesFindings({ inventory, isRefused }: Draft): Finding[] {
+export function volumesFindings(draft: Draft): Finding[] {
+  const { inventory, hosts, isRefused } = draft;
   if (!("volumes" in inventory)) return [];
   const has = (section: string) => section in inventory || isRefused([section]);
-  const lacks = (what: string) => ({
+  const lacks = (what: string, advice: string) => ({
     path: ["volumes"],
-    reason: `there is no ${what} section, which this needs; add one, or remove this`,
+    reason: `there is no ${what} section, which this needs; ${advice}, or remove this`,
   });
+  const nfs = `nfs: { host: ${hosts[0]?.name ?? "node1"}, directory: /srv/share, mountPoint: /srv/home }`;
   return [
-    ...(has("kubernetes") ? [] : [lacks("`kubernetes`")]),
-    ...(has("storage") || has("nfs") ? [] : [lacks("`storage` or `nfs`")]),
+    ...(has("kubernetes") ? [] : [lacks("`kubernetes`", clusterAdvice(draft))]),
+    ...(has("storage") || has("nfs")
+      ? []
+      : [lacks("`storage` or `nfs`", `add one like \`${nfs}\``)]),
   ];
 }

@@ -1,3 +1,4 @@
+import { workerFindings } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
 import { type Listener, tcp } from "../layer";
@@ -14,6 +15,7 @@ const unowned = /(^|\.)(internal|local|localhost|lan|home|home\.arpa|test|invali
 /** What Let's Encrypt needs, and the site's own authority does not. */
 function certificateFindings({ inventory, isRefused }: Draft): Finding[] {
   const { certificates, email, acme, domain = "" } = inventory.web ?? {};
+  const certifiable = acme !== undefined || isRefused(["web", "acme"]) || !unowned.test(domain);
   if (certificates === "own")
     return Object.entries({ email, acme }).flatMap(([field, value]) =>
       value === undefined
@@ -21,13 +23,12 @@ function certificateFindings({ inventory, isRefused }: Draft): Finding[] {
         : [
             {
               path: ["web", field],
-              reason: "is for `certificates: letsencrypt`; write that, or remove this",
+              reason: `is for \`certificates: letsencrypt\`; ${certifiable ? "write that, or " : ""}remove this`,
             },
           ],
     );
-  if (certificates !== "letsencrypt") return [];
-  if (acme !== undefined || isRefused(["web", "acme"]) || !unowned.test(domain)) return [];
-  const reason = `${domain} is unknown outside your network, so Let's Encrypt cannot certify its names; write a domain that you own, or \`certificates: own\``;
+  if (certificates !== "letsencrypt" || certifiable) return [];
+  const reason = `${domain} is unknown outside your network, so Let's Encrypt cannot certify its names; write a domain that you own, or \`certificates: own\`${email ? " without `email`" : ""}`;
   return [{ path: ["web", "domain"], reason }];
 }
 
@@ -44,7 +45,8 @@ export function webFindings(draft: Draft): Finding[] {
         "there is no `web` section, which this needs; add one like `web: { domain: home.internal, certificates: own }`";
       found.push({ path: [...path, "page"], reason });
     }
-    if (expose !== undefined && hasWeb) {
+    // A port that was refused is no web page, and its own fault says how it is reached.
+    if (expose !== undefined && hasWeb && !isRefused([...path, "expose", "port"])) {
       const instead =
         page === undefined
           ? `write \`page: { name: ${name}, service: ${name}, port: 80 }\` instead, with name and port of its Service`
@@ -61,14 +63,11 @@ export function webFindings(draft: Draft): Finding[] {
     } else if (page?.name !== undefined) users.set(page.name, name);
     return found;
   });
-  return [...(hasWeb ? workerFindings(draft) : []), ...certificateFindings(draft), ...findings];
-}
-
-function workerFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
   // With releases, their check reports the same.
-  if (!rolesKnown || Object.keys(inventory.releases ?? {}).length > 0) return [];
-  if (hosts.some(({ roles }) => roles.includes("worker"))) return [];
+  const isAlone = hasWeb && Object.keys(inventory.releases ?? {}).length === 0;
   return [
-    { path: ["web"], reason: "no host has the role worker, which this needs; give it to one" },
+    ...(isAlone ? workerFindings(draft, "web", "pages are for releases in a cluster") : []),
+    ...certificateFindings(draft),
+    ...findings,
   ];
 }

@@ -1,22 +1,38 @@
 import { command } from "../command";
 import type { Draft, DraftHost } from "../draft";
 import { type Finding, type Path, pathText } from "../fault";
-import { shown } from "../one-line";
+import { onOneLine, shown } from "../one-line";
+import { labelLike } from "../schema/texts";
 import { didYouMean } from "../suggest";
 import { inWrittenOrder } from "./order";
 
 /** What a host must state, by itself or through its class. */
 export function hostFindings(draft: Draft): Finding[] {
-  return [...unknownClasses(draft), ...architectureFindings(draft)];
+  const hasClasses = Object.keys(draft.inventory.classes ?? {}).length > 0;
+  return [
+    ...(hasClasses ? unknownClasses(draft) : missingClasses(draft)),
+    ...architectureFindings(draft),
+  ];
+}
+
+/** One fault for all hosts, also for those that name no class yet, or are still to be written. */
+function missingClasses({ inventory, hosts, isRefused }: Draft): Finding[] {
+  const names = hosts.length === 0 ? ["node"] : hosts.map(({ className }) => className ?? "node");
+  const refused = [[], ["classes"], ...names.map((name) => ["classes", name])];
+  if (refused.some(isRefused)) return [];
+  const fields = hosts.some(({ architecture }) => architecture) ? {} : { architecture: "amd64" };
+  const example = onOneLine(Object.fromEntries(names.map((name) => [name, { ...fields }])));
+  const reason = `is ${"classes" in inventory ? "empty" : "missing"}, but every host needs a class; write a line like \`classes: ${example}\``;
+  return [{ path: ["classes"], reason }];
 }
 
 function unknownClasses({ inventory, hosts, isRefused }: Draft): Finding[] {
   const classes = Object.keys(inventory.classes ?? {});
   return hosts.flatMap(({ name, className, classKnown }): Finding[] => {
     if (className === undefined || classKnown) return [];
-    if (isRefused(["classes"]) || isRefused(["classes", className])) return [];
-    const advice = classes.length === 0 ? "add it under `classes`" : didYouMean(className, classes);
-    const reason = `there is no class ${shown(className)}; ${advice}`;
+    // Then the fault is the class's own.
+    if (isRefused(["classes", className]) || classes.map(labelLike).includes(className)) return [];
+    const reason = `there is no class ${shown(className)}; ${didYouMean(className, classes)}`;
     return [{ path: ["hosts", name, "class"], reason }];
   });
 }

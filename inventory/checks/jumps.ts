@@ -13,12 +13,14 @@ export function jumpFindings({ hosts, inventory, isRefused }: Draft): Finding[] 
     if (jump === undefined) {
       if (isRefused(["hosts", host.jump])) return [];
       if (Object.hasOwn(inventory.peers ?? {}, host.jump))
-        return finding(`${shown(host.jump)} is a peer; a jump host must be a managed host`);
+        return finding(
+          `${shown(host.jump)} is a peer, but a jump host must be managed; write the host to connect through, or remove the line`,
+        );
       // Hosts behind the same unknown one are no way to it.
       const others = hosts.filter(({ name, jump }) => name !== host.name && jump !== host.jump);
       const advice =
         others.length === 0
-          ? "a jump host must be a managed host: add it under `hosts`"
+          ? "a jump host must be a managed host: add it under `hosts`, and write its name here"
           : didYouMean(
               host.jump,
               others.map(({ name }) => name),

@@ -10,8 +10,8 @@ const groupNames = ["ip6-allnodes", "ip6-allrouters"];
 export function nameFindings({ inventory }: Draft): Finding[] {
   const sections = ["classes", "hosts", "peers", "neighbours", "releases"] as const;
   const findings = sections.flatMap((section) =>
-    Object.keys(inventory[section] ?? {}).flatMap((name): Finding[] => {
-      const reason = labelReason(name) ?? numberReason(name) ?? lengthReason(section, name);
+    Object.keys(inventory[section] ?? {}).flatMap((name, _, names): Finding[] => {
+      const reason = labelReason(name, names) ?? numberReason(name) ?? lengthReason(section, name);
       return reason === undefined ? [] : [{ path: [section, name], reason }];
     }),
   );

@@ -6,6 +6,7 @@ import {
   contains,
   isOwn,
   type Network,
+  networkOf,
   overlap,
   parseAddress,
   parseNetwork,
@@ -17,6 +18,8 @@ interface Named {
   readonly label: string;
   readonly text: string;
   readonly network: Network;
+  /** Empty if it has no default. */
+  readonly usual: string;
 }
 
 /**
@@ -48,10 +51,11 @@ export function networkAround(draft: Draft, text: string): Named | undefined {
 }
 
 function special(networks: readonly Named[]): Finding[] {
-  return networks.flatMap(({ path, text, network }) => {
+  return networks.flatMap(({ path, text, network, usual }) => {
     const range = specialRange(network);
-    const example = network.address.kind() === "ipv4" ? "10.66.0.0/24" : "fd66::/64";
-    const reason = `${text} overlaps ${range}; write a private network like ${example}`;
+    const example =
+      network.address.kind() === "ipv4" ? `like ${usual || "10.66.0.0/24"}` : "inside fd00::/8";
+    const reason = `${text} overlaps ${range}; write a private network ${example}`;
     return range === undefined ? [] : [{ path, reason }];
   });
 }
@@ -73,7 +77,7 @@ function namedNetworks(draft: Draft): Named[] {
     const network = draft.isRefused(path) ? undefined : parseNetwork(written ?? usual);
     // Otherwise, a person would look for a value that is not in the file.
     const text = written ?? `${usual} (the default)`;
-    return network === undefined ? [] : [{ path, label, text, network }];
+    return network === undefined ? [] : [{ path, label, text, network, usual }];
   });
 }
 
@@ -95,7 +99,7 @@ function families(networks: readonly Named[]): Finding[] {
     .filter((other) => other.network.address.kind() !== first?.network.address.kind())
     .map((other) => ({
       path: other.path,
-      reason: `${other.text} is not the same IP version as ${first?.label} ${first?.text}; write both as IPv4 or both as IPv6`,
+      reason: `${other.text} is not the same IP version as ${first?.label} ${first?.text}; write an ${other.network.address.kind() === "ipv4" ? "IPv6" : "IPv4"} network here too`,
     }));
 }
 
@@ -115,7 +119,7 @@ function localAddresses({ hosts }: Draft, networks: readonly Named[]): Finding[]
     }
     const reason =
       `${first.address} is in ${label} ${text}, so packets to it would be misrouted; write its address on the local ` +
-      `network, or another ${path.join(".")}`;
+      `network, or another ${path.join(".")}${path[0] === "mesh" ? " with mesh addresses in it" : ""}`;
     return [{ path: ["hosts", first.name, "address"], reason }];
   });
 }
@@ -131,8 +135,10 @@ function room({ hosts, rolesKnown }: Draft, networks: readonly Named[]): Finding
   return networks.flatMap(({ path, text, network: { address, prefix } }): Finding[] => {
     const all = bits(address);
     const finding = (reason: string) => [{ path, reason }];
-    const longest = (length: number) => `write a prefix length of at most ${length}`;
-    const shortest = (length: number) => `write a prefix length of at least ${length}`;
+    const like = (length: number) =>
+      `${length}, like ${networkOf(`${address.toString()}/${length}`)}`;
+    const longest = (length: number) => `write a prefix length of at most ${like(length)}`;
+    const shortest = (length: number) => `write a prefix length of at least ${like(length)}`;
     if (path[1] === "serviceNetwork") {
       if (all - prefix > 20)
         return finding(`${text} is larger than the API server accepts; ${shortest(all - 20)}`);

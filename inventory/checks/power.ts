@@ -52,6 +52,8 @@ function sharedFindings(
     if (power?.address === undefined || power.kind === undefined || power.kind === "json")
       return [];
     const { kind, address, outlet, mac } = power;
+    // What tells the hosts apart is missing or refused, which is reported already.
+    if ((kind === "wake-on-lan" && !mac) || (kind === "digital-loggers" && !outlet)) return [];
     const place = JSON.stringify([kind, canonical(address), outlet, mac?.toLowerCase()]);
     const other = seen.get(place);
     if (other === undefined) {

@@ -98,7 +98,7 @@ export const host = z
         "Its address or name for SSH alone, if your workstation has to use another than the mesh. `port` belongs to it.",
       )
       .meta({ examples: ["home.example.org"] }),
-    mesh: ipAddress
+    mesh: ipAddress("10.66.0.1")
       .describe("Its address in the mesh, also used inside the cluster.")
       .meta({ examples: ["10.66.0.11"] }),
     hostKey: hostKey
@@ -140,7 +140,9 @@ export const host = z
 
 export const peer = z
   .strictObject({
-    mesh: ipAddress.describe("Its address in the mesh.").meta({ examples: ["10.66.0.100"] }),
+    mesh: ipAddress("10.66.0.100")
+      .describe("Its address in the mesh.")
+      .meta({ examples: ["10.66.0.100"] }),
     behind: dnsLabel
       .optional()
       .describe(
@@ -154,7 +156,7 @@ export const peer = z
 
 export const neighbour = z
   .strictObject({
-    address: ipAddress
+    address: ipAddress("192.168.1.5")
       .describe(
         "Its fixed address. If it is one of the `peers` too, this may be its address in the mesh.",
       )

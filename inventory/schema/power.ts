@@ -14,11 +14,14 @@ const watts = text((value) =>
     : "is not a path of keys; write them with dots between, like meters.0.power",
 );
 
-const mac = text((value) =>
-  /^[0-9a-f]{2}(:[0-9a-f]{2}){5}$/i.test(value)
-    ? undefined
-    : `${shown(value)} is not a MAC address; write one like 8c:ec:4b:00:1a:2f`,
-);
+const mac = text((value) => {
+  if (/^[0-9a-f]{2}(:[0-9a-f]{2}){5}$/i.test(value)) return undefined;
+  // As Windows, switches and stickers show it.
+  const digits = value.replace(/[-.: ]/g, "");
+  return /^[0-9a-f]{12}$/i.test(digits)
+    ? `${shown(value)} needs colons between its pairs of digits; write ${digits.replace(/..(?!$)/g, "$&:")}`
+    : `${shown(value)} is not a MAC address; write one like 8c:ec:4b:00:1a:2f`;
+});
 
 const user = text((value) =>
   /^[^\s:\p{Cc}]{1,32}$/u.test(value)

@@ -11,10 +11,30 @@ import { networkOf, parseAddress, parseNetwork } from "../network";
 /** RFC 1123: a name that is valid for a host, a Kubernetes object and a Ceph filesystem. */
 export const labelPattern = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
-/** Why a name is not a DNS label, or would not be read as text; undefined if it is valid. */
-export function labelReason(name: string): string | undefined {
-  if (!labelPattern.test(name))
-    return `${quoted(name)} is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)`;
+/** The label that a name comes closest to: "my-nas" for "My_NAS.lan". Undefined if there is none. */
+export function labelLike(name: string): string | undefined {
+  const label = name
+    .normalize("NFKD")
+    .toLowerCase()
+    .replace(/\..*|[\p{M}\p{C}']/gu, "")
+    .replace(/[ _-]+/g, "-")
+    .replace(/^-|-$/g, "");
+  return labelPattern.test(label) && /[a-z]/.test(label) && !otherThanText.test(label)
+    ? label
+    : undefined;
+}
+
+/**
+ * Why a name is not a DNS label, or would not be read as text; undefined if it is valid.
+ * @param taken names that cannot be offered in its place
+ */
+export function labelReason(name: string, taken: readonly string[] = []): string | undefined {
+  if (!labelPattern.test(name)) {
+    const meant = labelLike(name);
+    return meant === undefined || taken.includes(meant)
+      ? `${quoted(name)} is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)`
+      : `${quoted(name)} may have only a-z, digits and inner hyphens; write ${meant} wherever this name stands`;
+  }
   return otherThanText.test(name)
     ? `"${name}" is a boolean, number or date in YAML 1.1, which some programs on the hosts use; choose another name`
     : undefined;
@@ -47,11 +67,12 @@ export function word<const Words extends readonly [string, ...string[]]>(words: 
   });
 }
 
-export const ipAddress = text((value) =>
-  parseAddress(value)
-    ? undefined
-    : `${shown(value)} is not an IP address; ${withoutPrefix(value) ?? "write one like 10.66.0.1"}`,
-);
+export const ipAddress = (example: string) =>
+  text((value) =>
+    parseAddress(value)
+      ? undefined
+      : `${shown(value)} is not an IP address; ${withoutPrefix(value) ?? `write one like ${example}`}`,
+  );
 
 /** What to write in place of an address with a prefix length. */
 function withoutPrefix(value: string): string | undefined {
@@ -92,13 +113,14 @@ function addressReason(value: string): string | undefined {
     : `${shown(value)} is neither an IP address nor a host name; ${withoutPrefix(value) ?? "write one like 192.168.1.11 or nas.lan"}`;
 }
 
-export const network = text((value) => {
-  if (parseNetwork(value)) return undefined;
-  const meant = networkOf(value);
-  return meant === undefined
-    ? `${shown(value)} is not a network; write an address and a prefix length, like 10.66.0.0/24`
-    : `${shown(value)} is an address inside a network; write the network itself, ${meant}`;
-});
+export const network = (example: string) =>
+  text((value) => {
+    if (parseNetwork(value)) return undefined;
+    const meant = networkOf(value);
+    return meant === undefined
+      ? `${shown(value)} is not a network; write an address and a prefix length, like ${example}`
+      : `${shown(value)} is an address inside a network; write the network itself, ${meant}`;
+  });
 
 export const absolutePath = text((value) =>
   /^(\/[^/\p{Cc}]+)+$/u.test(value) && !/\/\.{1,2}(\/|$)/.test(value)

@@ -1,82 +1,62 @@
 /** Every mistake we thought of, with exactly the faults that are reported for it. */
 import { describe, expect, test } from "vitest";
-import { cases as addresses } from "./faults/addresses";
-import { cases as artifacts } from "./faults/artifacts";
-import { cases as backups } from "./faults/backups";
-import { cases as corefile } from "./faults/corefile";
-import { cases as filesystem } from "./faults/filesystem";
-import { cases as hostKeys } from "./faults/host-keys";
-import { cases as hosts } from "./faults/hosts";
-import { cases as jumps } from "./faults/jumps";
-import { cases as keysAndTypes } from "./faults/keys-and-types";
-import { cases as labelsAndTaints } from "./faults/labels-and-taints";
-import { cases as maas } from "./faults/maas";
-import { cases as mesh } from "./faults/mesh";
-import { cases as monitoring } from "./faults/monitoring";
-import { cases as names } from "./faults/names";
-import { cases as networks } from "./faults/networks";
-import { cases as placement } from "./faults/placement";
-import { cases as ports } from "./faults/ports";
-import { cases as power } from "./faults/power";
-import { cases as releases } from "./faults/releases";
-import { cases as roles } from "./faults/roles";
-import { cases as storage } from "./faults/storage";
-import { cases as syntax } from "./faults/syntax";
-import { cases as text } from "./faults/text";
-import { cases as nfs } from "./faults/nfs";
-import { cases as volumes } from "./faults/volumes";
-import { cases as web } from "./faults/web";
-import { pathText } from "../../inventory/fault";
+import { pathText, renderFault } from "../../inventory/fault";
 import { inventories } from "../support/stacks";
+import { subjects } from "./faults/all";
 import { base, faultsOf } from "./support/base";
-import { chartAt, saidOf } from "./support/cases";
+import { answerTo, chartAt, saidOf, textOf, warningsOf } from "./support/cases";
 import { mutated, mutationsOf } from "./support/mutations";
 
-const subjects = [
-  text,
-  syntax,
-  names,
-  keysAndTypes,
-  placement,
-  hosts,
-  hostKeys,
-  addresses,
-  jumps,
-  networks,
-  ports,
-  maas,
-  mesh,
-  roles,
-  labelsAndTaints,
-  corefile,
-  storage,
-  filesystem,
-  releases,
-  nfs,
-  volumes,
-  web,
-  monitoring,
-  power,
-  backups,
-  artifacts,
-];
+/** What a message takes from the schema: an example, a section's fields, the choices or a range. */
+const fromSchema =
+  /(?<=like )`.*?`|(?<=one like |must be one of |must be from ).*?(?=, or remove|$)|(?<=and \} )\(.*\)/;
 
-/** One mutation for each wording that its kind can cause. */
+/** What differs from place to place besides: the slip itself, the word that was meant, other hosts and numbers. */
+const incidental = /^".*?"|(?<=did you mean |hosts\.)[\w-]+|\d+/g;
+
+/**
+ * Each answer's wording once, with the kinds of slip that cause it and the first such answer in full. Then, for each field,
+ * what the wordings take from the schema, and whether they offer to remove it.
+ */
 function slips(): string[] {
-  const seen = new Set<string>();
-  return inventories.flatMap(mutationsOf).flatMap((mutation) => {
-    const { stack, kind, path } = mutation;
-    // These faults name both hosts, so each would count as a new wording.
-    if (stack !== "lab" && kind === "copied from another host") return [];
-    const said = faultsOf(mutated([mutation]));
-    const wording = said.map((line) =>
-      line.replace(/^[^ ]* (".*?"|[^ ])*: /, "").replace(/\d+/g, ""),
+  const wordings = new Map<string, { kinds: Set<string>; first: string[] }>();
+  const fields = new Map<string, Set<string>>();
+  for (const mutation of inventories.flatMap(mutationsOf)) {
+    const { stack, kind, path, meant } = mutation;
+    const said = answerTo(mutated([mutation]));
+    const reasons = said.map(({ reason }) => reason);
+    if (meant) expect.soft(reasons.join(), pathText(path)).toContain(`did you mean ${meant}?`);
+
+    const wording = reasons
+      .map((one) => one.replace(fromSchema, "").replace(incidental, ""))
+      .join();
+    const first = said.map((fault) => renderFault({ ...fault, file: `${stack}.yaml` }));
+    if (!wordings.has(wording)) wordings.set(wording, { kinds: new Set(), first });
+    wordings.get(wording)!.kinds.add(kind);
+
+    const field = pathText(path).replace(
+      /(?<=^(hosts|classes|peers|releases)\.)[\w-]+|(?<=\[)\d+/g,
+      "*",
     );
-    const sort = [kind, ...wording].join("\n");
-    if (seen.has(sort)) return [];
-    seen.add(sort);
-    return [[`-- ${stack}: ${pathText(path)} ${kind}`, ...said].join("\n")];
-  });
+    const taken = fields.get(field) ?? new Set();
+    for (const reason of reasons) {
+      const [part] = fromSchema.exec(reason) ?? [];
+      // Further examples differ only in the site's addresses and classes.
+      const isFurther = part?.startsWith("`") && [...taken].some((one) => one.startsWith("`"));
+      if (part && !isFurther) taken.add(part);
+      if (reason.endsWith("or remove the line")) taken.add("removable");
+    }
+    if (taken.size > 0) fields.set(field, taken);
+  }
+  return [
+    ...[...wordings.values()].map(({ kinds, first }) =>
+      [`-- ${[...kinds].join(", ")}`, ...first].join("\n"),
+    ),
+    [...fields]
+      .map(([field, taken]) => `${field}: ${[...taken].join(" | ")}`)
+      .sort()
+      .join("\n"),
+  ];
 }
 
 test("the base inventory has no faults", () => {
@@ -84,7 +64,10 @@ test("the base inventory has no faults", () => {
 });
 
 describe.each(subjects)("$subject", ({ cases }) => {
-  test.each(cases)("$title", (it) => expect(saidOf(it)).toEqual(it.faults));
+  test.each(cases)("$title", (it) => {
+    expect(saidOf(it)).toEqual(it.faults);
+    if (it.faults.length === 0) expect(warningsOf(textOf(it))).toEqual(it.warnings ?? []);
+  });
 });
 
 // People review the wording as text: `npx vitest run -u` writes the file, and git shows what has changed.

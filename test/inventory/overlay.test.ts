@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { readSite } from "../../inventory/read";
 import { accessOf } from "../../provider/access";
 import { base, edited, faultsOf, hostKey } from "./support/base";
+import { warningsOf } from "./support/cases";
 
 function over(text: string) {
   return { overlay: { file: "overlay.yaml", text } };
@@ -102,8 +103,8 @@ test("faults name the file that has the value, and the inventory's come first", 
       over("hosts:\n  den:\n    address: 192.168.1.300\n    prot: 22\n"),
     ),
   ).toEqual([
-    "site.yaml:52:3 storage.replicas: 4 copies need 4 hosts with the role storage, but there are 3; add hosts, or write a smaller number",
-    "overlay.yaml:3:5 hosts.den.address: 192.168.1.300 is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan",
+    "site.yaml:52:3 storage.replicas: 4 copies need 4 hosts with the role storage, but there are 3; add such hosts with `disks`, or write `replicas: 3`",
+    "overlay.yaml:3:5 hosts.den.address: 192.168.1.300 is neither an IP address nor a host name; write one like 192.168.1.12 or nas.lan",
     "overlay.yaml:4:5 hosts.den.prot: is unknown; did you mean port?",
   ]);
 });
@@ -157,4 +158,14 @@ test("syntax faults of both files are reported together", () => {
     "site.yaml:1:13 site",
     "overlay.yaml:1:8 hosts",
   ]);
+});
+
+test("a private address beside a router is warned of, unless it is the overlay's", () => {
+  const text = edited(
+    [11, 12, 13].map((n) => [`192.168.1.${n}`, `192.168.2.${n}\n    behind: aunt`]),
+  );
+  expect(warningsOf(text)).toEqual([
+    expect.stringContaining("hosts.gw.address: 192.168.1.10 is a private"),
+  ]);
+  expect(warningsOf(text, "hosts: { gw: { address: 10.77.0.10 } }")).toEqual([]);
 });

@@ -5,7 +5,7 @@ export const cases = faultCases("addresses", [
     title: "an address that is none",
     edits: [["192.168.1.10", "192.168.1.256"]],
     faults: [
-      "site.yaml:15:5 hosts.gw.address: 192.168.1.256 is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan",
+      "site.yaml:15:5 hosts.gw.address: 192.168.1.256 is neither an IP address nor a host name; write one like 192.168.1.14 or nas.lan",
     ],
   },
   ...[
@@ -188,14 +188,14 @@ export const cases = faultCases("addresses", [
     title: "a letter among the numbers of an address",
     edits: [["192.168.1.10", "192.168.1.1O"]],
     faults: [
-      "site.yaml:15:5 hosts.gw.address: 192.168.1.1O is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan",
+      "site.yaml:15:5 hosts.gw.address: 192.168.1.1O is neither an IP address nor a host name; write one like 192.168.1.14 or nas.lan",
     ],
   },
   {
     title: "a letter for a number of an address",
     edits: [["192.168.1.10", "192.168.l.10"]],
     faults: [
-      "site.yaml:15:5 hosts.gw.address: 192.168.l.10 is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan",
+      "site.yaml:15:5 hosts.gw.address: 192.168.l.10 is neither an IP address nor a host name; write one like 192.168.1.14 or nas.lan",
     ],
   },
   {
@@ -244,14 +244,14 @@ export const cases = faultCases("addresses", [
     title: "a host in the internet of which nobody said that it faces it",
     edits: [["address: 192.168.1.12", "address: 1.2.3.12"]],
     faults: [
-      "site.yaml:24:3 hosts.den.facing: is missing, but 1.2.3.12 is a public address; write facing: internet for a firewall, or facing: home if something else protects the host",
+      "site.yaml:24:3 hosts.den.facing: is missing, but 1.2.3.12 is a public address; write facing: internet for a firewall (and `behind: home` on the hosts at home), or facing: home if something else protects the host",
     ],
   },
   {
     title: "a host in the internet whose class says misspelt what it faces",
     edits: [
       ["address: 192.168.1.10", "address: 1.2.3.12"],
-      ["    roles: [load-balancer]", "    roles: [load-balancer]\n    faicng: internet"],
+      ["    roles: [load-balancer]", "    roles: [load-balancer]\n    faicng: home"],
     ],
     faults: ["site.yaml:7:5 classes.gate.faicng: is unknown; did you mean facing?"],
   },

@@ -85,13 +85,13 @@ export const cases = faultCases("backups", [
     title: "a server with a password",
     edits: section('{ to: "ssh://u1:secret@box.example.com/./home" }'),
     faults: [
-      "site.yaml:59:12 backups.to: has a password, but an inventory holds no secrets; hosts log in with keys of their own",
+      "site.yaml:59:12 backups.to: has a password, but an inventory holds no secrets; remove the password: hosts log in with keys of their own, and need only the server's as `hostKey`",
     ],
   },
   {
     title: "a host that does not exist",
     edits: section("{ to: nsa:/srv/backups }"),
-    faults: ["site.yaml:59:12 backups.to: there is no host nsa; did you mean nas?"],
+    faults: ["site.yaml:59:12 backups.to: there is no host nsa; did you mean nas:/srv/backups?"],
   },
   {
     title: "a place without a host, and a relative folder",

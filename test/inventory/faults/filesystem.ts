@@ -8,9 +8,16 @@ export const cases = faultCases("the filesystem", [
       ["mountPoint: /srv/home", "mountPoint: /srv/home\n    peers: [laptop, labtop, nas, laptop]"],
     ],
     faults: [
-      "site.yaml:56:21 storage.filesystem.peers[1]: there is no peer labtop; did you mean laptop?",
-      "site.yaml:56:29 storage.filesystem.peers[2]: there is no peer nas; write laptop",
+      "site.yaml:56:21 storage.filesystem.peers[1]: there is no peer labtop; remove it",
+      "site.yaml:56:29 storage.filesystem.peers[2]: there is no peer nas; remove it",
       "site.yaml:56:34 storage.filesystem.peers[3]: laptop is listed twice; remove one",
+    ],
+  },
+  {
+    title: "a misspelt peer",
+    edits: [["mountPoint: /srv/home", "mountPoint: /srv/home\n    peers: [labtop]"]],
+    faults: [
+      "site.yaml:56:13 storage.filesystem.peers[0]: there is no peer labtop; did you mean laptop?",
     ],
   },
   {

@@ -16,7 +16,7 @@ export const cases = faultCases("hosts and classes", [
     title: "a class whose name holds a tab",
     edits: [["  gate:\n", '  "ga\\te":\n']],
     faults: [
-      'site.yaml:4:3 classes."ga\\te": "ga\\te" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
+      'site.yaml:4:3 classes."ga\\te": "ga\\te" may have only a-z, digits and inner hyphens; write gae wherever this name stands',
       'site.yaml:14:5 hosts.gw.class: there is no class gate; did you mean "ga\\te"?',
     ],
   },
@@ -56,9 +56,7 @@ export const cases = faultCases("hosts and classes", [
   {
     title: "an unknown architecture",
     edits: [["  gate:\n    architecture: amd64\n", "  gate:\n    architecture: x86_64\n"]],
-    faults: [
-      'site.yaml:5:5 classes.gate.architecture: "x86_64" is unknown; write one of amd64, arm64',
-    ],
+    faults: ['site.yaml:5:5 classes.gate.architecture: "x86_64" is unknown; did you mean amd64?'],
   },
   {
     title: "a host that contradicts its class's architecture",
@@ -93,8 +91,8 @@ export const cases = faultCases("hosts and classes", [
   },
   {
     title: "a port that is none",
-    edits: [["    address: 192.168.1.12", "    address: 192.168.1.12\n    port: 65536"]],
-    faults: ["site.yaml:27:5 hosts.den.port: must be from 1 to 65535"],
+    edits: [["    address: 192.168.1.10", "    address: 192.168.1.10\n    port: 65536"]],
+    faults: ["site.yaml:16:5 hosts.gw.port: must be from 1 to 65535"],
   },
   {
     title: "a user that is none",
@@ -105,7 +103,8 @@ export const cases = faultCases("hosts and classes", [
     title: "an only host that is empty",
     text: "site: hut\nhosts:\n  pi:\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
     faults: [
-      "site.yaml:3:3 hosts.pi: is empty; write its fields indented below it (class, address, ssh, mesh, hostKey, jump, behind, state, disks, power, architecture, roles, port, user, facing, labels, taints), or remove the line",
+      "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
+      "site.yaml:3:3 hosts.pi: is empty; write its fields between { and } (class, address, ssh, mesh, hostKey, jump, behind, state, disks, power, architecture, roles, port, user, facing, labels, taints)",
     ],
   },
   {
@@ -131,12 +130,17 @@ hosts:
     hostKey: ${hostKey("A")}
 mesh: { kind: wireguard, network: 10.66.0.0/24 }
 `,
-    faults: ["site.yaml:4:5 hosts.gw.class: there is no class gate; add it under `classes`"],
+    faults: [
+      "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { gate: { architecture: amd64 } }`",
+    ],
   },
   {
     title: "no host, and releases that would need one",
     text: "site: home\nhosts: {}\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\nkubernetes: { version: v1.36.2 }\nreleases: { visits: { chart: charts/visits } }\n",
-    faults: ["site.yaml:2:1 hosts: there are no hosts; add at least one"],
+    faults: [
+      "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
+      "site.yaml:2:1 hosts: there are no hosts; add at least one",
+    ],
   },
   {
     title: "a host that contradicts what its class faces",

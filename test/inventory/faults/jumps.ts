@@ -55,13 +55,15 @@ export const cases = faultCases("jump hosts", [
   {
     title: "a jump through a peer, which is no managed host",
     edits: [nas("jump: laptop")],
-    faults: ["site.yaml:21:5 hosts.nas.jump: laptop is a peer; a jump host must be a managed host"],
+    faults: [
+      "site.yaml:21:5 hosts.nas.jump: laptop is a peer, but a jump host must be managed; write the host to connect through, or remove the line",
+    ],
   },
   {
     title: "an unknown jump host for all: none of them is a way to another",
     text: least.replace("mesh: 10.1.0.1", "jump: 192.168.0.119, mesh: 10.1.0.1"),
     faults: [
-      "site.yaml:4:40 hosts.one.jump: there is no host 192.168.0.119; a jump host must be a managed host: add it under `hosts`",
+      "site.yaml:4:40 hosts.one.jump: there is no host 192.168.0.119; a jump host must be a managed host: add it under `hosts`, and write its name here",
     ],
   },
 ]);

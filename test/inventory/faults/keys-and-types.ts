@@ -7,27 +7,27 @@ export const cases = faultCases("keys and types", [
     faults: ["site.yaml:37:1 pears: is unknown; did you mean peers?"],
   },
   {
-    title: "an unknown section like no other",
+    title: "an unknown section that only its content gives away",
     edits: [["peers:", "gadgets:"]],
-    faults: [
-      "site.yaml:37:1 gadgets: is unknown here; write one of artifacts, backups, classes, domain, hosts, kubernetes, maas, mesh, monitoring, neighbours, nfs, peers, releases, site, storage, timeServers, volumes, web",
-    ],
+    faults: ["site.yaml:37:1 gadgets: is unknown; did you mean peers?"],
   },
   {
     title: "an unknown field of a host",
     edits: [["    address: 192.168.1.10", "    address: 192.168.1.10\n    adress6: fd00::1"]],
-    faults: ["site.yaml:16:5 hosts.gw.adress6: is unknown; did you mean address?"],
+    faults: [
+      "site.yaml:16:5 hosts.gw.adress6: is unknown here; remove it (known here: address, architecture, behind, class, disks, facing, hostKey, jump, labels, mesh, port, power, roles, ssh, state, taints, user)",
+    ],
   },
   {
     title: "an unknown field of a class that was meant for roles",
-    edits: [["roles: [control-plane, worker, storage]", "role: [worker]"]],
+    edits: [["roles: [control-plane, worker, storage]", "role: [control-plane, worker, storage]"]],
     faults: ["site.yaml:9:5 classes.node.role: is unknown; did you mean roles?"],
   },
   {
     title: "a field deep down",
     edits: [["replicas: 3", "replicas: 3\n  crush: host"]],
     faults: [
-      "site.yaml:53:3 storage.crush: is unknown here; write one of erase, filesystem, objects, replicas, version",
+      "site.yaml:53:3 storage.crush: is unknown here; remove it (known here: erase, filesystem, objects, replicas, version)",
     ],
   },
   {
@@ -39,20 +39,25 @@ export const cases = faultCases("keys and types", [
     title: "no hosts section",
     text: "site: home\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
     faults: [
-      "site.yaml:1:1 hosts: is missing; write a line like `hosts: { node1: { class: node, address: 192.168.1.11, mesh: 10.66.0.11 } }`",
+      "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
+      "site.yaml:1:1 hosts: is missing; write a line like `hosts: { node1: { class: node, address: 192.168.1.11, mesh: 10.66.0.11 } }`, then fetch its key with `npx croft trust --stack STACK`",
     ],
   },
   {
     title: "hosts left empty",
     text: "site: home\nhosts:\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
     faults: [
-      "site.yaml:2:1 hosts: is empty; write a line like `hosts: { node1: { class: node, address: 192.168.1.11, mesh: 10.66.0.11 } }`",
+      "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
+      "site.yaml:2:1 hosts: is empty; write a line like `hosts: { node1: { class: node, address: 192.168.1.11, mesh: 10.66.0.11 } }`, then fetch its key with `npx croft trust --stack STACK`",
     ],
   },
   {
     title: "no host in it",
     text: "site: home\nhosts: {}\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
-    faults: ["site.yaml:2:1 hosts: there are no hosts; add at least one"],
+    faults: [
+      "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
+      "site.yaml:2:1 hosts: there are no hosts; add at least one",
+    ],
   },
   {
     title: "no mesh",
@@ -65,34 +70,32 @@ export const cases = faultCases("keys and types", [
     title: "no address",
     edits: [["    address: 192.168.1.10\n", ""]],
     faults: [
-      "site.yaml:13:3 hosts.gw.address: is missing; write a line like `address: 192.168.1.11`",
+      "site.yaml:13:3 hosts.gw.address: is missing; write a line like `address: 192.168.1.14`",
     ],
   },
   {
     title: "an address left empty",
     edits: [["address: 192.168.1.10", "address:"]],
     faults: [
-      "site.yaml:15:5 hosts.gw.address: is empty; write a line like `address: 192.168.1.11`",
+      "site.yaml:15:5 hosts.gw.address: is empty; write a line like `address: 192.168.1.14`",
     ],
   },
   {
     title: "no mesh address",
     edits: [["    mesh: 10.66.0.10\n", ""]],
-    faults: ["site.yaml:13:3 hosts.gw.mesh: is missing; write a line like `mesh: 10.66.0.11`"],
+    faults: ["site.yaml:13:3 hosts.gw.mesh: is missing; write a line like `mesh: 10.66.0.14`"],
   },
   {
     title: "a host that is a word",
     edits: [["  laptop:\n    mesh: 10.66.0.100", "  laptop: 10.66.0.100"]],
     faults: [
-      "site.yaml:38:3 peers.laptop: must be a mapping; write its fields indented below it (mesh, behind)",
+      "site.yaml:38:3 peers.laptop: must be a mapping; write its fields between { and } (mesh, behind)",
     ],
   },
   {
     title: "a list that is a word",
     edits: [["roles: [load-balancer]", "roles: load-balancer"]],
-    faults: [
-      "site.yaml:6:5 classes.gate.roles: must be a list; put each entry on its own line, after a hyphen and a space",
-    ],
+    faults: ["site.yaml:6:5 classes.gate.roles: must be a list; write [load-balancer]"],
   },
   {
     title: "text that YAML reads as a number",
@@ -134,7 +137,7 @@ export const cases = faultCases("keys and types", [
     title: "a class that is refused as a whole hides no more",
     edits: [["  gate:\n    architecture: amd64\n    roles: [load-balancer]\n", "  gate: amd64\n"]],
     faults: [
-      "site.yaml:4:3 classes.gate: must be a mapping; write its fields indented below it (architecture, roles, port, user, facing, labels, taints)",
+      "site.yaml:4:3 classes.gate: must be a mapping; write its fields between { and } (architecture, roles, port, user, facing, labels, taints)",
     ],
   },
   {
@@ -146,7 +149,7 @@ export const cases = faultCases("keys and types", [
       ],
     ],
     faults: [
-      "site.yaml:45:1 kubernetes: must be a mapping; write its fields indented below it (version, containerd, podNetwork, serviceNetwork, address, corefile)",
+      "site.yaml:45:1 kubernetes: must be a mapping; write its fields between { and } (version, containerd, podNetwork, serviceNetwork, address, corefile)",
     ],
   },
   {
@@ -159,9 +162,9 @@ export const cases = faultCases("keys and types", [
       ["greeting: hello", "greeting:"],
     ],
     faults: [
-      'site.yaml:1:1 site: "Home" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
+      'site.yaml:1:1 site: "Home" may have only a-z, digits and inner hyphens; write home wherever this name stands',
       "site.yaml:26:5 hosts.den.address: 192.168.1.11 port 22 is already used by hosts.nas; write this host's own address",
-      "site.yaml:43:3 mesh.mtu: is unknown here; write one of kind, linkMtu, network, port, prefer, tincPort",
+      "site.yaml:43:3 mesh.mtu: is unknown here; remove it (known here: kind, linkMtu, network, port, prefer, tincPort)",
       "site.yaml:47:3 kubernetes.version: v1.36 is invalid; write all three numbers, as in v1.36.8",
       "site.yaml:66:7 releases.visits.values.greeting: is empty; write a value, or remove the line",
     ],
@@ -189,7 +192,7 @@ export const cases = faultCases("keys and types", [
     title: "an empty text",
     edits: [["    address: 192.168.1.12", '    address: ""']],
     faults: [
-      'site.yaml:26:5 hosts.den.address: "" is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan',
+      'site.yaml:26:5 hosts.den.address: "" is neither an IP address nor a host name; write one like 192.168.1.12 or nas.lan',
     ],
   },
   {
@@ -216,7 +219,7 @@ export const cases = faultCases("keys and types", [
     title: "an address of the web for a section",
     edits: [["site: home", "site: home\nartifacts: { mirror: http://192.168.1.2 }"]],
     faults: [
-      "site.yaml:2:14 artifacts.mirror: must be a mapping; write its fields indented below it (http, registry)",
+      "site.yaml:2:14 artifacts.mirror: must be a mapping; write its fields between { and } (http, registry)",
     ],
   },
   {

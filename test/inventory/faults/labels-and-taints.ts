@@ -109,8 +109,8 @@ export const cases = faultCases("labels and taints", [
       ],
     ],
     faults: [
-      "site.yaml:7:5 classes.gate.labels: no host of this class is a node of the cluster, but only nodes have labels; remove them, or add the role worker or control-plane",
-      "site.yaml:8:5 classes.gate.taints: no host of this class is a node of the cluster, but only nodes have taints; remove them, or add the role worker or control-plane",
+      "site.yaml:7:5 classes.gate.labels: no host of this class is a node of the cluster, but only nodes have labels; remove them, or add the role worker to the class",
+      "site.yaml:8:5 classes.gate.taints: no host of this class is a node of the cluster, but only nodes have taints; remove them, or add the role worker to the class",
     ],
   },
   {
@@ -129,7 +129,7 @@ export const cases = faultCases("labels and taints", [
     title: "labels of a host that is no node",
     edits: [["address: 192.168.1.10", "address: 192.168.1.10\n    labels: { rack: a }"]],
     faults: [
-      "site.yaml:16:5 hosts.gw.labels: gw is not a node of the cluster, but only nodes have labels; remove them, or add the role worker or control-plane",
+      "site.yaml:16:5 hosts.gw.labels: gw is not a node of the cluster, but only nodes have labels; remove them, or write `roles: [load-balancer, worker]` in classes.gate",
     ],
   },
 ]);

@@ -13,7 +13,7 @@ export const cases = faultCases("monitoring", [
     title: "nobody to monitor",
     edits: [section("{}")],
     faults: [
-      "site.yaml:59:1 monitoring: no host has the role monitoring; give it to one, preferably outside the cluster that it watches",
+      "site.yaml:59:1 monitoring: no host has the role monitoring; give it to one, preferably outside the cluster that it watches: write `roles: [load-balancer, monitoring]` in classes.gate",
     ],
   },
   {
@@ -79,7 +79,7 @@ export const cases = faultCases("monitoring", [
     faults: [
       "site.yaml:22:48 hosts.nas.power.page: belongs to `kind: json`; remove this",
       "site.yaml:29:5 hosts.den.power: lacks `watts`, which `kind: json` needs; add it like `watts: power`",
-      "site.yaml:29:5 hosts.den.power: there is no `monitoring` section, which this needs; add one, or remove this",
+      "site.yaml:29:5 hosts.den.power: there is no `monitoring` section, which this needs; add `monitoring: {}` and write `roles: [load-balancer, monitoring]` in classes.gate, or remove this",
     ],
   },
   {

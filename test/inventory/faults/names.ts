@@ -5,14 +5,14 @@ export const cases = faultCases("names", [
     title: "a host in capitals",
     edits: [["  attic:", "  Attic:"]],
     faults: [
-      'site.yaml:30:3 hosts.Attic: "Attic" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
+      'site.yaml:30:3 hosts.Attic: "Attic" may have only a-z, digits and inner hyphens; write attic wherever this name stands',
     ],
   },
   {
     title: "a peer with a dot",
     edits: [["  laptop:", "  laptop.lan:"]],
     faults: [
-      'site.yaml:38:3 peers."laptop.lan": "laptop.lan" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
+      'site.yaml:38:3 peers."laptop.lan": "laptop.lan" may have only a-z, digits and inner hyphens; write laptop wherever this name stands',
     ],
   },
   {
@@ -26,7 +26,7 @@ export const cases = faultCases("names", [
     title: "a release ending in a hyphen",
     edits: [["  wiki:", "  wiki-:"]],
     faults: [
-      'site.yaml:66:3 releases.wiki-: "wiki-" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
+      'site.yaml:66:3 releases.wiki-: "wiki-" may have only a-z, digits and inner hyphens; write wiki wherever this name stands',
     ],
   },
   {
@@ -36,14 +36,14 @@ export const cases = faultCases("names", [
       ["class: gate", "class: the gate"],
     ],
     faults: [
-      'site.yaml:4:3 classes."the gate": "the gate" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
+      'site.yaml:4:3 classes."the gate": "the gate" may have only a-z, digits and inner hyphens; write the-gate wherever this name stands',
     ],
   },
   {
     title: "a site with an underscore",
     edits: [["site: home", "site: my_home"]],
     faults: [
-      'site.yaml:1:1 site: "my_home" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
+      'site.yaml:1:1 site: "my_home" may have only a-z, digits and inner hyphens; write my-home wherever this name stands',
     ],
   },
   {

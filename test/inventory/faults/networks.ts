@@ -16,14 +16,14 @@ export const cases = faultCases("networks", [
     title: "a network that is none",
     edits: [["10.244.0.0/16", "10.244.0.0"]],
     faults: [
-      "site.yaml:47:3 kubernetes.podNetwork: 10.244.0.0 is not a network; write an address and a prefix length, like 10.66.0.0/24",
+      "site.yaml:47:3 kubernetes.podNetwork: 10.244.0.0 is not a network; write an address and a prefix length, like 10.244.0.0/16",
     ],
   },
   {
     title: "a prefix that is none",
     edits: [["10.244.0.0/16", "10.244.0.0/33"]],
     faults: [
-      "site.yaml:47:3 kubernetes.podNetwork: 10.244.0.0/33 is not a network; write an address and a prefix length, like 10.66.0.0/24",
+      "site.yaml:47:3 kubernetes.podNetwork: 10.244.0.0/33 is not a network; write an address and a prefix length, like 10.244.0.0/16",
     ],
   },
   {
@@ -75,35 +75,35 @@ export const cases = faultCases("networks", [
     title: "a host's address in the mesh",
     edits: [["address: 192.168.1.12", "address: 10.66.0.99"]],
     faults: [
-      "site.yaml:26:5 hosts.den.address: 10.66.0.99 is in the mesh network 10.66.0.0/24, so packets to it would be misrouted; write its address on the local network, or another mesh.network",
+      "site.yaml:26:5 hosts.den.address: 10.66.0.99 is in the mesh network 10.66.0.0/24, so packets to it would be misrouted; write its address on the local network, or another mesh.network with mesh addresses in it",
     ],
   },
   {
     title: "two families",
     edits: [["10.244.0.0/16", "fd44::/48"]],
     faults: [
-      "site.yaml:47:3 kubernetes.podNetwork: fd44::/48 is not the same IP version as the mesh network 10.66.0.0/24; write both as IPv4 or both as IPv6",
+      "site.yaml:47:3 kubernetes.podNetwork: fd44::/48 is not the same IP version as the mesh network 10.66.0.0/24; write an IPv4 network here too",
     ],
   },
   {
     title: "no room for the pods",
     edits: [["10.244.0.0/16", "10.244.0.0/23"]],
     faults: [
-      "site.yaml:47:3 kubernetes.podNetwork: 10.244.0.0/23 has room for 2 nodes, not 3; write a prefix length of at most 22",
+      "site.yaml:47:3 kubernetes.podNetwork: 10.244.0.0/23 has room for 2 nodes, not 3; write a prefix length of at most 22, like 10.244.0.0/22",
     ],
   },
   {
     title: "no room for one node's pods",
     edits: [["10.244.0.0/16", "10.244.0.0/25"]],
     faults: [
-      "site.yaml:47:3 kubernetes.podNetwork: 10.244.0.0/25 has room for 0 nodes, not 3; write a prefix length of at most 22",
+      "site.yaml:47:3 kubernetes.podNetwork: 10.244.0.0/25 has room for 0 nodes, not 3; write a prefix length of at most 22, like 10.244.0.0/22",
     ],
   },
   {
     title: "too many services",
     edits: [["10.96.0.0/16", "100.64.0.0/10"]],
     faults: [
-      "site.yaml:48:3 kubernetes.serviceNetwork: 100.64.0.0/10 is larger than the API server accepts; write a prefix length of at least 12",
+      "site.yaml:48:3 kubernetes.serviceNetwork: 100.64.0.0/10 is larger than the API server accepts; write a prefix length of at least 12, like 100.64.0.0/12",
     ],
   },
   {
@@ -139,35 +139,35 @@ export const cases = faultCases("networks", [
     title: "pods at addresses of groups",
     edits: [["10.244.0.0/16", "224.0.0.0/8"]],
     faults: [
-      "site.yaml:47:3 kubernetes.podNetwork: 224.0.0.0/8 overlaps 224.0.0.0/4 (multicast addresses); write a private network like 10.66.0.0/24",
+      "site.yaml:47:3 kubernetes.podNetwork: 224.0.0.0/8 overlaps 224.0.0.0/4 (multicast addresses); write a private network like 10.244.0.0/16",
     ],
   },
   {
     title: "services on one link",
     edits: [["10.96.0.0/16", "169.254.0.0/16"]],
     faults: [
-      "site.yaml:48:3 kubernetes.serviceNetwork: 169.254.0.0/16 overlaps 169.254.0.0/16 (link-local addresses); write a private network like 10.66.0.0/24",
+      "site.yaml:48:3 kubernetes.serviceNetwork: 169.254.0.0/16 overlaps 169.254.0.0/16 (link-local addresses); write a private network like 10.96.0.0/12",
     ],
   },
   {
     title: "too few services",
     edits: [["10.96.0.0/16", "10.96.0.0/29"]],
     faults: [
-      "site.yaml:48:3 kubernetes.serviceNetwork: 10.96.0.0/29 is smaller than kubeadm accepts; write a prefix length of at most 28",
+      "site.yaml:48:3 kubernetes.serviceNetwork: 10.96.0.0/29 is smaller than kubeadm accepts; write a prefix length of at most 28, like 10.96.0.0/28",
     ],
   },
   {
     title: "more pods than kubeadm counts",
     edits: [...meshOfIPv6, ["10.96.0.0/16", "fd96::/112"], ["10.244.0.0/16", "fd44::/47"]],
     faults: [
-      "site.yaml:47:3 kubernetes.podNetwork: fd44::/47 is larger than kubeadm accepts; write a prefix length of at least 48",
+      "site.yaml:47:3 kubernetes.podNetwork: fd44::/47 is larger than kubeadm accepts; write a prefix length of at least 48, like fd44::/48",
     ],
   },
   {
     title: "a default of the other family",
     edits: [...meshOfIPv6, ["10.96.0.0/16", "fd96::/112"], ["  podNetwork: 10.244.0.0/16\n", ""]],
     faults: [
-      "site.yaml:45:1 kubernetes.podNetwork: 10.244.0.0/16 (the default) is not the same IP version as the mesh network fd66::/64; write both as IPv4 or both as IPv6",
+      "site.yaml:45:1 kubernetes.podNetwork: 10.244.0.0/16 (the default) is not the same IP version as the mesh network fd66::/64; write an IPv6 network here too",
     ],
   },
   {

@@ -78,7 +78,7 @@ export const cases = faultCases("keys in another place", [
     title: "what only looks like another section's",
     edits: [["  replicas: 3\n", "  replicas: 3\n  peers: [laptop]\n"]],
     faults: [
-      "site.yaml:53:3 storage.peers: is unknown here; write one of erase, filesystem, objects, replicas, version",
+      "site.yaml:53:3 storage.peers: is unknown here; remove it (known here: erase, filesystem, objects, replicas, version)",
     ],
   },
   {
@@ -132,7 +132,7 @@ export const cases = faultCases("keys in another place", [
       ],
     ],
     faults: [
-      "site.yaml:16:5 hosts.gw.openSSH: is unknown here; write one of address, architecture, behind, class, disks, facing, hostKey, jump, labels, mesh, port, power, roles, ssh, state, taints, user",
+      "site.yaml:16:5 hosts.gw.openSSH: is unknown here; remove it (known here: address, architecture, behind, class, disks, facing, hostKey, jump, labels, mesh, port, power, roles, ssh, state, taints, user)",
     ],
   },
   {
@@ -146,8 +146,6 @@ export const cases = faultCases("keys in another place", [
   {
     title: "a section by another name, which roles and releases ask for",
     edits: [["\nkubernetes:\n", "\nk8s:\n"]],
-    faults: [
-      "site.yaml:45:1 k8s: is unknown here; write one of artifacts, backups, classes, domain, hosts, kubernetes, maas, mesh, monitoring, neighbours, nfs, peers, releases, site, storage, timeServers, volumes, web",
-    ],
+    faults: ["site.yaml:45:1 k8s: is unknown; did you mean kubernetes?"],
   },
 ]);

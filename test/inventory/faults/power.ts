@@ -33,7 +33,7 @@ export const cases = faultCases("power", [
       power("10.66.0.12", "kind: ipmi, address: 192.168.1.71, user: ADMIN, outlet: 1"),
     ],
     faults: [
-      "site.yaml:17:57 hosts.gw.power.mac: 8c-ec-4b-00-1a-2f is not a MAC address; write one like 8c:ec:4b:00:1a:2f",
+      "site.yaml:17:57 hosts.gw.power.mac: 8c-ec-4b-00-1a-2f needs colons between its pairs of digits; write 8c:ec:4b:00:1a:2f",
       "site.yaml:23:5 hosts.nas.power: lacks `user`, which `kind: digital-loggers` needs; add it like `user: admin`",
       "site.yaml:23:60 hosts.nas.power.outlet: must be from 1 to 64",
       "site.yaml:30:62 hosts.den.power.outlet: belongs to `kind: digital-loggers`; remove this",

@@ -62,15 +62,15 @@ export const cases = faultCases("releases", [
     title: "exposed without a balancer",
     edits: [["roles: [load-balancer]", "roles: []"]],
     faults: [
-      "site.yaml:63:5 releases.visits.expose: no host has the role load-balancer, which this needs; give it to one, or remove this",
-      "site.yaml:68:5 releases.wiki.expose: no host has the role load-balancer, which this needs; give it to one, or remove this",
+      "site.yaml:63:5 releases.visits.expose: no host has the role load-balancer, which this needs; give it to one: write `roles: [load-balancer]` in classes.gate, or remove this",
+      "site.yaml:68:5 releases.wiki.expose: no host has the role load-balancer, which this needs; give it to one: write `roles: [load-balancer]` in classes.gate, or remove this",
     ],
   },
   {
     title: "a port that the balancers do not serve",
     edits: [["port: 443", "port: 8443"]],
     faults: [
-      "site.yaml:68:15 releases.wiki.expose.port: the load balancers serve only ports 80 and 443; write one of them",
+      "site.yaml:68:15 releases.wiki.expose.port: the load balancers pass on only web pages, at ports 80 and 443; for anything else, remove `expose` and give the chart a Service of type NodePort, which answers at its node port on every node",
     ],
   },
   {
@@ -101,7 +101,7 @@ export const cases = faultCases("releases", [
     title: "port 443 beside itself",
     edits: [["nodePort: 30443", "nodePort: 30443, tlsNodePort: 30444"]],
     faults: [
-      "site.yaml:68:43 releases.wiki.expose.tlsNodePort: is for port 443 beside port 80; write port: 80, or remove this",
+      "site.yaml:68:43 releases.wiki.expose.tlsNodePort: is for port 443 beside port 80; remove this",
     ],
   },
   {
@@ -121,7 +121,7 @@ export const cases = faultCases("releases", [
     title: "a namespace in capitals",
     edits: [["namespace: visits", "namespace: Visits"]],
     faults: [
-      'site.yaml:61:5 releases.visits.namespace: "Visits" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
+      'site.yaml:61:5 releases.visits.namespace: "Visits" may have only a-z, digits and inner hyphens; write visits wherever this name stands',
     ],
   },
   {
@@ -133,7 +133,7 @@ export const cases = faultCases("releases", [
       ],
     ],
     faults: [
-      "site.yaml:66:3 releases.wiki: is empty; write its fields indented below it (namespace, chart, version, values, expose, page), or remove the line",
+      "site.yaml:66:3 releases.wiki: is empty; write its fields between { and } (namespace, chart, version, values, expose, page), or remove the line",
     ],
   },
   {
@@ -208,7 +208,7 @@ mesh: { kind: wireguard, network: 10.66.0.0/24 }
 releases: { visits: { chart: charts/visits } }
 `,
     faults: [
-      "site.yaml:6:1 releases: releases need a cluster; add a `kubernetes` section, or remove them",
+      "site.yaml:6:1 releases: releases need a cluster, and this site has none; add `kubernetes: { version: v1.36.8 }` and write `roles: [control-plane, worker]` in classes.gate, or remove this",
     ],
   },
   {
@@ -245,14 +245,14 @@ releases: { visits: { chart: charts/visits } }
     ],
     faults: [
       "site.yaml:62:5 releases.visits.chart: has a user or password, but an inventory holds no secrets; fetch the chart with `helm pull`, and write the file's path, like charts/wiki-1.0.tgz",
-      "site.yaml:67:5 releases.wiki.chart: is not a chart's URL; write one like oci://registry.example.org/charts/wiki or https://charts.example.org/wiki, which is the repository's URL and the chart's name",
+      "site.yaml:67:5 releases.wiki.chart: is not a chart's URL; write one like oci://registry.example.org/charts/wiki or https://charts.example.org/wiki, which is the repository's URL and the chart's name, with its `version`",
     ],
   },
   {
     title: "a repository as other tools write it",
     edits: [["chart: charts/visits", "chart: charts/visits\n    repo: https://charts.example.org"]],
     faults: [
-      "site.yaml:63:5 releases.visits.repo: is unknown here; write the repository's URL and the chart's name after `chart:`, like https://charts.example.org/wiki",
+      "site.yaml:63:5 releases.visits.repo: is unknown here; remove it, and write the repository's URL and the chart's name together, like `chart: https://charts.example.org/wiki` and `version: 1.2.3`",
     ],
   },
 ]);

@@ -5,7 +5,7 @@ export const cases = faultCases("roles", [
     title: "no control plane",
     edits: [["roles: [control-plane, worker, storage]", "roles: [worker, storage]"]],
     faults: [
-      "site.yaml:45:1 kubernetes: no host has the role control-plane; give it to one host, or to three so that any one may fail",
+      "site.yaml:45:1 kubernetes: no host has the role control-plane; give it to one (of three, any one may fail): write `roles: [storage, worker, control-plane]` in a copy of classes.node for attic alone",
     ],
   },
   {
@@ -21,7 +21,7 @@ export const cases = faultCases("roles", [
       ["    expose: { port: 443, nodePort: 30443 }\n", ""],
     ],
     faults: [
-      "site.yaml:13:3 hosts.gw.roles: a control plane can only balance pages, and there are none; remove load-balancer, or add a `web` section",
+      "site.yaml:13:3 hosts.gw.roles: a control plane can only balance pages, and there are none; remove the role load-balancer, or add a `web` section",
     ],
   },
   ...(
@@ -51,14 +51,14 @@ export const cases = faultCases("roles", [
       ],
     ],
     faults: [
-      "site.yaml:30:3 hosts.attic.roles: attic has the role control-plane, but there is no `kubernetes` section; add one, or remove the role",
+      "site.yaml:30:3 hosts.attic.roles: attic has the role control-plane, but there is no `kubernetes` section; add `kubernetes: { version: v1.36.8 }`",
     ],
   },
   {
     title: "no worker",
     edits: [["roles: [control-plane, worker, storage]", "roles: [control-plane, storage]"]],
     faults: [
-      "site.yaml:59:1 releases: no host has the role worker, which releases need; give it to one",
+      "site.yaml:59:1 releases: no host has the role worker, which this needs; give it to one: write `roles: [control-plane, storage, worker]` in a copy of classes.node for attic alone",
     ],
   },
   {
@@ -96,7 +96,7 @@ export const cases = faultCases("roles", [
     title: "a minor version whose images are unknown",
     edits: [["version: v1.36.2", "version: v1.34.2"]],
     faults: [
-      "site.yaml:46:3 kubernetes.version: v1.34.2 needs images that Croft does not know; write a version of 1.35, 1.36, 1.37",
+      "site.yaml:46:3 kubernetes.version: v1.34.2 needs images that Croft does not know; write a version of 1.35, 1.36, 1.37, like v1.36.8",
     ],
   },
 ]);

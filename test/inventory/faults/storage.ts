@@ -45,14 +45,14 @@ export const cases = faultCases("storage", [
       ],
     ],
     faults: [
-      "site.yaml:16:5 hosts.gw.disks: only hosts with the role storage can have disks; add the role, or remove them",
+      "site.yaml:16:5 hosts.gw.disks: only hosts with the role storage can have disks; write `roles: [load-balancer, storage]` in classes.gate, or remove them",
     ],
   },
   {
     title: "more copies than hosts",
     edits: [["replicas: 3", "replicas: 4"]],
     faults: [
-      "site.yaml:52:3 storage.replicas: 4 copies need 4 hosts with the role storage, but there are 3; add hosts, or write a smaller number",
+      "site.yaml:52:3 storage.replicas: 4 copies need 4 hosts with the role storage, but there are 3; add such hosts with `disks`, or write `replicas: 3`",
     ],
   },
   {
@@ -67,12 +67,12 @@ export const cases = faultCases("storage", [
   {
     title: "users of the object storage: one twice, one with a capital, and SSH at its port",
     edits: [
-      ["replicas: 3", "replicas: 3\n  objects: { users: [photos, Photos, photos] }"],
+      ["replicas: 3", "replicas: 3\n  objects: { users: [photos, Videos, photos] }"],
       ["    address: 192.168.1.10", "    address: 192.168.1.10\n    port: 7480"],
     ],
     faults: [
       "site.yaml:16:5 hosts.gw.port: 7480 is taken by object storage on gw; write another",
-      'site.yaml:54:30 storage.objects.users[1]: "Photos" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
+      'site.yaml:54:30 storage.objects.users[1]: "Videos" may have only a-z, digits and inner hyphens; write videos wherever this name stands',
       "site.yaml:54:38 storage.objects.users[2]: photos is listed twice; remove one",
     ],
   },
@@ -107,7 +107,7 @@ export const cases = faultCases("storage", [
       ],
     ],
     faults: [
-      "site.yaml:30:3 hosts.attic.roles: attic has the role storage, but there is no `storage` section; add one, or remove the role",
+      "site.yaml:30:3 hosts.attic.roles: attic has the role storage, but there is no `storage` section; add `storage: { version: 18.2.7, replicas: 3, filesystem: { mountPoint: /srv/home } }`",
     ],
   },
   {
@@ -169,7 +169,7 @@ export const cases = faultCases("storage", [
       ["    disks: [/dev/disk/by-id/ata-four]\n", ""],
     ],
     faults: [
-      "site.yaml:49:3 storage.replicas: no host has the role storage to keep the copy; give it to one",
+      "site.yaml:49:3 storage.replicas: no host has the role storage to keep the copy; give it to one, with `disks`: write `roles: [control-plane, worker, storage]` in a copy of classes.node for attic alone",
     ],
   },
 ]);

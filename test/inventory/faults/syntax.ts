@@ -25,7 +25,7 @@ export const cases = faultCases("slips of YAML", [
     title: "a line that was copied too",
     text: "```yaml\nsite: home\n```\n",
     faults: [
-      "site.yaml:1:1: this line is not `name: value`; write a colon and a plain space after the name, or remove the line",
+      "site.yaml:1:1: this line is not `name: value`; write a colon and a plain space after a name, or # before a remark",
     ],
   },
   {
@@ -64,7 +64,7 @@ export const cases = faultCases("slips of YAML", [
   },
   {
     title: "a line indented with what is no space",
-    edits: [["    class: gate", `  ${noBreak}class: gate`]],
+    edits: [["    class: gate", `  ${noBreak} class: gate`]],
     faults: ["site.yaml:14:3: U+00A0 here looks like a space but is not one; write a plain space"],
   },
   {

@@ -4,12 +4,16 @@ export const cases = faultCases("the text", [
   {
     title: "an empty file",
     text: "",
-    faults: ["site.yaml:1:1: the file is empty; write at least `site`, `hosts` and `mesh`"],
+    faults: [
+      "site.yaml:1:1: the file is empty; write at least `site`, `classes`, `hosts` and `mesh`",
+    ],
   },
   {
     title: "a comment only",
     text: "# nothing yet\n",
-    faults: ["site.yaml:1:1: the file is empty; write at least `site`, `hosts` and `mesh`"],
+    faults: [
+      "site.yaml:1:1: the file is empty; write at least `site`, `classes`, `hosts` and `mesh`",
+    ],
   },
   {
     title: "a list",
@@ -111,7 +115,9 @@ export const cases = faultCases("the text", [
   {
     title: "nothing but the beginning of a document",
     text: "---\n",
-    faults: ["site.yaml:1:1: the file is empty; write at least `site`, `hosts` and `mesh`"],
+    faults: [
+      "site.yaml:1:1: the file is empty; write at least `site`, `classes`, `hosts` and `mesh`",
+    ],
   },
   {
     title: "a file of zeros",
@@ -174,7 +180,7 @@ export const cases = faultCases("the text", [
     title: "no space after a colon",
     edits: [["site: home", "site:home"]],
     faults: [
-      "site.yaml:1:1: this line is not `name: value`; write a colon and a plain space after the name, or remove the line",
+      "site.yaml:1:1: this line is not `name: value`; write a colon and a plain space after a name, or # before a remark",
     ],
   },
   {
@@ -200,7 +206,8 @@ export const cases = faultCases("the text", [
     title: "a Windows file with a byte order mark keeps its places",
     text: "\ufeffsite: Home\r\nhosts: {}\r\nmesh: {}\r\n",
     faults: [
-      'site.yaml:1:1 site: "Home" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
+      "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
+      'site.yaml:1:1 site: "Home" may have only a-z, digits and inner hyphens; write home wherever this name stands',
       "site.yaml:2:1 hosts: there are no hosts; add at least one",
       "site.yaml:3:1 mesh.kind: is missing; write a line like `kind: wireguard`",
       "site.yaml:3:1 mesh.network: is missing; write a line like `network: 10.66.0.0/24`",

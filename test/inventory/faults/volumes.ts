@@ -20,8 +20,8 @@ export const cases = faultCases("volumes", [
     title: "volumes without a cluster and a shared filesystem",
     text: `${least}volumes: { class: shared }\n`,
     faults: [
-      "site.yaml:6:1 volumes: there is no `kubernetes` section, which this needs; add one, or remove this",
-      "site.yaml:6:1 volumes: there is no `storage` or `nfs` section, which this needs; add one, or remove this",
+      "site.yaml:6:1 volumes: there is no `kubernetes` section, which this needs; add `kubernetes: { version: v1.36.8 }` and write `roles: [control-plane, worker]` in hosts.one, or remove this",
+      "site.yaml:6:1 volumes: there is no `storage` or `nfs` section, which this needs; add one like `nfs: { host: one, directory: /srv/share, mountPoint: /srv/home }`, or remove this",
     ],
   },
 ]);

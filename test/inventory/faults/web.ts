@@ -89,9 +89,7 @@ export const cases = faultCases("web", [
   {
     title: "an email address for the site's own authority",
     edits: [...pages, ["certificates: own", "certificates: own, email: me@example.org"]],
-    faults: [
-      "site.yaml:59:50 web.email: is for `certificates: letsencrypt`; write that, or remove this",
-    ],
+    faults: ["site.yaml:59:50 web.email: is for `certificates: letsencrypt`; remove this"],
   },
   {
     title: "a domain with a scheme",

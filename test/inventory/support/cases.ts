@@ -1,10 +1,16 @@
 import type { ChartPlace } from "../../../inventory/checks/all";
+import type { Fault } from "../../../inventory/fault";
+import { InventoryError } from "../../../inventory/inventory-error";
+import { examine, readSite } from "../../../inventory/read";
 import { type Edit, edited, faultsOf } from "./base";
 
 /** One mistake, as an edit of the base inventory or as a text of its own, and all faults reported for it. */
-export type FaultCase = { readonly title: string; readonly faults: readonly string[] } & (
-  { readonly edits: readonly Edit[] } | { readonly text: string }
-);
+export type FaultCase = {
+  readonly title: string;
+  readonly faults: readonly string[];
+  /** Of an inventory without faults. @default none */
+  readonly warnings?: readonly string[];
+} & ({ readonly edits: readonly Edit[] } | { readonly text: string });
 
 export interface FaultCases {
   readonly subject: string;
@@ -27,5 +33,32 @@ export function chartAt(path: string): ChartPlace {
 
 /** All faults reported for a case. */
 export function saidOf(it: FaultCase): string[] {
-  return faultsOf("text" in it ? it.text : edited(it.edits), { chartAt });
+  return faultsOf(textOf(it), { chartAt });
+}
+
+export function textOf(it: FaultCase): string {
+  return "text" in it ? it.text : edited(it.edits);
+}
+
+/** The warnings that the reader gives, whether or not it accepts the text. */
+export function warningsOf(text: string, overlay?: string): string[] {
+  const lines: string[] = [];
+  const over = overlay && { overlay: { file: "overlay.yaml", text: overlay } };
+  try {
+    readSite({ inventory: { file: "site.yaml", text }, ...over }, (line) => lines.push(line));
+  } catch (error) {
+    if (!(error instanceof InventoryError)) throw error;
+  }
+  return lines;
+}
+
+/** Faults and warnings of a text. */
+export function answerTo(text: string): readonly Fault[] {
+  try {
+    const { faults, warnings } = examine({ inventory: { file: "site.yaml", text }, chartAt });
+    return [...faults, ...warnings];
+  } catch (error) {
+    if (!(error instanceof InventoryError)) throw error;
+    return error.faults;
+  }
 }

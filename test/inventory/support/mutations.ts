@@ -12,6 +12,8 @@ export interface Mutation {
   readonly path: Path;
   /** Where a fault is expected; undefined if the consequences show elsewhere. */
   readonly at: Path | undefined;
+  /** The word that was misspelt. */
+  readonly meant?: string;
   readonly apply: (document: Document) => void;
 }
 
@@ -30,15 +32,15 @@ export function mutated(mutations: readonly Mutation[]): string {
 export function mutationsOf(stack: string): Mutation[] {
   const data = stackDocument(stack);
   const found: Mutation[] = [];
-  const add = (kind: string, path: Path, apply: Mutation["apply"], at: Path | undefined = path) =>
-    found.push({ stack, kind, path, at, apply });
+  const add = (kind: string, path: Path, apply: Mutation["apply"], at = path, meant?: string) =>
+    found.push({ stack, kind, path, at, apply, ...(meant && { meant }) });
   const set = (path: Path, value: unknown) => (document: Document) =>
     document.setIn(path, document.createNode(value));
 
   walk(data, inventoryJsonSchema(), [], (path, value, schema, required) => {
     const key = path.at(-1)!;
     if (typeof key === "string" && schema.known) {
-      add("misspelt", path, rename(path, slip(key)), [...path.slice(0, -1), slip(key)]);
+      add("misspelt", path, rename(path, slip(key)), [...path.slice(0, -1), slip(key)], key);
       add("written twice", path, twice(path));
     }
     if (required) add("left out", path, (document) => void document.deleteIn(path));
@@ -48,7 +50,7 @@ export function mutationsOf(stack: string): Mutation[] {
     if (minimum !== undefined) add("too small", path, set(path, minimum - 1));
     if (maximum !== undefined) add("too large", path, set(path, maximum + 1));
     if (schema.node.enum !== undefined && typeof value === "string")
-      add("misspelt word", path, set(path, slip(value)));
+      add("misspelt word", path, set(path, slip(value)), path, value);
   });
   found.push(...betweenHosts(stack, data.hosts, set));
   return found;

@@ -1,0 +1,38 @@
+import { z } from "zod";
+import type { Finding, Path } from "./fault";
+import { onOneLine } from "./one-line";
+import { schemaAt } from "./schema-at";
+import { isMapping } from "./source";
+
+/**
+ * Finds lists without their brackets, and mappings inside a list. What was meant is plain in both cases.
+ * @returns the data as they were meant too, so that what else is wrong with them is reported in the same run
+ */
+export function withListsMended(written: unknown): { value: unknown; findings: Finding[] } {
+  const findings: Finding[] = [];
+  const mended = (value: unknown, path: Path): unknown => {
+    const schema = schemaAt(path);
+    if (schema instanceof z.ZodArray && typeof value === "string") {
+      const list = value.split(/\s*,\s*/);
+      if (!schema.safeParse(list).success) return value;
+      findings.push({ path, reason: `must be a list; write [${list.map(inList).join(", ")}]` });
+      return list;
+    }
+    const isListed = Array.isArray(value) && isMapping(value[0]);
+    if (schema instanceof z.ZodObject && isListed && path.length > 0) {
+      const reason = "must be a mapping, not a list; write each field once, without [ ] or hyphens";
+      findings.push({ path, reason });
+      return mended(Object.assign({}, ...value.filter(isMapping).reverse()), path);
+    }
+    if (schema === undefined || !isMapping(value)) return value;
+    return Object.fromEntries(
+      Object.entries(value).map(([key, inner]) => [key, mended(inner, [...path, key])]),
+    );
+  };
+  return { value: mended(written, []), findings };
+}
+
+/** Between brackets, more characters need quotes than elsewhere. */
+function inList(entry: string): string {
+  return onOneLine([entry]).slice(1, -1).trim();
+}

@@ -1,0 +1,57 @@
+import { cases as addresses } from "./addresses";
+import { cases as artifacts } from "./artifacts";
+import { cases as backups } from "./backups";
+import { cases as corefile } from "./corefile";
+import { cases as filesystem } from "./filesystem";
+import { cases as homes } from "./homes";
+import { cases as hostKeys } from "./host-keys";
+import { cases as hosts } from "./hosts";
+import { cases as jumps } from "./jumps";
+import { cases as keysAndTypes } from "./keys-and-types";
+import { cases as labelsAndTaints } from "./labels-and-taints";
+import { cases as maas } from "./maas";
+import { cases as mesh } from "./mesh";
+import { cases as monitoring } from "./monitoring";
+import { cases as names } from "./names";
+import { cases as networks } from "./networks";
+import { cases as placement } from "./placement";
+import { cases as ports } from "./ports";
+import { cases as power } from "./power";
+import { cases as releases } from "./releases";
+import { cases as roles } from "./roles";
+import { cases as storage } from "./storage";
+import { cases as syntax } from "./syntax";
+import { cases as text } from "./text";
+import { cases as nfs } from "./nfs";
+import { cases as volumes } from "./volumes";
+import { cases as web } from "./web";
+
+export const subjects = [
+  text,
+  syntax,
+  names,
+  keysAndTypes,
+  placement,
+  hosts,
+  hostKeys,
+  addresses,
+  jumps,
+  networks,
+  ports,
+  maas,
+  mesh,
+  roles,
+  labelsAndTaints,
+  corefile,
+  storage,
+  filesystem,
+  releases,
+  nfs,
+  volumes,
+  web,
+  monitoring,
+  power,
+  backups,
+  artifacts,
+  homes,
+];
