@@ -1,27 +1,57 @@
+import { meshInterfaces, setupUnit } from "./live/names";
 import { endpoint, type MeshMember, type MeshPlan, type RoamingMember } from "./plan";
 import { routeAtUp, settingsAtUp } from "./render-up";
 
 /**
- * /etc/wireguard/wg0.conf of a managed host, without peers. Each peer has a file of its own, which PostUp adds, so that
- * one can be added or removed while the interface stays up. PostUp sets the route into the mesh only if there is a file
- * with its metric, which exists as long as WireGuard is to carry traffic.
+ * /etc/wireguard/wg0.conf of a managed host, without peers. Each peer has a file of its own, so that one can be added or
+ * removed while the interface stays up.
  *
  * @see wg-quick(8), CONFIGURATION
  */
-export function renderInterface(plan: MeshPlan, host: MeshMember, privateKey: string): string {
+export function renderInterface(plan: MeshPlan, privateKey: string): string {
   return [
+    // By the folder in this line, Croft tells its own file from an owner's.
+    `# ${setupUnit("%i")} adds the address, the routes, and the peers in /etc/wireguard/%i.d/.`,
     "[Interface]",
     `PrivateKey = ${privateKey}`,
     `ListenPort = ${plan.port}`,
     `MTU = ${plan.mtu}`,
     "Table = off",
-    ...settingsAtUp(plan, "%i").map((line) => `PostUp = ${line}`),
-    `PostUp = ip address replace ${host.address} dev %i noprefixroute`,
-    // wg-quick deletes the interface if a hook fails, and waits for it to end. A name may not resolve until the router or
-    // the peer is up too, so endpoints follow in the background.
-    `PostUp = for peer in /etc/wireguard/%i.d/*.conf; do [ ! -e "$peer" ] || sed /^Endpoint/d "$peer" | wg addconf %i /dev/stdin; done`,
-    `PostUp = for peer in /etc/wireguard/%i.d/*.conf; do until [ ! -e "$peer" ] || WG_ENDPOINT_RESOLUTION_RETRIES=0 wg addconf %i "$peer"; do sleep 30; done & done`,
-    `PostUp = ${routeAtUp(plan, host, "%i")}`,
+    "",
+  ].join("\n");
+}
+
+/**
+ * The unit that runs after each start of `wg-quick`, and gives the interface its address, routes and peers. PostUp cannot
+ * do that where AppArmor confines `wg-quick`, as in Ubuntu 26.04: it may run neither sed nor sleep, nor read /etc/croft.
+ *
+ * @see systemd.service(5), "Command lines"
+ */
+export function renderSetupUnit(plan: MeshPlan, host: MeshMember): string {
+  const name = meshInterfaces.wireguard;
+  const leader = `wg-quick@${name}.service`;
+  const shell = (text: string) => `/bin/sh -c '${text.replaceAll("$", () => "$$")}'`;
+  const eachPeer = `for peer in /etc/wireguard/${name}.d/*.conf; do`;
+  const steps = [
+    ...settingsAtUp(plan, name),
+    `ip address replace ${host.address} dev ${name} noprefixroute`,
+    routeAtUp(plan, host, name),
+    `${eachPeer} [ ! -e "$peer" ] || sed /^Endpoint/d "$peer" | wg addconf ${name} /dev/stdin || true; done`,
+  ];
+  // A name may not resolve until the router or the peer is up too, so endpoints follow in the background.
+  const endpoints = `${eachPeer} until [ ! -e "$peer" ] || WG_ENDPOINT_RESOLUTION_RETRIES=0 wg addconf ${name} "$peer"; do sleep 30; done & done; wait`;
+  return [
+    "[Unit]",
+    `Description=Address, routes and peers of ${name}`,
+    `After=${leader}`,
+    "",
+    "[Service]",
+    "Type=oneshot",
+    ...steps.map((step) => `ExecStart=${shell(step)}`),
+    `ExecStart=systemd-run --quiet --collect --no-block --property=PartOf=${leader} ${shell(endpoints)}`,
+    "",
+    "[Install]",
+    `WantedBy=${leader}`,
     "",
   ].join("\n");
 }

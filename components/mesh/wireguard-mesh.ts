@@ -7,7 +7,7 @@ import type { ManagedHost } from "../host/managed-host";
 import { type CarrierMesh, type CarrierMeshArgs, peersOf } from "./carrier";
 import { wireguardPrivateKey, wireguardPublicKey } from "./keys";
 import { endpoint, interfaceOf, type MeshMember, type MeshPlan } from "./plan";
-import { renderInterface, renderRoaming } from "./render-wireguard";
+import { renderInterface, renderRoaming, renderSetupUnit } from "./render-wireguard";
 
 /**
  * A WireGuard full mesh between all hosts and roaming members.
@@ -105,7 +105,7 @@ export class WireguardMesh extends pulumi.ComponentResource implements CarrierMe
       {
         access,
         path: `/etc/wireguard/${interfaceOf("wireguard")}.conf`,
-        content: privateKey.apply((key) => renderInterface(plan, member, key)),
+        content: privateKey.apply((key) => renderInterface(plan, key)),
         mode: "0600",
         sensitive: true,
       },
@@ -120,6 +120,7 @@ export class WireguardMesh extends pulumi.ComponentResource implements CarrierMe
         address: member.address,
         port: plan.port,
         mtu: plan.mtu,
+        setup: renderSetupUnit(plan, member),
         publicKey,
         peers: pulumi.all(others.map((other) => keys[other]!.publicKey)),
       },

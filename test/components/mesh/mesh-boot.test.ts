@@ -1,11 +1,11 @@
-/** What a host's wg0.conf does at boot, in the real shell with a stand-in for wg. */
+/** What the unit that follows wg-quick does at boot, in the real shell with a stand-in for wg. */
 import { spawnSync } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { planMesh } from "../../../components/mesh/plan";
-import { renderInterface } from "../../../components/mesh/render-wireguard";
+import { renderInterface, renderSetupUnit } from "../../../components/mesh/render-wireguard";
 import { renderPeerFile } from "../../../components/mesh/live/wireguard-peer-file";
 import { smallSite } from "../../support/site";
 
@@ -15,7 +15,7 @@ text=$(cat "$3")
 case $text in *pi4.lan*) [ -e dns ] || exit 1 ;; esac
 echo $text >>added`;
 
-// Broken by: a hook that fails or waits because of one name, for which wg-quick deletes the interface or never ends.
+// Broken by: a step that fails or waits because of one name, so that the other peers are never added.
 test("a name that does not resolve costs only the path to its peer, until it does", () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-boot-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -31,12 +31,11 @@ test("a name that does not resolve costs only the path to its peer, until it doe
   for (const program of ["wg", "sleep"]) chmodSync(join(folder, program), 0o755);
 
   const plan = planMesh(smallSite());
-  const hooks = renderInterface(plan, plan.hosts[0]!, "SECRET=")
+  const hooks = renderSetupUnit(plan, plan.hosts[0]!)
     .split("\n")
     .filter((line) => line.includes("wg addconf"))
-    .map((line) => line.replace("PostUp = ", "").replaceAll("%i", "wg0"))
+    .map((line) => line.slice(line.indexOf("/bin/sh")).replaceAll("$$", "$"))
     .map((line) => line.replaceAll("/etc/wireguard", folder));
-  // As wg-quick runs them. The output ends when the last process does, also one in the background.
   const env = { PATH: `${folder}:${process.env["PATH"]}` };
   const text = `set -e\n${hooks.map((hook) => `(${hook})`).join("\n")}`;
   const { status } = spawnSync("bash", ["-c", text], { cwd: folder, env });
@@ -49,3 +48,6 @@ test("a name that does not resolve costs only the path to its peer, until it doe
     "[Peer] PublicKey = b= Endpoint = 192.168.1.2:51999",
   ]);
 });
+
+test("wg-quick, which AppArmor may confine, has no hook to run", () =>
+  expect(renderInterface(planMesh(smallSite()), "SECRET=")).not.toMatch(/^(Pre|Post)(Up|Down)/m));

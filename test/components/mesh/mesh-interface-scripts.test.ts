@@ -65,7 +65,10 @@ test("an interface whose daemon does not answer is not up", async () => {
 // Broken by: recreating an interface whose daemon only needed a signal.
 test.each([
   ["kill", ["kill --signal=CONT wg-quick@wg7.service"]],
-  ["restart", ["kill --signal=CONT wg-quick@wg7.service", "restart wg-quick@wg7.service"]],
+  [
+    "restart",
+    ["kill --signal=CONT wg-quick@wg7.service", "restart wg-quick@wg7.service croft-wg7.service"],
+  ],
 ])("a daemon that reacts to %s gets nothing stronger", async (hears, expected) => {
   const { host, asked, isDeaf } = machine({ deaf: true, hears });
   await kind.update(host, { ...wg, up: false }, wg, ["up"]);
@@ -80,7 +83,7 @@ test("a masked interface is unmasked before anything else", async () => {
   expect(asked(/mask |enable /)).toEqual([
     "--quiet unmask -- wg-quick@wg7.service",
     "--quiet unmask -- wg-quick@.service",
-    "--quiet enable wg-quick@wg7.service",
+    "--quiet enable wg-quick@wg7.service croft-wg7.service",
   ]);
 });
 
@@ -97,4 +100,10 @@ test("undeclared peers are removed through wg, files are not", async () => {
   expect(asked(/set .* remove/)).toEqual([
     "set wg7 peer /JY4rzd7dxYDuL3F9L4+Q8WochF3Q+Fl8UZLDHKXTWA= remove",
   ]);
+});
+
+test("the unit that follows wg-quick is written, and shown as long as it does not follow", async () => {
+  const { host } = machine({});
+  await kind.update(host, wg, { ...wg, setup: "[Unit]\n" }, ["setup"]);
+  expect((await kind.read(host, wg))?.inputs.setup).toMatch(/^\[Unit\]\n.*# disabled\n$/s);
 });

@@ -19,6 +19,7 @@ const { TincPeer } = compiled("components/mesh/kinds/tinc-peer/resource");
 const access = ${JSON.stringify(access)};
 const names = process.env.PEERS.split(",");
 const wg = new MeshInterface("wg", {
+  setup: "",
   access, interface: "wg0", address: "10.9.8.1/24", port: 51820, mtu: 1420, publicKey: "OWN=", peers: names.map((name) => name + "="),
 });
 const tinc = new TincNode("tinc", {

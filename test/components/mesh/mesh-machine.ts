@@ -20,6 +20,7 @@ export const wg: MeshInterfaceInputs = {
   mtu: 1412,
   mark: "off",
   publicKey: "OWN=",
+  setup: "",
   atBoot: true,
   up: true,
   peers: ["NAS=", "PC="],

@@ -15,14 +15,10 @@ const plan = planMesh(smallSite());
 const publicKeys = Object.fromEntries(plan.hosts.map((h) => [h.name, `PUBLIC-KEY-OF-${h.name}=`]));
 
 test("wg0.conf of node1", () =>
-  expect(renderInterface(plan, plan.hosts[2]!, "SECRET-OF-node1=")).toBe(
-    golden("mesh/node1.conf"),
-  ));
+  expect(renderInterface(plan, "SECRET-OF-node1=")).toBe(golden("mesh/node1.conf")));
 
 test("wg0.conf of node1 holds no other secret", () =>
-  expect(renderInterface(plan, plan.hosts[2]!, "[secret]")).toBe(
-    golden("mesh/node1.redacted.conf"),
-  ));
+  expect(renderInterface(plan, "[secret]")).toBe(golden("mesh/node1.redacted.conf")));
 
 test("the laptop's configuration", () =>
   expect(renderRoaming(plan, plan.roaming[0]!, "SECRET-OF-laptop=", publicKeys)).toBe(

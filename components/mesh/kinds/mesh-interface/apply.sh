@@ -1,7 +1,10 @@
 set -eu
 unit=wg-quick@$interface.service
 restore_unit "$unit"
-systemctl --quiet enable "$unit"
+find_drop_ins "$setup"
+rm -f -- $drop_ins
+printf '%s' "$setup_text" | put 0644 "/etc/systemd/system/$setup"
+systemctl --quiet enable "$unit" "$setup"
 answers() {
   ip link set dev "$interface" up 2>/dev/null && timeout 5 wg show "$interface" public-key >/dev/null 2>&1
 }
@@ -11,7 +14,8 @@ if ! answers; then
   systemctl kill --signal=CONT "$unit" 2>/dev/null || true
   if ! answers; then
     systemctl reset-failed "$unit" 2>/dev/null || true
-    systemctl restart "$unit" || { journalctl -q -n 8 --no-pager -o cat -u "$unit" >&2; exit 1; }
+    # The second one follows by itself; naming it waits for its end.
+    systemctl restart "$unit" "$setup" || { journalctl -q -n 8 --no-pager -o cat -u "$unit" -u "$setup" >&2; exit 1; }
   fi
 fi
 if [ "$(wg show "$interface" public-key)" != "$public_key" ]; then

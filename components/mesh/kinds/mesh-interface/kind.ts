@@ -3,6 +3,7 @@ import type { Kind, Script, Session } from "../../../../provider/kind";
 import { shellFile } from "../../../../provider/shell-file";
 import { fixedAddressFaults } from "../../live/fixed-address";
 import { INTERFACE_ADDRESSES, SETTING_INTERFACE } from "../../live/interface";
+import { setupUnit } from "../../live/names";
 import { FIND_OVERRIDES, RESTORE_UNIT } from "../../live/unit";
 import { PEER_KEYS } from "../../live/wireguard-peer-file";
 import { UNMASK } from "../../../../provider/unmasked";
@@ -17,7 +18,7 @@ const READ = `${INTERFACE_ADDRESSES}${FIND_OVERRIDES}${PEER_KEYS}${shellFile(__d
 
 const look = (inputs: MeshInterfaceInputs): Script => ({
   text: READ,
-  vars: { interface: inputs.interface },
+  vars: { interface: inputs.interface, setup: setupUnit(inputs.interface) },
 });
 
 /** Sets only what differs: setting the same port again would rebind it. */
@@ -35,6 +36,7 @@ export const kind: Kind<MeshInterfaceInputs> = {
     mtu: "update",
     mark: "update",
     publicKey: "update",
+    setup: "update",
     atBoot: "update",
     up: "update",
     peers: "silent",
@@ -63,8 +65,11 @@ export const kind: Kind<MeshInterfaceInputs> = {
   update: (session, olds, news) => apply(session, news, olds),
 
   async delete(session, { access, interface: name }) {
-    const script = { text: REMOVE, vars: { interface: name } };
-    const guard = guardOfNetwork(unitOf(name), `/etc/wireguard/${name}.d`);
+    const script = { text: REMOVE, vars: { interface: name, setup: setupUnit(name) } };
+    const setup = [setupUnit(name), `${unitOf(name)}.wants`].map(
+      (it) => `/etc/systemd/system/${it}`,
+    );
+    const guard = guardOfNetwork(unitOf(name), `/etc/wireguard/${name}.d`, ...setup);
     await session.run(access, script, { guard });
   },
 };
@@ -79,6 +84,8 @@ async function apply(
   const { access, address, port, mtu, mark, publicKey } = inputs;
   const vars = {
     interface: inputs.interface,
+    setup: setupUnit(inputs.interface),
+    setup_text: inputs.setup,
     address,
     port: String(port),
     mtu: String(mtu),

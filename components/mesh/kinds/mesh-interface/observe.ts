@@ -19,6 +19,7 @@ export function observeInterface(
   );
   const folder = `/etc/wireguard/${declared.interface}.d`;
   const found = {
+    setup: facts["setup"] ?? "",
     peerFiles,
     strangers: [
       ...live.filter((row) => !known.has(keyOf(row))).map((row) => row.replace("\t", " ")),

@@ -1,6 +1,14 @@
 find_overrides "wg-quick@$interface.service"
 fact overrides "$overrides"
 fact enabled "$(systemctl is-enabled "wg-quick@$interface.service" 2>/dev/null)"
+find_drop_ins "$setup"
+if [ -f "/etc/systemd/system/$setup" ]; then
+  {
+    contents 0644 "/etc/systemd/system/$setup"
+    [ -h "/etc/systemd/system/wg-quick@$interface.service.wants/$setup" ] || echo "# disabled"
+    for file in $drop_ins; do echo "# $file"; done
+  } | factf setup
+fi
 if command -v wg >/dev/null && ip link show dev "$interface" up 2>/dev/null | grep -q . &&
   dump=$(timeout 5 wg show "$interface" dump)
 then

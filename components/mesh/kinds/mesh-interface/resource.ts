@@ -16,6 +16,8 @@ export interface MeshInterfaceInputs {
   readonly mark: string;
   /** Counterpart of the private key, which is only in /etc/wireguard/<interface>.conf. */
   readonly publicKey: string;
+  /** Text of the unit that follows `wg-quick`. A read adds a line if it does not follow, and one for each drop-in. */
+  readonly setup: string;
   /** Starts at boot. */
   readonly atBoot: boolean;
   readonly up: boolean;

@@ -31,6 +31,13 @@ export const meshInterfaceTamperings: readonly Tampering[] = [
     proof: { command: "systemctl is-enabled wg-quick@wg0", prints: "enabled" },
   },
   {
+    title: "an interface that will have no peers at boot",
+    host: "node3",
+    command: "systemctl --quiet disable croft-wg0",
+    rows: [row(wg0, "mesh-node3", "setup")],
+    proof: { command: "systemctl is-enabled croft-wg0", prints: "enabled" },
+  },
+  {
     title: "an interface that is masked",
     host: "node2",
     command: "systemctl --quiet mask wg-quick@wg0",
