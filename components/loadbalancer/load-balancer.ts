@@ -8,7 +8,7 @@ import { ownEnvironment } from "../host/unit-environment";
 import type { Mesh } from "../mesh/mesh";
 import { inMesh, ports } from "../monitoring/plan";
 import { planListeners } from "./plan";
-import { renderBalancer } from "./render";
+import { ipv6DropIn, renderBalancer } from "./render";
 
 export interface LoadBalancerArgs {
   readonly site: Site;
@@ -52,7 +52,7 @@ export class LoadBalancer extends pulumi.ComponentResource {
     );
     const service = new Service(
       name,
-      { access, unit: "haproxy.service", dropIns: ownEnvironment() },
+      { access, unit: "haproxy.service", dropIns: { ...ownEnvironment(), ...ipv6DropIn } },
       // Without its configuration, haproxy would start with the package's.
       { parent: this, dependsOn: [configuration] },
     );

@@ -2,6 +2,11 @@ import type { NeedsOf } from "../layer";
 import { addressHolders } from "./holders";
 import { renderHolder } from "./render-holder";
 
+/** needrestart would break all connections, on all balancers: hosts upgrade themselves at the same hour. */
+const undisturbed = {
+  "/etc/needrestart/conf.d/50-croft-haproxy.conf": "$nrconf{override_rc}{qr(^haproxy)} = 0;\n",
+};
+
 export const loadBalancerNeeds: NeedsOf = (site, host) => {
   const balances = host.roles.includes("load-balancer");
   const { address } = site.kubernetes ?? {};
@@ -9,6 +14,6 @@ export const loadBalancerNeeds: NeedsOf = (site, host) => {
   return {
     packages: [...(balances ? ["haproxy", "socat"] : []), ...(holds ? ["keepalived"] : [])],
     ...(balances ? { memoryMiB: 128 } : {}),
-    ...(holds ? { files: renderHolder(address).files } : {}),
+    files: { ...(balances && undisturbed), ...(holds && renderHolder(address).files) },
   };
 };

@@ -14,6 +14,17 @@ export function renderBalancer(listeners: readonly Listener[], metrics?: string)
   return [head, ...measured, ...listeners.map(renderListener)].join("\n");
 }
 
+/**
+ * Drop-in that tells haproxy at each start whether the kernel has IPv6. On one that has booted with `ipv6.disable=1`, it
+ * would not start with an address of that family.
+ */
+export const ipv6DropIn = {
+  "20-croft-ipv6.conf": `[Service]
+ExecStartPre=/bin/sh -c 'if [ -e /proc/net/if_inet6 ]; then echo HAS_IPV6=yes; fi >/run/croft-haproxy.env'
+EnvironmentFile=-/run/croft-haproxy.env
+`,
+};
+
 /** "transparent", since haproxy may start before the mesh, and would not start at all without one of its addresses. */
 function renderMetrics(address: string): string {
   return `frontend metrics
@@ -54,7 +65,9 @@ function renderListener(listener: Listener): string {
     `frontend ${name}`,
     ...(listener.traffic === "http" ? ["    mode http"] : []),
     `    bind 0.0.0.0:${port}`,
+    ".if defined(HAS_IPV6)",
     `    bind [::]:${port} v6only`,
+    ".endif",
     `    default_backend ${name}`,
     "",
     `backend ${name}`,

@@ -7,7 +7,7 @@ import { planHost } from "../../../components/host/plan";
 import { apiForPeople } from "../../../components/kubernetes/endpoint";
 import { addressHolders } from "../../../components/loadbalancer/holders";
 import { pageUrl, planListeners } from "../../../components/loadbalancer/plan";
-import { renderBalancer } from "../../../components/loadbalancer/render";
+import { ipv6DropIn, renderBalancer } from "../../../components/loadbalancer/render";
 import { golden } from "../../support/golden";
 import { record, type Recorded } from "../../support/record";
 import { smallSite } from "../../support/site";
@@ -169,10 +169,10 @@ test("haproxy and chrony ignore their packages' options in /etc/default", async 
       .of("croft:host:Service")
       .filter((service) => service.inputs["unit"] === unit)
       .map((service) => service.inputs["dropIns"]);
-  const haproxy = { "10-croft.conf": "[Service]\nEnvironmentFile=\n" };
+  const haproxy = { "10-croft.conf": "[Service]\nEnvironmentFile=\n", ...ipv6DropIn };
   expect(dropIns("haproxy.service")).toEqual([haproxy, haproxy]);
   const chrony = {
-    "10-croft.conf": '[Service]\nEnvironmentFile=\nEnvironment="DAEMON_OPTS=-F 1"\n',
+    "10-croft.conf": '[Service]\nEnvironmentFile=\nEnvironment="DAEMON_OPTS=-F 1 -s"\n',
   };
   expect(dropIns("chrony.service")).toEqual([chrony, chrony, chrony, chrony]);
 });
