@@ -2,9 +2,14 @@
 import { Release as HelmRelease } from "@pulumi/kubernetes/helm/v3/release";
 import { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
+import * as state from "@pulumi/pulumi/runtime/state";
+import { KubernetesApi } from "../kubernetes/live/api";
+import { credentialsOf } from "../kubernetes/live/kubeconfig";
+import { getFrom } from "./kinds/release-objects/record";
 import { ReleaseObjects } from "./kinds/release-objects/resource";
 import { chartDigest } from "./chart-digest";
 import { planReleases } from "./plan";
+import { helmSeconds, SlowImages } from "./slow-images";
 import type { Release } from "./words";
 
 export interface ReleasesArgs {
@@ -76,6 +81,9 @@ export class Releases extends pulumi.ComponentResource {
           dependsOn: before === undefined ? [...args.standsOn] : [before],
         },
       );
+      const patience = patienceWithImages(`${name}-${plan.name}`, plan.namespace, args, (text) =>
+        pulumi.log.info(text, made.get(plan.name), undefined, true),
+      );
       const helm = new HelmRelease(
         `${name}-${plan.name}`,
         {
@@ -90,16 +98,44 @@ export class Releases extends pulumi.ComponentResource {
           // Delete what a failed upgrade has created: nobody would own it.
           cleanupOnFail: true,
           maxHistory: 5,
-          timeout: 300,
+          timeout: helmSeconds,
+          // A second attempt to install finds the name taken by the first. Helm gives up only the name of a failed release.
+          replace: true,
         },
         // Helm patches from one revision to the next. What was edited in between may make the patch invalid (two ports
         // with one node port), and every later run would fail on it too.
         // In another namespace, it could not have the node port that it still holds in the old one.
-        { parent: this, provider, dependsOn: [objects], deleteBeforeReplace: true },
+        { parent: this, provider, dependsOn: [objects], deleteBeforeReplace: true, ...patience },
       );
       made.set(plan.name, helm);
     }
     this.made = made;
     this.registerOutputs({});
   }
+}
+
+/** The SDK keeps what the engine supports to itself. */
+const { getStore } = state as unknown as { getStore(): { supportsErrorHooks: boolean } };
+
+/** The option by which the engine has Helm try again if slow images were why it failed. */
+function patienceWithImages(
+  name: string,
+  namespace: string,
+  { kubeconfig }: ReleasesArgs,
+  progress: (text: string) => unknown,
+): pulumi.CustomResourceOptions {
+  // A preview would start a server for the hook in vain, and an engine without such hooks would refuse the whole program.
+  if (pulumi.runtime.isDryRun() || !getStore().supportsErrorHooks) return {};
+  const images = new SlowImages(namespace, progress);
+  const hook = new pulumi.ErrorHook(name, async ({ errors: [latest = ""] }) => {
+    if (!/timed out|deadline/.test(latest)) return false;
+    const text = await new Promise<string>((resolve) => pulumi.output(kubeconfig).apply(resolve));
+    const api = new KubernetesApi(credentialsOf(text));
+    // If the API does not answer, Helm's error is the one to show.
+    return images
+      .excuse(getFrom(api))
+      .catch(() => false)
+      .finally(() => api.close());
+  });
+  return { hooks: { onError: [hook] } };
 }

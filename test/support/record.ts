@@ -81,6 +81,11 @@ class RecordingMonitor extends MockMonitor {
     });
   }
 
+  /** The SDK's mocks claim to support such hooks, and lack this. Nothing fails here, so none is ever called. */
+  registerErrorHook(_request: unknown, callback: (error: null) => void): void {
+    callback(null);
+  }
+
   private labelOf(urn: string): string {
     const label = this.labels.get(urn) ?? "";
     return label.startsWith("pulumi:pulumi:Stack ") ? "" : label;

@@ -52,7 +52,6 @@ const DROPPED = new Set(["compat", "manifest", "resourceNames", "status", "value
 const REFUSED: Readonly<Record<string, string>> = {
   lint: "linting belongs before the deployment",
   recreatePods: "Helm 3 has deprecated it",
-  replace: "it is unsafe in production",
 };
 
 /** The inputs with everything filled in, including the chart's own version, so that a changed chart is a changed input. */

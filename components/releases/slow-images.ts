@@ -1,0 +1,86 @@
+import { setTimeout as pause } from "node:timers/promises";
+import type { Get } from "../kubernetes/live/helm-records";
+import { isReady, type Pod } from "../kubernetes/live/pod";
+
+/** How long Helm waits for the pods of a release in one attempt. */
+export const helmSeconds = 300;
+/** How long a release may take while its images are being pulled. */
+const patienceSeconds = 1800;
+/** A pull that has taken less than this is not why Helm's time ran out. */
+const slowSeconds = 60;
+
+/** What a kubelet reports about a container: its reason is "Pulling", and then "Pulled" or "Failed". */
+interface ContainerEvent {
+  readonly reason: string;
+  readonly lastTimestamp: string | null;
+  readonly involvedObject: { readonly uid: string; readonly fieldPath?: string };
+}
+
+/** The pull of one container's image, in milliseconds since 1970. */
+interface Pull {
+  readonly pod: string;
+  readonly began: number;
+  /** Undefined while it goes on. */
+  readonly ended: number | undefined;
+}
+
+/**
+ * Gives a release more time if Helm has spent its own on waiting for images. Helm has one limit for all causes, and with a
+ * longer one, a misspelled image or a program that crashes would hold the run for as long.
+ */
+export class SlowImages {
+  private deadline: number | undefined;
+
+  constructor(
+    private readonly namespace: string,
+    private readonly progress: (text: string) => void,
+    private readonly paceSeconds = 5,
+  ) {}
+
+  /** After Helm has failed: waits until the images are there, and says whether Helm is to try again. */
+  async excuse(get: Get): Promise<boolean> {
+    // An image that came before Helm's latest attempt excuses nothing.
+    const since = Date.now() - helmSeconds * 1000;
+    this.deadline ??= since + patienceSeconds * 1000;
+    for (let waited = false; Date.now() < this.deadline; waited = true) {
+      const pulls = await pullsIn(get, this.namespace);
+      const pods = pulls.filter(({ ended }) => ended === undefined).map(({ pod }) => pod);
+      if (pods.length === 0)
+        return (
+          waited ||
+          pulls.some(({ began, ended }) => ended! - Math.max(began, since) > slowSeconds * 1000)
+        );
+      const minutes = Math.ceil((this.deadline - Date.now()) / 60_000);
+      this.progress(`pulling the images of ${pods.join(", ")}, for at most ${minutes} min more`);
+      await pause(this.paceSeconds * 1000);
+    }
+    return false;
+  }
+}
+
+/** The pulls for pods that are not ready, without those of containers that have had a failure. */
+async function pullsIn(get: Get, namespace: string): Promise<Pull[]> {
+  const list = async <T>(what: string) => {
+    const found = await get(`/api/v1/namespaces/${namespace}/${what}`, "application/json");
+    return (found as { readonly items?: readonly T[] } | undefined)?.items ?? [];
+  };
+  const [pods, events] = await Promise.all([
+    list<Pod & { readonly metadata: { readonly uid: string } }>("pods"),
+    list<ContainerEvent>("events"),
+  ]);
+  return pods
+    .filter((pod) => !isReady(pod))
+    .flatMap(({ metadata: { name, uid } }) => {
+      const own = events.filter(({ involvedObject }) => involvedObject.uid === uid);
+      const containers = new Set(own.map(({ involvedObject }) => involvedObject.fieldPath));
+      return [...containers].flatMap((container) => {
+        const [began, ended, failed] = ["Pulling", "Pulled", "Failed"].map((reason) => {
+          const time = own.find(
+            (one) => one.reason === reason && one.involvedObject.fieldPath === container,
+          )?.lastTimestamp;
+          return time ? Date.parse(time) : undefined;
+        });
+        return began === undefined || failed !== undefined ? [] : [{ pod: name, began, ended }];
+      });
+    });
+}
