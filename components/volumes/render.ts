@@ -5,7 +5,7 @@ import type { VolumesPlan } from "./plan";
 export const provisioner = "croft-volumes";
 
 /** By this name claims and volumes find this provisioner, and not another one that somebody may have installed. */
-const claimedAs = "croft.internal/volumes";
+export const claimedAs = "croft.internal/volumes";
 
 /**
  * What the provisioner makes volumes with. Its scripts run in a pod of their own, on any node.

@@ -3,6 +3,7 @@ import { firstThenOthers } from "../../../provider/first-then-others";
 import type { Answer, Reader } from "../../../provider/kind";
 import { rows } from "../../../provider/rows";
 import { shellFile } from "../../../provider/shell-file";
+import { claimedAs } from "../../volumes/render";
 import { ADMINISTRATION } from "./leaving";
 import { type Pod, troubleOf } from "./pod";
 import { ENVIRONMENT } from "./shell";
@@ -13,6 +14,8 @@ const told = 3;
 /**
  * One look at all pods. No facts if the API does not answer. Pods that are being deleted do not count.
  * - `outlived`: pods that are older than their service account, one "NAMESPACE/ACCOUNT POD" per line.
+ * - `storage`: "default CLASS PROVISIONER" for each default StorageClass, and "waiting NAMESPACE/CLAIM CLASS" for each claim
+ *   without a volume.
  * - `unready`: pods that should run and do not, "NAMESPACE/POD" per line. A young pod is given a minute, and so is one that
  *   starts again, unless it has ended several times in a row. A pod whose containers are all ready has lost its node,
  *   which shows itself.
@@ -48,6 +51,30 @@ export async function unreadyPods(
   const words = names.slice(0, told).map((name) => `pod ${name} ${wordsOf(facts, name)}`);
   const others = names.length - told;
   return others > 0 ? [...words, `${others} other pods are not ready either`] : words;
+}
+
+/** Classes that are the default beside the declared one: claims go to the newest of them, and may wait there for ever. */
+export async function rivalClasses(
+  reader: Reader,
+  members: readonly HostAccess[],
+): Promise<string[]> {
+  const lines = rows((await factsOfPods(reader, members))["storage"]).map((row) => row.split(" "));
+  const named = (word: string, having?: string) =>
+    lines.flatMap(([first, name, last]) =>
+      first === word && last === (having ?? last) ? [name!] : [],
+    );
+  const [own] = named("default", claimedAs);
+  if (own === undefined) return [];
+  return named("default")
+    .filter((name) => name !== own)
+    .map((rival) => {
+      const claims = named("waiting", rival).join(", ");
+      return (
+        `the StorageClass ${rival} is the default beside ${own}${claims && `, and gives no volume to the claim ${claims}`}; ` +
+        `"kubectl annotate storageclass ${rival} storageclass.kubernetes.io/is-default-class-" makes ${own} the only default` +
+        (claims && ", and a claim that waits then has to be made anew")
+      );
+    });
 }
 
 function wordsOf(facts: Answer["facts"], name: string): string {

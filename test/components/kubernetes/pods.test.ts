@@ -1,6 +1,6 @@
 /** Which pods a preview warns of, and in which words. The lists are as kubectl prints them. */
 import { expect, test } from "vitest";
-import { unreadyPods } from "../../../components/kubernetes/live/pods";
+import { rivalClasses, unreadyPods } from "../../../components/kubernetes/live/pods";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";
 
@@ -97,4 +97,22 @@ test("of many pods, some are described and the others counted", async () => {
 test("a silent API reports none", async () => {
   const silent = new StandInHost({ kubectl: "exit 1" }, joined);
   expect(await unreadyPods(silent, [access("a")])).toEqual([]);
+});
+
+test("a second default class is named with the claims that wait for it", async () => {
+  const rivals = (isDefault: string) => {
+    const list = `StorageClass|/longhorn||||||||driver.longhorn.io|${isDefault}
+StorageClass|/shared||||||||croft.internal/volumes|true
+PersistentVolumeClaim|web/old||||Bound||||longhorn|
+PersistentVolumeClaim|web/new||||Pending||||longhorn|`;
+    return rivalClasses(new StandInHost({ kubectl: "cat $host/list" }, { ...joined, list }), [
+      access("a"),
+    ]);
+  };
+  expect(await rivals("false")).toEqual([]);
+  expect(await rivals("true")).toEqual([
+    expect.stringMatching(
+      /longhorn is the default beside shared, and gives no volume to the claim web\/new; "kubectl annotate/,
+    ),
+  ]);
 });

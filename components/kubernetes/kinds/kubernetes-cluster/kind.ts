@@ -4,7 +4,7 @@ import { addonsStanding, dropCorefile, noteAddons, restoreAddons } from "../../l
 import { etcdStanding, restoreEtcd } from "../../live/etcd-standing";
 import { fileLines, kubeadmFile, sentAuthorities } from "../../live/files";
 import { memberFact } from "../../live/member-fact";
-import { unreadyPods } from "../../live/pods";
+import { rivalClasses, unreadyPods } from "../../live/pods";
 import { USE_PROGRAMS } from "../../live/programs";
 import * as shell from "../../live/shell";
 import { READ_STRANGE_FILES, strangerFaults } from "../../live/strangers";
@@ -64,11 +64,12 @@ export const kind: Kind<ClusterInputs> = {
     })[verb],
 
   async read(reader, declared) {
-    const [answers, standing, etcd, warnings] = await Promise.all([
+    const [answers, standing, etcd, pods, classes] = await Promise.all([
       survey(reader, declared),
       addonsStanding(reader, hostsOf(declared), declared),
       etcdStanding(reader, hostsOf(declared)),
       unreadyPods(reader, hostsOf(declared)),
+      rivalClasses(reader, hostsOf(declared)),
     ]);
     const member = answers.find(({ facts }) => facts["member"]);
     if (member === undefined) return undefined;
@@ -83,7 +84,7 @@ export const kind: Kind<ClusterInputs> = {
         ...standing,
         etcd,
       },
-      warnings,
+      warnings: [...pods, ...classes],
     };
   },
 
