@@ -77,8 +77,8 @@ export interface Session extends Reader {
    * variables whose name contains "secret", "token", "password", "passphrase" or "key", and values that look like keys.
    */
   run(access: HostAccess, script: Script, options?: RunOptions): Promise<Answer>;
-  /** Shows a short text on the resource's own row, e.g. "images 3/7". */
-  progress(text: string): void;
+  /** Shows a short text on the resource's own row, e.g. "images 3/7". A warning is still there when the run has ended. */
+  progress(text: string, level?: "warning"): void;
   /** Aborted when the engine cancels the operation. */
   readonly signal: AbortSignal;
 }

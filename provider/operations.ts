@@ -59,7 +59,8 @@ export class Operations {
       const session = new HostSession(this.pool, this.probes, {
         patient,
         signal: limited(call),
-        progress: (text) => call.progress(text),
+        progress: (text: string, level?: "warning") =>
+          level ? call.log(level, text) : call.progress(text),
       });
       const result = await work(session);
       failed = false;

@@ -90,7 +90,7 @@ volumes:
   class: shared
 
 # Pages that the whole internet reaches: their names lead to the server's address. Once the domain is yours, write
-# `certificates: letsencrypt` and your `email`.
+# `certificates: letsencrypt`.
 web:
   domain: towers.example.org
   certificates: own

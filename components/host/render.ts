@@ -13,8 +13,12 @@ export function renderHosts(names: readonly HostNames[]): string {
   ].join("\n");
 }
 
-/** Kills chronyd if it makes a system call that it does not need, as in Debian's package. @see chronyd(8) */
-export const chronyOptions = "-F 1";
+/**
+ * `-F 1` kills chronyd if it makes a system call that it does not need, as in Debian's package. With `-s`, a machine without
+ * a clock battery starts at the time of the drift file, which is written each hour, even while no time server answers.
+ * @see chronyd(8)
+ */
+export const chronyOptions = "-F 1 -s";
 
 /**
  * /etc/chrony/chrony.conf. A name may resolve to many servers, so it is a pool; an address is one server.
@@ -30,6 +34,8 @@ export function renderChrony(timeServers: readonly string[]): string {
     // A machine without a battery-backed clock boots in the past, when certificates are not valid yet.
     "makestep 1 3",
     "rtcsync",
+    // Without /etc/adjtime, `-s` would take the hardware clock for local time.
+    "rtconutc",
     "",
   ].join("\n");
 }

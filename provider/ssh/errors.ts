@@ -30,11 +30,15 @@ export class UnreachableError extends Error {
  */
 export function unusable(access: HostAccess, said: string, ended?: Ending): UnreachableError {
   const refused = said.split("\n").at(-1)?.startsWith("sudo: ") === true;
-  const hint = refused ? ` (allow ${access.user} to use sudo without a password)` : "";
+  const hint = refused ? ` (${sudoAdvice(access.user)})` : "";
   const step = `running commands as ${access.user}`;
   const end = typeof ended === "string" ? ended : `exit code ${ended?.code}`;
   return new UnreachableError([{ access, step, reason: `${said || end}${hint}` }]);
 }
+
+const sudoAdvice = (user: string) =>
+  `allow ${user} to use sudo without a password: on Raspberry Pi OS by "sudo raspi-config nonint do_sudo_pass 1", ` +
+  `elsewhere by "echo '${user} ALL=(ALL) NOPASSWD: ALL' | sudo tee /etc/sudoers.d/croft"`;
 
 /** No host can be reached: we have no usable credentials. */
 export class CredentialsError extends Error {

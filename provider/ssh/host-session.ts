@@ -12,7 +12,8 @@ export class HostSession implements Session {
   constructor(
     private readonly pool: Pool,
     private readonly probes: Probes,
-    private readonly context: RunContext & { readonly patient: boolean },
+    private readonly context: RunContext &
+      Pick<Session, "progress"> & { readonly patient: boolean },
   ) {
     this.signal = context.signal;
   }
@@ -28,7 +29,7 @@ export class HostSession implements Session {
     return guard === undefined ? apply(script) : guarded(pool, access, script, guard, apply);
   }
 
-  progress(text: string): void {
-    this.context.progress(text);
+  progress(text: string, level?: "warning"): void {
+    this.context.progress(text, level);
   }
 }

@@ -180,7 +180,7 @@ describe.runIf(canServe && sudo)("a user with sudo", () => {
     const reading = openSession(sshd).session.probe(access, { text: "true" });
     await expect(reading).rejects.toThrow(UnreachableError);
     await expect(reading).rejects.toThrow(
-      /running commands as croft: sudo: .* \(allow croft to use sudo without a password\)$/,
+      /running commands as croft: sudo: .* \(allow croft to use sudo without a password: .*do_sudo_pass 1.*croft ALL=.*\)$/,
     );
   });
 });

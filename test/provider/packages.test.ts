@@ -182,3 +182,20 @@ test.skipIf(!existsSync("/usr/bin/dpkg")).each([
   expect(host.text("db/status")).toBe(record);
   expect(await packages()).toEqual({});
 });
+
+/** A host on which the set-up of a kernel fails, as dpkg 1.21 and apt 2.6 report it. @param curl its state afterwards */
+const withBrokenKernel = (curl: string) => ({
+  dpkg: "printf '/boot: No space left\\ndpkg: error processing package kernel (--configure):\\n' >&2; exit 1",
+  "apt-get": "echo 'E: Sub-process /usr/bin/dpkg returned an error code (1)' >&2; exit 100",
+  "dpkg-query": `case $* in *curl) echo ${curl} curl=7 ;; *) printf 'installed dpkg 1\\nhalf-configured kernel\\n' ;; esac`,
+});
+
+test("a package whose set-up fails is named, and stops no other", async () => {
+  const { facts } = await install(withBrokenKernel("installed"));
+  expect(facts).toEqual({ unfinished: "kernel", said: "/boot: No space left\n" });
+  await expect(install(withBrokenKernel("unpacked"))).rejects.toThrow(/No space left/);
+
+  const host = new StandInHost({ ...withBrokenKernel(""), "apt-mark": "true" });
+  const live = await kind.read(host, { access, set: "host", packages: { curl: "" }, hold: [] });
+  expect(live?.warnings).toEqual([expect.stringMatching(/^a: the package kernel is not set up/)]);
+});

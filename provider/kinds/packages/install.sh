@@ -43,7 +43,17 @@ attempt() {
   }
 }
 # Lists may name versions that the archive has replaced since; a fresh look settles it.
-install() { patiently attempt "$@" || { refresh; patiently attempt "$@"; }; }
+install() { patiently attempt "$@" || done_anyway "$@" || { refresh; patiently attempt "$@" || done_anyway "$@"; }; }
+# While the set-up of any package fails, as a kernel's on a full /boot, apt ends with an error whatever it has installed.
+done_anyway() {
+  [ -n "$unfinished" ] && grep -q 'dpkg returned an error code' "$work/said" || return 1
+  for package; do
+    [ "$package" != --reinstall ] || continue
+    found=$(dpkg-query -W -f '${db:Status-Status} ${Package}=${Version}' "${package%%=*}" 2>/dev/null) || return 1
+    case $found in "installed $package" | "installed $package="*) ;; *) return 1 ;; esac
+  done
+}
+half_configured() { dpkg-query -W -f '${db:Status-Status} ${Package}\n' | sed -n 's/^half-configured //p'; }
 if [ -n "$wanted" ]; then
   # dpkg refuses all work while an override of its own names somebody who is gone. The package that makes him makes it again.
   dpkg-statoverride --list | while read -r user group mode path; do
@@ -57,7 +67,9 @@ if [ -n "$wanted" ]; then
   configured=yes
   patiently dpkg --force-confdef --force-confold --configure -a || configured=
   torn=$torn$(dpkg-query -W -f '${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq / /p')
-  [ -n "$configured$torn" ]
+  unfinished=$(half_configured)
+  [ -n "$configured$torn$unfinished" ]
+  sed '/^dpkg: error processing/,$d' "$work/said" | tail -n 3 | factf said
   if [ -z "$(find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' -mtime -1 2>/dev/null | head -n 1)" ] ||
     [ "$(apt-cache show --no-all-versions $wanted 2>/dev/null | grep -c '^Package: ')" -lt "$(set -- $wanted; echo $#)" ]
   then
@@ -65,5 +77,6 @@ if [ -n "$wanted" ]; then
   fi
   if [ -n "$torn" ]; then install --reinstall $torn; fi
   install $wanted
+  fact unfinished "$(half_configured)"
 fi
 if [ -n "$held" ]; then patiently apt-mark unhold $held; fi

@@ -56,6 +56,12 @@ export const kind: Kind<PackagesInputs> = {
         ),
         hold: held.sort(),
       },
+      warnings: rows
+        .filter(([word]) => word === "unfinished")
+        .map(
+          ([, name]) =>
+            `${declared.access.host}: the package ${name} is not set up; "dpkg --configure -a" there tries again, and says why it fails`,
+        ),
     };
   },
 
@@ -136,7 +142,7 @@ async function install(
   torn: readonly string[],
   held: readonly string[],
 ): Promise<void> {
-  await session.run(
+  const { facts } = await session.run(
     access,
     {
       text: INSTALL,
@@ -144,4 +150,8 @@ async function install(
     },
     { timeoutSeconds: TIMEOUT_SECONDS },
   );
+  const unfinished = rows(facts["unfinished"]).join(", ");
+  if (unfinished === "") return;
+  const said = rows(facts["said"]).join("; ");
+  session.progress(`${access.host}: the set-up of ${unfinished} still fails: ${said}`, "warning");
 }

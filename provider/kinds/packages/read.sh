@@ -1,4 +1,7 @@
-dpkg-query -W -f '${db:Status-Status} ${Package} ${Version}\n' dpkg $names 2>/dev/null | sed -n 's/^installed //p'
+dpkg-query -W -f '${db:Status-Status} ${Package} ${Version}\n' 2>/dev/null | names="dpkg $names" awk '
+  BEGIN { split(ENVIRON["names"], list); for (i in list) asked[list[i]] }
+  $1 == "installed" && $2 in asked { print $2, $3 }
+  $1 == "half-configured" && !($2 in asked) { print "unfinished", $2 }'
 apt-mark showhold $names | sed 's/^/hold /'
 set --
 for name in $names; do set -- "$@" "/var/lib/dpkg/info/$name.list" "/var/lib/dpkg/info/$name":*.list; done

@@ -3,6 +3,7 @@ import { shellFile } from "../../shell-file";
 /**
  * State of the packages in $names (one per line):
  * - "NAME VERSION": installed. dpkg itself always is, unless its record of all packages is unreadable.
+ * - "unfinished NAME": another package, whose set-up has failed.
  * - "hold NAME": on hold.
  * - "lost NAME PATH": a program or unit file of the package is missing, or unusable: " (empty)", " (not executable)" or
  *   " (open to others)" follows, as after a damaged disk or a chmod in the wrong folder. What is in it is not compared.
@@ -27,6 +28,7 @@ const RESTORE_RECORD = shellFile(__dirname, "restore-record.sh");
 
 /**
  * Installs $wanted ("NAME" or "NAME=VERSION", separated by spaces), reinstalls $torn, and releases the holds on $held.
+ * Facts `unfinished` and `said`: other packages whose set-up fails, and its last words.
  *
  * One run at a time per host: dpkg's own lock makes others fail, or wait silently. Services that packages start are
  * allowed to: preventing it takes a policy file, and one left behind by a killed run would silently keep every service

@@ -39,17 +39,18 @@ test("podman's own CNI configuration is excluded on storage hosts, and only ther
 });
 
 // Broken by: a syntax error, with which needrestart ends; or a pattern that the name of a unit does not match.
-test("needrestart leaves Croft's own work alone, and on storage hosts Ceph's daemons", () => {
-  const { files } = planHost(site, host("h", 1, ["storage"]));
+test("needrestart leaves Croft's own work alone, the mesh, haproxy and Ceph's daemons", () => {
+  const { files } = planHost(site, host("h", 1, ["load-balancer", "storage"]));
   const settings = Object.entries(files).filter(([path]) => path.startsWith("/etc/needrestart/"));
   // As needrestart 3.6 does it: the first pattern in order decides, and without any the unit is restarted.
   const program = `our %nrconf = (override_rc => { qr(^dbus) => 0 }); for (@ARGV) { eval $_; die $@ if $@; }
-    for my $unit ("croft-3fa9-12.service", "ceph-3fa9\\@osd.1.service", "ssh.service") {
+    for my $unit ("croft-3fa9-12.service", "ceph-3fa9\\@osd.1.service", "haproxy.service", "wg-quick\\@wg0.service",
+      "wg-quick\\@own.service", "ssh.service") {
       my ($re) = grep { $unit =~ /$_/ } sort keys %{$nrconf{override_rc}};
       print defined $re ? $nrconf{override_rc}->{$re} : 1;
     }`;
   const args = ["-Mstrict", "-e", program, ...settings.map(([, text]) => text)];
-  expect(execFileSync("perl", args, { encoding: "utf8" })).toBe("001");
+  expect(execFileSync("perl", args, { encoding: "utf8" })).toBe("000011");
 });
 
 test.each([

@@ -7,6 +7,7 @@ import {
   type MachineFacts,
   machineFacts,
   machineFaults,
+  machineWarnings,
   renamingFaults,
 } from "../../../components/host/kinds/machine/facts";
 import { kind } from "../../../components/host/kinds/machine/kind";
@@ -44,6 +45,9 @@ const fit: MachineFacts = {
   now: 1000,
   init: "systemd",
   memoryCgroup: true,
+  commandLineFile: "",
+  pageBytes: 4096,
+  readOnly: "",
   belongs: "",
   hostsFileAtBoot: "kept",
   ssh: { atBoot: "starts", unit: "", target: "", complaint: "" },
@@ -56,6 +60,7 @@ const wanted: MachineInputs = {
   minimumMemoryMiB: 2048,
   sshAtBoot: "starts",
   hostsFileAtBoot: "kept",
+  fileSystems: "writable",
   power: "on",
   switching: {},
 };
@@ -105,8 +110,7 @@ test.each<[string, Partial<MachineFacts>, string[]]>([
     [
       "is declared arm64, but runs arm64 kernel with armhf packages",
       "runs init, but services need systemd",
-      'has no memory cgroup: add "cgroup_enable=memory" to its kernel command line, on a Raspberry Pi at the end of the only ' +
-        "line of /boot/firmware/cmdline.txt, and reboot it",
+      'has no memory cgroup: add "cgroup_enable=memory" to its kernel command line, and reboot it',
     ],
   ],
 ])("preconditions: %s", (_, change, expected) => {
@@ -243,3 +247,36 @@ describe.runIf(canServe)("Machine on a real host", () => {
 });
 
 requireServer();
+
+/** The facts of a host whose /boot and /proc/mounts are among these files. */
+async function factsWith(files: Readonly<Record<string, string>>, programs = {}) {
+  const host = new StandInHost({ folder: "echo $host", ...programs }, { mounts: "", ...files });
+  const text = `cd "$(folder)"\n${READ.replaceAll(" /boot/", " boot/").replace("/proc/mounts", "mounts")}`;
+  return machineFacts(await host.probe(wanted.access, { text, vars: { disks: "" } }));
+}
+
+test.each([
+  ["boot/firmware/cmdline.txt", "boot/cmdline.txt"],
+  ["boot/firmware/current/cmdline.txt", "boot/firmware/cmdline.txt"],
+])("the kernel's command line is in %s, also beside %s", async (counts, former) => {
+  const { commandLineFile } = await factsWith({ [counts]: "", [former]: "" });
+  const faults = machineFaults({ ...fit, memoryCgroup: false, commandLineFile }, wanted, 1000);
+  expect(faults).toEqual([expect.stringContaining(`the only line of ${counts},`)]);
+});
+
+test("a file system that has given up on its disk is refused", async () => {
+  const { readOnly } = await factsWith({ mounts: "/dev/mmcblk0p2 / ext4 rw,emergency_ro 0 0\n" });
+  expect(machineFaults({ ...fit, readOnly }, wanted, 1000)).toEqual([
+    expect.stringContaining("nothing can be written to /, and its disk may be at its end"),
+  ]);
+});
+
+test("large pages of memory are warned of where pods run", async () => {
+  const { pageBytes } = await factsWith({}, { getconf: "echo 16384" });
+  const node = { ...fit, belongs: "a Kubernetes cluster" };
+  expect(machineWarnings({ ...node, pageBytes }, "pi")).toEqual([
+    expect.stringMatching(/^pi: .* 16 KB.*jemalloc.*kernel8.img/),
+  ]);
+  expect(machineWarnings(node, "pi")).toEqual([]);
+  expect(machineWarnings({ ...fit, pageBytes }, "pi")).toEqual([]);
+});

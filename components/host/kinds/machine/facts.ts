@@ -19,12 +19,22 @@ export interface MachineFacts {
   readonly now: number;
   readonly init: string;
   readonly memoryCgroup: boolean;
+  /** The file with a Raspberry Pi's kernel command line; "" on other machines. */
+  readonly commandLineFile: string;
+  /** Size of a page of memory. */
+  readonly pageBytes: number;
+  /** The outermost folder that must take writes and does not; "" for none. */
+  readonly readOnly: string;
   /** Clusters it is a member of: "a Kubernetes cluster and a Ceph cluster"; "" for none. */
   readonly belongs: string;
   /** What the next boot does to /etc/hosts: "kept", or "rewritten by cloud-init". */
   readonly hostsFileAtBoot: string;
   readonly ssh: SshServer;
 }
+
+export const podLogs = "/var/log/pods";
+
+const USUAL_PAGE_BYTES = 4096;
 
 const MACHINES: Record<string, string> = { x86_64: "amd64", aarch64: "arm64" };
 
@@ -48,6 +58,9 @@ export function machineFacts({ facts, stdout }: Answer): MachineFacts {
     now: Number(facts["now"] ?? 0),
     init: facts["init"] ?? "",
     memoryCgroup: facts["cgroups"] === "yes",
+    commandLineFile: facts["command_line"] ?? "",
+    pageBytes: Number(facts["page"] || USUAL_PAGE_BYTES),
+    readOnly: facts["read_only"] ?? "",
     belongs: facts["belongs"] ?? "",
     hostsFileAtBoot: facts["hosts_file"] ?? "kept",
     ssh: sshServer(facts),
@@ -89,11 +102,13 @@ export function machineFaults(facts: MachineFacts, wanted: MachineInputs, now: n
     faults.push(`runs ${facts.init || "an unknown init"}, but services need systemd`);
   }
   if (!facts.memoryCgroup) {
+    const where =
+      facts.commandLineFile && `, at the end of the only line of ${facts.commandLineFile}`;
     faults.push(
-      `has no memory cgroup: add "cgroup_enable=memory" to its kernel command line, on a Raspberry Pi at the end of the only ` +
-        "line of /boot/firmware/cmdline.txt, and reboot it",
+      `has no memory cgroup: add "cgroup_enable=memory" to its kernel command line${where}, and reboot it`,
     );
   }
+  if (facts.readOnly !== "") faults.push(readOnlyFault(facts.readOnly));
   if (facts.ssh.complaint !== "") {
     faults.push(
       `has an SSH server that would not start at the next boot, locking everyone out: ${facts.ssh.complaint}; ` +
@@ -106,4 +121,21 @@ export function machineFaults(facts: MachineFacts, wanted: MachineInputs, now: n
     faults.push(`has a clock that is ${Math.abs(skew)} s ${direction}: set it ("timedatectl")`);
   }
   return faults;
+}
+
+function readOnlyFault(folder: string): string {
+  return folder === podLogs
+    ? `can start no pod, since nothing can be written to ${folder}: "findmnt -T ${folder}" names the file system; ` +
+        "mount it for writing again, with more room if it keeps logs in memory"
+    : `is read-only: nothing can be written to ${folder}, and its disk may be at its end ("dmesg" tells); copy what you ` +
+        'need from it before it restarts, and declare it "state: offline" to go on without it';
+}
+
+/** What may stop an application on this host, though none of Croft's own programs. */
+export function machineWarnings({ pageBytes, belongs }: MachineFacts, host: string): string[] {
+  if (pageBytes === USUAL_PAGE_BYTES || !belongs.includes("Kubernetes")) return [];
+  return [
+    `${host}: its kernel has memory pages of ${pageBytes / 1024} KB, on which images with jemalloc may end with "Unsupported ` +
+      'system page size"; a Raspberry Pi 5 has the usual 4 KB with "kernel=kernel8.img" in /boot/firmware/config.txt, after a reboot',
+  ];
 }

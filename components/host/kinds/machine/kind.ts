@@ -1,5 +1,11 @@
 import type { InputFault, Kind, Properties, Reader, Session } from "../../../../provider/kind";
-import { machineFacts, type MachineFacts, machineFaults, renamingFaults } from "./facts";
+import {
+  machineFacts,
+  type MachineFacts,
+  machineFaults,
+  machineWarnings,
+  renamingFaults,
+} from "./facts";
 import type { MachineInputs } from "./resource";
 import { KEEP_HOSTS_FILE, NAME, READ } from "./shell";
 import { awake, powerOf, start, stop, stopFaults } from "./switching";
@@ -15,6 +21,7 @@ export const kind: Kind<MachineInputs> = {
     minimumMemoryMiB: "update",
     sshAtBoot: "update",
     hostsFileAtBoot: "update",
+    fileSystems: "update",
     power: "update",
     switching: "silent",
   },
@@ -55,8 +62,10 @@ export const kind: Kind<MachineInputs> = {
         minimumMemoryMiB: Math.min(declared.minimumMemoryMiB, facts.memoryMiB),
         sshAtBoot: facts.ssh.atBoot,
         hostsFileAtBoot: facts.hostsFileAtBoot,
+        fileSystems: facts.readOnly === "" ? "writable" : `${facts.readOnly} is read-only`,
         power: "on",
       },
+      warnings: machineWarnings(facts, declared.access.host),
       outputs: outputsOf(facts),
     };
   },

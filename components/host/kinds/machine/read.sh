@@ -9,6 +9,19 @@ fact init "$(cat /proc/1/comm)"
 if grep -qw memory /sys/fs/cgroup/cgroup.controllers 2>/dev/null || [ -d /sys/fs/cgroup/memory ]; then
   fact cgroups yes
 fi
+# Of a Raspberry Pi; the last one counts. Where the file has moved, one in the old place may only say so.
+for file in /boot/cmdline.txt /boot/firmware/cmdline.txt /boot/firmware/current/cmdline.txt; do
+  if [ -f "$file" ]; then fact command_line "$file"; fi
+done
+fact page "$(getconf PAGE_SIZE)"
+# After an error of its disk, ext4 of Linux 6.15 and later refuses writes while it is still mounted "rw".
+halted=$(awk '$4 ~ /emergency_ro/ { printf " %s ", $2 }' /proc/mounts)
+read_only=
+for folder in $WRITTEN_FOLDERS; do
+  case $halted in *" $folder "*) ;; *) if [ ! -d "$folder" ] || [ -w "$folder" ]; then continue; fi ;; esac
+  read_only=${read_only:-$folder}
+done
+fact read_only "$read_only"
 belongs=
 if [ -s /var/lib/croft/kubernetes/member ]; then belongs="a Kubernetes cluster"; fi
 for d in /var/lib/ceph/*-*-*-*-*; do

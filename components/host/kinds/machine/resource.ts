@@ -17,6 +17,8 @@ export interface MachineInputs {
   readonly sshAtBoot: string;
   /** Whether the next boot leaves /etc/hosts as it is: "kept", or "rewritten by cloud-init". */
   readonly hostsFileAtBoot: string;
+  /** "writable", or which folder is not: "/var is read-only". */
+  readonly fileSystems: string;
   /** "off" for a host that is declared stopped. */
   readonly power: "on" | "off";
   readonly switching: Switching;
@@ -39,11 +41,13 @@ export interface Switching {
  * this resource and everything that depends on it. Sets only the host name, makes the SSH server start at boot, keeps
  * cloud-init from rewriting /etc/hosts, and switches the host off and on. Delete forgets the host.
  */
-export class Machine extends kindResource<MachineInputs, "sshAtBoot" | "hostsFileAtBoot">(
-  "croft:host:Machine",
-  { sshAtBoot: "starts", hostsFileAtBoot: "kept" },
-  ["kernel", "memoryMiB"],
-) {
+export class Machine extends kindResource<
+  MachineInputs,
+  "sshAtBoot" | "hostsFileAtBoot" | "fileSystems"
+>("croft:host:Machine", { sshAtBoot: "starts", hostsFileAtBoot: "kept", fileSystems: "writable" }, [
+  "kernel",
+  "memoryMiB",
+]) {
   /** "6.1.0-18-amd64" */
   declare readonly kernel: pulumi.Output<string>;
   declare readonly memoryMiB: pulumi.Output<number>;

@@ -1,4 +1,5 @@
 import { shellFile } from "../../../../provider/shell-file";
+import { podLogs } from "./facts";
 import { SSH_SERVER } from "./ssh-server";
 
 /**
@@ -7,8 +8,11 @@ import { SSH_SERVER } from "./ssh-server";
  */
 const rewriter = "^ *- *update_etc_hosts";
 
+/** Folders that must take writes where they exist, the outer ones first. */
+const WRITTEN_FOLDERS = ["/", "/etc", "/var", "/var/lib", podLogs];
+
 /** Facts of a host. Of $disks (one path per line), prints those that exist, each with an earlier path to the same disk. */
-export const READ = `${SSH_SERVER}${shellFile(__dirname, "read.sh", { REWRITER: rewriter })}`;
+export const READ = `${SSH_SERVER}${shellFile(__dirname, "read.sh", { REWRITER: rewriter, WRITTEN_FOLDERS })}`;
 
 /**
  * Comments the module out, since user data take precedence over any `manage_etc_hosts` in a file. Its template must not

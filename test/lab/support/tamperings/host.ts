@@ -62,6 +62,16 @@ export const hostTamperings: readonly Tampering[] = [
     },
   },
   {
+    title: "logs of pods that cannot be written",
+    host: "node3",
+    command: "mount --bind /var/log/pods /var/log/pods && mount -o remount,bind,ro /var/log/pods",
+    rows: [row("croft:host:Machine", "node3", "fileSystems")],
+    refused: {
+      words: /node3 can start no pod, since nothing can be written to \/var\/log\/pods/,
+      undo: "umount --lazy /var/log/pods",
+    },
+  },
+  {
     title: "a disk that is not there any more",
     host: "node3",
     command: "mv /dev/disk/by-id/croft-node3-disk0 /run/",
