@@ -11,10 +11,11 @@ refuseEarlyEnd();
 
 const config = new pulumi.Config("croft");
 const overlay = process.env["CROFT_OVERLAY"];
-const site = loadSite({
+const files = {
   inventory: config.get("inventory") || `stacks/${pulumi.getStack()}.yaml`,
   ...(overlay === undefined || overlay === "" ? {} : { overlay }),
-});
+};
+const site = loadSite(files, (line) => void pulumi.log.warn(line));
 
 const startedAt = new Date().toISOString();
 for (const text of outOfSupport(site, startedAt.slice(0, 10))) void pulumi.log.warn(text);

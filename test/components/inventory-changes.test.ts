@@ -125,8 +125,8 @@ test("moving a host to another class with the same roles changes only its labels
 
 test("moving a storage host to the control plane is refused, since too few storage hosts are left", () => {
   expect(faultsOf("optiplex", ({ hosts }) => (hosts["opti5"]!["class"] = "control"))).toEqual([
-    "hosts.opti5.disks: only hosts with the role storage can have disks; add the role, or remove them",
-    "storage.replicas: 3 copies need 3 hosts with the role storage, but there are 2; add hosts, or write a smaller number",
+    "hosts.opti5.disks: only hosts with the role storage can have disks; write `roles: [control-plane, worker, storage]` in a copy of classes.control for opti5 alone, or remove them",
+    "storage.replicas: 3 copies need 3 hosts with the role storage, but there are 2; add such hosts with `disks`, or write `replicas: 2`",
   ]);
 });
 
