@@ -43,7 +43,7 @@ const { outputs } = new Datacentre(site.name, {
 
 /** The program ends when MaaS has been asked, too. */
 async function withRemarks(): Promise<typeof outputs> {
-  const { askMaas } = await import("./maas/ask.js");
+  const { askMaas } = await import("./devices/maas/ask.js");
   const secret = config.getSecret("maasKey") ?? pulumi.output<string | undefined>(undefined);
   const key = process.env["CROFT_MAAS_KEY"] || (await plain(secret));
   for (const text of await askMaas(site, pulumi.getStack(), key)) void pulumi.log.warn(text);

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { RunError } from "@pulumi/pulumi";
-import { command } from "../inventory/command";
 import type { Site } from "../inventory/site";
+import { command } from "../inventory/suggest";
 import { catalogue } from "./catalogue";
 import { parseLock } from "./lock";
 import type { ArtifactSources } from "./resolve";

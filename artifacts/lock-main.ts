@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { command } from "../inventory/command";
 import { projectFolder } from "../inventory/project";
+import { command } from "../inventory/suggest";
 import type { ArtifactRow } from "./catalogue";
 import { downloadChart } from "./chart-download";
 import { keepCharts } from "./charts";

@@ -1,8 +1,8 @@
 import { parseDocument, stringify } from "yaml";
 import { z } from "zod";
-import { command } from "../inventory/command";
 import { architectures } from "../inventory/schema/host";
 import type { Architecture } from "../inventory/site";
+import { command } from "../inventory/suggest";
 
 /** One line of a lock file: the hash one artifact must have. */
 export interface LockRow {

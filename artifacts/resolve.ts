@@ -1,5 +1,5 @@
-import { command } from "../inventory/command";
 import type { Architecture } from "../inventory/site";
+import { command } from "../inventory/suggest";
 import { type ArtifactRow, fileName } from "./catalogue";
 import { rowKey, type ArtifactFault, type LockRow } from "./lock";
 

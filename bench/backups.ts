@@ -55,7 +55,7 @@ export async function backups(): Promise<void> {
 async function restoreCluster(site: LabSite): Promise<Figures["cluster"]> {
   await site.on("node1", "systemctl start croft-backup");
   const started = performance.now();
-  const words = ["dist/restore/main.js", "--stack", "lab", "--cluster", "--yes"];
+  const words = ["dist/program/croft.js", "restore", "--stack", "lab", "--cluster", "--yes"];
   const done = await site.run("node", words, 1200);
   if (done.code !== 0) throw new Error(`restore: exit ${done.code}\n${done.stdout}${done.stderr}`);
   const restored = performance.now();

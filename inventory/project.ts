@@ -47,3 +47,13 @@ export function readInventory(
   }
   return readFileSync(full, "utf8");
 }
+
+/** Croft's own folder. Searched for upwards, since compiled files lie one level deeper than their sources. */
+export function packageRoot(): string {
+  for (let folder = __dirname; folder !== dirname(folder); folder = dirname(folder)) {
+    if (existsSync(join(folder, "package.json"))) {
+      return folder;
+    }
+  }
+  throw new Error(`no package.json above ${__dirname}`);
+}

@@ -62,3 +62,8 @@ function distance(one: string, other: string): number {
   }
   return row[b.length]!;
 }
+
+/** What a person types to call one of Croft's commands. @param words for the command, as one text */
+export function command(name: string, words = ""): string {
+  return `npx croft ${name} ${words}`.trimEnd();
+}

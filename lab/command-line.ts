@@ -1,4 +1,4 @@
-import { UsageError } from "./commands/command";
+import { UsageError } from "../commands/command-line";
 
 /** A parsed command line. */
 export interface CommandLine {

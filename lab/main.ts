@@ -1,6 +1,7 @@
-import { command } from "../inventory/command";
+import { UsageError } from "../commands/command-line";
+import { command } from "../inventory/suggest";
 import { parseCommandLine } from "./command-line";
-import { refuseWords, UsageError, type Command } from "./commands/command";
+import { type Command, refuseWords } from "./commands/command";
 import { down } from "./commands/down";
 import { env } from "./commands/env";
 import { fault } from "./commands/fault";

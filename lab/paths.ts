@@ -1,20 +1,11 @@
-import { existsSync } from "node:fs";
 import { homedir } from "node:os";
-import { dirname, join } from "node:path";
-import { projectFolder } from "../inventory/project";
+import { join } from "node:path";
+import { packageRoot, projectFolder } from "../inventory/project";
 
 /** The project's folder: a clone, or a site's own folder in which Croft is installed. */
 export const projectRoot = (): string => projectFolder(process.cwd());
 
-/** Croft's own folder. Searched for upwards, since compiled files lie one level deeper than their sources. */
-export function packageRoot(): string {
-  for (let folder = __dirname; folder !== dirname(folder); folder = dirname(folder)) {
-    if (existsSync(join(folder, "package.json"))) {
-      return folder;
-    }
-  }
-  throw new Error(`no package.json above ${__dirname}`);
-}
+export { packageRoot };
 
 /** Cache that all labs share and that can be rebuilt from scratch: toolchain, mirror, images. */
 export function cacheFolder(): string {

@@ -1,16 +1,20 @@
 #!/usr/bin/env node
-interface Program {
-  readonly summary: string;
-  /** Starts the program, which reads its arguments from `process.argv`. npm's scripts start the same modules. */
-  readonly start: () => Promise<unknown>;
-  /** Arguments before the caller's own. @default none */
-  readonly words?: readonly string[];
-}
+import type { Command } from "../commands/run";
+
+type Program = { readonly summary: string } & (
+  | { readonly load: () => Promise<Command<unknown>> }
+  | {
+      /** Starts a program outside commands/, which reads its arguments from `process.argv`. */
+      readonly start: () => Promise<unknown>;
+      /** Arguments before the caller's own. @default none */
+      readonly words?: readonly string[];
+    }
+);
 
 const PROGRAMS: Readonly<Record<string, Program>> = {
   init: {
     summary: "write the files of a new site",
-    start: () => import("../init/main.js"),
+    load: async () => (await import("../commands/init/command.js")).initCommand,
   },
   lab: {
     summary: "try a site on throw-away hosts",
@@ -23,7 +27,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   },
   trust: {
     summary: "compare the machines' host keys, and write them into the inventory",
-    start: () => import("../trust/main.js"),
+    load: async () => (await import("../commands/trust/command.js")).trustCommand,
   },
   lock: {
     summary: "lock the hashes of everything that hosts download",
@@ -31,23 +35,23 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   },
   picture: {
     summary: "draw a site from its inventory",
-    start: () => import("../picture/main.js"),
+    load: async () => (await import("../commands/picture/command.js")).pictureCommand,
   },
   backup: {
     summary: "put the state into the backups",
-    start: () => import("../backup/main.js"),
+    load: async () => (await import("../commands/backup/command.js")).backupCommand,
   },
   restore: {
     summary: "list backups, and bring back what is in them",
-    start: () => import("../restore/main.js"),
+    load: async () => (await import("../commands/restore/command.js")).restoreCommand,
   },
   power: {
     summary: "switch hosts on and off",
-    start: () => import("../power/main.js"),
+    load: async () => (await import("../commands/power/command.js")).powerCommand,
   },
   maas: {
     summary: "have MaaS install the hosts, and take their roles from its tags",
-    start: () => import("../maas/main.js"),
+    load: async () => (await import("../commands/maas/command.js")).maasCommand,
   },
 };
 
@@ -70,6 +74,11 @@ async function main([name = "--help", ...args]: readonly string[]): Promise<void
   if (program === undefined) {
     process.stderr.write(`croft: unknown command ${name}\n\n${usage}`);
     process.exitCode = 2;
+    return;
+  }
+  if ("load" in program) {
+    const { runCommand } = await import("../commands/run.js");
+    process.exitCode = await runCommand(name, await program.load(), args);
     return;
   }
   process.argv.splice(2, Infinity, ...(program.words ?? []), ...args);

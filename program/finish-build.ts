@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync } from "node:f
 import { dirname, join } from "node:path";
 
 /** Folders whose modules read scripts that stand beside them. */
-const withScripts = ["components", "provider", "restore", "backup", "power", "init"];
+const withScripts = ["components", "provider", "commands"];
 
 /**
  * What the compiler leaves undone: adds the scripts to a build, and removes what no source stands behind any more, since

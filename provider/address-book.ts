@@ -96,8 +96,8 @@ async function reasonsFor(
 ): Promise<readonly string[]> {
   if (site?.maas === undefined) return [];
   try {
-    const { passwordsOf } = await import("../power/passwords.js");
-    const { reasonsOfMaas } = await import("../maas/ask.js");
+    const { passwordsOf } = await import("../devices/passwords.js");
+    const { reasonsOfMaas } = await import("../devices/maas/ask.js");
     return await reasonsOfMaas(site, stack, await passwordsOf(stack)("maas"), silent);
   } catch {
     // The hosts' own error counts, with or without what MaaS knows.

@@ -1,11 +1,11 @@
 import { apiPort } from "../../inventory/api-port";
-import { command } from "../../inventory/command";
 import { clusterAdvice, rolesAdvice, roleWithoutSection } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { quoted } from "../../inventory/one-line";
 import { isQualifiedName } from "../../inventory/schema/kubernetes-words";
 import { isNode, takesDns } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
 import { type Listener, type OwnNetwork, tcp } from "../layer";
 import { apiName } from "./endpoint";
 import { defaults } from "./words";

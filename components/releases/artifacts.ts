@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { chartRow, sha256Of } from "../../artifacts/charts";
 import { rowKey } from "../../artifacts/lock";
 import type { ArtifactSources } from "../../artifacts/resolve";
-import { command } from "../../inventory/command";
 import type { Site } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
 import type { ComponentFault } from "../refuse";
 
 /** Published charts whose file in the project is not the locked one. */

@@ -1,12 +1,12 @@
 import type { ChartPlace, Surroundings } from "../../inventory/checks/all";
 import { rolesAdvice, workerFindings } from "../../inventory/checks/roles";
-import { command } from "../../inventory/command";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { chartFile, isChartUrl } from "../../inventory/published-chart";
 import { isNode } from "../../inventory/site";
 import { isMapping, ownValue } from "../../inventory/source";
+import { command } from "../../inventory/suggest";
 import { type Listener, tcp } from "../layer";
 import { exposedPorts } from "./exposed-ports";
 

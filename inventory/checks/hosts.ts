@@ -1,9 +1,8 @@
-import { command } from "../command";
 import type { Draft, DraftHost } from "../draft";
 import { type Finding, type Path, pathText } from "../fault";
 import { onOneLine, shown } from "../one-line";
 import { labelLike } from "../schema/texts";
-import { didYouMean } from "../suggest";
+import { command, didYouMean } from "../suggest";
 import { inWrittenOrder } from "./order";
 
 /** What a host must state, by itself or through its class. */

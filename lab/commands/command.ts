@@ -1,3 +1,4 @@
+import { UsageError } from "../../commands/command-line";
 import type { Progress } from "../progress";
 
 /** Arguments of a command. */
@@ -20,9 +21,6 @@ export interface Command {
   /** @returns the exit code */
   run(input: CommandInput): Promise<number>;
 }
-
-/** A mistake in the command line. */
-export class UsageError extends Error {}
 
 /** @throws UsageError if there are words although the command's usage is only its name */
 export function refuseWords(

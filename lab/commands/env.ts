@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { command } from "../../inventory/command";
+import { command } from "../../inventory/suggest";
 import { Engine } from "../engine/engine";
 import { labVariables, renderExports } from "../engine/environment";
 import { cacheFolder, projectRoot, stackPaths } from "../paths";

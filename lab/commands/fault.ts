@@ -1,7 +1,8 @@
+import { UsageError } from "../../commands/command-line";
 import { Faults } from "../twin/faults";
 import type { TwinHost } from "../twin/plan";
 import { Twin } from "../twin/twin";
-import { UsageError, type Command } from "./command";
+import type { Command } from "./command";
 
 const VERBS = {
   "crash HOST...": "pull the plug",

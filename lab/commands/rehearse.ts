@@ -1,12 +1,13 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import { UsageError } from "../../commands/command-line";
 import { inventoryOf } from "../../inventory/project";
 import { projectRoot, stackPaths } from "../paths";
 import { renderReport } from "../rehearsal/report";
 import { watch } from "../rehearsal/watch";
 import { watchedOf } from "../rehearsal/watched";
 import { run } from "../twin/run";
-import { UsageError, type Command } from "./command";
+import type { Command } from "./command";
 import { raiseHosts } from "./hosts";
 
 /** Tries a changed inventory on the lab's hosts: shows the preview, the time it takes, and what it interrupts. */

@@ -1,7 +1,8 @@
+import { UsageError } from "../../commands/command-line";
 import { runAttached } from "../twin/run";
 import { sshArguments } from "../twin/ssh";
 import { Twin } from "../twin/twin";
-import { UsageError, type Command } from "./command";
+import type { Command } from "./command";
 
 /** Logs in to a host as root, or runs one command there. Returns ssh's exit code. */
 export const shell: Command = {

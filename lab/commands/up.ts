@@ -1,4 +1,4 @@
-import { command } from "../../inventory/command";
+import { command } from "../../inventory/suggest";
 import type { Command, CommandInput } from "./command";
 import { raiseHosts } from "./hosts";
 

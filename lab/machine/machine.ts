@@ -30,7 +30,7 @@ const BOOT_SECONDS = 1800;
 const COMMAND_SECONDS = 1800;
 
 /** A virtual machine with Debian 12 and a kernel of its own, beside the containers of a lab. */
-export class Machine {
+export class VirtualMachine {
   private constructor(
     readonly facts: MachineFacts,
     /** "ssh-ed25519 AAAA..." */
@@ -44,7 +44,11 @@ export class Machine {
    * @param stack paths of the lab's stack, whose key the machine accepts
    * @throws Error with the end of its console if it does not answer
    */
-  static async start(facts: MachineFacts, stack: StackPaths, progress: Progress): Promise<Machine> {
+  static async start(
+    facts: MachineFacts,
+    stack: StackPaths,
+    progress: Progress,
+  ): Promise<VirtualMachine> {
     const { name, architecture, address, network, disks } = facts;
     await ensureWorkstation(progress, [processors[architecture].program, ["cpio", "cpio"]]);
     const image = await ensureMachineImage(architecture, progress);
@@ -61,7 +65,7 @@ export class Machine {
     await identify(facts, paths, folder);
     progress(`machine: starting ${name} (${address})`);
     const qemu = await startQemu({ folder, architecture, disks }, network.bridge, progress);
-    const machine = new Machine(facts, publicKey, paths, qemu);
+    const machine = new VirtualMachine(facts, publicKey, paths, qemu);
     await machine.up("");
     return machine;
   }

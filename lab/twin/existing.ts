@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { command } from "../../inventory/command";
+import { command } from "../../inventory/suggest";
 import { projectRoot, stackPaths } from "../paths";
 import type { Docker } from "./docker";
 import { CHECKOUT_LABEL, DISKS_LABEL, HOST_LABEL } from "./hosts";

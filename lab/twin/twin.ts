@@ -1,16 +1,16 @@
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
-import { command } from "../../inventory/command";
 import { readInventory } from "../../inventory/project";
+import { command } from "../../inventory/suggest";
 import { projectRoot, stackPaths, type StackPaths } from "../paths";
 import type { Progress } from "../progress";
 import { ensureDaemon, findDaemon } from "./daemon";
 import { Docker } from "./docker";
+import { existingHosts } from "./existing";
 import { ensureHosts } from "./hosts";
 import { ensureImage } from "./image";
 import { hostFacts, movingAddress } from "./inventory";
 import { debianArchitecture, renderOverlay, type MirrorFacts } from "./overlay";
 import { planTwin, type TwinHost, type TwinPlan } from "./plan";
-import { existingHosts } from "./existing";
 import { removeHost } from "./remove";
 
 /** The throw-away hosts of one stack, for the lab's commands and the tests. */

@@ -1,5 +1,5 @@
 import { Client, type ServerHostKeyAlgorithm } from "ssh2";
-import { command } from "../../inventory/command";
+import { command } from "../../inventory/suggest";
 import type { HostAccess } from "../access";
 import { trace } from "../trace";
 import type { Credentials } from "./credentials";

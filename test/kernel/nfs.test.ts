@@ -12,7 +12,7 @@ import {
   renderServerDropIn,
   unitOf,
 } from "../../components/nfs/render";
-import { Machine } from "../../lab/machine/machine";
+import { VirtualMachine } from "../../lab/machine/machine";
 import { projectRoot, stackPaths } from "../../lab/paths";
 import { stderrProgress } from "../../lab/progress";
 import { twinNetwork } from "../../lab/twin/plan";
@@ -29,7 +29,7 @@ const nfs = { host: "files", directory: "/srv/share", mountPoint };
 const plan = planNfs(smallSite({ hosts, nfs }))!;
 
 const start = (name: string, address: string) =>
-  Machine.start(
+  VirtualMachine.start(
     { name, address, architecture: "amd64", network: twinNetwork("lab"), disks: [] },
     stackPaths(projectRoot(), "lab"),
     stderrProgress(),
@@ -40,8 +40,8 @@ const put = (path: string, text: string) =>
 const install = (name: string) =>
   `export DEBIAN_FRONTEND=noninteractive; apt-get -q update && apt-get -qy install ${name}\n`;
 
-let server: Machine;
-let client: Machine;
+let server: VirtualMachine;
+let client: VirtualMachine;
 beforeAll(async () => {
   // Each is there for the end as soon as it has started, even if the other does not.
   await Promise.all([

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import { UsageError } from "../../commands/command-line";
 import { parseCommandLine } from "../../lab/command-line";
-import { refuseWords, UsageError } from "../../lab/commands/command";
+import { refuseWords } from "../../lab/commands/command";
 import { down } from "../../lab/commands/down";
 import { shell } from "../../lab/commands/shell";
 

@@ -15,9 +15,9 @@ import { hostFacts } from "../../lab/twin/inventory";
 import { ensureHostKey, ensureWorkstationKey } from "../../lab/twin/keys";
 import { renderOverlay } from "../../lab/twin/overlay";
 import { planTwin } from "../../lab/twin/plan";
+import { MaasSimulator } from "../devices/maas/simulator";
 import { PowerStrip, withMaas } from "../lab/support/devices";
 import { Machines } from "../lab/support/machines";
-import { MaasSimulator } from "../maas/simulator";
 
 const inventory = readFileSync("stacks/maas.yaml", "utf8");
 
@@ -60,9 +60,9 @@ async function project() {
   const machines = new Machines({ docker: new Docker({ env: {} }), paths, plan, strays: [] });
   const read = (path: string) => readFileSync(join(folder, path), "utf8");
   /** Runs a command of Croft as in the shell of that lab. @returns what it says */
-  const does = async (file: string, words: readonly string[], variables: NodeJS.ProcessEnv) => {
+  const does = async (command: string, words: readonly string[], variables: NodeJS.ProcessEnv) => {
     const env = { ...process.env, ...variables, CROFT_OVERLAY: paths.overlay };
-    const args = [resolve(file), ...words, "--stack", "maas"];
+    const args = [resolve("dist/program/croft.js"), command, ...words, "--stack", "maas"];
     return (await promisify(execFile)("node", args, { cwd: folder, env })).stdout;
   };
   return { folder, paths, machines, read, does };
@@ -87,7 +87,7 @@ test(
       inventory.replace(/^ +roles: \[(control-plane|worker)\]\n/gm, ""),
     );
     const maas = (...words: readonly string[]) =>
-      does("dist/maas/main.js", words, { CROFT_MAAS_KEY: simulator.key });
+      does("maas", words, { CROFT_MAAS_KEY: simulator.key });
 
     await maas();
     expect(read("stacks/maas.yaml")).toBe(inventory);
@@ -136,7 +136,7 @@ test.runIf(process.getuid?.() === 0)("a machine loses its power by the command",
   writeFileSync(paths.overlay, strip.plugIn(readFileSync(paths.overlay, "utf8")));
   writeFileSync(join(folder, "bin/containers/croft-maas-opti2"), "running\n");
   const password = { CROFT_DIGITAL_LOGGERS_PASSWORD: strip.password };
-  await does("dist/power/main.js", ["cycle", "opti2", "--yes"], password);
+  await does("power", ["cycle", "opti2", "--yes"], password);
   expect(strip.log).toEqual(["opti2 off", "opti2 on"]);
   await vi.waitFor(() => expect(read("bin/containers/croft-maas-opti2")).toBe("running\n"), 10_000);
   expect(read("bin/containers/log").match(/^(kill|start) .*$/gm)).toEqual([

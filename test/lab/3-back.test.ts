@@ -15,7 +15,7 @@ const hosts = ["gate", "node1", "node2", "node3"];
 
 let site: LabSite;
 let rows: unknown;
-let machines: readonly Machine[];
+let machines: readonly HostState[];
 beforeAll(async () => {
   site = await LabSite.open();
   expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
@@ -54,7 +54,7 @@ for path; do
   grep -qF -- "$path" /var/lib/dpkg/info/*.postinst || echo "$path"
 done`;
 
-interface Machine {
+interface HostState {
   /** Digest of everything under /etc and /usr/local, by path. */
   readonly files: ReadonlyMap<string, string>;
   /** Running services and the state of the network, in lines. */
@@ -77,7 +77,7 @@ findmnt -rno TARGET /srv/home
 true
 `;
 
-async function look(host: string): Promise<Machine> {
+async function look(host: string): Promise<HostState> {
   const files = (await site.on(host, FILES)).trim().split("\n");
   return {
     files: new Map(files.map((line) => [line.slice(66), line.slice(0, 64)] as const)),

@@ -5,8 +5,8 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { MaasClient } from "../../maas/client";
-import { MaasSimulator } from "../maas/simulator";
+import { MaasClient } from "../../devices/maas/client";
+import { MaasSimulator } from "../devices/maas/simulator";
 import { withMaas } from "./support/devices";
 import { Machines } from "./support/machines";
 import { eventually, LabSite } from "./support/site";
@@ -39,7 +39,11 @@ afterAll(async () => {
 });
 
 async function maas(...words: readonly string[]): Promise<string> {
-  const done = await site.run("node", ["dist/maas/main.js", ...words, "--stack", stack], 1800);
+  const done = await site.run(
+    "node",
+    ["dist/program/croft.js", "maas", ...words, "--stack", stack],
+    1800,
+  );
   expect(done.code, [done.stdout, done.stderr, ...simulator.failures].join("\n")).toBe(0);
   return done.stdout;
 }

@@ -36,7 +36,7 @@ afterAll(() => writeFileSync(overlay, before));
 
 /** Runs the command. @returns what it says, and how long it took */
 async function power(...words: readonly string[]) {
-  const args = ["dist/power/main.js", ...words, "--stack", stack, "--yes"];
+  const args = ["dist/program/croft.js", "power", ...words, "--stack", stack, "--yes"];
   const began = performance.now();
   const { code, stdout, stderr } = await site.run("node", args, 1200);
   const seconds = Math.round((performance.now() - began) / 1000);

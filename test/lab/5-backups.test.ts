@@ -47,7 +47,7 @@ afterAll(async () => {
 const choose = (text: string) =>
   site.on("workstation", `pulumi config set --secret croft:backupPassphrase '${text}'`);
 const restore = (...words: readonly string[]) =>
-  site.run("node", ["dist/restore/main.js", "--stack", "lab", ...words], 1200);
+  site.run("node", ["dist/program/croft.js", "restore", "--stack", "lab", ...words], 1200);
 const rows = async () => (await site.preview()).map(lineOf);
 
 test("a second preview is empty, and no host has a backup yet", async () => {
@@ -135,7 +135,13 @@ test("a lost state comes back, and the next preview is empty", async () => {
   expect(await remarks()).toEqual([
     "warning: gate: its backups lack the state after the last `pulumi up`; add it with `npx croft backup state`",
   ]);
-  const kept = await site.run("node", ["dist/backup/main.js", "state", "--stack", "lab"]);
+  const kept = await site.run("node", [
+    "dist/program/croft.js",
+    "backup",
+    "state",
+    "--stack",
+    "lab",
+  ]);
   expect(kept.stdout, kept.stderr).toBe("The state of lab is in the backups of gate.\n");
   expect(await remarks()).toEqual([]);
   // Without their inputs: each import encrypts the secrets anew.

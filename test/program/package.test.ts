@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { missingStack } from "../../inventory/command";
+import { missingStack } from "../../commands/command-line";
 
 const root = join(__dirname, "../..");
 

@@ -11,9 +11,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { renderSockets } from "../../../components/monitoring/sockets";
 import type { Power } from "../../../inventory/site";
-import { host, smallSite } from "../../support/site";
-import { isFromOwnPage } from "../../power/simulators";
+import { isFromOwnPage } from "../../devices/switches/simulators";
 import { eventually } from "../../lab/support/site";
+import { host, smallSite } from "../../support/site";
 
 /** Answers by path and query. */
 const pages: Readonly<Record<string, unknown>> = {

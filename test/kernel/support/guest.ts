@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { expect } from "vitest";
 import { parseDocument } from "yaml";
 import type { Architecture } from "../../../inventory/site";
-import { Machine } from "../../../lab/machine/machine";
+import { VirtualMachine } from "../../../lab/machine/machine";
 import { projectRoot, stackPaths } from "../../../lab/paths";
 import { stderrProgress } from "../../../lab/progress";
 import { twinNetwork } from "../../../lab/twin/plan";
@@ -18,7 +18,7 @@ export class Guest {
 
   private constructor(
     readonly site: LabSite,
-    readonly machine: Machine,
+    readonly machine: VirtualMachine,
     private readonly architecture: Architecture,
     /** The inventory without it. */
     private readonly before: string,
@@ -30,7 +30,7 @@ export class Guest {
     await site.quiet(300);
     const facts = { name: "machine", address: "10.77.0.50", network: twinNetwork("lab"), disks };
     const paths = stackPaths(projectRoot(), "lab");
-    const machine = await Machine.start({ ...facts, architecture }, paths, stderrProgress());
+    const machine = await VirtualMachine.start({ ...facts, architecture }, paths, stderrProgress());
     return new Guest(site, machine, architecture, readFileSync(inventory, "utf8"));
   }
 

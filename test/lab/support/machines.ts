@@ -6,7 +6,7 @@ import { ensureImage } from "../../../lab/twin/image";
 import type { TwinHost } from "../../../lab/twin/plan";
 import { removeHost } from "../../../lab/twin/remove";
 import { Twin } from "../../../lab/twin/twin";
-import type { Hardware } from "../../maas/simulator";
+import type { Hardware } from "../../devices/maas/simulator";
 
 /** The containers of a twin, as machines that have an outlet, and that MaaS installs. */
 export class Machines implements Hardware {

@@ -1,8 +1,8 @@
-import { command } from "../../../../inventory/command";
-import { LAST_WORDS } from "../../../../provider/steady";
+import { command } from "../../../../inventory/suggest";
 import type { Answer, Kind, Session } from "../../../../provider/kind";
 import { sha256 } from "../../../../provider/sha256";
 import { shellFile } from "../../../../provider/shell-file";
+import { LAST_WORDS } from "../../../../provider/steady";
 import { WITHIN } from "../../../storage/live/within";
 import { BORG } from "../../live/borg";
 import { folderAt, home, passphrase, sshKey, stateNote, unit } from "../../live/places";

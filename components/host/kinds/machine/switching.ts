@@ -1,8 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Machine, settle, shutDown, switchOn } from "../../../../power/machine";
-import { knownPassword } from "../../../../power/passwords";
-import { tellCluster } from "../../../../power/pods";
-import { switchOf } from "../../../../power/switch-of";
+import { knownPassword } from "../../../../devices/passwords";
+import { switchOf } from "../../../../devices/switches/switch-of";
 import type { HostAccess } from "../../../../provider/access";
 import type { Reader, Session } from "../../../../provider/kind";
 import { standingOf } from "../../../../provider/ssh/standing";
@@ -11,6 +9,7 @@ import { etcdMembers } from "../../../kubernetes/live/leaving";
 import { standings } from "../../../kubernetes/live/members";
 import { missingCopies } from "../../../storage/live/health-gate";
 import { lookOrSilence } from "../../../storage/live/look";
+import { settle, shutDown, type SwitchedHost, switchOn, tellCluster } from "../../live/power";
 import type { MachineInputs } from "./resource";
 
 type Inputs = Pick<MachineInputs, "access" | "switching">;
@@ -74,7 +73,7 @@ export async function start(session: Session, inputs: Inputs): Promise<void> {
   await naming(inputs.access.host, () => switchOn(machineOf(session, inputs)));
 }
 
-function machineOf(session: Session, { access, switching }: Inputs): Machine {
+function machineOf(session: Session, { access, switching }: Inputs): SwitchedHost {
   const { outlet, password } = switching;
   const there = awake(access);
   return {

@@ -1,0 +1,60 @@
+# What the commands do with the backups in $repository. A backup that is being made locks it for a while.
+
+list_archives() {
+  borg list --lock-wait 600 --json "$repository"
+}
+
+# What restoring $path from $archive would change, as JSON.
+survey_path() {
+  set -e
+  borg list --lock-wait 600 --json-lines --format '{size}{mtime}{source}' "$repository::$archive" "${path#/}" >"$work/files"
+  python3 "$work/survey.py" "$cut" "$into" <"$work/files"
+}
+
+extract_path() {
+  set -e
+  mkdir -p "$into"
+  cd "$into"
+  # Borg's exit code 1 is about single files, like one whose owner does not exist any more.
+  borg extract --lock-wait 600 --strip-components "$strip" "$repository::$archive" "${path#/}" || [ $? = 1 ]
+}
+
+# The state is on stdin.
+keep_state() {
+  set -e
+  folder=$(mktemp -d /run/croft-state.XXXXXX)
+  trap 'rm -rf "$folder"' EXIT
+  cd "$folder"
+  cat >state.json
+  printf '%s' "$settings" >"Pulumi.$stack.yaml"
+  printf '%s' "$inventory" >inventory.yaml
+  borg create --lock-wait 600 "$repository::$SERIES{now:%Y-%m-%dT%H:%M:%S}" state.json "Pulumi.$stack.yaml" inventory.yaml
+  # borgmatic removes only the host's own old backups.
+  borg prune --lock-wait 600 --glob-archives "$SERIES*" \
+    --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly" "$repository"
+  printf '%s' "$last_up" | put 0600 "$NOTE"
+}
+
+open_anew() {
+  set -e
+  command -v borg >/dev/null || { echo "Borg is missing; run \`apt install borgbackup\` there" >&2; exit 1; }
+  folder=$(mktemp -d /run/croft-open.XXXXXX)
+  trap 'rm -rf "$folder"' EXIT
+  cd "$folder"
+  # The host was installed anew, and is to stay as it is.
+  if [ ! -f "$PASSPHRASE_FILE" ]; then
+    printf '%s' "$passphrase" >passphrase
+    export HOME="$folder" BORG_PASSCOMMAND="cat $folder/passphrase"
+  fi
+}
+
+list_states() {
+  open_anew
+  borg list --lock-wait 600 --json --glob-archives "$SERIES*" "$repository"
+}
+
+fetch_state() {
+  open_anew
+  borg extract --lock-wait 600 "$repository::$archive"
+  for file in state.json "Pulumi.$stack.yaml" inventory.yaml; do factf "$file" <"$file"; done
+}

@@ -1,0 +1,52 @@
+import { BORG } from "../components/backups/live/borg";
+import { stateNote, stateSeries } from "../components/backups/live/places";
+import type { HostBackupPlan } from "../components/backups/plan";
+import { accessOf } from "../provider/access";
+import { shellFile } from "../provider/shell-file";
+import { UsageError } from "./command-line";
+import type { SiteContext } from "./site";
+
+/** The functions of archives.sh. */
+export const ARCHIVES =
+  BORG + shellFile(__dirname, "archives.sh", { SERIES: stateSeries, NOTE: stateNote });
+
+/** One backup of a host. */
+export interface Archive {
+  /** Borg's name of it. */
+  readonly name: string;
+  /** When it began, in the host's local time: "2026-11-30 02:13:05". */
+  readonly time: string;
+}
+
+/** @param json answer of `borg list --json`; oldest first */
+export function parseArchives(json: string): Archive[] {
+  const { archives } = JSON.parse(json) as { archives: { name: string; start: string }[] };
+  return archives.map(({ name, start }) => ({ name, time: start.replace("T", " ").slice(0, 19) }));
+}
+
+/** The last one whose time begins with these words; undefined if there is none. */
+function lastOf(archives: readonly Archive[], at = ""): Archive | undefined {
+  return archives.filter(({ time }) => time.startsWith(at.replace("T", " "))).at(-1);
+}
+
+/** Many files take hours. */
+export const PATIENCE_SECONDS = 24 * 60 * 60;
+
+/** A host's backups, oldest first. */
+export async function archivesOf(
+  { host, repository }: HostBackupPlan,
+  { session }: SiteContext,
+): Promise<Archive[]> {
+  const text = `${ARCHIVES}list_archives`;
+  const { stdout } = await session.run(accessOf(host), { text, vars: { repository } });
+  return parseArchives(stdout).filter(({ name }) => !name.startsWith(stateSeries));
+}
+
+/** The last one of this time. @throws UsageError if there is none */
+export function chosen(host: string, archives: readonly Archive[], at?: string): Archive {
+  const archive = lastOf(archives, at);
+  if (archive !== undefined) return archive;
+  const times = archives.map(({ time }) => time);
+  const there = times.length === 0 ? "there is none yet" : `there are ${times.join(", ")}`;
+  throw new UsageError(`${host} has no backup${at === undefined ? "" : ` of ${at}`}; ${there}`);
+}

@@ -1,0 +1,41 @@
+import { planBackups, stateKeeper } from "../../components/backups/plan";
+import { accessOf } from "../../provider/access";
+import { ARCHIVES, PATIENCE_SECONDS } from "../archives";
+import { UsageError } from "../command-line";
+import type { SiteContext } from "../site";
+import type { Stack } from "./stack";
+
+const KEEP = `${ARCHIVES}keep_state`;
+
+/** Puts a stack's state into the repository of one host. @throws UsageError */
+export async function backUpState(
+  { name, state, settings, inventory }: Stack,
+  { site, session, say }: SiteContext,
+): Promise<boolean> {
+  const plan = stateKeeper(planBackups(site));
+  if (plan === undefined)
+    throw new UsageError(`${name} has no backups: its inventory has no \`backups\` section`);
+  const last_up = lastUpOf(state);
+  if (last_up === "")
+    throw new UsageError(`the backups of ${name} are not set up yet; run \`pulumi up\` first`);
+  const { host, repository } = plan;
+  const { daily, weekly, monthly } = site.backups!.keep;
+  const vars = {
+    ...{ repository, stack: name, settings, inventory, last_up },
+    ...{ daily: String(daily), weekly: String(weekly), monthly: String(monthly) },
+  };
+  // The secrets in it are encrypted.
+  const options = { stdin: state, plainStdin: true, timeoutSeconds: PATIENCE_SECONDS };
+  await session.run(accessOf(host), { text: KEEP, vars }, options);
+  say(`The state of ${name} is in the backups of ${host.name}.`);
+  return true;
+}
+
+/** When the stack's last `up` began, as its state knows it; "" if that had no backups. */
+function lastUpOf(state: string): string {
+  const { deployment } = JSON.parse(state) as {
+    deployment: { resources?: { inputs?: { lastUp?: string } }[] | null };
+  };
+  const times = (deployment.resources ?? []).map(({ inputs }) => inputs?.lastUp ?? "");
+  return times.sort().at(-1) ?? "";
+}

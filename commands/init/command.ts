@@ -1,0 +1,99 @@
+import { packageRoot } from "../../inventory/project";
+import { architectures, roles } from "../../inventory/schema/host";
+import { command, didYouMean } from "../../inventory/suggest";
+import { parseLine, UsageError } from "../command-line";
+import type { Command, CommandContext } from "../run";
+import type { NewHost } from "./files";
+import { survey } from "./survey";
+import { type InitArgs, writeSite } from "./write";
+
+const form = "HOST=[USER@]ADDRESS[,WORD...]";
+
+/** What can stand behind a machine's address. */
+const words = `  ${roles.join(", ")}
+                       what it does. If no machine has a role, they form a Kubernetes cluster
+  ${architectures.join(", ")}         its architecture, amd64 if this is missing
+  /dev/disk/by-id/...  a disk for storage; everything on it will be erased`;
+
+const usage = `${command("init", `NAME [${form}]...`)}
+
+Writes the files of a new site into this folder, and overwrites nothing. At a terminal, it asks for the machines if none is
+named, and offers to ask them over SSH for architecture, memory and empty disks. Each WORD is one of these:
+
+${words}
+
+Example: ${command("init", "home pi1=192.168.1.21,arm64,control-plane pi2=admin@192.168.1.22,arm64,worker")}`;
+
+/** One machine. @throws UsageError */
+export function parseMachine(text: string): NewHost {
+  const [, name, user, address, rest = ""] =
+    /^([^=]+)=(?:([^@,]+)@)?([^,]+)(?:,(.*))?$/.exec(text) ?? [];
+  if (name === undefined || address === undefined)
+    throw new UsageError(`${text} is not a machine; write it as ${form}`);
+  const said = rest.split(",").filter((word) => word !== "");
+  const known: readonly string[] = [...roles, ...architectures];
+  const strange = said.find((word) => !known.includes(word) && !word.startsWith("/dev/"));
+  if (strange !== undefined)
+    throw new UsageError(`${name}: ${strange} is unknown; ${didYouMean(strange, known)}`);
+  const architecture = architectures.find((one) => said.includes(one));
+  return {
+    name,
+    address,
+    ...(user === undefined ? {} : { user }),
+    ...(architecture === undefined ? {} : { architecture }),
+    roles: roles.filter((role) => said.includes(role)),
+    disks: said.filter((word) => word.startsWith("/dev/")),
+  };
+}
+
+/** @throws UsageError */
+export function parseInit(line: readonly string[]): InitArgs {
+  const [site, ...machines] = parseLine(line, {}).positionals;
+  if (site === undefined || site.includes("="))
+    throw new UsageError("the site's name is missing; write one like home");
+  return { site, machines: machines.map(parseMachine) };
+}
+
+type Ask = (question: string) => Promise<string>;
+
+export const initCommand: Command<InitArgs> = { usage, parse: parseInit, work: init };
+
+async function init(args: InitArgs, context: CommandContext): Promise<boolean> {
+  const { project, say, ask } = context;
+  let { machines } = args;
+  if (ask !== undefined) {
+    if (machines.length === 0) machines = await askForMachines(say, ask);
+    const answer = machines.length > 0 ? await ask(`${offer} [yes or no] `) : "no";
+    if (answer.trim() === "yes") machines = await survey({ ...args, machines }, context);
+  }
+  if (machines.length === 0)
+    throw new UsageError("a site needs a machine; write one like pi1=192.168.1.21");
+  const written = writeSite({ ...args, machines }, project, packageRoot());
+  const stack = `--stack ${args.site}`;
+  say(`Written: ${written.join(", ")}
+
+Next:${written.includes("package.json") ? "\n  npm install" : ""}
+  ${command("lab", stack)}    # try the site on throw-away hosts
+  ${command("trust", stack)}    # compare the machines' host keys
+  ${command("lock")}    # lock the hashes of what they download
+  pulumi stack init ${args.site} && pulumi preview`);
+  return true;
+}
+
+const offer = "Ask them over SSH for their architecture, memory and empty disks?";
+
+async function askForMachines(say: (line: string) => void, ask: Ask): Promise<NewHost[]> {
+  say(
+    `Machines of the site, as HOST=[USER@]ADDRESS[,WORD...]. Each WORD is one of these:\n\n${words}\n`,
+  );
+  const machines: NewHost[] = [];
+  for (;;) {
+    const answer = (await ask("Machine (nothing when all are named): ")).trim();
+    if (answer === "") return machines;
+    try {
+      machines.push(parseMachine(answer));
+    } catch (error) {
+      say((error as UsageError).message);
+    }
+  }
+}

@@ -1,0 +1,141 @@
+import { versions } from "../../artifacts/versions";
+import { isPublic } from "../../inventory/network";
+
+/** A machine of the new site, as far as its owner has described it. */
+export interface NewHost {
+  readonly name: string;
+  readonly address: string;
+  readonly user?: string;
+  readonly architecture?: string;
+  readonly roles: readonly string[];
+  /** Paths under /dev/disk/by-id/. */
+  readonly disks: readonly string[];
+  /** Its public host key, once confirmed. */
+  readonly hostKey?: string;
+  /** What it has told about itself, for comments. */
+  readonly notes?: readonly string[];
+}
+
+/** A file of a new site: its path in the project's folder, and its text. */
+export type Files = Readonly<Record<string, string>>;
+
+/** The newest release that the lab has. The inventory's default stays as old as the sites that state none. */
+const containerd = "2.3.8";
+
+/** What every project has, whatever its sites are. @param croft where npm gets Croft from */
+export function projectFiles(croft: string): Files {
+  return {
+    "package.json": `${JSON.stringify({ private: true, dependencies: { croft } }, undefined, 2)}\n`,
+    "Pulumi.yaml": `name: croft
+description: A home datacentre as one dependency graph
+runtime:
+  name: nodejs
+  options:
+    typescript: false
+options:
+  # A preview reads all that there is, also what belongs to plugins that read nothing unasked.
+  refresh: always
+plugins:
+  providers:
+    - name: croft
+      path: node_modules/croft/provider/bin
+`,
+    // Not `main` in Pulumi.yaml: the engine would start everything in that folder, and look for charts there.
+    "index.js": `// The program that Pulumi runs. The site is described in stacks/.
+module.exports = require("croft");
+`,
+    ".gitignore": "node_modules/\n.lab/\nrestored/\n",
+  };
+}
+
+/**
+ * What one site has. Host keys that nobody has confirmed are missing.
+ * @param schema path of the inventory's schema from `stacks/`, for editors
+ */
+export function siteFiles(site: string, machines: readonly NewHost[], schema: string): Files {
+  return {
+    [`Pulumi.${site}.yaml`]: `config:\n  croft:inventory: stacks/${site}.yaml\n`,
+    [`stacks/${site}.yaml`]: renderInventory(site, withRoles(machines), schema),
+  };
+}
+
+/** If nobody has a role, all machines form a cluster: one or three of them are its control planes. */
+function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
+  if (machines.some(({ roles }) => roles.length > 0)) return machines;
+  const controlPlanes = machines.length < 3 ? 1 : 3;
+  return machines.map((machine, index) => ({
+    ...machine,
+    roles: index < controlPlanes ? ["control-plane", "worker"] : ["worker"],
+  }));
+}
+
+function renderInventory(site: string, machines: readonly NewHost[], schema: string): string {
+  const having = (...roles: string[]) =>
+    machines.filter((machine) => roles.some((role) => machine.roles.includes(role))).length;
+  const architectures = [...new Set(machines.map(({ architecture = "amd64" }) => architecture))];
+  const someAway = machines.some(({ address }) => isPublic(address));
+  return [
+    `# yaml-language-server: $schema=${schema}
+# What ${site} is made of. node_modules/croft/docs/inventory.md describes every field.
+site: ${site}
+
+# What several hosts have in common. Their roles, users and labels may stand here too.
+classes:
+${architectures.map((name) => `  ${name}:\n    architecture: ${name}\n`).join("")}
+hosts:
+${machines.map((machine, index) => renderHost(machine, index, someAway)).join("")}
+# The encrypted network that connects them, with an address for each.
+mesh:
+  kind: wireguard
+  network: 10.66.0.0/24
+`,
+    having("control-plane", "worker") > 0 &&
+      `
+kubernetes:
+  version: v${versions.kubernetes}
+  containerd: ${containerd}
+`,
+    having("storage") > 0 &&
+      `
+# Ceph, with one filesystem that every node of the cluster mounts.
+storage:
+  version: ${versions.ceph}
+  replicas: ${Math.min(3, having("storage"))}
+  filesystem:
+    mountPoint: /srv/home
+`,
+    having("monitoring") > 0 &&
+      `
+monitoring:
+  keep: 90d
+`,
+  ]
+    .filter((part) => part !== false)
+    .join("");
+}
+
+function renderHost(machine: NewHost, index: number, someAway: boolean): string {
+  const {
+    name,
+    address,
+    user,
+    architecture = "amd64",
+    roles,
+    disks,
+    hostKey,
+    notes = [],
+  } = machine;
+  const facing = isPublic(address) ? "facing: internet # it gets a firewall" : "behind: home";
+  const lines = [
+    ...notes.map((note) => `# ${note}`),
+    `class: ${architecture}`,
+    `address: ${address}`,
+    `mesh: 10.66.0.${index + 1}`,
+    ...(hostKey === undefined ? [] : [`hostKey: ${hostKey}`]),
+    ...(user === undefined ? [] : [`user: ${user}`]),
+    ...(someAway ? [facing] : []),
+    `roles: [${roles.join(", ")}]`,
+    ...(disks.length === 0 ? [] : ["disks:", ...disks.map((disk) => `  - ${disk}`)]),
+  ];
+  return `  ${name}:\n${lines.map((line) => `    ${line}\n`).join("")}`;
+}

@@ -1,0 +1,55 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { subjectsOf } from "../trust/subjects";
+import { type NewHost, projectFiles, siteFiles } from "./files";
+
+/** What the command line asks for. */
+export interface InitArgs {
+  /** Name of the site and of its stack. */
+  readonly site: string;
+  /** Empty if none is named. */
+  readonly machines: readonly NewHost[];
+}
+
+/**
+ * Writes the files that a new site lacks.
+ * @param project folder of the project, which may be empty
+ * @param croft folder of the running Croft
+ * @returns their paths, relative to the project
+ * @throws InventoryError if the machines do not make a valid site; Error if it exists already
+ */
+export function writeSite({ site, machines }: InitArgs, project: string, croft: string): string[] {
+  const inventory = `stacks/${site}.yaml`;
+  if (existsSync(join(project, inventory)))
+    throw new Error(`${inventory} exists already; edit it, or choose another name`);
+  const schema = existsSync(join(project, "stacks/schema.json"))
+    ? "schema.json"
+    : "../node_modules/croft/stacks/schema.json";
+  const files = {
+    ...(existsSync(join(project, "Pulumi.yaml")) ? {} : projectFiles(sourceOf(croft))),
+    ...siteFiles(site, machines, schema),
+  };
+  subjectsOf({ file: inventory, text: files[inventory] ?? "" });
+  const missing = Object.entries(files).filter(([path]) => !existsSync(join(project, path)));
+  for (const [path, text] of missing) {
+    mkdirSync(dirname(join(project, path)), { recursive: true });
+    writeFileSync(join(project, path), text);
+  }
+  return missing.map(([path]) => path);
+}
+
+/** What npm was told to install as Croft: a version, a URL or a file. @param croft its folder */
+function sourceOf(croft: string): string {
+  const modules = dirname(croft);
+  const uninstalled = new Error(
+    "this folder has no Pulumi.yaml; install Croft into it with npm, and run `npx croft init` there",
+  );
+  if (basename(modules) !== "node_modules") throw uninstalled;
+  const user = dirname(modules);
+  const { dependencies = {} } = JSON.parse(readFileSync(join(user, "package.json"), "utf8")) as {
+    dependencies?: Record<string, string>;
+  };
+  const source = dependencies["croft"];
+  if (source === undefined) throw uninstalled;
+  return source.startsWith("file:") ? `file:${resolve(user, source.slice(5))}` : source;
+}

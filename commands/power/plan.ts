@@ -1,0 +1,89 @@
+import { isNode, type Host, type Role, type Site } from "../../inventory/site";
+
+/** What is done at once; the next step waits for its end. */
+export type Step =
+  | { readonly act: "shut down" | "switch on"; readonly hosts: readonly Host[] }
+  /** Pods move to other nodes, or may come back. */
+  | { readonly act: "drain" | "admit pods to"; readonly hosts: readonly Host[] }
+  /** Ceph leaves all data where they are, although disks are missing; or no longer. */
+  | { readonly act: "hold data" | "release data" }
+  | { readonly act: "await page" };
+
+/** In the order of switching off: each serves those before it. */
+const order: readonly Role[] = [
+  "monitoring",
+  "worker",
+  "storage",
+  "control-plane",
+  "load-balancer",
+];
+
+/** Switches hosts off that are on. @param whole the site is to end, so pods have nowhere to go */
+export function planOff(site: Site, hosts: readonly Host[], whole: boolean): Step[] {
+  return [
+    ...(whole ? [] : podSteps("drain", site, hosts)),
+    ...(hosts.some(isStorage) ? [{ act: "hold data" } as const] : []),
+    ...stagesOf(site, hosts).map((stage) => ({ act: "shut down", hosts: stage }) as const),
+  ];
+}
+
+export interface Found {
+  /** Those that are on already, after a run that ended half-way. */
+  readonly isOn: (host: Host) => boolean;
+  /** Whether the site is to work afterwards, and not only these hosts. */
+  readonly whole: boolean;
+}
+
+/** Switches hosts on, the other way round. */
+export function planOn(site: Site, hosts: readonly Host[], { isOn, whole }: Found): Step[] {
+  const stages = stagesOf(site, hosts).reverse();
+  const stored = stages.findLastIndex((stage) => stage.some(isStorage));
+  return [
+    ...stages.flatMap((stage, n): Step[] => {
+      const dark = stage.filter((host) => !isOn(host));
+      return [
+        ...(dark.length === 0 ? [] : [{ act: "switch on", hosts: dark } as const]),
+        // Before the hosts that follow: their pods write.
+        ...(n === stored ? [{ act: "release data" } as const] : []),
+      ];
+    }),
+    ...(whole ? [] : podSteps("admit pods to", site, hosts)),
+    ...(whole && hosts.some(isNode) ? [{ act: "await page" } as const] : []),
+  ];
+}
+
+/** None if no control plane stays: it would take the others to move pods. */
+function podSteps(act: "drain" | "admit pods to", site: Site, hosts: readonly Host[]): Step[] {
+  const names = hosts.map(({ name }) => name);
+  const stays = site.hosts.some(
+    ({ name, roles, state }) =>
+      roles.includes("control-plane") && state === "present" && !names.includes(name),
+  );
+  const nodes = hosts.filter(isNode);
+  return stays && nodes.length > 0 ? [{ act, hosts: nodes }] : [];
+}
+
+function isStorage({ roles }: Host): boolean {
+  return roles.includes("storage");
+}
+
+/** Hosts that go off together, the first ones first. */
+function stagesOf(site: Site, hosts: readonly Host[]): Host[][] {
+  const stages = new Map<number, Host[]>();
+  for (const host of hosts) {
+    const rank = rankOf(site, host);
+    stages.set(rank, [...(stages.get(rank) ?? []), host]);
+  }
+  return [...stages].sort(([one], [other]) => one - other).map(([, stage]) => stage);
+}
+
+/** The host with the shared files counts as storage, and a jump host stays until all behind it are off. */
+function rankOf(site: Site, host: Host): number {
+  const roles = site.nfs?.host === host.name ? [...host.roles, "storage" as const] : host.roles;
+  const behind = site.hosts.filter(({ jump }) => jump?.name === host.name);
+  return Math.max(
+    0,
+    ...roles.map((role) => order.indexOf(role)),
+    ...behind.map((other) => rankOf(site, other) + 1),
+  );
+}

@@ -1,0 +1,142 @@
+import { cycle, DARK_SECONDS } from "../../components/host/live/power";
+import type { Host, Site } from "../../inventory/site";
+import { didYouMean } from "../../inventory/suggest";
+import type { Standing } from "../../provider/ssh/standing";
+import { UsageError } from "../command-line";
+import { agreed } from "../run";
+import { planOff, planOn, type Step } from "./plan";
+import { forEach, machineOf, perform, type PowerContext } from "./steps";
+
+export const acts = ["off", "on", "status", "cycle"] as const;
+
+/** What the command line asks for. */
+export interface PowerArgs {
+  readonly act: (typeof acts)[number];
+  readonly stack: string;
+  /** Names of hosts. Empty: all of them. */
+  readonly hosts: readonly string[];
+  /** Nobody is asked. */
+  readonly yes: boolean;
+}
+
+/**
+ * Shows or changes which hosts are on.
+ * @returns whether everything asked for was done
+ * @throws UsageError
+ */
+export async function power(args: PowerArgs, context: PowerContext): Promise<boolean> {
+  const hosts = chosen(args, context.site);
+  switch (args.act) {
+    case "status":
+      return forEach(hosts, context, (host) => stateOf(host, context));
+    case "cycle":
+      return cycleAll(hosts, args, context);
+    default:
+      return switchAll(args.act, hosts, args, context);
+  }
+}
+
+/**
+ * Those that are named, or the whole site: what is not at home stays on, and what is declared offline stays off.
+ * @throws UsageError if there is no such host
+ */
+function chosen({ act, hosts: wanted }: PowerArgs, { hosts }: Site): readonly Host[] {
+  const names = hosts.map(({ name }) => name);
+  const unknown = wanted.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new UsageError(`there is no host ${unknown}; ${didYouMean(unknown, names)}`);
+  const isMeant = ({ name, facing, state }: Host) => {
+    if (wanted.length > 0) return wanted.includes(name);
+    return act === "off" ? facing === "home" : act === "status" || state === "present";
+  };
+  // Otherwise, nothing would connect to one that is declared offline.
+  return hosts.filter(isMeant).map((host) => ({ ...host, state: "present" }));
+}
+
+const standings: Readonly<Record<Standing, string>> = {
+  up: "on",
+  busy: "starting or shutting down",
+  silent: "does not answer",
+};
+
+async function stateOf(host: Host, context: PowerContext): Promise<string> {
+  const standing = standings[await context.standingOf(host)];
+  const state = await context.switchOf(host)?.state?.();
+  return state === undefined ? standing : `${standing}, power ${state}`;
+}
+
+async function cycleAll(
+  hosts: readonly Host[],
+  { yes }: PowerArgs,
+  context: PowerContext,
+): Promise<boolean> {
+  const fixed = hosts.filter((host) => context.switchOf(host)?.off === undefined);
+  if (fixed.length > 0)
+    throw new UsageError(
+      `nothing can cut the power of ${namesOf(fixed)}; \`power\` in the inventory could`,
+    );
+  context.say(`${namesOf(hosts)}: without power for ${DARK_SECONDS} seconds, at once.`);
+  context.say("  What is not on the disks yet is lost.");
+  if (!yes && !(await agreed(context, "do it"))) return false;
+  return forEach(hosts, context, (host) => cycle(machineOf(host, context)));
+}
+
+async function switchAll(
+  act: "on" | "off",
+  hosts: readonly Host[],
+  { hosts: wanted, yes }: PowerArgs,
+  context: PowerContext,
+): Promise<boolean> {
+  const { site, say } = context;
+  const standing = new Map<string, Standing>();
+  const known = await forEach(hosts, context, async (host) => {
+    standing.set(host.name, await context.standingOf(host));
+    return undefined;
+  });
+  const whole = wanted.length === 0;
+  const isOn = ({ name }: Host) => standing.get(name) !== "silent";
+  // Another machine that answers in place of a host is none of ours.
+  const ours = hosts.filter(({ name }) => standing.has(name));
+  const steps =
+    act === "off" ? planOff(site, ours.filter(isOn), whole) : planOn(site, ours, { isOn, whole });
+  const silent = ours.filter((host) => !isOn(host));
+  if (act === "off" && silent.length > 0)
+    say(`${namesOf(silent)}: no answer, so nothing is done there.`);
+  steps.forEach((step, n) => say(`${n + 1}. ${sentence(step, context)}`));
+  const manual = steps
+    .flatMap((step) => ("hosts" in step ? step.hosts : []))
+    .filter((host) => context.switchOf(host) === undefined);
+  if (manual.length > 0)
+    say(`Only your hand can switch on ${namesOf(manual)}; \`power\` in the inventory could.`);
+  if (steps.length === 0) return known;
+  if (!yes && !(await agreed(context, "do it"))) return false;
+  let done = known;
+  for (const step of steps) {
+    const went = await perform(step, context);
+    done &&= went;
+    if (step.act !== "drain" || went) continue;
+    say("Nothing is shut down, since its pods would end. `on` lets the hosts have pods again.");
+    return false;
+  }
+  return done;
+}
+
+function sentence(step: Step, { front }: PowerContext): string {
+  switch (step.act) {
+    case "shut down":
+    case "switch on":
+    case "drain":
+    case "admit pods to":
+      return `${step.act} ${namesOf(step.hosts)}`;
+    case "hold data":
+      return "tell Ceph to leave all data where they are";
+    case "release data":
+      return "tell Ceph that its disks are back";
+    case "await page":
+      return `wait until ${front} answers`;
+  }
+}
+
+function namesOf(hosts: readonly Host[]): string {
+  return hosts.map(({ name }) => name).join(", ");
+}

@@ -1,0 +1,66 @@
+stop_control_plane() {
+  progress "stopping the control plane"
+  systemctl stop kubelet.service
+  servers=$(running '(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)')
+  [ -z "$servers" ] || cri stop --timeout 30 $servers >/dev/null
+  # Members that still had the later data would go on without this one.
+  if [ -d /var/lib/etcd/member ]; then
+    mkdir -p /var/lib/etcd.before-restore
+    chmod 0700 /var/lib/etcd.before-restore
+    # A second attempt must not replace the first one's.
+    mv -T --backup=numbered /var/lib/etcd/member /var/lib/etcd.before-restore/member
+  fi
+}
+
+start_cluster() {
+  cd /
+  progress "fetching the snapshot"
+  set -- "${BACKUP_HOME#/}/cluster"
+  # What the host still has is as new as its certificates.
+  [ -f "$etc/pki/ca.key" ] && [ -f "$etc/manifests/etcd.yaml" ] || set -- "$@" "${etc#/}" "${own#/}"
+  borg extract --lock-wait 600 "$repository::$archive" "$@"
+  data=/var/lib/etcd/member kept=$BACKUP_HOME/cluster
+  mkdir -p "$data/snap"
+  chmod 0700 /var/lib/etcd "$data" "$data/snap"
+  cp -r "$kept/wal" "$data/"
+  for file in "$kept"/*.snap; do [ ! -f "$file" ] || cp "$file" "$data/snap/"; done
+  # The last 32 bytes are a checksum of the others.
+  head -c -32 "$kept/etcd.db" >"$data/snap/db"
+
+  # Once with this flag, etcd forgets the other members. It would do so at every start.
+  flag=--force-new-cluster manifest=$etc/manifests/etcd.yaml
+  scratch
+  sed "/^ *- $flag\$/d" "$manifest" >"$tmp/etcd.yaml"
+  sed "s/^\( *\)- etcd\$/&\n\1- $flag/" "$tmp/etcd.yaml" | put 0600 "$manifest"
+  progress "starting etcd alone"
+  systemctl start kubelet.service
+  await_pod etcd serves
+  systemctl stop kubelet.service
+  servers=$(running '(etcd|kube-apiserver)')
+  cri stop --timeout 30 $servers >/dev/null
+  put 0600 "$manifest" <"$tmp/etcd.yaml"
+  progress "starting the cluster"
+  systemctl start kubelet.service
+  await_pod etcd serves
+  own_server
+  await_pod kube-apiserver serves
+}
+
+restart_watchers() {
+  # Whoever watches the cluster waits for revisions after the last one that it has seen, and the snapshot's are lower: it would
+  # see no change until etcd has counted that far again.
+  [ -n "$(member)" ] || exit 0
+  progress "restarting what watches the cluster"
+  containers=$(cri ps --quiet)
+  stopping=
+  for container in $containers; do
+    cri inspect "$container" | grep -q /secrets/kubernetes.io/serviceaccount || continue
+    cri stop --timeout 30 "$container" >/dev/null &
+    stopping="$stopping $!"
+  done
+  failed=0
+  for one in $stopping; do wait "$one" || failed=1; done
+  # It starts them again. That of a control plane is new already, or stays stopped until its host joins again.
+  [ "$control_plane" = yes ] || systemctl restart kubelet.service
+  exit $failed
+}

@@ -1,0 +1,76 @@
+import { BORG } from "../../components/backups/live/borg";
+import { home } from "../../components/backups/live/places";
+import type { HostBackupPlan } from "../../components/backups/plan";
+import {
+  ASK_API,
+  ASK_ETCD,
+  ENVIRONMENT,
+  RESTART_POD,
+} from "../../components/kubernetes/live/shell";
+import { withRole } from "../../inventory/site";
+import { accessOf } from "../../provider/access";
+import { AWAITING } from "../../provider/awaiting";
+import { shellFile } from "../../provider/shell-file";
+import { archivesOf, chosen, PATIENCE_SECONDS } from "../archives";
+import { UsageError } from "../command-line";
+import { agreed } from "../run";
+import type { SiteContext } from "../site";
+
+const CLUSTER = shellFile(__dirname, "cluster.sh", { BACKUP_HOME: home });
+
+const STOP = `${ENVIRONMENT}${CLUSTER}stop_control_plane`;
+
+const START =
+  ENVIRONMENT + AWAITING + ASK_API + ASK_ETCD + RESTART_POD + BORG + `${CLUSTER}start_cluster`;
+
+const RESTART = `${ENVIRONMENT}${CLUSTER}restart_watchers`;
+
+/** Brings back the cluster on the one control plane that has its snapshot. `pulumi up` lets the others join again. */
+export async function restoreCluster(
+  { stack, at, yes }: { readonly stack: string; readonly at?: string; readonly yes: boolean },
+  plans: readonly HostBackupPlan[],
+  context: SiteContext,
+): Promise<boolean> {
+  const { site, session, say } = context;
+  const plan = plans.find(({ cluster }) => cluster);
+  if (plan === undefined) throw new UsageError(`${stack} has no cluster`);
+  const { host, repository } = plan;
+  const archive = chosen(host.name, await archivesOf(plan, context), at);
+  const members = withRole(site, "control-plane").filter(({ state }) => state === "present");
+  say(`The cluster goes back to ${archive.time}: what was changed in it since then is lost.`);
+  say(`  It stops on ${members.map(({ name }) => name).join(", ")}, and starts on ${host.name}.`);
+  say("  On every node, the kubelet and all containers with a token for the API restart.");
+  say("  What etcd has now is kept in /var/lib/etcd.before-restore.");
+  if (!yes && !(await agreed(context, "restore it"))) return false;
+  // All of them first: those with the later data would be the majority.
+  await Promise.all(members.map((member) => session.run(accessOf(member), { text: STOP })));
+  await session.run(
+    accessOf(host),
+    { text: START, vars: { repository, archive: archive.name } },
+    { timeoutSeconds: PATIENCE_SECONDS },
+  );
+  const restarted = await restartWatchers(context);
+  say(`The cluster is back on ${host.name}. Run \`pulumi up\` now: the others join it again.`);
+  return restarted;
+}
+
+/** A node that fails keeps nobody from the others. @returns whether none did */
+async function restartWatchers({ site, session, say }: SiteContext): Promise<boolean> {
+  const nodes = new Set([...withRole(site, "control-plane"), ...withRole(site, "worker")]);
+  const present = [...nodes].filter(({ state }) => state === "present");
+  const done = await Promise.all(
+    present.map(async (node) => {
+      const vars = { control_plane: node.roles.includes("control-plane") ? "yes" : "no" };
+      try {
+        await session.run(accessOf(node), { text: RESTART, vars });
+        return true;
+      } catch (error) {
+        say(
+          `${node.name} may see no changes of the cluster; reboot it. ${(error as Error).message.trim()}`,
+        );
+        return false;
+      }
+    }),
+  );
+  return done.every(Boolean);
+}

@@ -1,0 +1,135 @@
+import { type HostBackupPlan, planBackups } from "../../components/backups/plan";
+import { didYouMean } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
+import { rows } from "../../provider/rows";
+import { shellFile } from "../../provider/shell-file";
+import { type Archive, ARCHIVES, archivesOf, chosen, PATIENCE_SECONDS } from "../archives";
+import { UsageError } from "../command-line";
+import { agreed } from "../run";
+import type { SiteContext } from "../site";
+import { restoreCluster } from "./cluster";
+
+/** What the command line asks for. */
+export interface RestoreArgs {
+  readonly stack: string;
+  /** @default absent: list the backups of all hosts */
+  readonly host?: string;
+  /** File or folder to bring back, absolute. @default absent: list the host's backups */
+  readonly path?: string;
+  /** Beginning of the time of the backup to take it from, as listed. @default absent: the newest */
+  readonly at?: string;
+  /** Folder to put it into. @default absent: where it was */
+  readonly to?: string;
+  /** The cluster is to be brought back, and not files. */
+  readonly cluster: boolean;
+  /** Nobody is asked. */
+  readonly yes: boolean;
+}
+
+const SURVEY = `${ARCHIVES}cat >"$work/survey.py" <<'END' || exit
+${shellFile(__dirname, "survey.py")}END
+survey_path`;
+const EXTRACT = `${ARCHIVES}extract_path`;
+
+/**
+ * Lists backups, or brings back a file or folder.
+ * @returns whether everything asked for was done
+ * @throws UsageError
+ */
+export async function restore(args: RestoreArgs, context: SiteContext): Promise<boolean> {
+  const plans = planBackups(context.site);
+  if (plans.length === 0)
+    throw new UsageError(`${args.stack} has no backups: its inventory has no \`backups\` section`);
+  const { host, path } = args;
+  if (args.cluster) return restoreCluster(args, plans, context);
+  if (host === undefined) return listAll(plans, context);
+  const plan = plans.find((one) => one.host.name === host);
+  if (plan === undefined) {
+    const names = plans.map((one) => one.host.name);
+    throw new UsageError(`there are no backups of ${host}; ${didYouMean(host, names)}`);
+  }
+  const archives = await archivesOf(plan, context);
+  if (path !== undefined) return bringBack({ ...args, path }, plan, archives, context);
+  for (const { time } of archives) context.say(time);
+  if (archives.length === 0) context.say(`${host} has no backup yet`);
+  return true;
+}
+
+/** One line for each host. A host that cannot be asked keeps nobody from the others. */
+async function listAll(plans: readonly HostBackupPlan[], context: SiteContext): Promise<boolean> {
+  const found = await Promise.allSettled(plans.map((plan) => archivesOf(plan, context)));
+  for (const [n, result] of found.entries()) {
+    const { name } = plans[n]!.host;
+    if (result.status === "rejected") {
+      context.say(`${name}: ${(result.reason as Error).message}`);
+      continue;
+    }
+    const { length } = result.value;
+    const newest = result.value.at(-1);
+    context.say(
+      newest === undefined
+        ? `${name}: no backup yet`
+        : `${name}: ${length} ${length === 1 ? "backup" : "backups"}, the last of ${newest.time}`,
+    );
+  }
+  return found.every(({ status }) => status === "fulfilled");
+}
+
+/** What a restore would change; `first` are some of the changed files. */
+interface Survey {
+  readonly files: number;
+  readonly missing: number;
+  readonly changed: number;
+  readonly first: readonly string[];
+}
+
+async function bringBack(
+  { path, at, to, yes }: RestoreArgs & { readonly path: string },
+  { host, repository }: HostBackupPlan,
+  archives: readonly Archive[],
+  context: SiteContext,
+): Promise<boolean> {
+  const { session, say } = context;
+  const archive = chosen(host.name, archives, at);
+  // What stands above the last part of the path is not put into another folder.
+  const above = path.split("/").length - 2;
+  const vars = { repository, archive: archive.name, path };
+  const options = { timeoutSeconds: PATIENCE_SECONDS };
+  const surveyed = await session.run(
+    accessOf(host),
+    {
+      text: SURVEY,
+      vars: {
+        ...vars,
+        cut: String(to === undefined ? 0 : path.lastIndexOf("/")),
+        into: to === undefined ? "/" : `${to}/`,
+      },
+    },
+    options,
+  );
+  const { files, missing, changed, first } = JSON.parse(surveyed.stdout) as Survey;
+  if (files === 0) throw new UsageError(`the backup of ${archive.time} has no files in ${path}`);
+  say(`${host.name}: ${path} of ${archive.time} has ${count(files)}.`);
+  say(
+    `  ${count(missing)} will be created, and ${count(changed)} overwritten${changed > 0 ? ":" : "."}`,
+  );
+  for (const name of first) say(`  ${name}`);
+  if (changed > first.length) say(`  and ${changed - first.length} more`);
+  say("  Files that the backup does not have stay.");
+  if (!yes && !(await agreed(context, "restore it"))) return false;
+  const { stderr } = await session.run(
+    accessOf(host),
+    {
+      text: EXTRACT,
+      vars: { ...vars, into: to ?? "/", strip: String(to === undefined ? 0 : above) },
+    },
+    options,
+  );
+  for (const row of rows(stderr)) say(`  ${row}`);
+  say(`${host.name}: restored`);
+  return true;
+}
+
+function count(files: number): string {
+  return files === 1 ? "1 file" : `${files} files`;
+}

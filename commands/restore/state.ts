@@ -1,0 +1,55 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { passphrase as passphraseFile } from "../../components/backups/live/places";
+import { planBackups, stateKeeper } from "../../components/backups/plan";
+import { accessOf } from "../../provider/access";
+import { ARCHIVES, chosen, parseArchives, PATIENCE_SECONDS } from "../archives";
+import { UsageError } from "../command-line";
+import type { SiteContext } from "../site";
+import type { RestoreArgs } from "./restore";
+
+const LIST = `${ARCHIVES}list_states`;
+const FETCH = `${ARCHIVES}fetch_state`;
+
+/**
+ * Writes a stack's state into a folder of the project, and says how to use it. Needs nothing of what the state has: the host
+ * may have been installed anew, but for the folder with the backups.
+ * @throws UsageError
+ */
+export async function restoreState(
+  { stack, at }: Pick<RestoreArgs, "stack" | "at">,
+  { site, session, say, askSecretly }: SiteContext,
+  project: string,
+): Promise<boolean> {
+  const plan = stateKeeper(planBackups(site));
+  if (plan === undefined)
+    throw new UsageError(`${stack} has no backups: its inventory has no \`backups\` section`);
+  const { host, repository } = plan;
+  const run = (text: string, vars = {}) =>
+    session.run(accessOf(host), { text, vars }, { timeoutSeconds: PATIENCE_SECONDS });
+
+  const { facts } = await run(`[ -f ${passphraseFile} ] || fact anew yes`);
+  if (facts["anew"] !== undefined && askSecretly === undefined)
+    throw new UsageError(`${host.name} has no passphrase for its backups; run this in a terminal`);
+  const passphrase = facts["anew"] && (await askSecretly!("Passphrase of the backups: "));
+  const vars = { repository, stack, passphrase: passphrase ?? "" };
+  const archives = parseArchives((await run(LIST, vars)).stdout);
+  const archive = chosen("the state", archives, at);
+  const files = (await run(FETCH, { ...vars, archive: archive.name })).facts;
+
+  const folder = join("restored", stack);
+  mkdirSync(join(project, folder), { recursive: true, mode: 0o700 });
+  for (const [name, text] of Object.entries(files))
+    writeFileSync(join(project, folder, name), text, { mode: 0o600 });
+  say(`The state of ${archive.time} is in ${folder}, with its settings and its inventory.`);
+  say("These commands put it into use, and ask for the stack's own passphrase:");
+  const settings = `Pulumi.${stack}.yaml`;
+  const own = join(project, settings);
+  if (!existsSync(own)) say(`  cp ${folder}/${settings} .`);
+  else if (readFileSync(own, "utf8") !== files[settings])
+    say(`  cp ${folder}/${settings} .   # yours differs: compare them first`);
+  say(`  pulumi stack select --create ${stack}`);
+  say(`  pulumi stack import --file ${folder}/state.json`);
+  say("  pulumi preview");
+  return true;
+}

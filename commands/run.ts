@@ -1,0 +1,101 @@
+import { createInterface } from "node:readline/promises";
+import { InventoryError } from "../inventory/inventory-error";
+import { projectFolder } from "../inventory/project";
+import { UsageError } from "./command-line";
+
+/** What `command.ts` in a command's folder exports. */
+export interface Command<Args> {
+  readonly usage: string;
+  /** It never asks, so it leaves the terminal to others. @default absent: it may ask */
+  readonly unattended?: true;
+  /** @param line what follows the command's name @throws UsageError */
+  parse(line: readonly string[]): Args;
+  /** @returns whether everything asked for was done, which decides the exit code */
+  work(args: Args, context: CommandContext): Promise<boolean>;
+}
+
+/** With the person who started a command. */
+export interface Dialogue {
+  readonly say: (line: string) => void;
+  /** @default absent: nobody is there */
+  readonly ask?: (question: string) => Promise<string>;
+  /** Does not show what is typed. @default absent: nobody is there */
+  readonly askSecretly?: (question: string) => Promise<string>;
+}
+
+/** What every command is given. */
+export interface CommandContext extends Dialogue {
+  /** Folder with the Pulumi.yaml. */
+  readonly project: string;
+  readonly env: NodeJS.ProcessEnv;
+}
+
+/** Runs a command in the process's own folder and terminal. @returns the exit code */
+export async function runCommand<Args>(
+  name: string,
+  command: Command<Args>,
+  line: readonly string[],
+): Promise<number> {
+  const say = (text: string): void => void process.stdout.write(`${text}\n`);
+  if (line.includes("--help") || line.includes("-h")) {
+    say(command.usage);
+    return 0;
+  }
+  let args: Args | undefined;
+  let terminal: Terminal | undefined;
+  try {
+    args = command.parse(line);
+    if (process.stdin.isTTY && !command.unattended) terminal = new Terminal();
+    const project = projectFolder(process.cwd());
+    const context = { project, env: process.env, say, ...terminal?.questions };
+    return (await command.work(args, context)) ? 0 : 1;
+  } catch (error) {
+    const said = error instanceof Error ? error.message : String(error);
+    const plain = error instanceof UsageError || error instanceof InventoryError;
+    process.stderr.write(plain ? `${said}\n` : `${name}: ${said}\n`);
+    if (args === undefined) process.stderr.write(`\n${command.usage}\n`);
+    return 1;
+  } finally {
+    terminal?.close();
+  }
+}
+
+/** @param act what the person agrees to */
+export async function agreed({ ask, say }: Dialogue, act: string): Promise<boolean> {
+  if (ask === undefined) {
+    say(`Nothing was changed: there is nobody to ask. Add --yes to ${act}.`);
+    return false;
+  }
+  if ((await ask(`${act[0]?.toUpperCase()}${act.slice(1)}? [yes, no] `)).trim() === "yes")
+    return true;
+  say("Nothing was changed.");
+  return false;
+}
+
+const openLines = () => createInterface({ input: process.stdin, output: process.stdout });
+
+/** Reads from the start, so that nothing that is entered before a question counts as its answer. */
+class Terminal {
+  private lines = openLines();
+
+  readonly questions = {
+    ask: (question: string) => this.lines.question(question),
+    askSecretly: async (question: string) => {
+      this.lines.close();
+      // Turns the terminal's echo off, and has no output for its own.
+      const hidden = createInterface({ input: process.stdin, terminal: true });
+      process.stdout.write(question);
+      try {
+        return await hidden.question("");
+      } finally {
+        hidden.close();
+        process.stdout.write("\n");
+        this.lines = openLines();
+      }
+    },
+  };
+
+  close(): void {
+    this.lines.close();
+  }
+}

@@ -1,0 +1,20 @@
+end_writers() {
+  systemctl stop kubelet.service 2>/dev/null || :
+  for id in $(cri ps --quiet 2>/dev/null); do
+    cri stop --timeout 60 "$id" >/dev/null 2>&1 &
+  done
+  wait
+  systemctl stop 'croft-cephfs-*.service' || :
+  sync
+}
+
+release_node() {
+  left=60
+  while [ "$left" -gt 0 ]; do
+    ready=$(kubectl get node "$node" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
+    [ "$ready" = True ] || break
+    left=$((left - 1))
+    sleep 2
+  done
+  kubectl uncordon "$node" >/dev/null
+}

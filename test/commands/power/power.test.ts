@@ -1,0 +1,196 @@
+/**
+ * The dialogue, and what happens to machines that are played here: they shut down when they are told to, and start when
+ * their power comes back. No real machine has been switched off.
+ */
+import { expect, test } from "vitest";
+import { parsePower } from "../../../commands/power/command";
+import { power } from "../../../commands/power/power";
+import { POWER_OFF } from "../../../components/host/live/power";
+import type { Switch } from "../../../devices/switches/switch";
+import type { Host } from "../../../inventory/site";
+import type { HostAccess } from "../../../provider/access";
+import type { Answer, Script } from "../../../provider/kind";
+import { host, smallSite } from "../../support/site";
+
+const answer: Answer = { code: 0, stdout: "", stderr: "", facts: {} };
+const hosts = [
+  host("gate", 1, ["load-balancer"]),
+  host("node", 2, ["control-plane", "worker"]),
+  host("store", 3, ["storage"]),
+  { ...host("vps", 4, ["control-plane"]), facing: "internet" as const },
+];
+
+/** Machines by name, and what has happened to them. Only the gate has no switch. */
+class Room {
+  readonly lines: string[] = [];
+  readonly log: string[] = [];
+  readonly powered = new Set(hosts.map(({ name }) => name));
+  readonly running = new Set(this.powered);
+  /** These never start. */
+  readonly broken = new Set<string>();
+  /** These have pods that may not leave. */
+  readonly bound = new Set<string>();
+  /** These switches answer with an error to every change. */
+  readonly stuck = new Set<string>();
+
+  /** @returns whether all was done */
+  async does(words: string, reply: string | undefined = "yes"): Promise<boolean> {
+    const served = () => ["gate", "node"].every((name) => this.running.has(name));
+    return power(parsePower(`${words} --stack small`.split(" ")), {
+      site: smallSite({ hosts }),
+      session: {
+        run: (access, script) => this.run(access, script),
+        probe: () => Promise.resolve(answer),
+        progress: () => undefined,
+        signal: new AbortController().signal,
+      },
+      say: (line) => this.lines.push(line),
+      ...(reply !== undefined && { ask: () => Promise.resolve(reply) }),
+      switchOf: ({ name }) => (["gate", "vps"].includes(name) ? undefined : this.switchOf(name)),
+      standingOf: ({ name }: Host) => Promise.resolve(this.running.has(name) ? "up" : "silent"),
+      drain: async ({ name }, away) => {
+        if (this.bound.has(name)) throw new Error("cannot evict pod a");
+        this.log.push(`${name} ${away ? "drained" : "admits pods"}`);
+      },
+      holdData: async (hold) => void this.log.push(hold ? "hold data" : "release data"),
+      front: "http://192.0.2.1/",
+      isServed: () => Promise.resolve(served()),
+      pause: () => Promise.resolve(),
+    });
+  }
+
+  private run({ host: name }: HostAccess, { text }: Script): Promise<Answer> {
+    if (text === POWER_OFF) {
+      this.running.delete(name);
+      this.log.push(`${name} shuts down`);
+    }
+    return Promise.resolve(answer);
+  }
+
+  private switchOf(name: string): Switch {
+    const turn = (on: boolean) => async () => {
+      if (this.stuck.has(name)) throw new Error("192.0.2.9 answers 500");
+      this.log.push(`${name} ${on ? "on" : "off"}`);
+      if (on && !this.powered.has(name) && !this.broken.has(name)) this.running.add(name);
+      if (on) this.powered.add(name);
+      else [this.powered, this.running].forEach((set) => set.delete(name));
+    };
+    const state = async () => (this.powered.has(name) ? "on" : "off");
+    return { on: turn(true), off: turn(false), state };
+  }
+}
+
+test("the site goes off in order, but not what is elsewhere", async () => {
+  const room = new Room();
+  expect(await room.does("off")).toBe(true);
+  expect(room.log).toEqual([
+    "hold data",
+    "store shuts down",
+    "store off",
+    "node shuts down",
+    "node off",
+    "gate shuts down",
+  ]);
+  expect(room.lines).toEqual([
+    "1. tell Ceph to leave all data where they are",
+    "2. shut down store",
+    "3. shut down node",
+    "4. shut down gate",
+    "Only your hand can switch on gate; `power` in the inventory could.",
+    "Ceph: leaves all data where they are",
+    "store: off, without power",
+    "node: off, without power",
+    "gate: off",
+  ]);
+});
+
+test("it comes back, and a machine that does not is named while the others go on", async () => {
+  const room = new Room();
+  await room.does("off");
+  room.running.add("gate");
+  room.broken.add("store");
+  room.lines.splice(0);
+  room.log.splice(0);
+  expect(await room.does("on")).toBe(false);
+  expect(room.log).toEqual(["node on", "store on", "release data"]);
+  expect(room.lines.slice(-4)).toEqual([
+    "node: on",
+    "store: does not come back; look at its screen",
+    "Ceph: is as usual",
+    "http://192.0.2.1/: answers",
+  ]);
+});
+
+// Broken by: trusting that a machine runs because its outlet is on.
+test("a machine that was shut down and kept its power is started by losing it", async () => {
+  const room = new Room();
+  room.running.delete("node");
+  expect(await room.does("on")).toBe(true);
+  expect(room.log).toEqual(["node on", "node off", "node on", "release data"]);
+});
+
+test("a switch that fails is named, and the others go on", async () => {
+  const room = new Room();
+  room.stuck.add("store");
+  expect(await room.does("off")).toBe(false);
+  expect(room.lines).toContain("store: is off, but keeps its power: 192.0.2.9 answers 500");
+  expect(room.running).toEqual(new Set(["vps"]));
+  room.running.add("gate");
+  expect(await room.does("on")).toBe(false);
+  expect(room.lines).toContain("store: 192.0.2.9 answers 500");
+  expect(room.running).toEqual(new Set(["vps", "gate", "node"]));
+});
+
+test("a single host is drained first, and stays on if it cannot be", async () => {
+  const room = new Room();
+  expect(await room.does("off node")).toBe(true);
+  expect(await room.does("on node")).toBe(true);
+  expect(room.log).toEqual([
+    "node drained",
+    "node shuts down",
+    "node off",
+    "node on",
+    "node admits pods",
+  ]);
+  room.bound.add("node");
+  room.log.splice(0);
+  expect(await room.does("off node")).toBe(false);
+  expect(room.lines).toContain("node: cannot evict pod a");
+  expect(room.log).toEqual([]);
+});
+
+test("nothing happens without a yes", async () => {
+  for (const words of ["off", "cycle node"])
+    for (const reply of ["no", ""]) {
+      const room = new Room();
+      expect(await room.does(words, reply)).toBe(false);
+      expect(room.log).toEqual([]);
+    }
+});
+
+test("a host that hangs gets its power back", async () => {
+  const room = new Room();
+  expect(await room.does("cycle node")).toBe(true);
+  expect(room.log).toEqual(["node off", "node on"]);
+});
+
+test("what is on", async () => {
+  const room = new Room();
+  room.running.delete("node");
+  await room.does("status");
+  expect(room.lines.sort()).toEqual([
+    "gate: on",
+    "node: does not answer, power on",
+    "store: on, power on",
+    "vps: on",
+  ]);
+});
+
+test.each([
+  ["cycle", "cycle is for hosts that hang; name them"],
+  ["start", "start is unknown; write one of cycle, off, on, status"],
+  ["off stor", "there is no host stor; did you mean store?"],
+  ["cycle gate", "nothing can cut the power of gate; `power` in the inventory could"],
+])("refused: %s", async (words, reason) => {
+  await expect(new Room().does(words)).rejects.toThrow(reason);
+});

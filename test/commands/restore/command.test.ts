@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { parseRestore } from "../../../commands/restore/command";
+
+test("a command line", () => {
+  expect(parseRestore(["--stack", "home"])).toEqual({ stack: "home", cluster: false, yes: false });
+  const words = "--stack home gw /etc/nginx --at 2026-11-30 --to /tmp/x --yes".split(" ");
+  expect(parseRestore(words)).toEqual({
+    stack: "home",
+    host: "gw",
+    path: "/etc/nginx",
+    at: "2026-11-30",
+    to: "/tmp/x",
+    cluster: false,
+    yes: true,
+  });
+});
+
+test.each([
+  ["gw", /--stack is missing/],
+  ["--stack home gw etc", /^etc is not an absolute path/],
+  ["--stack home gw /etc/../home", /not an absolute path/],
+  ["--stack home gw /etc --to x", /^x is not an absolute path/],
+  ["--stack home gw /etc /home", /^\/home: name one path at a time/],
+  ["--stack home gw --at 2026", /none is named/],
+  ["--stack home gw --cluster", /leave out gw/],
+  [
+    "--stack home --force",
+    /^--force is unknown; write one of --at, --cluster, --stack, --to, --yes$/,
+  ],
+])("refused: %s", (line, reason) => {
+  expect(() => parseRestore(line.split(" "))).toThrow(reason);
+});
