@@ -4,6 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { loadArtifacts } from "./artifacts/load";
 import { outOfSupport } from "./artifacts/support";
 import { Datacentre } from "./components/datacentre";
+import { rules } from "./components/rules";
 import { loadSite } from "./inventory/load";
 import { refuseEarlyEnd } from "./program/early-end";
 
@@ -15,7 +16,7 @@ const files = {
   inventory: config.get("inventory") || `stacks/${pulumi.getStack()}.yaml`,
   ...(overlay === undefined || overlay === "" ? {} : { overlay }),
 };
-const site = loadSite(files, (line) => void pulumi.log.warn(line));
+const site = loadSite(rules, files, (line) => void pulumi.log.warn(line));
 
 const startedAt = new Date().toISOString();
 for (const text of outOfSupport(site, startedAt.slice(0, 10))) void pulumi.log.warn(text);
@@ -25,10 +26,6 @@ const grafanaPassword = config.getSecret("grafanaPassword");
 const ipmi = config.getSecret("ipmiPassword");
 const digitalLoggers = config.getSecret("digitalLoggersPassword");
 
-/**
- * `roaming`, `roamingTinc` and `roamingCeph` (secret), `objects`, `objectUsers` (secret), `kubeconfig` (secret), `page`,
- * `pages`, `webAuthority`, `prometheus` and `grafana`, each if the site has it.
- */
 const { outputs } = new Datacentre(site.name, {
   site,
   artifacts: loadArtifacts(site),

@@ -1,9 +1,10 @@
-import { sectionFacts } from "./sections";
+import { sections } from "../components/words";
 import { defaults } from "./defaults";
 import type { Draft, DraftHost } from "./draft";
 import { canonical } from "./network";
 import type { Inventory } from "./schema/inventory";
 import { withoutComment } from "./schema/ssh-key";
+import { sectionFacts } from "./sections";
 import type { Host, Power, Site } from "./site";
 import { sortedEntries } from "./sorted-entries";
 
@@ -25,7 +26,7 @@ export function siteOf(inventory: Inventory, draft: Draft): Site {
         ...(exporter === undefined ? {} : { exporter }),
       })),
     }),
-    ...sectionFacts(inventory),
+    ...sectionFacts(sections, inventory),
     artifacts: {
       lock: inventory.artifacts?.lock ?? defaults.lock,
       ...(inventory.artifacts?.mirror && { mirror: inventory.artifacts.mirror }),

@@ -1,6 +1,6 @@
 import { siteOf } from "./build";
 import { crossFindings } from "./checks/all";
-import type { ChartPlace } from "./checks/all";
+import type { ChartPlace, LayerChecks } from "./checks/contract";
 import { type Draft, draftOf } from "./draft";
 import { withFittingExamples } from "./examples";
 import { type Fault, type Finding, inReadingOrder, type Path, renderFault } from "./fault";
@@ -8,8 +8,8 @@ import { InventoryError } from "./inventory-error";
 import { withListsMended } from "./lists";
 import { isFromOverlay, overlaid } from "./overlay";
 import { parseYaml } from "./parse";
-import { inventory as schema } from "./schema/inventory";
 import { schemaFindings } from "./schema-findings";
+import { inventory as schema } from "./schema/inventory";
 import type { Site } from "./site";
 import { isMapping, locate, type Source, type SourceText } from "./source";
 
@@ -24,11 +24,16 @@ export interface Texts {
 
 /**
  * Turns the text of an inventory into a site; pure.
+ * @param layers the list in components/rules.ts
  * @param warn is given a line for each thing that is accepted but probably does not work
  * @throws InventoryError with all faults at once, in reading order
  */
-export function readSite(texts: Texts, warn?: (line: string) => void): Site {
-  const { source, draft, faults, warnings } = examine(texts);
+export function readSite(
+  layers: readonly LayerChecks[],
+  texts: Texts,
+  warn?: (line: string) => void,
+): Site {
+  const { source, draft, faults, warnings } = examine(layers, texts);
   for (const warning of warnings) warn?.(renderFault(warning));
   if (faults.length > 0) throw new InventoryError(faults);
   return siteOf(schema.parse(source.value), draft);
@@ -46,7 +51,7 @@ export interface Examination {
 }
 
 /** @throws InventoryError when a text cannot be read at all */
-export function examine(texts: Texts): Examination {
+export function examine(layers: readonly LayerChecks[], texts: Texts): Examination {
   const { source, faults: unreadable } = sourceOf(texts);
   const files = [texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];
   // A file that could not be parsed as a whole lacks things that are in it, and faults about those would mislead.
@@ -56,6 +61,7 @@ export function examine(texts: Texts): Examination {
   const refused = schemaFindings(meant.value);
   const draft = draftOf(meant.value, refused);
   const cross = crossFindings(draft, {
+    layers,
     isOverlaid: (path) => isFromOverlay(source, path),
     chartAt: texts.chartAt ?? (() => "chart"),
     written: [...source.positions].flatMap(([key, { written: text }]) =>

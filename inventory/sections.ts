@@ -1,43 +1,49 @@
 import type { z } from "zod";
-import type { Layer, Section } from "../components/layer";
-import { layers } from "../components/layers";
-import type { Inventory } from "./schema/inventory";
 
-/** For those who want the same of every layer, whatever its name. */
-export const everyLayer: readonly Layer[] = Object.values(layers);
+/** A layer's part of the inventory, which has the layer's name. */
+export interface Section<Words extends z.ZodType, Facts> {
+  /** Its fields, each with a description and an example; what is wrong with one value by itself. */
+  readonly words: Words;
+  /** What the site has under the same name: defaults filled in, one spelling of everything. Undefined if the site has no such layer. */
+  readonly facts: (section: z.output<Words>) => Facts;
+}
 
-type Sections = {
-  [
-    Name in keyof typeof layers as (typeof layers)[Name] extends { readonly section: unknown }
-      ? Name
-      : never
-  ]: (typeof layers)[Name] extends { readonly section: infer Its } ? Its : never;
-};
+/** Lets the compiler see both types. */
+export function section<Words extends z.ZodType, Facts>(
+  words: Words,
+  facts: (section: z.output<Words>) => Facts,
+): Section<Words, Facts> {
+  return { words, facts };
+}
 
-type FactsOf<Its> = Its extends Section<z.ZodType, infer Facts> ? Facts : never;
+/** Sections by name. */
+export type Sections = Readonly<
+  Record<string, { readonly words: z.ZodType; readonly facts: (section: never) => unknown }>
+>;
 
-type Optional = {
-  [Name in keyof Sections]: undefined extends FactsOf<Sections[Name]> ? Name : never;
-}[keyof Sections];
+type Optional<All extends Sections> = {
+  [Name in keyof All]: undefined extends ReturnType<All[Name]["facts"]> ? Name : never;
+}[keyof All];
 
 /** What a site has of each section. */
-export type SectionFacts = {
-  readonly [Name in Exclude<keyof Sections, Optional>]: FactsOf<Sections[Name]>;
-} & { readonly [Name in Optional]?: Exclude<FactsOf<Sections[Name]>, undefined> };
-
-const sections = Object.entries(layers).flatMap(([name, layer]: [string, Layer]) =>
-  layer.section === undefined ? [] : [[name, layer.section] as const],
-);
+export type SectionFacts<All extends Sections> = {
+  readonly [Name in Exclude<keyof All, Optional<All>>]: ReturnType<All[Name]["facts"]>;
+} & { readonly [Name in Optional<All>]?: Exclude<ReturnType<All[Name]["facts"]>, undefined> };
 
 /** The sections' schemas, by name. */
-export const sectionWords = Object.fromEntries(
-  sections.map(([name, { words }]) => [name, words]),
-) as { [Name in keyof Sections]: Sections[Name]["words"] };
+export function sectionWords<All extends Sections>(sections: All) {
+  const words = Object.entries(sections).map(([name, { words }]) => [name, words]);
+  return Object.fromEntries(words) as { [Name in keyof All]: All[Name]["words"] };
+}
 
-export function sectionFacts(inventory: Inventory): SectionFacts {
-  const facts = sections.map(([name, { facts }]) => [
+/** @param inventory one that these schemas have accepted */
+export function sectionFacts<All extends Sections>(
+  sections: All,
+  inventory: Readonly<Record<string, unknown>>,
+): SectionFacts<All> {
+  const facts = Object.entries(sections).map(([name, { facts }]) => [
     name,
-    facts(inventory[name as keyof Sections]),
+    facts(inventory[name] as never),
   ]);
-  return Object.fromEntries(facts.filter(([, its]) => its !== undefined)) as SectionFacts;
+  return Object.fromEntries(facts.filter(([, its]) => its !== undefined)) as SectionFacts<All>;
 }

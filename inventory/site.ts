@@ -1,12 +1,13 @@
-import type { SectionFacts } from "./sections";
+import type { sections } from "../components/words";
 import type { architectures, facings, roles, states } from "./schema/host";
+import type { SectionFacts } from "./sections";
 
 /**
  * A checked inventory, with defaults filled in and all references resolved. Everything downstream (plans,
  * renders, components) takes this and nothing else; it holds no secret. Addresses, names and networks have the
  * spelling that hosts report, whatever the file's.
  */
-export interface Site extends SectionFacts {
+export interface Site extends SectionFacts<typeof sections> {
   /** Name of the environment, a DNS label; also the cluster's name. */
   readonly name: string;
   /** Managed hosts, sorted by name, so that the order of the inventory's lines changes nothing. */

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { rules } from "../../components/rules";
 import { loadSite } from "../../inventory/load";
 import { projectRoot, stackPaths, type StackPaths } from "../../lab/paths";
 import { run } from "../../lab/twin/run";
@@ -18,7 +19,7 @@ const ROUNDS = 3;
 /** `npm run bench -- compare [--stack STACK]`: Croft, Ansible and pyinfra side by side on a stack's lab hosts. */
 export async function compare(stack: string): Promise<void> {
   const paths = stackPaths(projectRoot(), stack);
-  const site = loadSite({ inventory: `stacks/${stack}.yaml`, overlay: paths.overlay });
+  const site = loadSite(rules, { inventory: `stacks/${stack}.yaml`, overlay: paths.overlay });
   const accesses = site.hosts.slice(0, HOSTS).map(accessOf);
   const on = (access: HostAccess, text: string) => onHost(paths, access, text);
   say(`preparing ${accesses.map(({ host }) => host).join(", ")} and the tools`);

@@ -1,9 +1,10 @@
 // Must be first: it decides what the imports below load.
 import "../../program/start";
 import * as pulumi from "@pulumi/pulumi";
-import { accessOf } from "../../provider/access";
+import { rules } from "../../components/rules";
 import { loadSite } from "../../inventory/load";
 import type { Host } from "../../inventory/site";
+import { accessOf } from "../../provider/access";
 import { File } from "../../provider/kinds/file/resource";
 
 /** Together with the component around them, as many resources as a host without a role has. */
@@ -23,5 +24,5 @@ class SimulatedHost extends pulumi.ComponentResource {
   }
 }
 
-const site = loadSite({ inventory: `stacks/${pulumi.getStack()}.yaml` });
+const site = loadSite(rules, { inventory: `stacks/${pulumi.getStack()}.yaml` });
 for (const host of site.hosts) new SimulatedHost(host, process.env["CROFT_BENCH_FILES"] ?? "");

@@ -1,3 +1,4 @@
+import { sharedFilesOf } from "../../components/shared-files";
 import { isNode, type Host, type Role, type Site } from "../../inventory/site";
 
 /** What is done at once; the next step waits for its end. */
@@ -79,7 +80,8 @@ function stagesOf(site: Site, hosts: readonly Host[]): Host[][] {
 
 /** The host with the shared files counts as storage, and a jump host stays until all behind it are off. */
 function rankOf(site: Site, host: Host): number {
-  const roles = site.nfs?.host === host.name ? [...host.roles, "storage" as const] : host.roles;
+  const shares = sharedFilesOf(site).some(({ origin }) => origin?.host.name === host.name);
+  const roles = shares ? [...host.roles, "storage" as const] : host.roles;
   const behind = site.hosts.filter(({ jump }) => jump?.name === host.name);
   return Math.max(
     0,

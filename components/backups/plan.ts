@@ -1,7 +1,7 @@
-import { type Host, mountingHosts, type Site, withRole } from "../../inventory/site";
-import { planNfs } from "../nfs/plan";
-import type { ComponentFault } from "../refuse";
 import { isWithin } from "../../inventory/checks/mounts";
+import { type Host, mountingHosts, type Site, withRole } from "../../inventory/site";
+import type { ComponentFault } from "../refuse";
+import { sharedFilesOf } from "../shared-files";
 import { alias, home } from "./live/places";
 import type { Backups, OwnFolder, Target } from "./words";
 
@@ -93,28 +93,24 @@ function sourcesOf(site: Site, host: Host, { folders, to }: Backups) {
   return { folders: own, exclude: [...unnamed, ...others, ...kept] };
 }
 
-/** Where a host sees the folder with the repositories. What is shared over NFS has two paths. */
+/** Where a host sees the folder with the repositories. What one host shares has two paths. */
 function pathsTo(site: Site, host: Host, to: OwnFolder): string[] {
   const { folder } = to;
-  const { nfs } = site;
-  const roots = nfs === undefined ? [] : [...new Set([nfs.directory, nfs.mountPoint])];
-  const root = roots.find((one) => isWithin(folder, one));
-  if (root !== undefined) return roots.map((one) => one + folder.slice(root.length));
+  for (const { origin, mountPoint } of sharedFilesOf(site)) {
+    const roots = origin === undefined ? [] : [...new Set([origin.directory, mountPoint])];
+    const root = roots.find((one) => isWithin(folder, one));
+    if (root !== undefined) return roots.map((one) => one + folder.slice(root.length));
+  }
   const isShared = shared(site).some(({ mountPoint }) => isWithin(folder, mountPoint));
   return isShared || to.host === host.name ? [folder] : [];
 }
 
 /** Where hosts have the same files, and who backs these up. */
 function shared(site: Site): { readonly mountPoint: string; readonly by: Host | undefined }[] {
-  const { hosts, storage, nfs } = site;
-  const ceph = storage && {
-    mountPoint: storage.filesystem.mountPoint,
-    by: firstPresent(mountingHosts(hosts)),
-  };
-  const plan = planNfs(site);
-  const atServer = plan !== undefined && (plan.bound || plan.directory === plan.mountPoint);
-  const by = atServer ? plan.server : firstPresent(plan?.clients ?? []);
-  return [...(ceph ? [ceph] : []), ...(nfs ? [{ mountPoint: nfs.mountPoint, by }] : [])];
+  return sharedFilesOf(site).map(({ mountPoint, hosts, origin }) => ({
+    mountPoint,
+    by: hosts.find((host) => host === origin?.host) ?? firstPresent(hosts),
+  }));
 }
 
 function firstPresent(hosts: readonly Host[]): Host | undefined {

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { shown } from "../../inventory/one-line";
 import { hostKey, withoutComment } from "../../inventory/schema/ssh-key";
 import { absolutePath, named, text } from "../../inventory/schema/texts";
-import { section } from "../layer";
+import { section } from "../../inventory/sections";
 
 export interface Backups {
   readonly to: Target;

@@ -1,16 +1,18 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { ArtifactSources } from "../../artifacts/resolve";
 import { type Host, isNode, type Role, type Site, withRole } from "../../inventory/site";
 import { accessOf, type HostAccess } from "../../provider/access";
-import { Firewall } from "./kinds/firewall/resource";
 import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
-import { Kernel } from "./kinds/kernel/resource";
-import { Machine, type Switching } from "./kinds/machine/resource";
 import { Packages } from "../../provider/kinds/packages/resource";
 import { Service } from "../../provider/kinds/service/resource";
-import { NoSwap } from "./kinds/swap/resource";
 import { sha256 } from "../../provider/sha256";
+import { rules } from "../rules";
 import { renderFirewall } from "./firewall";
+import { Firewall } from "./kinds/firewall/resource";
+import { Kernel } from "./kinds/kernel/resource";
+import { Machine, type Switching } from "./kinds/machine/resource";
+import { NoSwap } from "./kinds/swap/resource";
 import { planHost } from "./plan";
 import { chronyOptions, renderHosts } from "./render";
 import { ownEnvironment } from "./unit-environment";
@@ -52,7 +54,7 @@ export class ManagedHost extends pulumi.ComponentResource {
     this.access = accessOf(args.host);
     const { access } = this;
     const { site, host } = args;
-    const plan = planHost(site, host);
+    const plan = planHost(rules, site, host);
 
     const machine = new Machine(
       name,
@@ -136,4 +138,10 @@ function switchingOf({ site, host, passwords = {} }: ManagedHostArgs): pulumi.In
 
 function anyVersion(packages: readonly string[]): Record<string, string> {
   return Object.fromEntries(packages.map((name) => [name, ""]));
+}
+
+/** Arguments of a component that a layer creates once on each of its hosts. */
+export interface HostPartArgs {
+  readonly host: ManagedHost;
+  readonly artifacts: ArtifactSources;
 }

@@ -1,7 +1,6 @@
-import { everyLayer } from "../../inventory/sections";
 import { type Host, isNode, type Site } from "../../inventory/site";
 import { apiMeshAddresses, apiName } from "../kubernetes/endpoint";
-
+import type { LayerRules } from "../layer";
 import { type FirewallPlan, planFirewall } from "./firewall";
 
 export interface HostPlan {
@@ -30,16 +29,16 @@ export interface HostNames {
 }
 
 /** Everything about a host that the layers above rely on. @param host one of the site's */
-export function planHost(site: Site, host: Host): HostPlan {
-  const needs = everyLayer.map(({ needs }) => needs?.(site, host) ?? {});
+export function planHost(layers: readonly LayerRules[], site: Site, host: Host): HostPlan {
+  const shares = layers.map(({ preparation }) => preparation?.(site, host) ?? {});
   const firewall = planFirewall(site, host);
   return {
-    packages: sorted(needs.flatMap(({ packages = [] }) => packages)),
-    files: Object.assign({}, ...needs.map(({ files }) => files)),
-    minimumMemoryMiB: needs.reduce((sum, { memoryMiB = 0 }) => sum + memoryMiB, 0),
+    packages: sorted(shares.flatMap(({ packages = [] }) => packages)),
+    files: Object.assign({}, ...shares.map(({ files }) => files)),
+    minimumMemoryMiB: shares.reduce((sum, { memoryMiB = 0 }) => sum + memoryMiB, 0),
     clusterNode: isNode(host),
-    modules: sorted(needs.flatMap(({ modules = [] }) => modules)),
-    parameters: Object.assign({}, ...needs.map(({ parameters }) => parameters)),
+    modules: sorted(shares.flatMap(({ modules = [] }) => modules)),
+    parameters: Object.assign({}, ...shares.map(({ parameters }) => parameters)),
     names: planNames(site, host),
     ...(firewall === undefined ? {} : { firewall }),
   };

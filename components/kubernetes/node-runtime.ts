@@ -1,10 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { Artifact } from "../../provider/kinds/artifact/resource";
 import { Files } from "../../provider/kinds/files/resource";
-import { Images } from "./kinds/images/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/sha256";
-import type { HostPartArgs } from "../host/part";
+import type { HostPartArgs } from "../host/managed-host";
 import {
   imageDigests,
   imageReference,
@@ -12,6 +11,7 @@ import {
   programArtifacts,
   runtimeArtifacts,
 } from "./artifacts";
+import { Images } from "./kinds/images/resource";
 import { renderContainerd, renderContainerdUnit, renderRegistryMirror } from "./render-containerd";
 
 export interface NodeRuntimeArgs extends HostPartArgs {

@@ -3,7 +3,7 @@ import { clusterImagesOf, kubeadmImages } from "../../artifacts/versions";
 import { canonicalNetwork, parseAddress } from "../../inventory/network";
 import { shown } from "../../inventory/one-line";
 import { network, text, version } from "../../inventory/schema/texts";
-import { section } from "../layer";
+import { section } from "../../inventory/sections";
 import { corefile } from "./corefile";
 
 export interface Kubernetes {

@@ -2,8 +2,7 @@ import { z } from "zod";
 import { quoted } from "../../inventory/one-line";
 import { roles } from "../../inventory/schema/host";
 import { httpUrl, text, word } from "../../inventory/schema/texts";
-import type { Role } from "../../inventory/site";
-import { section } from "../layer";
+import { section } from "../../inventory/sections";
 
 export interface Maas {
   /** "http://192.168.1.2:5240/MAAS", without a slash at its end. */
@@ -11,7 +10,7 @@ export interface Maas {
   /** Name of the Ubuntu release that machines get: "noble". */
   readonly ubuntu: string;
   /** What the machines with a tag do. */
-  readonly roles: Readonly<Record<string, readonly Role[]>>;
+  readonly roles: Readonly<Record<string, readonly (typeof roles)[number][]>>;
   /** Hosts that may be released, by name; the site's name stands for all. */
   readonly erase: readonly string[];
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { canonicalNetwork } from "../../inventory/network";
 import { network, port, word } from "../../inventory/schema/texts";
-import { section } from "../layer";
+import { section } from "../../inventory/sections";
 
 /** A program that carries the mesh's packets from host to host. */
 export type Carrier = (typeof carriers)[number];

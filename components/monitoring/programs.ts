@@ -1,5 +1,5 @@
 import type { Host, Site } from "../../inventory/site";
-import { planNfs } from "../nfs/plan";
+import { sharedFilesOf } from "../shared-files";
 import { renderAlerts } from "./alerts";
 import { cephManagers, inMesh, planJobs, planProbes, ports } from "./plan";
 import { relay } from "./relay";
@@ -32,8 +32,15 @@ export function programsOf(site: Site, host: Host): readonly Program[] {
     ...(cephManagers(site).includes(host) ? [relay(host, "Ceph", ports.ceph)] : []),
   ];
   // The server of a shared directory would count its disk a second time there.
-  const share = planNfs(site);
-  const again = share?.bound && share.server.name === host.name ? `|^${share.mountPoint}$` : "";
+  const again = sharedFilesOf(site)
+    .filter(
+      ({ hosts, origin, mountPoint }) =>
+        origin?.host.name === host.name &&
+        hosts.includes(origin.host) &&
+        origin.directory !== mountPoint,
+    )
+    .map(({ mountPoint }) => `|^${mountPoint}$`)
+    .join("");
   const exporter = packaged("prometheus-node-exporter", [
     `--web.listen-address=${inMesh(host, ports.exporter)}`,
     // Containers and pods come and go, and say nothing about the host's own disks and network.

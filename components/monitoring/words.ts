@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { shown } from "../../inventory/one-line";
 import { text } from "../../inventory/schema/texts";
-import { section } from "../layer";
+import { section } from "../../inventory/sections";
 
 export interface Monitoring {
   /** How long measurements are kept, in Prometheus's words: "90d". */

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { mountPoint } from "../../inventory/schema/texts";
-import { section } from "../layer";
+import { section } from "../../inventory/sections";
 
 export interface Nfs {
   /** Name of the host that has the files. */

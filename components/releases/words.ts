@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { chartFile, isChartUrl, type PublishedChart } from "../../inventory/published-chart";
 import { dnsLabel, named, relativePath, text, version } from "../../inventory/schema/texts";
-import { section } from "../layer";
+import { section } from "../../inventory/sections";
 import { page, type Page } from "../web/page";
 
 export interface Release {

@@ -1,10 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { Artifact } from "../../provider/kinds/artifact/resource";
 import { AuthorizedKey } from "../../provider/kinds/authorized-key/resource";
-import { CephImage } from "./kinds/ceph-image/resource";
 import { Files } from "../../provider/kinds/files/resource";
-import type { HostPartArgs } from "../host/part";
+import type { HostPartArgs } from "../host/managed-host";
 import { registryOf, storageArtifact } from "./artifacts";
+import { CephImage } from "./kinds/ceph-image/resource";
 import { renderRegistryMirror } from "./render";
 
 export interface StorageHostArgs extends HostPartArgs {

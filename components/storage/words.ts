@@ -8,8 +8,8 @@ import {
   text,
   version,
 } from "../../inventory/schema/texts";
+import { section } from "../../inventory/sections";
 import { sortedEntries } from "../../inventory/sorted-entries";
-import { section } from "../layer";
 
 export interface Storage {
   /** Ceph release, "18.2.7". */

@@ -1,6 +1,7 @@
 import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
 import { isNode, type Site } from "../../inventory/site";
 import type { ComponentFault } from "../refuse";
+import { sharedFilesOf } from "../shared-files";
 
 export interface VolumesPlan {
   /** Name of the StorageClass. */
@@ -14,9 +15,9 @@ export interface VolumesPlan {
 }
 
 /** @returns undefined for a site without a `volumes` section */
-export function planVolumes({ volumes, storage, nfs }: Site): VolumesPlan | undefined {
-  // Ceph's files are there whichever host fails.
-  const mountPoint = storage?.filesystem.mountPoint ?? nfs?.mountPoint;
+export function planVolumes(site: Site): VolumesPlan | undefined {
+  const { volumes } = site;
+  const mountPoint = sharedFilesOf(site)[0]?.mountPoint;
   if (volumes === undefined || mountPoint === undefined) return undefined;
   const { class: className, erase } = volumes;
   return { className, mountPoint, directory: `${mountPoint}/volumes`, erase };

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { shown } from "../../inventory/one-line";
 import { dnsLabel, text } from "../../inventory/schema/texts";
-import { section } from "../layer";
+import { section } from "../../inventory/sections";
 
 export interface Volumes {
   /** Name of the StorageClass. */

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { shown } from "../../inventory/one-line";
 import { canonical } from "../../inventory/network";
+import { shown } from "../../inventory/one-line";
 import { domainName, httpUrl, text, word } from "../../inventory/schema/texts";
-import { section } from "../layer";
+import { section } from "../../inventory/sections";
 
 export interface Web {
   /** "home.internal" */

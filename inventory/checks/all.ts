@@ -1,8 +1,8 @@
-import { everyLayer } from "../sections";
 import type { Draft } from "../draft";
-import type { Finding, Path } from "../fault";
+import type { Finding } from "../fault";
 import { addressFindings } from "./addresses";
 import { classFindings } from "./classes";
+import type { CheckContext } from "./contract";
 import { facingFindings } from "./facing";
 import { hostFindings, hostKeyFindings, sharedKeyFindings } from "./hosts";
 import { jumpFindings } from "./jumps";
@@ -10,21 +10,11 @@ import { nameFindings } from "./names";
 import { networkFindings } from "./networks";
 import { portFindings } from "./ports";
 import { powerFindings } from "./power";
-import { scalarFindings, type Written } from "./scalars";
+import { scalarFindings } from "./scalars";
 import { serverFindings } from "./servers";
 
-/** What is found at a chart's path. */
-export type ChartPlace = "chart" | "absent" | "unreadable" | "no-chart";
-
-/** What the checks need besides the draft. */
-export interface Surroundings {
-  readonly isOverlaid: (path: Path) => boolean;
-  readonly chartAt: (path: string) => ChartPlace;
-  readonly written: readonly Written[];
-}
-
 /** All checks that a schema cannot express: those of the layers, and one file for each subject that concerns them all. */
-export function crossFindings(whole: Draft, around: Surroundings): Finding[] {
+export function crossFindings(whole: Draft, around: CheckContext): Finding[] {
   const contradictions = classFindings(whole, around.isOverlaid);
   // Either value may be the intended one, so faults that follow from the other are not reported.
   const rolesKnown = whole.rolesKnown && !contradictions.some(({ path }) => path[2] === "roles");
@@ -39,10 +29,10 @@ export function crossFindings(whole: Draft, around: Surroundings): Finding[] {
     ...addressFindings(draft, around.isOverlaid),
     ...facingFindings(draft),
     ...powerFindings(draft, around.isOverlaid),
-    ...everyLayer.flatMap((layer) => layer.findings?.(draft, around) ?? []),
-    ...networkFindings(draft),
-    ...portFindings(draft),
-    ...serverFindings(draft),
+    ...around.layers.flatMap((layer) => layer.findings?.(draft, around) ?? []),
+    ...networkFindings(draft, around.layers),
+    ...portFindings(draft, around.layers),
+    ...serverFindings(draft, around.layers),
     ...scalarFindings(draft, around.written),
   ];
 }

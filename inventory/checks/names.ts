@@ -8,13 +8,8 @@ const groupNames = ["ip6-allnodes", "ip6-allrouters"];
 
 /** Names become host names, node names and resource names, so they must be DNS labels and unambiguous. */
 export function nameFindings({ inventory }: Draft): Finding[] {
-  const sections = ["classes", "hosts", "peers", "neighbours", "releases"] as const;
-  const findings = sections.flatMap((section) =>
-    Object.keys(inventory[section] ?? {}).flatMap((name, _, names): Finding[] => {
-      const reason = labelReason(name, names) ?? numberReason(name) ?? lengthReason(section, name);
-      return reason === undefined ? [] : [{ path: [section, name], reason }];
-    }),
-  );
+  const sections = ["classes", "hosts", "peers", "neighbours"] as const;
+  const findings = sections.flatMap((section) => entryNameFindings(section, inventory[section]));
   for (const section of ["hosts", "neighbours"] as const) {
     for (const name of Object.keys(inventory[section] ?? {})) {
       if (isLoopback(name) || groupNames.includes(name)) {
@@ -44,16 +39,19 @@ export function nameFindings({ inventory }: Draft): Finding[] {
   return findings;
 }
 
+/** For a section whose keys are names. @param ownReason what else it refuses of a name */
+export function entryNameFindings(
+  section: string,
+  entries: object | undefined,
+  ownReason?: (name: string) => string | undefined,
+): Finding[] {
+  return Object.keys(entries ?? {}).flatMap((name, _, names): Finding[] => {
+    const reason = labelReason(name, names) ?? numberReason(name) ?? ownReason?.(name);
+    return reason === undefined ? [] : [{ path: [section, name], reason }];
+  });
+}
+
 /** YAML and JavaScript read such a name as a number, and JavaScript puts it before all others. */
 function numberReason(name: string): string | undefined {
   return /^\d+$/.test(name) ? "a name of only digits is read as a number; add a letter" : undefined;
-}
-
-/** Helm reserves ten characters of a label for what it appends. @see helm.sh, "The Chart Template Developer's Guide" */
-const longestRelease = 53;
-
-function lengthReason(section: string, name: string): string | undefined {
-  return section === "releases" && name.length > longestRelease
-    ? `has ${name.length} characters, but Helm allows only ${longestRelease}; shorten it`
-    : undefined;
 }

@@ -1,4 +1,3 @@
-import { everyLayer } from "../sections";
 import type { Draft } from "../draft";
 import type { Finding, Path } from "../fault";
 import {
@@ -12,6 +11,7 @@ import {
   parseNetwork,
   specialRange,
 } from "../network";
+import type { LayerChecks } from "./contract";
 
 interface Named {
   readonly path: Path;
@@ -26,9 +26,9 @@ interface Named {
  * The networks of the mesh, the pods and the services are separate from each other and from the local
  * network, of one address family, and large enough.
  */
-export function networkFindings(draft: Draft): Finding[] {
-  const named = namedNetworks(draft);
-  const networks = soundNetworks(draft);
+export function networkFindings(draft: Draft, layers: readonly LayerChecks[]): Finding[] {
+  const named = namedNetworks(draft, layers);
+  const networks = soundNetworks(draft, layers);
   return [
     ...special(named),
     ...foreign(named),
@@ -40,14 +40,18 @@ export function networkFindings(draft: Draft): Finding[] {
 }
 
 /** The networks that a site may use. Further faults of the others would only follow from that one. */
-function soundNetworks(draft: Draft): Named[] {
-  return namedNetworks(draft).filter(({ network }) => isOwn(network));
+function soundNetworks(draft: Draft, layers: readonly LayerChecks[]): Named[] {
+  return namedNetworks(draft, layers).filter(({ network }) => isOwn(network));
 }
 
 /** Which network contains an address: the mesh's, the pods' or the services'. */
-export function networkAround(draft: Draft, text: string): Named | undefined {
+export function networkAround(
+  draft: Draft,
+  layers: readonly LayerChecks[],
+  text: string,
+): Named | undefined {
   const address = parseAddress(text);
-  return address && soundNetworks(draft).find(({ network }) => contains(network, address));
+  return address && soundNetworks(draft, layers).find(({ network }) => contains(network, address));
 }
 
 function special(networks: readonly Named[]): Finding[] {
@@ -71,8 +75,8 @@ function foreign(networks: readonly Named[]): Finding[] {
     }));
 }
 
-function namedNetworks(draft: Draft): Named[] {
-  const own = everyLayer.flatMap((layer) => layer.networks?.(draft) ?? []);
+function namedNetworks(draft: Draft, layers: readonly LayerChecks[]): Named[] {
+  const own = layers.flatMap((layer) => layer.networks?.(draft) ?? []);
   return own.flatMap(({ path, label, written, usual = "" }) => {
     const network = draft.isRefused(path) ? undefined : parseNetwork(written ?? usual);
     // Otherwise, a person would look for a value that is not in the file.

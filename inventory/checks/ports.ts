@@ -1,19 +1,18 @@
-import type { Listener } from "../../components/layer";
-import { everyLayer } from "../sections";
 import { defaults as mesh } from "../../components/mesh/words";
 import { defaults } from "../defaults";
 import type { Draft, DraftHost } from "../draft";
 import type { Finding, Path } from "../fault";
 import { positionKey } from "../source";
+import type { LayerChecks, Listener } from "./contract";
 
 /** Of two programs on one port, the second does not start. If that is sshd, nobody can log in any more. */
-export function portFindings(draft: Draft): Finding[] {
-  const all = [...sshFindings(draft), ...carrierFindings(draft)];
+export function portFindings(draft: Draft, layers: readonly LayerChecks[]): Finding[] {
+  const all = [...sshFindings(draft, layers), ...carrierFindings(draft, layers)];
   // A port set in a class or for the mesh is one mistake, however many hosts it affects.
   return [...new Map(all.toReversed().map((one) => [positionKey(one.path), one])).values()];
 }
 
-function sshFindings(draft: Draft): Finding[] {
+function sshFindings(draft: Draft, layers: readonly LayerChecks[]): Finding[] {
   const { hosts, inventory } = draft;
   // If tinc's port is the default, SSH's is the one that was chosen, so that one is reported.
   const tinc = inventory.mesh?.tincPort === undefined ? carriers(draft) : [];
@@ -22,7 +21,7 @@ function sshFindings(draft: Draft): Finding[] {
     const path: Path = own
       ? ["hosts", host.name, "port"]
       : ["classes", host.className ?? "", "port"];
-    const taken = [...listeners(draft, host), ...tinc].find(
+    const taken = [...listeners(draft, layers, host), ...tinc].find(
       ({ port, protocol }) => protocol === "tcp" && port === host.port,
     );
     if (taken !== undefined) {
@@ -44,7 +43,7 @@ function isClosedToCeph({ roles, port, behind, jump, ssh }: DraftHost): boolean 
   return roles.includes("storage") && port !== defaults.sshPort && !forwarded;
 }
 
-function carrierFindings(draft: Draft): Finding[] {
+function carrierFindings(draft: Draft, layers: readonly LayerChecks[]): Finding[] {
   const { hosts, inventory } = draft;
   const field = { WireGuard: "port", tinc: "tincPort" } as const;
   return carriers(draft).flatMap(({ who, port, protocol }): Finding[] => {
@@ -52,7 +51,7 @@ function carrierFindings(draft: Draft): Finding[] {
     if (inventory.mesh?.[name] === undefined) return [];
     for (const host of hosts) {
       const ssh: Listener = { port: host.port, protocol: "tcp", who: "SSH" };
-      const taken = [ssh, ...listeners(draft, host)].find(
+      const taken = [ssh, ...listeners(draft, layers, host)].find(
         (one) => one.protocol === protocol && one.port === port,
       );
       if (taken !== undefined) {
@@ -80,6 +79,6 @@ function carriers({ inventory }: Draft): Listener[] {
 }
 
 /** Other ports that a host listens on. */
-function listeners(draft: Draft, host: DraftHost): Listener[] {
-  return everyLayer.flatMap((layer) => layer.listeners?.(draft, host) ?? []);
+function listeners(draft: Draft, layers: readonly LayerChecks[], host: DraftHost): Listener[] {
+  return layers.flatMap((layer) => layer.listeners?.(draft, host) ?? []);
 }

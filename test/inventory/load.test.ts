@@ -13,6 +13,7 @@ import { join, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
+import { rules } from "../../components/rules";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { loadSite, type SiteFiles } from "../../inventory/load";
@@ -34,7 +35,7 @@ afterAll(() => rmSync(project, { recursive: true }));
 
 function errorOf(files: SiteFiles): InventoryError {
   try {
-    loadSite(files);
+    loadSite(rules, files);
   } catch (error) {
     if (error instanceof InventoryError) return error;
     throw error;
@@ -43,7 +44,7 @@ function errorOf(files: SiteFiles): InventoryError {
 }
 
 test("files and charts are found relative to the project's folder", () => {
-  expect(loadSite({ inventory: "site.yaml", project }).name).toBe("home");
+  expect(loadSite(rules, { inventory: "site.yaml", project }).name).toBe("home");
 });
 
 test("charts must exist", () => {
@@ -122,9 +123,9 @@ test.each(stacks)("stacks/%s has no faults once an overlay adds the host keys", 
     { hostKey: hostKey(String.fromCharCode(65 + index)) },
   ]);
   writeFileSync(overlay, stringify({ hosts: Object.fromEntries(keys) }));
-  expect(loadSite({ inventory, overlay, project: root }).hosts.map(({ name }) => name)).toEqual(
-    [...names].sort(),
-  );
+  expect(
+    loadSite(rules, { inventory, overlay, project: root }).hosts.map(({ name }) => name),
+  ).toEqual([...names].sort());
 });
 
 function hostsOf(inventory: string): Record<string, unknown> {

@@ -1,16 +1,17 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
+import { rules } from "../../components/rules";
 import { renderFault } from "../../inventory/fault";
-import { contains, overlap, parseNetwork } from "../../inventory/network";
 import { InventoryError } from "../../inventory/inventory-error";
+import { contains, overlap, parseNetwork } from "../../inventory/network";
 import { readSite } from "../../inventory/read";
 import { base } from "./support/base";
 
 type Data = Record<string, unknown>;
 
 function read(text: string) {
-  return readSite({ inventory: { file: "site.yaml", text } });
+  return readSite(rules, { inventory: { file: "site.yaml", text } });
 }
 
 /** Result of reading a text: a site or faults. Any other error fails the property. */

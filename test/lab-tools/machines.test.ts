@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { rules } from "../../components/rules";
 import { loadSite } from "../../inventory/load";
 import { stackPaths } from "../../lab/paths";
 import { Docker } from "../../lab/twin/docker";
@@ -94,7 +95,7 @@ test(
 
     await maas("deploy");
     const pinned = () => {
-      const { hosts } = loadSite({
+      const { hosts } = loadSite(rules, {
         inventory: "stacks/maas.yaml",
         overlay: paths.overlay,
         project: folder,

@@ -1,17 +1,18 @@
 import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { rules } from "../../components/rules";
+import { loadSite } from "../../inventory/load";
+import { inventoryOf } from "../../inventory/project";
 import { grantable } from "../../lab/twin/capabilities";
 import { loopsBelow, renderDiskTable } from "../../lab/twin/disks";
 import { createArguments } from "../../lab/twin/hosts";
 import { hostFacts, movingAddress } from "../../lab/twin/inventory";
 import { debianArchitecture, renderOverlay } from "../../lab/twin/overlay";
 import { planTwin, twinNetwork } from "../../lab/twin/plan";
-import { loadSite } from "../../inventory/load";
-import { inventoryOf } from "../../inventory/project";
-import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 
 // Not proved here: that a container created like this boots. test/lab does that.
 
@@ -168,7 +169,7 @@ test.each(["lab", "pi", "optiplex"])("%s is a valid site with its own overlay", 
   }
   const overlay = join(folder, "overlay.yaml");
   writeFileSync(overlay, renderOverlay(plan, keys, "amd64", movingAddress(text)));
-  const site = loadSite({ inventory, overlay });
+  const site = loadSite(rules, { inventory, overlay });
   expect(site.hosts.map((h) => [h.name, h.address, h.architecture, h.user])).toEqual(
     plan.hosts.map((h) => [h.name, h.address, "amd64", "root"]),
   );

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parse, stringify } from "yaml";
 import { Datacentre } from "../../components/datacentre";
+import { rules } from "../../components/rules";
 import { readSite } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { everyArtifact } from "./artifacts";
@@ -26,7 +27,7 @@ export function documentOf(text: string): Document {
 
 /** The site of an inventory that was changed as data. */
 export function siteOf(document: Document): Site {
-  return readSite({ inventory: { file: "stacks/test.yaml", text: stringify(document) } });
+  return readSite(rules, { inventory: { file: "stacks/test.yaml", text: stringify(document) } });
 }
 
 /** What the program registers and outputs for an inventory. */

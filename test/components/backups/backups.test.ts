@@ -13,6 +13,7 @@ import {
 import type { Backups } from "../../../components/backups/words";
 import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
+import { rules } from "../../../components/rules";
 import type { Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";
@@ -205,6 +206,6 @@ test("without a passphrase, nothing is changed", async () => {
 
 test("a site without the section has nothing of it", () => {
   const [host] = smallSite().hosts;
-  expect(planHost(smallSite(), host!).packages).not.toContain("borgmatic");
-  expect(planHost(site, host!).packages).toContain("borgmatic");
+  expect(planHost(rules, smallSite(), host!).packages).not.toContain("borgmatic");
+  expect(planHost(rules, site, host!).packages).toContain("borgmatic");
 });

@@ -1,19 +1,31 @@
 import { expect, test, vi } from "vitest";
-import type * as Layers from "../../../components/layers";
+import { ManagedHost } from "../../../components/host/managed-host";
 import { planHost } from "../../../components/host/plan";
+import type * as Rules from "../../../components/rules";
+import { rules } from "../../../components/rules";
+import type * as Words from "../../../components/words";
 import { inventoryJsonSchema } from "../../../inventory/json-schema";
-import { renderReference } from "../../../inventory/reference";
 import { readSite } from "../../../inventory/read";
+import { renderReference } from "../../../inventory/reference";
+import { isNode } from "../../../inventory/site";
 import { base, edited, faultsOf } from "../../inventory/support/base";
+import { record } from "../../support/record";
+import { stackDocument } from "../../support/stacks";
+import { Banner } from "./banner/banner";
 
-// What docs/architecture.md says under "Adding a layer": a folder, and a line in the list.
-vi.mock("../../../components/layers", async (original) => {
-  const { layers } = await original<typeof Layers>();
-  const { banner } = await import("./banner/layer.js");
-  return { layers: { ...layers, banner } };
+// What docs/architecture.md says under "Adding a layer": a folder, and a line in each list.
+vi.mock("../../../components/words", async (original) => {
+  const { sections } = await original<typeof Words>();
+  const { bannerSection } = await import("./banner/words.js");
+  return { sections: { ...sections, banner: bannerSection } };
+});
+vi.mock("../../../components/rules", async (original) => {
+  const { rules } = await original<typeof Rules>();
+  const { bannerRules } = await import("./banner/rules.js");
+  return { rules: [...rules, bannerRules] };
 });
 
-const siteOf = (text: string) => readSite({ inventory: { file: "site.yaml", text } });
+const siteOf = (text: string) => readSite(rules, { inventory: { file: "site.yaml", text } });
 
 const withBanner = (text: string) => `${base}\nbanner:\n  text: ${text}\n`;
 
@@ -40,10 +52,36 @@ test("its ports are taken", () => {
   ).toContainEqual(expect.stringMatching(/hosts\.nas\.port: 4242 is taken by the banner on nas/));
 });
 
-test("hosts get what it needs, and the docs its fields", () => {
+test("hosts are prepared for it, and the docs get its fields", () => {
   const site = siteOf(withBanner("Welcome home."));
-  expect(planHost(site, site.hosts[0]!).files).toMatchObject({
+  expect(planHost(rules, site, site.hosts[0]!).files).toMatchObject({
     "/etc/issue.net": "Welcome home.\n",
   });
   expect(renderReference(inventoryJsonSchema())).toContain("What everyone reads before a login.");
 });
+
+test.each([
+  ["Ceph", "lab"],
+  ["NFS", "pi"],
+])(
+  "it creates its resource on prepared hosts, and finds the files that %s shares",
+  async (_, stack) => {
+    const site = siteOf(JSON.stringify({ ...stackDocument(stack), banner: { text: "Welcome." } }));
+    const made = await record(() => {
+      const hosts = Object.fromEntries(
+        site.hosts.map((host) => [host.name, new ManagedHost(host.name, { site, host })]),
+      );
+      // Its line in datacentre.ts.
+      new Banner("banner", { site, hosts });
+    });
+    const { name } = site.hosts.find(isNode)!;
+    expect(made.one("croft:host:File", `banner-${name}`)).toMatchObject({
+      parent: "croft:banner:Banner banner",
+      dependsOn: expect.arrayContaining([`croft:host:Packages ${name}`]),
+      inputs: { path: "/etc/motd", content: "Welcome.\nSee /srv/home.\n" },
+    });
+    expect(made.one("croft:host:Files", name).inputs).toMatchObject({
+      files: { "/etc/issue.net": { content: "Welcome.\n" } },
+    });
+  },
+);

@@ -1,13 +1,14 @@
 /** The balancers: their plan, their configuration and their part of the graph. */
 import { expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";
-import type { Host } from "../../../inventory/site";
-import { everyArtifact } from "../../support/artifacts";
 import { planHost } from "../../../components/host/plan";
 import { apiForPeople } from "../../../components/kubernetes/endpoint";
 import { addressHolders } from "../../../components/loadbalancer/holders";
 import { pageUrl, planListeners } from "../../../components/loadbalancer/plan";
 import { ipv6DropIn, renderBalancer } from "../../../components/loadbalancer/render";
+import { rules } from "../../../components/rules";
+import type { Host } from "../../../inventory/site";
+import { everyArtifact } from "../../support/artifacts";
 import { golden } from "../../support/golden";
 import { record, type Recorded } from "../../support/record";
 import { smallSite } from "../../support/site";
@@ -83,8 +84,8 @@ test("people reach the API at the address that moves, by the name in its certifi
   );
   const holders = resources.filter((r) => r.parent === "croft:loadbalancer:MovingAddress address");
   expect(holders.map((r) => r.name)).toEqual(["address-gate1", "address-gate2"]);
-  expect(planHost(moving, moving.hosts[0]!).packages).toContain("keepalived");
-  expect(planHost(moving, moving.hosts[2]!).packages).not.toContain("keepalived");
+  expect(planHost(rules, moving, moving.hosts[0]!).packages).toContain("keepalived");
+  expect(planHost(rules, moving, moving.hosts[2]!).packages).not.toContain("keepalived");
 });
 
 test("without a cluster and exposed releases there are no listeners", () => {

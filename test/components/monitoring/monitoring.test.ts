@@ -12,6 +12,7 @@ import { planJobs, planProbes } from "../../../components/monitoring/plan";
 import { programsOf } from "../../../components/monitoring/programs";
 import { renderAlertmanager, renderPrometheus } from "../../../components/monitoring/render";
 import type { Monitoring } from "../../../components/monitoring/words";
+import { rules } from "../../../components/rules";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
@@ -53,7 +54,7 @@ test("Ceph is measured through the hosts of its managers, which answer in the me
   );
   expect(relays.map(({ length }) => length)).toEqual([1, 1, 0, 0]);
   expect(relays[0]![0]!.unitText).toContain("TCP4-LISTEN:9283,bind=10.9.8.41,");
-  expect(planHost(stored, hosts[0]!).packages).toContain("socat");
+  expect(planHost(rules, stored, hosts[0]!).packages).toContain("socat");
 });
 
 test("a neighbour that tells metrics is measured like a host", () => {
@@ -121,6 +122,7 @@ test("no program listens outside the mesh, from its first start on", () => {
   const addresses = (name: string) =>
     Object.entries(
       planHost(
+        rules,
         site,
         site.hosts.find((one) => one.name === name)!,
       ).files,
@@ -134,7 +136,7 @@ test("no program listens outside the mesh, from its first start on", () => {
     "/etc/default/prometheus-blackbox-exporter 10.9.8.31:9115",
     "/etc/default/prometheus-alertmanager 10.9.8.31:9093",
   ]);
-  expect(planHost(site, node1!).packages).toContain("prometheus-node-exporter");
+  expect(planHost(rules, site, node1!).packages).toContain("prometheus-node-exporter");
   expect(renderBalancer([], "10.9.8.11:8405")).toContain("bind 10.9.8.11:8405 transparent\n");
 });
 
@@ -143,9 +145,11 @@ test("without a `monitoring` section, the role changes nothing", () => {
   const { hosts } = site;
   const before = smallSite({ hosts });
   const plain = smallSite({ hosts: [...smallSite().hosts, { ...watch, roles: [] }] });
-  const files = (of: typeof site, n: number) => planHost(of, of.hosts[n]!).files;
+  const files = (of: typeof site, n: number) => planHost(rules, of, of.hosts[n]!).files;
   expect(files(before, 4)).toEqual(files(plain, 4));
-  expect(planHost(before, watch).packages).toEqual(planHost(plain, plain.hosts[4]!).packages);
+  expect(planHost(rules, before, watch).packages).toEqual(
+    planHost(rules, plain, plain.hosts[4]!).packages,
+  );
 });
 
 test("children, and the output", async () => {

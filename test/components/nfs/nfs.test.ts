@@ -14,6 +14,7 @@ import {
   renderServerDropIn,
   unitOf,
 } from "../../../components/nfs/render";
+import { rules } from "../../../components/rules";
 import { planVolumes } from "../../../components/volumes/plan";
 import { ancestors } from "../../support/graph";
 import { host, nodes, smallSite } from "../../support/site";
@@ -41,7 +42,7 @@ test("a stale line in /etc/exports does not stop the server", () =>
 test("monitoring counts the directory's disk once", () => {
   const watched = smallSite({ nfs, monitoring: { keep: "90d", grafana: false } });
   const { server, mountPoint } = planNfs(watched)!;
-  const options = planHost(watched, server).files["/etc/default/prometheus-node-exporter"]!;
+  const options = planHost(rules, watched, server).files["/etc/default/prometheus-node-exporter"]!;
   const excluded = new RegExp(/mount-points-exclude=(\S+)/.exec(options)![1]!);
   const mounts = ["/", mountPoint, `${mountPoint}2`];
   expect(mounts.filter((path) => excluded.test(path))).toEqual([mountPoint]);
@@ -80,6 +81,7 @@ test("clients mount it over the mesh when it is used, and the server directly", 
 test("each host gets its package, and the server the list of clients before it starts", () => {
   const planOf = (name: string) =>
     planHost(
+      rules,
       site,
       site.hosts.find((one) => one.name === name)!,
     );

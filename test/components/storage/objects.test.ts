@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { planFirewall } from "../../../components/host/firewall";
 import { planHost } from "../../../components/host/plan";
 import { planListeners } from "../../../components/loadbalancer/plan";
+import { rules } from "../../../components/rules";
 import {
   kind as store,
   storeCommands,
@@ -35,7 +36,7 @@ const [gate1, gate2] = small.hosts as [Host, Host];
 
 test("two storage hosts have a gateway, with memory for it, behind every balancer", () => {
   expect(gatewayHosts(small).map(({ name }) => name)).toEqual(["nas1", "nas2"]);
-  const memory = stores.map((one) => planHost(small, one).minimumMemoryMiB);
+  const memory = stores.map((one) => planHost(rules, small, one).minimumMemoryMiB);
   expect(memory[0]! - memory[2]!).toBe(128);
   expect(planListeners(small, gate1).find(({ name }) => name === "objects")).toEqual({
     name: "objects",

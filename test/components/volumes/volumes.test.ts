@@ -16,6 +16,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { planHost } from "../../../components/host/plan";
+import { rules } from "../../../components/rules";
 import { GivenUpNode } from "../../../components/volumes/kinds/given-up-node/resource";
 import { planVolumes, volumesArtifactFaults } from "../../../components/volumes/plan";
 import { renderConfiguration, renderErasure } from "../../../components/volumes/render";
@@ -57,6 +58,7 @@ test("the provisioner's image must be locked on a site with volumes", () => {
 test("nothing is created below the mount point of a node without its mount", () => {
   const fileOf = (name: string) =>
     planHost(
+      rules,
       site,
       site.hosts.find((host) => host.name === name)!,
     ).files["/etc/tmpfiles.d/croft-volumes.conf"];

@@ -1,5 +1,6 @@
-import { InventoryError } from "../../../inventory/inventory-error";
+import { rules } from "../../../components/rules";
 import { renderFault } from "../../../inventory/fault";
+import { InventoryError } from "../../../inventory/inventory-error";
 import { readSite, type Texts } from "../../../inventory/read";
 
 /** A public host key as in RFC 8709, whose 32 key bytes are all `letter`. */
@@ -108,7 +109,7 @@ export function edited(edits: readonly Edit[], text = base): string {
 /** The faults of an inventory as text; empty if it has none. */
 export function faultsOf(text: string, more: Omit<Texts, "inventory"> = {}): string[] {
   try {
-    readSite({ inventory: { file: "site.yaml", text }, ...more });
+    readSite(rules, { inventory: { file: "site.yaml", text }, ...more });
     return [];
   } catch (error) {
     if (!(error instanceof InventoryError)) throw error;

@@ -1,4 +1,5 @@
-import type { ChartPlace } from "../../../inventory/checks/all";
+import { rules } from "../../../components/rules";
+import type { ChartPlace } from "../../../inventory/checks/contract";
 import type { Fault } from "../../../inventory/fault";
 import { InventoryError } from "../../../inventory/inventory-error";
 import { examine, readSite } from "../../../inventory/read";
@@ -45,7 +46,9 @@ export function warningsOf(text: string, overlay?: string): string[] {
   const lines: string[] = [];
   const over = overlay && { overlay: { file: "overlay.yaml", text: overlay } };
   try {
-    readSite({ inventory: { file: "site.yaml", text }, ...over }, (line) => lines.push(line));
+    readSite(rules, { inventory: { file: "site.yaml", text }, ...over }, (line) =>
+      lines.push(line),
+    );
   } catch (error) {
     if (!(error instanceof InventoryError)) throw error;
   }
@@ -55,7 +58,10 @@ export function warningsOf(text: string, overlay?: string): string[] {
 /** Faults and warnings of a text. */
 export function answerTo(text: string): readonly Fault[] {
   try {
-    const { faults, warnings } = examine({ inventory: { file: "site.yaml", text }, chartAt });
+    const { faults, warnings } = examine(rules, {
+      inventory: { file: "site.yaml", text },
+      chartAt,
+    });
     return [...faults, ...warnings];
   } catch (error) {
     if (!(error instanceof InventoryError)) throw error;

@@ -1,15 +1,17 @@
-import { defaults, exampleVersion } from "./words";
+import { type Listener, tcp } from "../../inventory/checks/contract";
 import { rolesAdvice, roleWithoutSection } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { didYouMean } from "../../inventory/suggest";
-import { type Listener, tcp } from "../layer";
+import type { LayerRules, PreparationOf } from "../layer";
 import { filesystemFindings } from "./filesystem-checks";
-import { objectsPort } from "./objects";
+import { gatewayHosts, objectsPort } from "./objects";
+import { planStorage } from "./plan";
+import { defaults, exampleVersion } from "./words";
 
 /** @see Ceph, "Network Configuration Reference" */
-export function storageListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+function storageListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   const stores = roles.includes("storage");
   const objects = inventory.storage?.objects !== undefined;
   return [
@@ -20,7 +22,7 @@ export function storageListeners({ inventory }: Draft, { roles }: DraftHost): Li
   ];
 }
 
-export function storageFindings(draft: Draft): Finding[] {
+function storageFindings(draft: Draft): Finding[] {
   return [
     ...roleWithoutSection(draft, ["storage"], "storage", sectionAdvice(draft)),
     ...diskFindings(draft),
@@ -143,3 +145,37 @@ function userFindings({ inventory, isRefused }: Draft): Finding[] {
     return [{ path: [...path, index], reason: `${name} is listed twice; remove one` }];
   });
 }
+
+/**
+ * podman's package ships a CNI configuration that containerd would use until flannel's appears. dpkg is told
+ * not to unpack it, because a file that is removed afterwards has existed for some seconds. Ceph's
+ * containers use the host's network and need none.
+ *
+ * @see dpkg(1), --path-exclude
+ */
+const podmanExclusion = {
+  "/etc/dpkg/dpkg.cfg.d/50-croft-podman": "path-exclude=/etc/cni/net.d/87-podman-bridge.conflist\n",
+};
+
+/** needrestart would end all of Ceph's daemons on this host at once, and on others too: hosts upgrade themselves at the same hour. */
+const undisturbedCeph = {
+  "/etc/needrestart/conf.d/50-croft-ceph.conf": "$nrconf{override_rc}{qr(^ceph-)} = 0;\n",
+};
+
+const preparation: PreparationOf = (site, host) => {
+  const mounts = planStorage(site)?.mounts.some(({ name }) => name === host.name) ?? false;
+  const client = mounts ? ["ceph-fuse"] : [];
+  if (!host.roles.includes("storage")) return { packages: client };
+  return {
+    // podman and what cephadm needs to run it, and the library that Croft queries Ceph with.
+    packages: ["catatonit", "crun", "lvm2", "podman", "python3-rados", ...client],
+    memoryMiB: 1024 + (gatewayHosts(site).includes(host) ? 128 : 0),
+    files: { ...podmanExclusion, ...undisturbedCeph },
+  };
+};
+
+export const storageRules: LayerRules = {
+  findings: storageFindings,
+  listeners: storageListeners,
+  preparation,
+};

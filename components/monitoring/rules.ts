@@ -1,17 +1,19 @@
+import { type Listener, tcp } from "../../inventory/checks/contract";
 import { rolesAdvice } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { isNode } from "../../inventory/site";
-import { type Listener, tcp } from "../layer";
+import type { LayerRules, PreparationOf } from "../layer";
 import { ports } from "./plan";
+import { programsOf } from "./programs";
 import { exampleWebhook } from "./words";
 
-export function monitoringListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+function monitoringListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   const shows = inventory.monitoring?.grafana === true && roles.includes("monitoring");
   return shows ? tcp("Grafana", ports.grafana) : [];
 }
 
-export function monitoringFindings(draft: Draft): Finding[] {
+function monitoringFindings(draft: Draft): Finding[] {
   return [...watcherFindings(draft), ...socketFindings(draft), ...webhookWarnings(draft)];
 }
 
@@ -60,3 +62,39 @@ function webhookWarnings({ inventory }: Draft): Finding[] {
       warning: true,
     }));
 }
+
+/** Timers of these collectors tell the node exporter about SMART, pending updates and reboots. */
+const collectors = ["prometheus-node-exporter-collectors", "smartmontools"];
+
+const collectorFiles = {
+  // smartd comes with smartctl, and would fail on a host without disks that it knows. See smartd(8), --quit.
+  "/etc/default/smartmontools": 'smartd_opts="--quit=never"\n',
+  // The timer's own conditions leave out hosts with NVMe disks alone.
+  "/etc/systemd/system/prometheus-node-exporter-smartmon.timer.d/10-croft.conf":
+    "[Unit]\nConditionPathExistsGlob=|/dev/nvme*\n",
+};
+
+const preparation: PreparationOf = (site, host) => {
+  const programs = programsOf(site, host);
+  const watches = host.roles.includes("monitoring");
+  return {
+    ...(watches ? { memoryMiB: site.monitoring?.grafana ? 768 : 512 } : {}),
+    packages: [
+      ...programs.flatMap(({ name, unitText }) => (unitText === undefined ? [name] : [])),
+      ...(programs.length > 0 ? collectors : []),
+      ...(programs.some(({ name }) => name.endsWith("-metrics")) ? ["socat"] : []),
+    ],
+    // A package starts its program at once: with its own files, it would listen on all addresses.
+    files: Object.assign(
+      {},
+      ...programs.map(({ files }) => files),
+      site.monitoring && collectorFiles,
+    ),
+  };
+};
+
+export const monitoringRules: LayerRules = {
+  findings: monitoringFindings,
+  listeners: monitoringListeners,
+  preparation,
+};

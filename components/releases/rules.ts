@@ -1,4 +1,10 @@
-import type { ChartPlace, Surroundings } from "../../inventory/checks/all";
+import {
+  type ChartPlace,
+  type CheckContext,
+  type Listener,
+  tcp,
+} from "../../inventory/checks/contract";
+import { entryNameFindings } from "../../inventory/checks/names";
 import { rolesAdvice, workerFindings } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
@@ -7,11 +13,11 @@ import { chartFile, isChartUrl } from "../../inventory/published-chart";
 import { isNode } from "../../inventory/site";
 import { isMapping, ownValue } from "../../inventory/source";
 import { command } from "../../inventory/suggest";
-import { type Listener, tcp } from "../layer";
+import type { LayerRules } from "../layer";
 import { exposedPorts } from "./exposed-ports";
 
 /** The ports of releases that the load balancers pass on, there and on every node. */
-export function releasesListeners({ inventory }: Draft, host: DraftHost): Listener[] {
+function releasesListeners({ inventory }: Draft, host: DraftHost): Listener[] {
   const taken = (where: "balancer" | "node") =>
     Object.entries(inventory.releases ?? {}).flatMap(([name, release]) =>
       tcp(`releases.${name}`, ...exposedPorts(release?.expose)[where].map(({ port }) => port)),
@@ -22,9 +28,10 @@ export function releasesListeners({ inventory }: Draft, host: DraftHost): Listen
   ];
 }
 
-export function releasesFindings(draft: Draft, { chartAt }: Surroundings): Finding[] {
+function releasesFindings(draft: Draft, { chartAt }: CheckContext): Finding[] {
   const releases = Object.entries(draft.inventory.releases ?? {});
   return [
+    ...entryNameFindings("releases", draft.inventory.releases, lengthReason),
     ...(releases.length === 0 ? [] : workerFindings(draft, "releases", "releases need a cluster")),
     ...releases.flatMap(([name, release]) => {
       const path: Path = ["releases", name];
@@ -36,6 +43,15 @@ export function releasesFindings(draft: Draft, { chartAt }: Surroundings): Findi
     }),
     ...exposeFindings(draft),
   ];
+}
+
+/** Helm reserves ten characters of a label for what it appends. @see helm.sh, "The Chart Template Developer's Guide" */
+const longestRelease = 53;
+
+function lengthReason(name: string): string | undefined {
+  return name.length > longestRelease
+    ? `has ${name.length} characters, but Helm allows only ${longestRelease}; shorten it`
+    : undefined;
 }
 
 function chartFindings(
@@ -195,3 +211,8 @@ function exposeFindings(draft: Draft): Finding[] {
     return findings;
   });
 }
+
+export const releasesRules: LayerRules = {
+  findings: releasesFindings,
+  listeners: releasesListeners,
+};

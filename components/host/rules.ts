@@ -1,4 +1,4 @@
-import type { NeedsOf } from "../layer";
+import type { LayerRules, PreparationOf } from "../layer";
 import { renderChrony } from "./render";
 import { wakingFiles } from "./wake-on-lan";
 
@@ -13,7 +13,7 @@ const undisturbed = {
 };
 
 /** What every host has, whatever runs on it. */
-export const hostNeeds: NeedsOf = (site, { facing, power }) => ({
+const preparation: PreparationOf = (site, { facing, power }) => ({
   packages: [
     "ca-certificates",
     "chrony",
@@ -29,3 +29,5 @@ export const hostNeeds: NeedsOf = (site, { facing, power }) => ({
     ...(power?.kind === "wake-on-lan" && wakingFiles(power.mac)),
   },
 });
+
+export const hostRules: LayerRules = { preparation };

@@ -1,17 +1,19 @@
 import { apiPort } from "../../inventory/api-port";
+import { type Listener, type OwnNetwork, tcp } from "../../inventory/checks/contract";
 import { clusterAdvice, rolesAdvice, roleWithoutSection } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { quoted } from "../../inventory/one-line";
 import { isQualifiedName } from "../../inventory/schema/kubernetes-words";
-import { isNode, takesDns } from "../../inventory/site";
+import { isNode, type Site, takesDns } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
-import { type Listener, type OwnNetwork, tcp } from "../layer";
+import { forwardingOf, isIpv6 } from "../host/forwarding";
+import type { LayerRules, PreparationOf } from "../layer";
 import { apiName } from "./endpoint";
 import { defaults } from "./words";
 
 /** Ports of the cluster's own programs. @see kubernetes.io, "Ports and Protocols" */
-export function kubernetesListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+function kubernetesListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   const controls = roles.includes("control-plane");
   return [
     ...(controls && inventory.kubernetes !== undefined ? tcp("the Kubernetes API", apiPort) : []),
@@ -26,7 +28,7 @@ export function kubernetesListeners({ inventory }: Draft, { roles }: DraftHost):
   ];
 }
 
-export function kubernetesNetworks({ inventory: { kubernetes } }: Draft): OwnNetwork[] {
+function kubernetesNetworks({ inventory: { kubernetes } }: Draft): OwnNetwork[] {
   if (kubernetes === undefined) return [];
   const of = (field: "podNetwork" | "serviceNetwork", label: string): OwnNetwork => ({
     path: ["kubernetes", field],
@@ -41,7 +43,7 @@ export function kubernetesNetworks({ inventory: { kubernetes } }: Draft): OwnNet
  * Roles without the section and the section without roles; invalid keys of labels, duplicate taints and roles, and labels
  * and taints that cannot work.
  */
-export function kubernetesFindings(draft: Draft): Finding[] {
+function kubernetesFindings(draft: Draft): Finding[] {
   return [
     ...roleWithoutSection(draft, ["control-plane", "worker"], "kubernetes", clusterAdvice(draft)),
     ...withoutControlPlane(draft),
@@ -166,3 +168,49 @@ function duplicates(list: readonly (string | undefined)[], path: readonly string
       : [];
   });
 }
+
+/** What containerd, the kubelet, kube-proxy and kubeadm's preflight checks look for on a node. */
+const packages = ["conntrack", "ebtables", "ethtool", "iptables", "kmod", "runc", "socat"];
+
+/** kubeadm's minimum, 1700 MB, is for the whole machine. A Raspberry Pi 4 with 2 GB reports 1845 MiB. */
+const controlPlaneMiB = 1700 - 256;
+const workerMiB = 512;
+
+/** Many hosts have IPv6 disabled. kube-proxy would not start there, and pods would get no address. */
+const ipv6 = {
+  "net.ipv6.conf.all.disable_ipv6": "0",
+  "net.ipv6.conf.default.disable_ipv6": "0",
+} as const;
+
+const preparation: PreparationOf = (site, host) =>
+  isNode(host)
+    ? {
+        packages,
+        memoryMiB:
+          (host.roles.includes("control-plane") ? controlPlaneMiB : 0) +
+          (host.roles.includes("worker") ? workerMiB : 0),
+        modules: ["br_netfilter", "overlay"],
+        parameters: parametersOf(site),
+      }
+    : {};
+
+function parametersOf({ kubernetes }: Site): Record<string, string> {
+  const { podNetwork } = kubernetes ?? {};
+  return {
+    // Without these, traffic between pods on the same bridge bypasses the iptables rules of services.
+    "net.bridge.bridge-nf-call-ip6tables": "1",
+    "net.bridge.bridge-nf-call-iptables": "1",
+    // Services may have IPv4 addresses even where pods have none.
+    ...forwardingOf("0.0.0.0/0"),
+    ...(podNetwork !== undefined && isIpv6(podNetwork)
+      ? { ...forwardingOf(podNetwork), ...ipv6 }
+      : {}),
+  };
+}
+
+export const kubernetesRules: LayerRules = {
+  findings: kubernetesFindings,
+  networks: kubernetesNetworks,
+  listeners: kubernetesListeners,
+  preparation,
+};

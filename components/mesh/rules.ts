@@ -1,19 +1,22 @@
-import type { OwnNetwork } from "../layer";
-import { type Carrier, defaults } from "./words";
-import type { Surroundings } from "../../inventory/checks/all";
+import type { CheckContext, OwnNetwork } from "../../inventory/checks/contract";
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { isPrivate } from "../../inventory/network";
 import { shown } from "../../inventory/one-line";
 import { didYouMean } from "../../inventory/suggest";
+import { forwardingOf } from "../host/forwarding";
+import type { LayerRules, PreparationOf } from "../layer";
+import { meshInterfaces, tincNetwork } from "./live/names";
+import { relaysOf } from "./plan";
+import { type Carrier, defaults } from "./words";
 
-export function meshNetworks({ inventory }: Draft): OwnNetwork[] {
+function meshNetworks({ inventory }: Draft): OwnNetwork[] {
   const written = inventory.mesh?.network;
   return [{ path: ["mesh", "network"], label: "the mesh network", written }];
 }
 
 /** The mesh's settings, and whether its members can reach each other. */
-export function meshFindings(draft: Draft, around: Surroundings): Finding[] {
+function meshFindings(draft: Draft, around: CheckContext): Finding[] {
   const unrelayed = unrelayedFindings(draft);
   return [
     ...preferenceFindings(draft),
@@ -75,7 +78,7 @@ function forwarding(kind: Carrier | "both", to: string): string {
  */
 function privateWarnings(
   { hosts, inventory, isRefused }: Draft,
-  { isOverlaid }: Surroundings,
+  { isOverlaid }: CheckContext,
 ): Finding[] {
   const { kind } = inventory.mesh ?? {};
   const open = hosts.filter(
@@ -138,3 +141,29 @@ function peerFindings({ hosts, inventory, isRefused }: Draft): Finding[] {
     return [{ path: ["peers", name, "behind"], reason }];
   });
 }
+
+const packagesOf: Readonly<Record<Carrier, readonly string[]>> = {
+  // Where the kernel has no WireGuard, wg-quick falls back to wireguard-go by itself.
+  wireguard: ["wireguard-go", "wireguard-tools"],
+  tinc: ["tinc"],
+};
+
+/** A restart by needrestart would make the interface anew, and the pods' network would go with the old one. */
+const undisturbed = {
+  "/etc/needrestart/conf.d/50-croft-mesh.conf": `$nrconf{override_rc}{qr(^(wg-quick\\@${meshInterfaces.wireguard}|tinc\\@${tincNetwork})\\.)} = 0;\n`,
+};
+
+const preparation: PreparationOf = (site, host) => {
+  const mayRelay = relaysOf(site).some(({ name }) => name === host.name);
+  return {
+    packages: site.mesh.carriers.flatMap((carrier) => packagesOf[carrier]),
+    files: undisturbed,
+    ...(mayRelay ? { parameters: forwardingOf(site.mesh.network) } : {}),
+  };
+};
+
+export const meshRules: LayerRules = {
+  findings: meshFindings,
+  networks: meshNetworks,
+  preparation,
+};

@@ -2,9 +2,10 @@ import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { didYouMean } from "../../inventory/suggest";
+import type { LayerRules } from "../layer";
 
 /** An entry that matches nothing would make people believe that it allows something. */
-export function maasFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
+function maasFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
   const known = [...hosts.map(({ name }) => name), ...(inventory.site ? [inventory.site] : [])];
   return (inventory.maas?.erase ?? []).flatMap((word, index) => {
     if (word === undefined || known.includes(word) || inventory.site === undefined) return [];
@@ -13,3 +14,5 @@ export function maasFindings({ inventory, hosts, isRefused }: Draft): Finding[] 
     return [{ path: ["maas", "erase", index], reason }];
   });
 }
+
+export const maasRules: LayerRules = { findings: maasFindings };

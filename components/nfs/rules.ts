@@ -1,15 +1,18 @@
+import { type Listener, tcp } from "../../inventory/checks/contract";
 import { mountReason } from "../../inventory/checks/mounts";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { didYouMean } from "../../inventory/suggest";
-import { type Listener, tcp } from "../layer";
+import type { LayerRules, PreparationOf } from "../layer";
+import { planNfs } from "./plan";
+import { exportsFile, renderExports } from "./render";
 
-export function nfsListeners({ inventory }: Draft, { name }: DraftHost): Listener[] {
+function nfsListeners({ inventory }: Draft, { name }: DraftHost): Listener[] {
   return inventory.nfs?.host === name ? tcp("NFS", 111, 2049) : [];
 }
 
-export function nfsFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
+function nfsFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
   const { host, directory, mountPoint } = inventory.nfs ?? {};
   const findings: Finding[] = [];
   const names = hosts.map(({ name }) => name);
@@ -34,3 +37,13 @@ export function nfsFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
   }
   return findings;
 }
+
+const preparation: PreparationOf = (site, host) => {
+  const plan = planNfs(site);
+  if (plan?.server.name === host.name)
+    return { packages: ["nfs-kernel-server"], files: { [exportsFile]: renderExports(plan) } };
+  const mounts = plan?.clients.some(({ name }) => name === host.name) ?? false;
+  return mounts ? { packages: ["nfs-common"] } : {};
+};
+
+export const nfsRules: LayerRules = { findings: nfsFindings, listeners: nfsListeners, preparation };

@@ -1,21 +1,28 @@
 import { apiPort } from "../../inventory/api-port";
+import {
+  type CheckContext,
+  type LayerChecks,
+  type Listener,
+  tcp,
+} from "../../inventory/checks/contract";
 import { networkAround } from "../../inventory/checks/networks";
 import { hasPages } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { contains, networkOf, parseAddress, parseNetwork } from "../../inventory/network";
-import { type Listener, tcp } from "../layer";
+import type { LayerRules, PreparationOf } from "../layer";
 import { addressHolders } from "./holders";
+import { renderHolder } from "./render-holder";
 
-export function loadBalancerListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+function loadBalancerListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   return roles.includes("load-balancer") && inventory.kubernetes !== undefined
     ? tcp("the Kubernetes API", apiPort)
     : [];
 }
 
 /** Faults of balancers, and of the address that moves between them. */
-export function loadBalancerFindings(draft: Draft): Finding[] {
-  return [...idleFindings(draft), ...addressFindings(draft)];
+function loadBalancerFindings(draft: Draft, { layers }: CheckContext): Finding[] {
+  return [...idleFindings(draft), ...addressFindings(draft, layers)];
 }
 
 function idleFindings({ inventory, hosts, rolesKnown, isRefused }: Draft): Finding[] {
@@ -30,7 +37,7 @@ function idleFindings({ inventory, hosts, rolesKnown, isRefused }: Draft): Findi
     }));
 }
 
-function addressFindings(draft: Draft): Finding[] {
+function addressFindings(draft: Draft, layers: readonly LayerChecks[]): Finding[] {
   const { inventory, hosts, rolesKnown } = draft;
   const text = inventory.kubernetes?.address;
   const address = parseAddress(text ?? "");
@@ -39,7 +46,7 @@ function addressFindings(draft: Draft): Finding[] {
   const owner = hosts.find((host) => host.address === text);
   if (owner !== undefined)
     return finding(`${text} is the address of hosts.${owner.name}; write a free one beside it`);
-  const around = networkAround(draft, text);
+  const around = networkAround(draft, layers, text);
   if (around !== undefined)
     return finding(`${text} lies in ${around.label}; write a free address of the local network`);
   if (!rolesKnown) return [];
@@ -59,3 +66,25 @@ function addressFindings(draft: Draft): Finding[] {
         `${text} is in no network of ${holders.map(({ name }) => name).join(", ")}; write a free address of theirs`,
       );
 }
+
+/** needrestart would break all connections, on all balancers: hosts upgrade themselves at the same hour. */
+const undisturbed = {
+  "/etc/needrestart/conf.d/50-croft-haproxy.conf": "$nrconf{override_rc}{qr(^haproxy)} = 0;\n",
+};
+
+const preparation: PreparationOf = (site, host) => {
+  const balances = host.roles.includes("load-balancer");
+  const { address } = site.kubernetes ?? {};
+  const holds = address !== undefined && addressHolders(site.hosts).includes(host);
+  return {
+    packages: [...(balances ? ["haproxy", "socat"] : []), ...(holds ? ["keepalived"] : [])],
+    ...(balances ? { memoryMiB: 128 } : {}),
+    files: { ...(balances && undisturbed), ...(holds && renderHolder(address).files) },
+  };
+};
+
+export const loadBalancerRules: LayerRules = {
+  findings: loadBalancerFindings,
+  listeners: loadBalancerListeners,
+  preparation,
+};

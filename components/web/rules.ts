@@ -1,10 +1,13 @@
+import { type Listener, tcp } from "../../inventory/checks/contract";
 import { workerFindings } from "../../inventory/checks/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
-import { type Listener, tcp } from "../layer";
+import type { LayerRules, PreparationOf } from "../layer";
+import { planWeb } from "./plan";
+import { renderCertifier } from "./render-acme";
 
 /** Traefik on the workers, and the balancers in front of it. */
-export function webListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+function webListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   const serves = roles.includes("load-balancer") || roles.includes("worker");
   return inventory.web !== undefined && serves ? tcp("web", 80, 443) : [];
 }
@@ -32,7 +35,7 @@ function certificateFindings({ inventory, isRefused }: Draft): Finding[] {
   return [{ path: ["web", "domain"], reason }];
 }
 
-export function webFindings(draft: Draft): Finding[] {
+function webFindings(draft: Draft): Finding[] {
   const { inventory, isRefused } = draft;
   const hasWeb = "web" in inventory;
   const users = new Map<string, string>();
@@ -71,3 +74,11 @@ export function webFindings(draft: Draft): Finding[] {
     ...findings,
   ];
 }
+
+/** Every control plane can get certificates, so that no loss of a host ends their renewal. */
+const preparation: PreparationOf = (site, host) =>
+  site.web?.acme !== undefined && host.roles.includes("control-plane")
+    ? { packages: ["lego"], files: renderCertifier(planWeb(site)!, host) }
+    : {};
+
+export const webRules: LayerRules = { findings: webFindings, listeners: webListeners, preparation };

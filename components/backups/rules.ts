@@ -1,12 +1,13 @@
+import { isWithin } from "../../inventory/checks/mounts";
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { ownValue } from "../../inventory/source";
 import { didYouMean, suggest } from "../../inventory/suggest";
-import { isWithin } from "../../inventory/checks/mounts";
+import type { LayerRules, PreparationOf } from "../layer";
 import { defaults, folderOf, isUrl, type OwnFolder } from "./words";
 
-export function backupsFindings(draft: Draft): Finding[] {
+function backupsFindings(draft: Draft): Finding[] {
   const { backups } = draft.inventory;
   if (backups === undefined) return [];
   const { to, repositories } = backups;
@@ -126,3 +127,9 @@ function hostKeyFindings({ inventory, isRefused }: Draft, needed: boolean): Find
     ? [{ path, reason: "is only for a server in `to: ssh://...`; remove this" }]
     : [{ path: ["backups"], reason: lacks }];
 }
+
+/** The host that keeps the backups needs Borg as well, and backs itself up. */
+const preparation: PreparationOf = ({ backups }) =>
+  backups === undefined ? {} : { packages: ["borgbackup", "borgmatic"] };
+
+export const backupsRules: LayerRules = { findings: backupsFindings, preparation };

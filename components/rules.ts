@@ -1,0 +1,29 @@
+import { backupsRules } from "./backups/rules";
+import { hostRules } from "./host/rules";
+import { kubernetesRules } from "./kubernetes/rules";
+import type { LayerRules } from "./layer";
+import { loadBalancerRules } from "./loadbalancer/rules";
+import { maasRules } from "./maas/rules";
+import { meshRules } from "./mesh/rules";
+import { monitoringRules } from "./monitoring/rules";
+import { nfsRules } from "./nfs/rules";
+import { releasesRules } from "./releases/rules";
+import { storageRules } from "./storage/rules";
+import { volumesRules } from "./volumes/rules";
+import { webRules } from "./web/rules";
+
+/** The rules of all layers, each on top of those before it. They are handed to `readSite` and `planHost`. */
+export const rules: readonly LayerRules[] = [
+  maasRules,
+  hostRules,
+  meshRules,
+  loadBalancerRules,
+  kubernetesRules,
+  storageRules,
+  nfsRules,
+  volumesRules,
+  releasesRules,
+  webRules,
+  monitoringRules,
+  backupsRules,
+];

@@ -1,0 +1,37 @@
+import { type Host, mountingHosts, type Site } from "../inventory/site";
+import { planNfs } from "./nfs/plan";
+
+/** A filesystem that several hosts have at the same path. Layers that use one need not know which layer provides it. */
+export interface SharedFiles {
+  readonly mountPoint: string;
+  /** Those that have it there, in name order. */
+  readonly hosts: readonly Host[];
+  /** Whether it is mounted as soon as anything looks into the folder. Otherwise, that may be empty after a boot. */
+  readonly onDemand: boolean;
+  /** The one host that has the files on its own disk, and where. @default absent: no single one does */
+  readonly origin?: { readonly host: Host; readonly directory: string };
+}
+
+/** Sections of the inventory that give a site such a filesystem. */
+export const sharingSections = ["storage", "nfs"] as const;
+
+/** The best one first: Ceph's files are there whichever host fails. */
+export function sharedFilesOf(site: Site): SharedFiles[] {
+  return [...ofCeph(site), ...ofNfs(site)];
+}
+
+function ofCeph({ hosts, storage }: Site): SharedFiles[] {
+  if (storage === undefined) return [];
+  const { mountPoint } = storage.filesystem;
+  return [{ mountPoint, hosts: mountingHosts(hosts), onDemand: false }];
+}
+
+function ofNfs(site: Site): SharedFiles[] {
+  const plan = planNfs(site);
+  if (plan === undefined) return [];
+  const { server, directory, mountPoint, clients, bound } = plan;
+  const hosts = site.hosts.filter((host) =>
+    host === server ? bound || directory === mountPoint : clients.includes(host),
+  );
+  return [{ mountPoint, hosts, onDemand: true, origin: { host: server, directory } }];
+}
