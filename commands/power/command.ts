@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { tellCluster } from "../../components/host/live/power";
 import { passwordsOf } from "../../devices/passwords";
-import { switchOf } from "../../devices/switches/switch-of";
+import { switchOf } from "../../devices/switches";
 import { withRole } from "../../inventory/site";
 import { command, didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";

@@ -6,7 +6,7 @@ import {
   shutDown,
   switchOn,
 } from "../../components/host/live/power";
-import type { Switch } from "../../devices/switches/switch";
+import type { Switch } from "../../devices/switches";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { Standing } from "../../provider/ssh/standing";

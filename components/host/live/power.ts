@@ -1,4 +1,4 @@
-import type { Switch } from "../../../devices/switches/switch";
+import type { Switch } from "../../../devices/switches";
 import type { HostAccess } from "../../../provider/access";
 import type { Session } from "../../../provider/kind";
 import { shellFile } from "../../../provider/shell-file";

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { parsePower } from "../../../commands/power/command";
 import { power } from "../../../commands/power/power";
 import { POWER_OFF } from "../../../components/host/live/power";
-import type { Switch } from "../../../devices/switches/switch";
+import type { Switch } from "../../../devices/switches";
 import type { Host } from "../../../inventory/site";
 import type { HostAccess } from "../../../provider/access";
 import type { Answer, Script } from "../../../provider/kind";

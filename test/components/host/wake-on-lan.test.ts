@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { POWER_OFF, shutDown } from "../../../components/host/live/power";
 import { hostRules } from "../../../components/host/rules";
 import { ALLOW_WAKING } from "../../../components/host/wake-on-lan";
-import { wakeOnLan } from "../../../devices/switches/wake-on-lan";
+import { wakeOnLan } from "../../../devices/switches";
 import { host, smallSite } from "../../support/site";
 import { access } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";

@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { renderSockets } from "../../../components/monitoring/sockets";
 import type { Power } from "../../../inventory/site";
-import { isFromOwnPage } from "../../devices/switches/simulators";
+import { isFromOwnPage } from "../../devices/simulators";
 import { eventually } from "../../lab/support/site";
 import { host, smallSite } from "../../support/site";
 

@@ -1,5 +1,5 @@
 import { parseDocument } from "yaml";
-import { digitalLoggersSimulator, type Outlets } from "../../devices/switches/simulators";
+import { digitalLoggersSimulator, type Outlets } from "../../devices/simulators";
 import type { Machines } from "./machines";
 
 /**

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { knownPassword } from "../../../../devices/passwords";
-import { switchOf } from "../../../../devices/switches/switch-of";
+import { switchOf } from "../../../../devices/switches";
 import type { HostAccess } from "../../../../provider/access";
 import type { Reader, Session } from "../../../../provider/kind";
 import { standingOf } from "../../../../provider/ssh/standing";

@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { createServer, type IncomingMessage, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { afterFile } from "../../support/cleanup";
+import { afterFile } from "../support/cleanup";
 
 /** Outlets by number, from 1, as they are labelled. */
 export type Outlets = Record<number, boolean>;

@@ -7,13 +7,15 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { digestAuthorization } from "../../../devices/switches/digest";
-import { digitalLoggers } from "../../../devices/switches/digital-loggers";
-import { ipmi } from "../../../devices/switches/ipmi";
-import { shelly } from "../../../devices/switches/shelly";
-import type { Switch } from "../../../devices/switches/switch";
-import { tasmota } from "../../../devices/switches/tasmota";
-import { wakeOnLan } from "../../../devices/switches/wake-on-lan";
+import { digestAuthorization } from "../../devices/http";
+import {
+  digitalLoggers,
+  ipmi,
+  shelly,
+  type Switch,
+  tasmota,
+  wakeOnLan,
+} from "../../devices/switches";
 import {
   digitalLoggersSimulator,
   type Outlets,
