@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseDocument } from "yaml";
-import { BORG } from "../components/backups/live/borg";
+import { archiveScript } from "../commands/archives";
 import { LabSite } from "../test/lab/support/site";
 import { type Figures, renderBackups } from "./backups-report";
 import { machine, say, writePart } from "./page";
@@ -16,7 +16,9 @@ const rounds = 3;
 /** Each backs up the same folders into the same repository, whose caches both use. */
 const ways = {
   croft: "systemctl start croft-backup",
-  borg: `${BORG}borg create --compression auto,zstd "$(cat "$HOME/repository")::hand-{now}" /etc ${folder}`,
+  borg: archiveScript(
+    `use_borg; borg create --compression auto,zstd "$(cat "$HOME/repository")::hand-{now}" /etc ${folder}`,
+  ),
 };
 
 /** `npm run bench -- backups`: backups of a host of the lab, and a restore of its cluster. The lab must be up. */

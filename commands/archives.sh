@@ -1,17 +1,22 @@
 # What the commands do with the backups in $repository. A backup that is being made locks it for a while.
 
+. ../components/backups/live/borg.sh
+
 list_archives() {
+  use_borg
   borg list --lock-wait 600 --json "$repository"
 }
 
 # What restoring $path from $archive would change, as JSON.
 survey_path() {
+  use_borg
   set -e
   borg list --lock-wait 600 --json-lines --format '{size}{mtime}{source}' "$repository::$archive" "${path#/}" >"$work/files"
   python3 "$work/survey.py" "$cut" "$into" <"$work/files"
 }
 
 extract_path() {
+  use_borg
   set -e
   mkdir -p "$into"
   cd "$into"
@@ -21,6 +26,7 @@ extract_path() {
 
 # The state is on stdin.
 keep_state() {
+  use_borg
   set -e
   folder=$(mktemp -d /run/croft-state.XXXXXX)
   trap 'rm -rf "$folder"' EXIT
@@ -36,6 +42,7 @@ keep_state() {
 }
 
 open_anew() {
+  use_borg
   set -e
   command -v borg >/dev/null || { echo "Borg is missing; run \`apt install borgbackup\` there" >&2; exit 1; }
   folder=$(mktemp -d /run/croft-open.XXXXXX)

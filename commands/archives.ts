@@ -1,14 +1,16 @@
-import { BORG } from "../components/backups/live/borg";
-import { stateNote, stateSeries } from "../components/backups/live/places";
+import { backupConstants, stateNote, stateSeries } from "../components/backups/live/places";
 import type { HostBackupPlan } from "../components/backups/plan";
 import { accessOf } from "../provider/access";
-import { shellFile } from "../provider/shell-file";
+import { shellScripts } from "../provider/shell-file";
 import { UsageError } from "./command-line";
 import type { SiteContext } from "./site";
 
 /** The functions of archives.sh. */
-export const ARCHIVES =
-  BORG + shellFile(__dirname, "archives.sh", { SERIES: stateSeries, NOTE: stateNote });
+export const archiveScript = shellScripts(__dirname, "archives.sh", {
+  ...backupConstants,
+  SERIES: stateSeries,
+  NOTE: stateNote,
+});
 
 /** One backup of a host. */
 export interface Archive {
@@ -37,7 +39,7 @@ export async function archivesOf(
   { host, repository }: HostBackupPlan,
   { session }: SiteContext,
 ): Promise<Archive[]> {
-  const text = `${ARCHIVES}list_archives`;
+  const text = archiveScript("list_archives");
   const { stdout } = await session.run(accessOf(host), { text, vars: { repository } });
   return parseArchives(stdout).filter(({ name }) => !name.startsWith(stateSeries));
 }

@@ -1,24 +1,108 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 
 /**
- * Text of a script beside a module.
- * @param folder the module's `__dirname`
- * @param constants variables that it begins with, in capitals, each with one value in all scripts. A list is separated by
- * blanks. Data are none of them: they travel as `vars` of a Script.
+ * Variables that a script begins with, in capitals, each with one value in all scripts. A list is separated by blanks.
+ * Data are none of them: they travel as `vars` of a Script.
  */
-export function shellFile(
+type Constants = Readonly<Record<string, string | number | readonly string[]>>;
+
+/** A function, or a line of variables. */
+interface Definition {
+  /** "ask" for a function, "$socket" for a variable. */
+  readonly names: readonly string[];
+  readonly text: string;
+  /** All that may be the name of another definition. One too many costs only its bytes. */
+  readonly uses: readonly string[];
+}
+
+/** Variables in capitals that are no constants: those of the environment, and awk's. */
+const GIVEN = ["$CROFT_WORK", "$HOME", "$IFS", "$NF", "$PATH", "$PPID", "$PWD"];
+
+/**
+ * Scripts from a file of shell functions beside a module, and from those that it includes with `. ./PATH`.
+ * @param folder the module's `__dirname`
+ * @returns the text that runs a command, usually one function. It has only the functions and constants that the command
+ * reaches by their names, so a large file makes no read longer.
+ * @throws Error if a file has more than definitions, a name is defined twice, or a function or constant is missing
+ */
+export function shellScripts(
   folder: string,
   name: string,
-  constants: Readonly<Record<string, string | number | readonly string[]>> = {},
-): string {
-  const lines = Object.entries(constants).map(
-    ([constant, value]) => `${constant}=${quote([value].flat().join(" "))}\n`,
-  );
+  constants: Constants = {},
+): (command: string) => string {
+  const path = join(folder, name);
+  const all = [...assignments(constants), ...definitionsIn(path)];
+  const byName = new Map<string, Definition>();
+  for (const definition of all)
+    for (const one of definition.names) {
+      if (byName.has(one)) throw new Error(`${path}: ${one} is defined twice`);
+      byName.set(one, definition);
+    }
+  return (command) => {
+    if (/^\w+$/.test(command) && !byName.has(command))
+      throw new Error(`${path}: there is no function ${command}`);
+    const reached = new Set(usesOf(command));
+    for (const one of reached) {
+      if (/^\$[A-Z_]+$/.test(one) && !byName.has(one) && !GIVEN.includes(one))
+        throw new Error(`${path}: ${command} needs the constant ${one}`);
+      for (const next of byName.get(one)?.uses ?? []) reached.add(next);
+    }
+    const needed = all.filter(({ names }) => names.some((one) => reached.has(one)));
+    return `${needed.map(({ text }) => text).join("")}${command}\n`;
+  };
+}
+
+/** The whole text of a file beside a module, as for a program that is stored on a host. */
+export function shellFile(folder: string, name: string, constants: Constants = {}): string {
+  const lines = assignments(constants).map(({ text }) => text);
   return lines.join("") + readFileSync(join(folder, name), "utf8");
 }
 
 /** Quotes a value as one POSIX shell word. */
 export function quote(value: string): string {
   return `'${value.replaceAll("'", `'\\''`)}'`;
+}
+
+function assignments(constants: Constants): Definition[] {
+  return Object.entries(constants).map(([name, value]) => ({
+    names: [`$${name}`],
+    text: `${name}=${quote([value].flat().join(" "))}\n`,
+    uses: [],
+  }));
+}
+
+/** By path. A library that is included by several ways thus has the same definitions on each. */
+const parsed = new Map<string, ReadonlySet<Definition>>();
+
+/** A function of several lines, which ends with a bracket in the first column, or else one line. */
+const PIECE = /^\w+\(\) [{(]\n[^]*?^[})]$|^.+$/gm;
+
+function definitionsIn(path: string): ReadonlySet<Definition> {
+  const known = parsed.get(path);
+  if (known !== undefined) return known;
+  const found = new Set<Definition>();
+  for (const [piece] of readFileSync(path, "utf8").matchAll(PIECE)) {
+    const text = `${piece}\n`;
+    if (piece.startsWith(". ")) {
+      for (const one of definitionsIn(join(dirname(path), piece.slice(2)))) found.add(one);
+    } else if (/^\w+\(\) [^]*[})]$/.test(piece)) {
+      found.add({ names: piece.split("(", 1), text, uses: usesOf(piece) });
+    } else if (/^(\w+=[\w/:.-]*( |$))+$/.test(piece)) {
+      found.add({ names: piece.split(" ").map((one) => `$${one.split("=")[0]}`), text, uses: [] });
+    } else if (!piece.startsWith("#")) {
+      throw new Error(`${path}: put this into a function: ${piece}`);
+    }
+  }
+  parsed.set(path, found);
+  return found;
+}
+
+/** Its variables, and its words that are no part of a path, an option or an assignment. */
+function usesOf(text: string): string[] {
+  const code = text.replace(/^ *#.*/gm, "");
+  const words = code.match(/(?<![\w$/.{-])\w+(?![\w=/.-])/g) ?? [];
+  const variables = code.match(/(?<=\$|\$\{#?)\w+/g) ?? [];
+  const inArithmetic = code.match(/\$\(\(.*\)\)/g)?.flatMap((sum) => sum.match(/\w+/g) ?? []) ?? [];
+  return [...words, ...[...variables, ...inArithmetic].map((name) => `$${name}`)];
 }

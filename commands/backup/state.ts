@@ -1,11 +1,11 @@
 import { planBackups, stateKeeper } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
-import { ARCHIVES, PATIENCE_SECONDS } from "../archives";
+import { archiveScript, PATIENCE_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import type { Stack } from "./stack";
 
-const KEEP = `${ARCHIVES}keep_state`;
+const KEEP = archiveScript("keep_state");
 
 /** Puts a stack's state into the repository of one host. @throws UsageError */
 export async function backUpState(

@@ -1,4 +1,4 @@
-import { ENVIRONMENT } from "../../components/kubernetes/live/shell";
+import { nodeScript } from "../../components/kubernetes/live/shell";
 import { pageUrl } from "../../components/loadbalancer/plan";
 import { ask } from "../../devices/http";
 import { type Site, withRole } from "../../inventory/site";
@@ -6,7 +6,7 @@ import { accessOf } from "../../provider/access";
 import type { SiteContext } from "../site";
 
 /** Fails unless the API server of this control plane is ready. */
-const ASK_READY = `${ENVIRONMENT}kubectl get --raw /readyz >/dev/null`;
+const ASK_READY = nodeScript("on_node; kubectl get --raw /readyz >/dev/null");
 
 /** What shows that the site works: its page, or else the API of its cluster. */
 export function frontOf(site: Site): string {

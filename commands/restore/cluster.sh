@@ -1,4 +1,8 @@
+. ../../components/backups/live/borg.sh
+. ../../components/kubernetes/live/static-pods.sh
+
 stop_control_plane() {
+  on_node
   progress "stopping the control plane"
   systemctl stop kubelet.service
   servers=$(running '(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)')
@@ -13,6 +17,8 @@ stop_control_plane() {
 }
 
 start_cluster() {
+  on_node
+  use_borg
   cd /
   progress "fetching the snapshot"
   set -- "${BACKUP_HOME#/}/cluster"
@@ -47,6 +53,7 @@ start_cluster() {
 }
 
 restart_watchers() {
+  on_node
   # Whoever watches the cluster waits for revisions after the last one that it has seen, and the snapshot's are lower: it would
   # see no change until etcd has counted that far again.
   [ -n "$(member)" ] || exit 0

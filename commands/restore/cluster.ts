@@ -1,29 +1,18 @@
-import { BORG } from "../../components/backups/live/borg";
-import { home } from "../../components/backups/live/places";
+import { backupConstants } from "../../components/backups/live/places";
 import type { HostBackupPlan } from "../../components/backups/plan";
-import {
-  ASK_API,
-  ASK_ETCD,
-  ENVIRONMENT,
-  RESTART_POD,
-} from "../../components/kubernetes/live/shell";
+import { nodeConstants } from "../../components/kubernetes/live/shell";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
-import { AWAITING } from "../../provider/awaiting";
-import { shellFile } from "../../provider/shell-file";
+import { shellScripts } from "../../provider/shell-file";
 import { archivesOf, chosen, PATIENCE_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 
-const CLUSTER = shellFile(__dirname, "cluster.sh", { BACKUP_HOME: home });
-
-const STOP = `${ENVIRONMENT}${CLUSTER}stop_control_plane`;
-
-const START =
-  ENVIRONMENT + AWAITING + ASK_API + ASK_ETCD + RESTART_POD + BORG + `${CLUSTER}start_cluster`;
-
-const RESTART = `${ENVIRONMENT}${CLUSTER}restart_watchers`;
+const script = shellScripts(__dirname, "cluster.sh", { ...nodeConstants, ...backupConstants });
+const STOP = script("stop_control_plane");
+const START = script("start_cluster");
+const RESTART = script("restart_watchers");
 
 /** Brings back the cluster on the one control plane that has its snapshot. `pulumi up` lets the others join again. */
 export async function restoreCluster(

@@ -3,7 +3,7 @@ import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { rows } from "../../provider/rows";
 import { shellFile } from "../../provider/shell-file";
-import { type Archive, ARCHIVES, archivesOf, chosen, PATIENCE_SECONDS } from "../archives";
+import { type Archive, archiveScript, archivesOf, chosen, PATIENCE_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
@@ -26,10 +26,10 @@ export interface RestoreArgs {
   readonly yes: boolean;
 }
 
-const SURVEY = `${ARCHIVES}cat >"$work/survey.py" <<'END' || exit
+const SURVEY = archiveScript(`cat >"$work/survey.py" <<'END' || exit
 ${shellFile(__dirname, "survey.py")}END
-survey_path`;
-const EXTRACT = `${ARCHIVES}extract_path`;
+survey_path`);
+const EXTRACT = archiveScript("extract_path");
 
 /**
  * Lists backups, or brings back a file or folder.

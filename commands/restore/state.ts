@@ -3,13 +3,13 @@ import { join } from "node:path";
 import { passphrase as passphraseFile } from "../../components/backups/live/places";
 import { planBackups, stateKeeper } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
-import { ARCHIVES, chosen, parseArchives, PATIENCE_SECONDS } from "../archives";
+import { archiveScript, chosen, parseArchives, PATIENCE_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import type { RestoreArgs } from "./restore";
 
-const LIST = `${ARCHIVES}list_states`;
-const FETCH = `${ARCHIVES}fetch_state`;
+const LIST = archiveScript("list_states");
+const FETCH = archiveScript("fetch_state");
 
 /**
  * Writes a stack's state into a folder of the project, and says how to use it. Needs nothing of what the state has: the host

@@ -1,8 +1,15 @@
 import { stringify } from "yaml";
 import { ownEtcdOf } from "../../artifacts/versions";
 import { apiPort } from "../../inventory/api-port";
-import { etcdTiming } from "./live/etcd-timing";
 import type { ClusterPlan, NodePlan } from "./plan";
+
+/**
+ * How often etcd's leader reports, and after how long without a report the others elect a new one, in milliseconds.
+ * With etcd's defaults (100 and 1000), a host that writes to an SD card, or is busy for a second, loses its leadership. No API
+ * server answers during an election.
+ * @see etcd.io, "Tuning"
+ */
+const etcdTiming = { "heartbeat-interval": "500", "election-timeout": "5000" } as const;
 
 /**
  * kubeadm's configuration for one control plane: the cluster's settings, the same on all of them, and the node's own.

@@ -2,7 +2,12 @@ import type { HostAccess } from "../access";
 import type { Reader } from "../kind";
 import { rows } from "../rows";
 import { sha256 } from "../sha256";
-import { READ } from "./shell";
+import { shellScripts } from "../shell-file";
+
+const READ = shellScripts(__dirname, "files.sh")("read_files");
+
+/** `stat -c` format that tells whether a file was touched since an Artifact installed it: size, times and inode. */
+export const STAMP = "%s:%.9Y:%.9Z:%i";
 
 export interface FileFacets {
   /** The whole content. */

@@ -1,8 +1,12 @@
 import type { HostAccess } from "../access";
 import type { InputFault, Session } from "../kind";
 import { sha256 } from "../sha256";
+import { shellScripts } from "../shell-file";
 import type { FileFacets } from "./look";
-import { REMOVE, WRITE } from "./shell";
+
+const script = shellScripts(__dirname, "files.sh");
+const WRITE = script("write_file");
+const REMOVE = script("remove_file");
 
 /**
  * Writes one file atomically; missing parent folders are created with 0755 root:root.

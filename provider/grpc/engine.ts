@@ -2,7 +2,14 @@ import { credentials } from "@grpc/grpc-js";
 import * as engineGrpc from "@pulumi/pulumi/proto/engine_grpc_pb";
 import * as engineProto from "@pulumi/pulumi/proto/engine_pb";
 import type { Severity } from "./handlers";
-import { GRPC_OPTIONS } from "./options";
+
+/** The engine allows messages of 400 MB; the default of 4 MB is too small for a big resource. */
+const MESSAGE_BYTES = 400 * 1024 * 1024;
+
+export const GRPC_OPTIONS = {
+  "grpc.max_receive_message_length": MESSAGE_BYTES,
+  "grpc.max_send_message_length": MESSAGE_BYTES,
+};
 
 const SEVERITIES: Record<Severity, engineProto.LogSeverity> = {
   debug: engineProto.LogSeverity.DEBUG,

@@ -1,8 +1,7 @@
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 import { ResourceProviderService } from "@pulumi/pulumi/proto/provider_grpc_pb";
-import { EngineLog } from "./engine";
+import { EngineLog, GRPC_OPTIONS } from "./engine";
 import type { ProviderHandlers } from "./handlers";
-import { GRPC_OPTIONS } from "./options";
 import { watchParent } from "./parent";
 import { providerService } from "./service";
 

@@ -14,22 +14,21 @@ export const CONFIRM_SECONDS = 20;
 export const STORE = "/var/lib/croft/guard";
 
 /**
+ * Functions of both the guard and the program that restores, with which they are stored on the host.
+ *
  * If a guard is still armed at boot, the change was never confirmed, perhaps because it took the host down. A unit then
  * restores the old state before anything reads it. `enable_boot` and `disable_boot` create and remove it together with the
  * guard, so no host keeps it.
- */
-export const BOOT_UNIT = shellFile(__dirname, "boot-unit.sh");
-
-/**
- * Prints the state of the network, one entry per line: "link NAME MTU", "address NAME ADDRESS" and "route FAMILY REST".
+ *
+ * `network_state` prints one entry per line: "link NAME MTU", "address NAME ADDRESS" and "route FAMILY REST".
  * Only interfaces that are up have a "link" line, and only those are restored. What changes by itself is removed, and so
  * are trailing blanks, because a route without an identical line in the old state is deleted.
  */
-export const NETWORK = shellFile(__dirname, "network-state.sh");
+const SHARED = shellFile(__dirname, "shared.sh");
 
 /**
  * Restores the old state; stored on the host as a file. `$1` says when: "wait" for the deadline of guard `$2`, or at
  * "boot", before what reads the files has started. Whoever renames `undecided` first decides, so that it happens only once;
  * a new file would need space on a disk that may be full.
  */
-export const REVERT = `${NETWORK}${BOOT_UNIT}${shellFile(__dirname, "revert.sh", { STORE, GONE_SECONDS })}`;
+export const REVERT = `${SHARED}${shellFile(__dirname, "revert.sh", { STORE, GONE_SECONDS })}`;

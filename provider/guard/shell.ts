@@ -1,33 +1,8 @@
-import { shellFile } from "../shell-file";
-import {
-  BOOT_UNIT,
-  CHANGE_SECONDS,
-  CONFIRM_SECONDS,
-  NETWORK,
-  PROOF_SECONDS,
-  REVERT,
-  STORE,
-} from "./revert";
+import { shellScripts } from "../shell-file";
+import { CHANGE_SECONDS, CONFIRM_SECONDS, PROOF_SECONDS, REVERT, STORE } from "./revert";
 
 /** Longer than one guard can last: its change, its proof and its rollback. */
 const QUEUE_SECONDS = 150;
-
-/**
- * Makes a change ($guard_change) after arming a guard, and sets a deadline for its confirmation, in uptime, since the
- * clock of a new host may jump. Only one guard at a time, since a second one would save a state that is not the old one.
- * Only the unit that waits for the deadline, and the next boot, restore anything.
- */
-export const GUARDED =
-  NETWORK +
-  BOOT_UNIT +
-  shellFile(__dirname, "guarded.sh", {
-    STORE,
-    REVERT,
-    QUEUE_SECONDS,
-    CHANGE_SECONDS,
-    PROOF_SECONDS,
-    CONFIRM_SECONDS,
-  });
 
 /** Exit code of {@link CONFIRM} if the old state is back. */
 export const REVERTED = 3;
@@ -47,5 +22,15 @@ n=0
 while [ -e "${STORE}/armed" ] && [ "$n" -lt ${UNDECIDED_SECONDS * 5} ]; do n=$((n + 1)); sleep 0.2; done
 `;
 
-/** Sent over a new connection: the change stays, also after a reboot. */
-export const CONFIRM = `${BOOT_UNIT}${shellFile(__dirname, "confirm.sh", { STORE, REVERTED, REVERTING })}`;
+const script = shellScripts(__dirname, "guard.sh", {
+  STORE,
+  REVERT,
+  QUEUE_SECONDS,
+  CHANGE_SECONDS,
+  PROOF_SECONDS,
+  CONFIRM_SECONDS,
+  REVERTED,
+  REVERTING,
+});
+export const GUARDED = script("change_guarded");
+export const CONFIRM = script("confirm_change");

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { AT_BOOT } from "../../provider/at-boot";
+import { scriptFrom } from "../support/scripts";
 
 // Broken by: taking the words of newer systemd versions for a state, which keeps a missing unit from being created.
 test.each([
@@ -11,6 +11,9 @@ test.each([
   // Without a link from a target, nothing starts it.
   ["enabled", "disabled"],
 ])("what systemctl calls %j is %j at the next boot", (said, state) => {
-  const script = `systemctl() { echo "${said}"; }\n${AT_BOOT}at_boot croft-test-none.service`;
+  const script = scriptFrom(
+    "provider/systemd.sh",
+    `systemctl() { echo "${said}"; }\nat_boot croft-test-none.service`,
+  );
   expect(execFileSync("sh", ["-c", script], { encoding: "utf8" }).trim()).toBe(state);
 });

@@ -1,9 +1,12 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { AWAITING } from "../../provider/awaiting";
+import { scriptFrom } from "../support/scripts";
 
 const tries = (seconds: number, command: string) => {
-  const script = `${AWAITING}look() { echo tried; ${command}; }\nawait ${seconds} "it" look 2>&1 || echo gave up`;
+  const script = scriptFrom(
+    "provider/waiting.sh",
+    `look() { echo tried; ${command}; }\nawait ${seconds} "it" look 2>&1 || echo gave up`,
+  );
   return execFileSync("sh", ["-c", script], { encoding: "utf8" }).trim().split("\n");
 };
 

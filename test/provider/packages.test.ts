@@ -15,8 +15,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { kind } from "../../provider/kinds/packages/kind";
-import { INSTALL, READ } from "../../provider/kinds/packages/shell";
+import { kind, INSTALL, READ } from "../../provider/kinds/packages/kind";
 import { StandInHost } from "../components/kubernetes/stand-in-host";
 import { access } from "./support/world";
 

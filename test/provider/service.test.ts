@@ -7,15 +7,14 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { AT_BOOT } from "../../provider/at-boot";
-import { ALTERED, STAMP } from "../../provider/installed";
-import { kind } from "../../provider/kinds/service/kind";
+import { STAMP } from "../../provider/files/look";
+import { kind, APPLY } from "../../provider/kinds/service/kind";
 import { liveService } from "../../provider/kinds/service/live";
 import { recordOf } from "../../provider/kinds/service/record";
 import type { ServiceInputs } from "../../provider/kinds/service/resource";
-import { APPLY } from "../../provider/kinds/service/shell";
 import { sha256 } from "../../provider/sha256";
 import { StandInHost } from "../components/kubernetes/stand-in-host";
+import { scriptFrom } from "../support/scripts";
 import { access } from "./support/world";
 
 const service: ServiceInputs = {
@@ -100,7 +99,13 @@ test("a program is replaced if its content is not what was installed", () => {
   const program = join(folder, "timed");
   const sh = (text: string) =>
     execFileSync("sh", ["-c", text.replaceAll("/var/lib/croft", folder)], { encoding: "utf8" });
-  const altered = () => sh(`${ALTERED}if altered ${program}; then printf yes; else printf no; fi`);
+  const altered = () =>
+    sh(
+      scriptFrom(
+        "provider/kinds/service/kind.sh",
+        `if altered ${program}; then printf yes; else printf no; fi`,
+      ),
+    );
 
   writeFileSync(program, "good");
   expect(altered()).toBe("no");
@@ -192,6 +197,6 @@ test.each([
   await host.run(access, {
     text: `mkdir -p ${dirname(unit)}; ln -s /lib/systemd/system/time.service ${unit}`,
   });
-  const read = { text: `${AT_BOOT}at_boot time.service` };
+  const read = { text: scriptFrom("provider/systemd.sh", "at_boot time.service") };
   expect((await host.probe(access, read)).stdout.trim()).toBe(expected);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { LAST_WORDS, STEADILY } from "../../provider/steady";
 import { StandInHost } from "../components/kubernetes/stand-in-host";
+import { scriptFrom } from "../support/scripts";
 import { access } from "./support/world";
 
 /** A unit whose program ends when somebody has looked at it `$looks` times; systemd starts it anew with $restarts. */
@@ -22,7 +22,9 @@ test.each<[string, string, number, boolean, boolean]>([
 ])("a unit that %s", async (_title, type, looks, restarts, up) => {
   const journalctl = "echo no luck today";
   const host = new StandInHost({ systemctl: unit(type, looks, restarts), sleep: "", journalctl });
-  const started = host.run(access, { text: `set -e; ${STEADILY}steadily restart time.service` });
+  const started = host.run(access, {
+    text: scriptFrom("provider/systemd.sh", "set -e; steadily restart time.service"),
+  });
   if (up) await started;
   else await expect(started).rejects.toThrow(/time.service is not running.*\n.*no luck today/);
 });
@@ -43,6 +45,8 @@ test.each([
 ])("last words: %s", async (_title, said, expected) => {
   const journalctl = `for last; do :; done; case $last in ${said} ;; esac`;
   const host = new StandInHost({ journalctl });
-  const { stdout } = await host.run(access, { text: `${LAST_WORDS}last_words kubelet.service` });
+  const { stdout } = await host.run(access, {
+    text: scriptFrom("provider/systemd.sh", "last_words kubelet.service"),
+  });
   expect(stdout.trim()).toBe(expected);
 });

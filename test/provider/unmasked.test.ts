@@ -1,7 +1,7 @@
 /** The shell function that unmasks a unit. `systemctl` is a stand-in that prints its arguments. */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { UNMASK } from "../../provider/unmasked";
+import { scriptFrom } from "../support/scripts";
 
 const SYSTEMCTL = `systemctl() {
   case $1 in
@@ -19,7 +19,7 @@ test.each([
   ["disabled", ""],
   ["enabled", ""],
 ])("unmasking a unit that is %s", (state, orders) => {
-  const text = `set -eu\n${SYSTEMCTL}${UNMASK}unmask a.service`;
+  const text = scriptFrom("provider/systemd.sh", `set -eu\n${SYSTEMCTL}unmask a.service`);
   const { status, stdout } = spawnSync("sh", ["-c", text], { env: { state }, encoding: "utf8" });
   expect({ status, stdout }).toEqual({ status: 0, stdout: orders });
 });

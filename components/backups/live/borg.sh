@@ -1,2 +1,15 @@
-export HOME="$BACKUP_HOME" BORG_PASSCOMMAND="cat $PASSPHRASE_FILE" BORG_RSH="ssh -F $SSH_CONFIG"
-export BORG_RELOCATED_REPO_ACCESS_IS_OK=yes
+# Lets Borg open a host's repository. A question of Borg's would wait for ever.
+use_borg() {
+  export HOME="$BACKUP_HOME" BORG_PASSCOMMAND="cat $PASSPHRASE_FILE" BORG_RSH="ssh -F $SSH_CONFIG"
+  export BORG_RELOCATED_REPO_ACCESS_IS_OK=yes
+}
+
+# Before a control plane changes: makes a backup on the one that has the cluster's, and does nothing
+# on the others and on a site without backups. Fails if there is no snapshot.
+back_up_cluster() {
+  grep -qs cluster=yes "/etc/systemd/system/$BACKUP_UNIT" || return 0
+  progress "backing up the cluster"
+  # The snapshot is the first thing that it makes. What goes wrong with the files is for the next preview to say.
+  timeout "$BACKUP_SECONDS" systemctl start "$BACKUP_UNIT" >/dev/null 2>&1 || [ -f "$BACKUP_HOME/cluster/etcd.db" ] ||
+    { echo "there is no snapshot of the cluster; see \`journalctl -u $BACKUP_UNIT\`" >&2; return 1; }
+}

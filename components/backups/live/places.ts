@@ -27,3 +27,15 @@ export const alias = "backups";
 export function folderAt(repository: string): string {
   return repository.replace(`ssh://${alias}`, "");
 }
+
+/** How long a change of the cluster waits for it. */
+export const backupSeconds = 600;
+
+/** Constants of borg.sh, for every script that includes it. */
+export const backupConstants = {
+  BACKUP_HOME: home,
+  BACKUP_SECONDS: backupSeconds,
+  BACKUP_UNIT: unit,
+  PASSPHRASE_FILE: passphrase,
+  SSH_CONFIG: sshConfiguration,
+};

@@ -1,3 +1,6 @@
+. ../../kubernetes/live/containers.sh
+. ../../kubernetes/live/node.sh
+
 end_writers() {
   systemctl stop kubelet.service 2>/dev/null || :
   for id in $(cri ps --quiet 2>/dev/null); do
@@ -8,7 +11,22 @@ end_writers() {
   sync
 }
 
+move_pods() {
+  on_node
+  administer
+  scratch
+  drain_node
+}
+
+admit_pods() {
+  on_node
+  administer
+  kubectl uncordon "$node" >/dev/null
+}
+
 release_node() {
+  on_node
+  administer
   left=60
   while [ "$left" -gt 0 ]; do
     ready=$(kubectl get node "$node" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')

@@ -1,17 +1,16 @@
 import type { Switch } from "../../../devices/switches";
 import type { HostAccess } from "../../../provider/access";
 import type { Session } from "../../../provider/kind";
-import { shellFile } from "../../../provider/shell-file";
+import { shellScripts } from "../../../provider/shell-file";
 import type { Standing } from "../../../provider/ssh/standing";
-import { ADMINISTRATION, DRAIN_NODE } from "../../kubernetes/live/leaving";
 import { sponsor } from "../../kubernetes/live/members";
-import { CRI, ENVIRONMENT } from "../../kubernetes/live/shell";
+import { nodeConstants } from "../../kubernetes/live/shell";
 import { ALLOW_WAKING } from "../wake-on-lan";
 
-const POWER = shellFile(__dirname, "power.sh");
+const script = shellScripts(__dirname, "power.sh", nodeConstants);
 
 /** Ends what writes data, as long as the machines that store them are all there. The next boot starts it again. */
-export const SETTLE = `${CRI}${POWER}end_writers`;
+export const SETTLE = script("end_writers");
 
 /** Leaves time for the answer. */
 export const POWER_OFF =
@@ -102,12 +101,11 @@ async function becomes(
 
 const SCRIPTS = {
   /** Moves its pods to others, and lets it have none. */
-  drain: `${ENVIRONMENT}${ADMINISTRATION}${DRAIN_NODE}scratch
-drain_node`,
+  drain: script("move_pods"),
   /** Lets it have pods again. */
-  admit: `${ENVIRONMENT}${ADMINISTRATION}kubectl uncordon "$node" >/dev/null`,
+  admit: script("admit_pods"),
   /** The same for a node that is going off, once the cluster has noticed that and gives it none for that reason. */
-  release: `${ENVIRONMENT}${ADMINISTRATION}${POWER}release_node`,
+  release: script("release_node"),
 };
 
 /**

@@ -1,6 +1,5 @@
-import { annotated, annotationsOf } from "./annotations";
 import { type Dns, dnsDeployment, hostsOfDns, spreadOver } from "./dns";
-import { type Fields, fieldsOf, isFields, without } from "./fields";
+import { annotated, annotationsOf, type Fields, fieldsOf, isFields, without } from "./fields";
 import { differingFields } from "./object-differences";
 
 /** Some of the objects that kubeadm creates in the cluster. */

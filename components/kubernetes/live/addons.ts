@@ -2,8 +2,7 @@ import type { HostAccess } from "../../../provider/access";
 import { firstThenOthers } from "../../../provider/first-then-others";
 import type { Answer, Reader, Session } from "../../../provider/kind";
 import { poll } from "../../../provider/poll";
-import { shellFile } from "../../../provider/shell-file";
-import { administrators, bindAdministrators } from "./administrators";
+import { shellScripts } from "../../../provider/shell-file";
 import {
   corefileMap,
   dnsIn,
@@ -15,47 +14,25 @@ import {
   parts,
   workloads,
 } from "./addon-objects";
+import { administrators, bindAdministrators } from "./administrators";
 import type { Dns } from "./dns";
 import { orderFile, orderLines } from "./files";
 import { settledCluster } from "./inputs";
-import { ADMINISTRATION } from "./leaving";
 import { sponsor } from "./members";
 import { outlivedPods, restartOutlived } from "./outlived";
-import * as shell from "./shell";
+import { nodeConstants } from "./shell";
 
-const look = {
-  text:
-    shell.ENVIRONMENT +
-    shell.ASK_API +
-    ADMINISTRATION +
-    shellFile(__dirname, "look-at-addons.sh", { ADDON_OBJECTS: [...objects, note] }),
-};
-
-const make = {
-  text:
-    shell.ENVIRONMENT +
-    shell.KUBEADM_STEP +
-    shell.RECEIVE_FILES +
-    shellFile(__dirname, "make-addons.sh", { ORDER_FILE: orderFile }),
-};
-
-/**
- * Replaces objects. An object is deleted and created again only if the API says that a field cannot be changed. A
- * deletion ends the object's pods, so no other refusal justifies one. Objects come one per line, "NAME JSON".
- */
-const replace = {
-  text: shell.ENVIRONMENT + ADMINISTRATION + shellFile(__dirname, "replace-objects.sh"),
-};
-
-const drop = {
-  text: `${shell.ENVIRONMENT}${ADMINISTRATION}
-kubectl -n kube-system delete --ignore-not-found ${corefileMap}`,
-};
-
-const keep = {
-  text: `${shell.ENVIRONMENT}${ADMINISTRATION}
-kubectl apply --server-side --force-conflicts --field-manager=croft -f - >/dev/null`,
-};
+const script = shellScripts(__dirname, "objects.sh", {
+  ...nodeConstants,
+  ADDON_OBJECTS: [...objects, note],
+  ORDER_FILE: orderFile,
+  COREFILE_MAP: corefileMap,
+});
+const look = { text: script("look_at_addons") };
+const make = { text: script("make_addons") };
+const replace = { text: script("replace_objects") };
+const drop = { text: script("drop_corefile") };
+const keep = { text: script("keep_objects") };
 
 /** The state of what kubeadm has created in a cluster. */
 export interface Standing extends Dns {

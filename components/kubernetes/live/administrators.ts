@@ -1,9 +1,8 @@
 import type { HostAccess } from "../../../provider/access";
 import type { Session } from "../../../provider/kind";
-import { shellFile } from "../../../provider/shell-file";
+import { shellScripts } from "../../../provider/shell-file";
 import { orderFile, orderLines } from "./files";
-import { ADMINISTRATION } from "./leaving";
-import * as shell from "./shell";
+import { nodeConstants } from "./shell";
 
 const group = "kubeadm:cluster-admins";
 
@@ -25,21 +24,12 @@ const role = {
   ],
 };
 
-/**
- * Acts as `system:masters`, which the API obeys without any role binding. kubeadm signs the certificate with the host's
- * own authority: the file that `kubeadm init` creates for this is on one control plane only, which may be gone.
- */
-const bind = {
-  text:
-    shell.ENVIRONMENT +
-    shell.RECEIVE_FILES +
-    ADMINISTRATION +
-    shellFile(__dirname, "bind-administrators.sh", {
-      ORDER_FILE: orderFile,
-      ADMINISTRATORS: group,
-    }),
-  vars: { role: JSON.stringify(role) },
-};
+const script = shellScripts(__dirname, "objects.sh", {
+  ...nodeConstants,
+  ORDER_FILE: orderFile,
+  ADMINISTRATORS: group,
+});
+const bind = { text: script("bind_administrators"), vars: { role: JSON.stringify(role) } };
 
 /**
  * Binds the administrators to their role again, and restores that role.

@@ -1,5 +1,4 @@
 import { X509Certificate } from "node:crypto";
-import { shellFile } from "../../../provider/shell-file";
 import { settled } from "./inputs";
 
 /**
@@ -8,12 +7,6 @@ import { settled } from "./inputs";
  * month is enough to renew every certificate in time.
  */
 export const renewalDays = 30;
-
-/**
- * For scripts: `certificate NAME FILE` prints the name and the certificates of a PEM file or a kubeconfig. If the key is a file
- * beside it, its public half is printed too. Keys themselves stay on the host. For a missing file, only the name is printed.
- */
-export const CERTIFICATE = shellFile(__dirname, "certificates.sh");
 
 /** The certificate that the kubelet presents to the API. */
 export const kubeletCertificate = "/var/lib/kubelet/pki/kubelet-client-current.pem";

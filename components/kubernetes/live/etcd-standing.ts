@@ -1,27 +1,16 @@
 import type { HostAccess } from "../../../provider/access";
 import { firstThenOthers } from "../../../provider/first-then-others";
 import type { Reader, Session } from "../../../provider/kind";
-import { shellFile } from "../../../provider/shell-file";
+import { shellScripts } from "../../../provider/shell-file";
 import { type EtcdMember, parseMembers } from "./etcd";
 import { settledCluster } from "./inputs";
-import { ADMINISTRATION } from "./leaving";
 import { removeMembers } from "./lost-members";
 import { sponsor } from "./members";
-import { ENVIRONMENT } from "./shell";
+import { nodeConstants } from "./shell";
 
-/** Facts `list` and `alarms` from this host's etcd member; none if it does not answer. */
-const look = {
-  text: `${ENVIRONMENT}${ADMINISTRATION}${shellFile(__dirname, "look-at-etcd.sh")}`,
-};
-
-/**
- * Frees the space that old revisions take, and ends the alarm: until then, etcd accepts no change, and the API server
- * cannot free any.
- * @see etcd.io, "Maintenance", section "Space quota"
- */
-const free = {
-  text: `${ENVIRONMENT}${ADMINISTRATION}${shellFile(__dirname, "free-etcd.sh")}`,
-};
+const script = shellScripts(__dirname, "etcd.sh", nodeConstants);
+const look = { text: script("look_at_etcd") };
+const free = { text: script("free_etcd") };
 
 interface Faults {
   /** Members that have never started. They count towards the quorum, and etcd accepts no other until they have. */

@@ -4,34 +4,16 @@ import type { HostAccess } from "../../../provider/access";
 import { bracketed } from "../../../provider/bracketed";
 import type { Reader, Script, Session } from "../../../provider/kind";
 import { sha256 } from "../../../provider/sha256";
-import { shellFile } from "../../../provider/shell-file";
+import { shellScripts } from "../../../provider/shell-file";
 import { type Authorities, fileLines, kubeadmFile, sentAuthorities } from "./files";
 import { foreignMember, type NodeInputs } from "./inputs";
 import { renderBootstrap } from "./kubeconfig-files";
-import { ADMINISTRATION, etcdMembers } from "./leaving";
+import { etcdMembers } from "./leaving";
 import { dropLostMembers } from "./lost-members";
-import { memberFact } from "./member-fact";
-import { sponsor, standings } from "./members";
-import { USE_PROGRAMS } from "./programs";
+import { memberFact, sponsor, standings, strangerFaults } from "./members";
 import { forgetResolver } from "./resolver";
 import { nodeFacts } from "./settling";
-import * as shell from "./shell";
-import { READ_STRANGE_FILES, strangerFaults } from "./strangers";
-
-/** Fact `token`: lets one host join, and expires soon. */
-export const NEW_TOKEN = `fact token "$(kubeadm token create --ttl 15m)"`;
-
-const makeToken = {
-  text: `${shell.ENVIRONMENT}${ADMINISTRATION}
-# What an earlier life of this host left behind would stand in its way: it holds no member's data any more.
-kubectl delete node "$node" --ignore-not-found >/dev/null
-drop_member
-${NEW_TOKEN}`,
-};
-
-const dropToken = {
-  text: `${shell.ENVIRONMENT}kubeadm token delete "$token" >/dev/null 2>&1 || :`,
-};
+import { nodeConstants } from "./shell";
 
 /** kubeadm's configuration for a join. */
 export const joinFile = "/run/croft-join.yaml";
@@ -44,22 +26,15 @@ const discoveryFile = "/run/croft-discovery.conf";
 /** Both are deleted once the host has joined. */
 export const joinFiles = `${joinFile} ${discoveryFile}`;
 
-const join = {
-  text:
-    shell.ENVIRONMENT +
-    shell.KUBEADM_STEP +
-    shell.RECEIVE_FILES +
-    shell.CLEANUP_NODE +
-    shell.JOINING +
-    shell.KUBELET_UNIT +
-    shell.PREFLIGHT +
-    USE_PROGRAMS +
-    shellFile(__dirname, "join.sh", { JOIN_FILE: joinFile, JOIN_FILES: joinFiles }),
-};
-
-const lookAtHost = {
-  text: `${shell.ENVIRONMENT}${shell.READ_MEMBER}${READ_STRANGE_FILES}[ -f "$etc/manifests/etcd.yaml" ] && fact role "a control plane" || fact role "a worker"`,
-};
+const script = shellScripts(__dirname, "membership.sh", {
+  ...nodeConstants,
+  JOIN_FILE: joinFile,
+  JOIN_FILES: joinFiles,
+});
+const makeToken = { text: script("admit_host") };
+const dropToken = { text: script("drop_token") };
+const join = { text: script("join_cluster") };
+const lookAtHost = { text: script("look_at_host") };
 
 type Role = "a control plane" | "a worker";
 

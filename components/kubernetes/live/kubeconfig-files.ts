@@ -1,5 +1,4 @@
 import type { Answer } from "../../../provider/kind";
-import { shellFile } from "../../../provider/shell-file";
 import { kubeletCertificate } from "./certificates";
 import { type Fields, fieldsOf, without } from "./fields";
 import { type NodeInputs, settled } from "./inputs";
@@ -13,15 +12,6 @@ const servers = ["admin.conf", "controller-manager.conf", "scheduler.conf"] as c
 
 export const kubeconfigs = [kubeletConf, ...servers] as const;
 
-/**
- * Facts `kubelet.conf` and so on: the text of each kubeconfig, empty if it is missing. Secrets stay on the host, and so
- * do certificates, whose expiry is read elsewhere. The names of their fields are sent, since a token in addition to them,
- * or instead of them, is a fault.
- */
-export const READ_KUBECONFIGS = shellFile(__dirname, "read-kubeconfigs.sh", {
-  KUBECONFIGS: kubeconfigs,
-});
-
 /** What is wrong with a kubeconfig: "scheduler.conf: server https://192.0.2.9:6443". */
 export interface KubeconfigFault {
   readonly file: string;
@@ -31,7 +21,7 @@ export interface KubeconfigFault {
 /**
  * Compares with the declaration and not with copies: everything else in a kubeconfig expires with its certificate.
  *
- * @param answer with the facts of `READ_KUBECONFIGS`
+ * @param answer with the facts of `read_kubeconfigs`
  * @param own "host:port" of the node's own API server; undefined for a worker. Since 1.36 kubeadm points a control
  * plane's kubelet to it; one that was upgraded from an earlier version uses the common endpoint.
  */

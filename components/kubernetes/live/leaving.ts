@@ -1,43 +1,18 @@
 import type { HostAccess } from "../../../provider/access";
 import { bracketed } from "../../../provider/bracketed";
 import type { Reader, Session } from "../../../provider/kind";
-import { shellFile } from "../../../provider/shell-file";
+import { shellScripts } from "../../../provider/shell-file";
 import { OfflineError } from "../../../provider/ssh/errors";
-import { BACK_UP_CLUSTER, backupSeconds } from "../../backups/live/back-up-cluster";
+import { backupSeconds, backupConstants } from "../../backups/live/places";
 import { departureFault, type EtcdMember, parseMembers } from "./etcd";
 import type { NodeInputs } from "./inputs";
 import { sponsor, standings } from "./members";
-import { DROP_PROGRAMS } from "./programs";
-import * as shell from "./shell";
+import { nodeConstants } from "./shell";
 
-/**
- * For scripts on a healthy control plane. `kubectl` uses that host's own API server, so that it works while the balancer
- * does not. `bounded` is the same with a time limit, for reads; it names the server again, since `timeout` runs programs
- * and no shell functions. `remove_member ID` removes a member of etcd. `drop_member` removes the one at `host`, if there is
- * one; IPv6 addresses are in brackets. It removes learners too: control planes join one at a time, so these never finished,
- * and etcd admits only one.
- */
-export const ADMINISTRATION = `${shell.ASK_ETCD}${shellFile(__dirname, "administration.sh")}`;
-
-/** `drain_node FLAG...`: evicts the pods of `$node` that may be evicted. Needs `ADMINISTRATION` and `scratch`. */
-export const DRAIN_NODE = shellFile(__dirname, "drain-node.sh");
-
-const listMembers = {
-  text: shell.ENVIRONMENT + ADMINISTRATION + shellFile(__dirname, "list-members.sh"),
-};
-
-const depart = {
-  text:
-    shell.ENVIRONMENT +
-    ADMINISTRATION +
-    DRAIN_NODE +
-    BACK_UP_CLUSTER +
-    shellFile(__dirname, "depart.sh"),
-};
-
-const reset = {
-  text: shell.ENVIRONMENT + shell.CLEANUP_NODE + DROP_PROGRAMS + shellFile(__dirname, "reset.sh"),
-};
+const script = shellScripts(__dirname, "membership.sh", { ...nodeConstants, ...backupConstants });
+const listMembers = { text: script("list_members") };
+const depart = { text: script("remove_node") };
+const reset = { text: script("reset_host") };
 
 /**
  * Takes a node out of the cluster: drains it, removes its etcd member and its node object, and clears the host if it can

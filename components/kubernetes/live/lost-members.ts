@@ -1,14 +1,13 @@
 import type { HostAccess } from "../../../provider/access";
 import type { Session } from "../../../provider/kind";
+import { shellScripts } from "../../../provider/shell-file";
 import type { EtcdMember } from "./etcd";
 import type { NodeInputs } from "./inputs";
-import { ADMINISTRATION, etcdMembers } from "./leaving";
-import { ENVIRONMENT } from "./shell";
+import { etcdMembers } from "./leaving";
+import { nodeConstants } from "./shell";
 
-const remove = {
-  text: `${ENVIRONMENT}${ADMINISTRATION}
-for id in $ids; do remove_member "$id"; done`,
-};
+const script = shellScripts(__dirname, "etcd.sh", nodeConstants);
+const remove = { text: script("remove_members") };
 
 /** Removes these members from etcd, which refuses if that costs the quorum. @param through a healthy control plane */
 export async function removeMembers(

@@ -1,9 +1,8 @@
 import type { HostAccess } from "../../../provider/access";
-import type { Reader, Session } from "../../../provider/kind";
+import type { Reader, Session, Answer } from "../../../provider/kind";
 import { poll } from "../../../provider/poll";
-import { shellFile } from "../../../provider/shell-file";
-import { memberFact } from "./member-fact";
-import { ASK_API, ENVIRONMENT } from "./shell";
+import { shellScripts } from "../../../provider/shell-file";
+import { nodeConstants } from "./shell";
 
 /** What one control plane host reports about itself. */
 export interface Standing {
@@ -14,9 +13,8 @@ export interface Standing {
   readonly ready: boolean;
 }
 
-const standing = {
-  text: `${ENVIRONMENT}${ASK_API}${shellFile(__dirname, "standing.sh")}`,
-};
+const script = shellScripts(__dirname, "node.sh", nodeConstants);
+const standing = { text: script("read_standing") };
 
 /** Asks all hosts in parallel. Those that cannot be reached are only named. */
 export async function standings(
@@ -72,4 +70,26 @@ export async function sponsor(
     throw new Error(`no control plane available: ${lacks || "there is no other"}${rescue}`);
   }
   return found;
+}
+
+/**
+ * The fact `member`: the digest of the authority under which a host is in a cluster, or "yes"; undefined if it is in none.
+ * @throws Error if its script failed before it could tell, as on a disk with read errors. A node that works would pass for
+ * missing, and a join would clear it.
+ */
+export function memberFact({ facts, code, stderr }: Answer, host: string): string | undefined {
+  const { member } = facts;
+  if (member === undefined && code !== 0)
+    throw new Error(`${host} cannot tell whether it is in a cluster: ${stderr.trim()}`);
+  return member;
+}
+
+/** Why no cluster can start on a host and it can join none: one sentence or none. @param facts of `read_strange_files` */
+export function strangerFaults(host: string, facts: Answer["facts"]): string[] {
+  const files = (facts["strange"] ?? "").trim();
+  if (files === "") return [];
+  return [
+    `${host} has files of a cluster node that Croft has no record of (${files.split("\n").join(", ")}); save what you need, ` +
+      "then reset that host by hand (kubeadm reset)",
+  ];
 }

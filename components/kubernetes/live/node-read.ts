@@ -1,50 +1,24 @@
-import { AWAITING } from "../../../provider/awaiting";
-import { FIND_DROP_INS } from "../../../provider/drop-ins";
 import type { Answer, Properties } from "../../../provider/kind";
 import { sha256 } from "../../../provider/sha256";
-import { shellFile } from "../../../provider/shell-file";
-import { LAST_WORDS } from "../../../provider/steady";
-import { STOPPED } from "../../../provider/stopped";
+import { shellScripts } from "../../../provider/shell-file";
 import {
-  CERTIFICATE,
   certificateEnds,
   type CertificateEnd,
   certificateStanding,
   firstEnd,
-  kubeletCertificate,
 } from "./certificates";
-import { flannelSubnets, READ_CNI } from "./cni";
-import { UNLIKE_COPIES } from "./copies";
-import { foreignMember, type NodeInputs, settled } from "./inputs";
+import { flannelSubnets } from "./cni";
 import { announcementOf, misleading } from "./flannel-node";
-import { kubeconfigFaults, kubeconfigStanding, READ_KUBECONFIGS } from "./kubeconfig-files";
-import { kubeletStanding, READ_KUBELET } from "./kubelet-files";
-import { READ_KUBELET_SERVICE } from "./kubelet-service";
+import { foreignMember, type NodeInputs, settled } from "./inputs";
+import { kubeconfigFaults, kubeconfigStanding } from "./kubeconfig-files";
+import { kubeletStanding, permissionsStanding } from "./node-files";
 import { managedLabels, type NodeFacts, parseNode } from "./node-object";
-import { permissionsStanding, READ_PERMISSIONS } from "./permissions";
-import { READ_PROGRAMS, programStanding } from "./programs";
-import * as shell from "./shell";
+import { programStanding } from "./programs";
+import { nodeConstants } from "./shell";
 import { nodeVersion, versionsIn } from "./upgrade-rules";
 
-/** The part of a read that all nodes share; `server` is "host:port" of the API that the node uses. */
-export const READ_NODE = [
-  shell.ENVIRONMENT,
-  AWAITING,
-  shell.ASK_API,
-  CERTIFICATE,
-  FIND_DROP_INS,
-  STOPPED,
-  LAST_WORDS,
-  UNLIKE_COPIES,
-  shell.READ_MEMBER,
-  READ_KUBELET_SERVICE,
-  READ_PROGRAMS,
-  READ_KUBELET,
-  READ_KUBECONFIGS,
-  READ_CNI,
-  READ_PERMISSIONS,
-  shellFile(__dirname, "read-node.sh", { KUBELET_CERTIFICATE: kubeletCertificate }),
-].join("");
+const script = shellScripts(__dirname, "node-read.sh", nodeConstants);
+export const READ_NODE = script("read_node");
 
 /** What the host and the API have returned, before it is compared with the declaration. */
 export interface NodeReading {

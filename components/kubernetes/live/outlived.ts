@@ -1,19 +1,13 @@
 import type { HostAccess } from "../../../provider/access";
 import type { Reader, Session } from "../../../provider/kind";
 import { rows, words } from "../../../provider/rows";
-import { shellFile } from "../../../provider/shell-file";
-import { ADMINISTRATION } from "./leaving";
+import { shellScripts } from "../../../provider/shell-file";
 import { sponsor } from "./members";
 import { factsOfPods } from "./pods";
-import { ENVIRONMENT } from "./shell";
+import { nodeConstants } from "./shell";
 
-/**
- * Recreates pods, one "NAMESPACE POD WORKLOAD" per line. One after another, since a cluster has no more DNS pods than it
- * needs. If one does not come back, other resources report it.
- */
-const restart = {
-  text: `${ENVIRONMENT}${ADMINISTRATION}${shellFile(__dirname, "restart-outlived.sh")}`,
-};
+const script = shellScripts(__dirname, "objects.sh", nodeConstants);
+const restart = { text: script("restart_outlived") };
 
 /**
  * Pods that are older than their service account, by "NAMESPACE/ACCOUNT"; none if no API answers. A service account that

@@ -2,31 +2,16 @@ import type { HostAccess } from "../../../provider/access";
 import { firstThenOthers } from "../../../provider/first-then-others";
 import type { Answer, Reader } from "../../../provider/kind";
 import { rows } from "../../../provider/rows";
-import { shellFile } from "../../../provider/shell-file";
+import { shellScripts } from "../../../provider/shell-file";
 import { claimedAs } from "../../volumes/render";
-import { ADMINISTRATION } from "./leaving";
 import { type Pod, troubleOf } from "./pod";
-import { ENVIRONMENT } from "./shell";
+import { nodeConstants } from "./shell";
 
 /** How many unready pods are described: the others mostly have the same problem. */
 const told = 3;
 
-/**
- * One look at all pods. No facts if the API does not answer. Pods that are being deleted do not count.
- * - `outlived`: pods that are older than their service account, one "NAMESPACE/ACCOUNT POD" per line.
- * - `storage`: "default CLASS PROVISIONER" for each default StorageClass, and "waiting NAMESPACE/CLAIM CLASS" for each claim
- *   without a volume.
- * - `unready`: pods that should run and do not, "NAMESPACE/POD" per line. A young pod is given a minute, and so is one that
- *   starts again, unless it has ended several times in a row. A pod whose containers are all ready has lost its node,
- *   which shows itself.
- * - For the first of these, `pod:NAMESPACE/POD` is the object, and `said:NAMESPACE/POD` its latest event, or the last words
- *   of the cluster's own. Those of other pods may hold anything, also secrets.
- *
- * The API's timestamps sort as text.
- */
-const look = {
-  text: ENVIRONMENT + ADMINISTRATION + shellFile(__dirname, "look-at-pods.sh", { DESCRIBED: told }),
-};
+const script = shellScripts(__dirname, "objects.sh", { ...nodeConstants, DESCRIBED: told });
+const look = { text: script("look_at_pods") };
 
 /** The facts of the first control plane whose API answers; none if no one's does. */
 export async function factsOfPods(

@@ -1,41 +1,29 @@
-import { AWAITING } from "../../../provider/awaiting";
 import type { Answer, Session } from "../../../provider/kind";
 import { poll } from "../../../provider/poll";
 import { sha256 } from "../../../provider/sha256";
-import { LAST_WORDS } from "../../../provider/steady";
-import { flannelSubnets, WRITE_CNI } from "./cni";
+import { shellScripts } from "../../../provider/shell-file";
+import { flannelSubnets } from "./cni";
 import type { NodeInputs } from "./inputs";
 import { kubeletConf, renderKubeletConf } from "./kubeconfig-files";
-import { KEEP_KUBELET, RESTORE_KUBELET } from "./kubelet-files";
-import { RESTART_KUBELET } from "./kubelet-service";
 import type { NodeFacts } from "./node-object";
 import { endedOn, networkFault, notReady, READ_NODE, readNode } from "./node-read";
-import { CLOSE } from "./permissions";
-import * as shell from "./shell";
+import { nodeConstants } from "./shell";
 
-const startKubelet = {
-  text: `${shell.ENVIRONMENT}${shell.KUBELET_UNIT}${AWAITING}${LAST_WORDS}${RESTART_KUBELET}
-kubelet_unit
-drop_checkpoint
-restart_kubelet`,
-};
-
-const putFilesBack = {
-  text: `${shell.ENVIRONMENT}${shell.KUBEADM_STEP}${KEEP_KUBELET}${RESTORE_KUBELET}${AWAITING}${RESTART_KUBELET}
-restore_kubelet
-restart_kubelet`,
-};
+const script = shellScripts(__dirname, "repairing.sh", {
+  ...nodeConstants,
+  KUBELET_CONF: kubeletConf,
+});
+const startKubelet = { text: script("start_kubelet") };
+const putFilesBack = { text: script("put_files_back") };
+const putKubeletConf = { text: script("put_kubelet_conf") };
+const record = { text: script("restore_record") };
+const close = { text: script("close_files") };
+const putNetworkBack = { text: script("put_network_back") };
 
 /** Restores the kubelet's files as kubeadm made them, and restarts the kubelet; running pods continue. */
 export async function restoreKubeletFiles(session: Session, { access }: NodeInputs): Promise<void> {
   await session.run(access, putFilesBack);
 }
-
-const putKubeletConf = {
-  text: `${shell.ENVIRONMENT}${AWAITING}${RESTART_KUBELET}
-printf '%s' "$text" | put 600 "$etc/${kubeletConf}"
-restart_kubelet`,
-};
 
 /** Writes kubelet.conf as kubeadm would, and restarts the kubelet. @param own as for {@link renderKubeletConf} */
 export async function restoreKubeletConf(
@@ -47,11 +35,6 @@ export async function restoreKubeletConf(
   await session.run(inputs.access, { ...putKubeletConf, vars });
 }
 
-const record = {
-  text: `${shell.ENVIRONMENT}${shell.JOINING}
-if [ ! -f "$own/member" ] && [ "$(member)" = "$digest" ]; then record_member "$digest"; fi`,
-};
-
 /** Restores the record of a member that has lost it, with copies of kubeadm's files as they are now. */
 export async function recordMember(session: Session, { access, authority }: NodeInputs) {
   await session.run(access, { ...record, vars: { digest: sha256(authority) } });
@@ -59,7 +42,7 @@ export async function recordMember(session: Session, { access, authority }: Node
 
 /** Removes permissions that others have on the node's files beyond kubeadm's own. */
 export async function closeFiles(session: Session, { access }: NodeInputs): Promise<void> {
-  await session.run(access, { text: `${shell.ENVIRONMENT}${CLOSE}` });
+  await session.run(access, close);
 }
 
 /**
@@ -84,7 +67,7 @@ export async function restoreNetwork(
   const found = readNode(answer).node;
   const announcement = networkFault(answer, found, address)?.announcement ?? {};
   await session.run(access, {
-    text: `${shell.ENVIRONMENT}${AWAITING}${shell.RESTART_POD}${WRITE_CNI}`,
+    ...putNetworkBack,
     vars: {
       node,
       network,

@@ -1,22 +1,14 @@
 import type { HostAccess } from "../../../provider/access";
 import type { Session } from "../../../provider/kind";
+import { shellScripts } from "../../../provider/shell-file";
 import { noteAddons } from "./addons";
-import { ADMINISTRATION } from "./leaving";
-import { ENVIRONMENT } from "./shell";
+import { nodeConstants } from "./shell";
 
 const named = "resolvConf: /run/systemd/resolve/resolv.conf";
 
-const look = {
-  text: `${ENVIRONMENT}${ADMINISTRATION}
-case $(bounded -n kube-system get configmap kubelet-config -o yaml) in *"${named}"*) fact named yes ;; esac`,
-};
-
-/** Without the version, since several workers may join at once. */
-const forget = {
-  text: `${ENVIRONMENT}${ADMINISTRATION}
-kubectl -n kube-system get configmap kubelet-config -o yaml |
-  sed -e '/^ *resolvConf: /d' -e '/^  resourceVersion: /d' | kubectl replace -f - >/dev/null`,
-};
+const script = shellScripts(__dirname, "objects.sh", { ...nodeConstants, RESOLVER_LINE: named });
+const look = { text: script("look_at_resolver") };
+const forget = { text: script("forget_resolver") };
 
 /**
  * Lets each host that joins from now on use its own resolver. kubeadm finds out where that is, with or without

@@ -1,8 +1,7 @@
 import type { HostAccess } from "../../../provider/access";
 import type { Reader, Session } from "../../../provider/kind";
-import { shellFile } from "../../../provider/shell-file";
+import { shellScripts } from "../../../provider/shell-file";
 import type { NodeInputs } from "./inputs";
-import { ADMINISTRATION } from "./leaving";
 import {
   labelChanges,
   managedLabels,
@@ -10,16 +9,11 @@ import {
   parseNode,
   taintChanges,
 } from "./node-object";
-import * as shell from "./shell";
+import { nodeConstants } from "./shell";
 
-const lookAtNode = {
-  text: shell.ENVIRONMENT + ADMINISTRATION + shellFile(__dirname, "look-at-node.sh"),
-};
-
-/** Arguments come one per line: no label or taint contains a newline. */
-const settle = {
-  text: `${shell.ENVIRONMENT}${ADMINISTRATION}${shellFile(__dirname, "settle-node.sh")}`,
-};
+const script = shellScripts(__dirname, "objects.sh", nodeConstants);
+const lookAtNode = { text: script("look_at_node") };
+const settle = { text: script("settle_node") };
 
 /** The Node object as seen by a control plane; undefined if there is none. */
 export async function nodeFacts(

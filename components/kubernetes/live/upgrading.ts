@@ -1,71 +1,28 @@
 import type { HostAccess } from "../../../provider/access";
 import type { Session } from "../../../provider/kind";
 import { poll } from "../../../provider/poll";
-import { shellFile } from "../../../provider/shell-file";
-import { BACK_UP_CLUSTER, backupSeconds } from "../../backups/live/back-up-cluster";
+import { shellScripts } from "../../../provider/shell-file";
+import { backupSeconds, backupConstants } from "../../backups/live/places";
 import { noteAddons } from "./addons";
 import { spreadPatch } from "./dns";
 import { orderFile, orderLines } from "./files";
 import type { NodeInputs } from "./inputs";
-import { KEEP_KUBELET } from "./kubelet-files";
-import { ADMINISTRATION, DRAIN_NODE } from "./leaving";
 import { sponsor } from "./members";
-import { USE_PROGRAMS } from "./programs";
 import { awaitNode } from "./repairing";
-import * as shell from "./shell";
+import { nodeConstants } from "./shell";
 import { Turns } from "./turns";
 
-/** Fact `spread`: the rule that spreads the cluster's DNS over hosts, as JSON; "" if there is none. */
-const lookAtDns = {
-  text: `${shell.ENVIRONMENT}${ADMINISTRATION}
-spread=$(bounded -n kube-system get deployment coredns --ignore-not-found \\
-  -o 'jsonpath={.spec.template.spec.topologySpreadConstraints}')
-fact spread "$spread"`,
-};
-
-/**
- * The first control plane upgrades the cluster, each later one follows. The cluster's own record says which it is, so an
- * interrupted run continues where it stopped. kubeadm takes etcd's tag from that record alone, so the record gets the
- * declared configuration first. The copies of the manifests are renewed too. kubeadm replaces the Deployment of the cluster's
- * DNS as a whole, so `$dns_patch` restores its rule.
- */
-const upgradeServers = {
-  text:
-    shell.ENVIRONMENT +
-    shell.KUBEADM_STEP +
-    shell.PREFLIGHT +
-    ADMINISTRATION +
-    USE_PROGRAMS +
-    KEEP_KUBELET +
-    shell.RECEIVE_FILES +
-    BACK_UP_CLUSTER +
-    shellFile(__dirname, "upgrade-servers.sh", { ORDER_FILE: orderFile }),
-};
-
-const upgradeConfiguration = {
-  text:
-    shell.ENVIRONMENT +
-    shell.KUBEADM_STEP +
-    shell.PREFLIGHT +
-    USE_PROGRAMS +
-    KEEP_KUBELET +
-    shellFile(__dirname, "upgrade-configuration.sh"),
-};
-
-/** A pod that nothing would recreate is not deleted: the drain fails and names it, and its owner decides. */
-const drain = {
-  text: `${shell.ENVIRONMENT}${ADMINISTRATION}${DRAIN_NODE}
-scratch
-kubectl cordon "$node" >/dev/null
-drain_node`,
-};
-
-const turnKubelet = {
-  text: `${shell.ENVIRONMENT}${USE_PROGRAMS}
-use_programs kubelet kubectl
-progress "starting kubelet $version"
-systemctl restart kubelet.service`,
-};
+const script = shellScripts(__dirname, "upgrading.sh", {
+  ...nodeConstants,
+  ...backupConstants,
+  ORDER_FILE: orderFile,
+});
+const lookAtDns = { text: script("look_at_dns") };
+const upgradeServers = { text: script("upgrade_servers") };
+const upgradeConfiguration = { text: script("upgrade_configuration") };
+const drain = { text: script("cordon_and_drain") };
+const turnKubelet = { text: script("turn_kubelet") };
+const link = { text: script("link_programs") };
 
 /** Long, because kubeadm first pulls the images of the new version. */
 const pullSeconds = 1800;
@@ -124,8 +81,6 @@ async function moveKubelet(
   await session.run(access, { ...turnKubelet, vars: { version } });
   await awaitNode(session, inputs, server, { ready: true, seconds: 240 });
 }
-
-const link = { text: `${shell.ENVIRONMENT}${USE_PROGRAMS}use_programs kubeadm kubectl kubelet` };
 
 /** Switches the host's commands to the version that its node runs. */
 export async function linkPrograms(session: Session, { access, version }: NodeInputs) {

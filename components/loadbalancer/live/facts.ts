@@ -1,5 +1,17 @@
 import type { Answer } from "../../../provider/kind";
 import { type NotedFiles, parseStamps } from "../../../provider/noted-files";
+import { shellScripts } from "../../../provider/shell-file";
+
+/**
+ * How a balancer's configuration is stored on its host. The parts under /etc/haproxy/croft are Croft's, one file per
+ * server. /etc/haproxy/haproxy.cfg is assembled from them, so that a server can leave without anyone rewriting a list.
+ */
+
+/** Folder of the servers' files: BACKEND/SERVER. */
+export const serversFolder = "/etc/haproxy/croft/servers";
+
+const script = shellScripts(__dirname, "assembly.sh");
+export const READ = script("read_balancer");
 
 /** One balancer as one probe found it. */
 export interface BalancerFacts {

@@ -1,11 +1,9 @@
 import type { HostAccess } from "../../../provider/access";
 import type { Answer, Reader } from "../../../provider/kind";
-import { INTERFACE_ADDRESSES } from "./interface";
 import { type NotedFiles, parseStamps } from "../../../provider/noted-files";
 import { rows, wordAndRest, words } from "../../../provider/rows";
-import { shellFile } from "../../../provider/shell-file";
+import { shellScripts } from "../../../provider/shell-file";
 import type { TincFiles } from "./tinc-files";
-import { FIND_OVERRIDES } from "./unit";
 
 /** What one probe found out about a host's tinc. */
 export interface TincFacts {
@@ -34,8 +32,8 @@ export interface TincFacts {
   readonly addresses: readonly string[];
 }
 
-/** One script for a whole network, so that a host with two hundred peers needs a single probe. */
-const READ = `${INTERFACE_ADDRESSES}${FIND_OVERRIDES}${shellFile(__dirname, "tinc-facts.sh")}`;
+const script = shellScripts(__dirname, "tinc.sh");
+const READ = script("read_network");
 
 /** @param network tinc's own name for it, which names its folder and its unit */
 export async function tincFacts(

@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import type { HostAccess } from "../../../provider/access";
 import type { Answer, Reader } from "../../../provider/kind";
 import { rows } from "../../../provider/rows";
-import { shellFile } from "../../../provider/shell-file";
+import { shellScripts } from "../../../provider/shell-file";
 import { type PeerFacets, splitAllowedIps } from "./wireguard-peer-file";
 
 /** WireGuard drops a session 180 seconds after its last handshake (REJECT_AFTER_TIME in its paper, section 6.1). */
@@ -23,11 +23,8 @@ export interface LivePeer extends PeerFacets {
   readonly handshake: number;
 }
 
-/**
- * One probe for all peers of an interface, so that a host with two hundred peers needs only one. The preshared key
- * (second column) and the first row, which has the private key, stay on the host.
- */
-const READ = shellFile(__dirname, "wireguard-facts.sh");
+const script = shellScripts(__dirname, "wireguard.sh");
+const READ = script("read_peers");
 
 /** All peers of an interface as their host has them. */
 export async function wireguardFacts(

@@ -1,5 +1,3 @@
-import { shellFile } from "../../../provider/shell-file";
-
 /** What both a peer's file and the live interface contain. */
 export interface PeerFacets {
   /** Base64 of 32 bytes. */
@@ -23,9 +21,6 @@ export function renderPeerFile(peer: PeerFacets): string {
     "",
   ].join("\n");
 }
-
-/** `peer_keys FILE...`: prints "KEY FILE" for each peer. Like `wg`, it ignores whitespace, comments and upper case. */
-export const PEER_KEYS = shellFile(__dirname, "wireguard-peer-file.sh");
 
 /** The key of each peer in a file's text, as `peer_keys` finds them. */
 export function keysIn(text: string): string[] {

@@ -1,15 +1,29 @@
 import { bracketed } from "../../../provider/bracketed";
+import type { CephCommand } from "./commands";
 
 /** A client's ceph.conf: which cluster, and where. @param monitors their addresses in the mesh */
 export function renderConfiguration(fsid: string, monitors: readonly string[]): string {
   return `[global]\nfsid = ${fsid}\nmon_host = ${monitors.map(bracketed).join(",")}\n`;
 }
 
-/** `key_in FILE`: prints the key in a keyring; nothing if there is none. */
-export const KEY_IN = `key_in() { sed -n 's/^[[:space:]]*key *= *//p' "$1" 2>/dev/null | head -n 1; }
-`;
-
 /** @param entity "client.home", "osd.1" @param key in Ceph's own format, a secret */
 export function renderKeyring(entity: string, key: string): string {
   return `[${entity}]\n\tkey = ${key}\n`;
+}
+
+/** A keyring with capabilities, as `ceph auth import` takes it. @param entity "client.home", "osd.1" */
+export function renderGrant(
+  entity: string,
+  key: string,
+  caps: Readonly<Record<string, string>>,
+): string {
+  const lines = Object.entries(caps)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([daemon, may]) => `\tcaps ${daemon} = "${may}"\n`);
+  return renderKeyring(entity, key) + lines.join("");
+}
+
+/** Creates the entity, or replaces its key and capabilities if it exists. */
+export function grantCommand(...grant: Parameters<typeof renderGrant>): CephCommand {
+  return { to: "mon", command: { prefix: "auth import" }, input: renderGrant(...grant) };
 }

@@ -1,4 +1,5 @@
 import type { CephCommand } from "./commands";
+import type { OsdFacts } from "./facts";
 
 /** The CRUSH root of all our OSDs and rules, which Ceph creates with the first OSD. */
 export const ROOT = "default";
@@ -79,4 +80,17 @@ export function placeOf(nodes: readonly TreeNode[], id: number): string {
   const way = above(nodes, id);
   const root = way[0]?.type === "root" ? way[0].name : "(none)";
   return place(root, way.find(({ type }) => type === "host")?.name ?? "(none)");
+}
+
+const tebibyte = 2 ** 40;
+
+/** Weight of a disk by Ceph's convention, as `ceph osd crush` takes it: TiB with five decimals. */
+export function weightBySize(bytes: number): number {
+  return Math.round((bytes / tebibyte) * 1e5) / 1e5;
+}
+
+/** "size" if the weight matches the size, else the weight itself; Ceph's own rounding is no difference. */
+export function weightWord({ size, crushWeight }: Pick<OsdFacts, "size" | "crushWeight">): string {
+  const near = Math.abs(crushWeight - weightBySize(size)) <= 0.0001 + crushWeight * 0.001;
+  return near ? "size" : String(crushWeight);
 }

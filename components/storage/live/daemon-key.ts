@@ -1,10 +1,10 @@
 import type { HostAccess } from "../../../provider/access";
 import { sameValue } from "../../../provider/grpc/detailed-diff";
 import type { Session } from "../../../provider/kind";
-import { KEY_IN } from "./client-files";
+import { shellScripts } from "../../../provider/shell-file";
+import { grantCommand } from "./client-files";
 import { ceph } from "./commands";
 import type { ClusterFacts } from "./facts";
-import { grantCommand } from "./grant";
 import type { Members } from "./look";
 
 /** Capabilities of a daemon, by its type. Monitors share one key, which they do not list. @see cephadm, its services */
@@ -36,7 +36,8 @@ export function keyStanding({ clients }: Pick<ClusterFacts, "clients">, daemon: 
   return `caps ${rights.join(", ") || "none"}`;
 }
 
-const KEY = `${KEY_IN}key_in "/var/lib/ceph/$fsid/$daemon/keyring"`;
+const script = shellScripts(__dirname, "daemons.sh");
+const KEY = script("read_daemon_key");
 
 /**
  * Registers the daemon's own key with the monitors.

@@ -1,5 +1,7 @@
 import { quote, shellFile } from "../../../provider/shell-file";
-import { bootstrapRecord } from "./bootstrap-record";
+
+/** Exists from the begin of a bootstrap to its end, with the cluster's fsid, on the host where Ceph is bootstrapped. */
+export const bootstrapRecord = "/var/lib/croft/ceph/bootstrapping";
 
 const PROGRAM = shellFile(__dirname, "session.py");
 

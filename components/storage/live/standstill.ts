@@ -1,8 +1,7 @@
 import type { HostAccess } from "../../../provider/access";
 import type { Reader } from "../../../provider/kind";
 import { rows } from "../../../provider/rows";
-import { shellFile } from "../../../provider/shell-file";
-import { LAST_WORDS } from "../../../provider/steady";
+import { shellScripts } from "../../../provider/shell-file";
 
 /** Daemons of which at least one has to run. */
 export interface Needed {
@@ -18,11 +17,8 @@ export interface Standstill {
   readonly final: boolean;
 }
 
-/**
- * Fact `daemons`: a line for each of $daemons that are placed here, "STATE NAME", and what it has said last unless it runs.
- * A database that cannot be read is the cause of what a monitor says after it. Time and thread of a line are left out.
- */
-const LISTEN = `${LAST_WORDS}${shellFile(__dirname, "standstill.sh")}`;
+const script = shellScripts(__dirname, "daemons.sh");
+const LISTEN = script("read_daemons");
 
 interface Daemon {
   readonly state: string;

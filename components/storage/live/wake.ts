@@ -1,11 +1,9 @@
 import type { Session } from "../../../provider/kind";
-import { shellFile } from "../../../provider/shell-file";
-import { UNMASK } from "../../../provider/unmasked";
-import { FOLDERS } from "./folders";
+import { shellScripts } from "../../../provider/shell-file";
 import type { Members } from "./look";
 
-/** Starts the daemons of $services that the orchestrator has placed here, as it would do itself if it ran. */
-const WAKE = `${UNMASK}${FOLDERS}${shellFile(__dirname, "wake.sh")}`;
+const script = shellScripts(__dirname, "daemons.sh");
+const WAKE = script("wake_daemons");
 
 /**
  * Starts the daemons that are placed on these hosts and do not run, even if somebody has masked them. An unreachable host

@@ -1,7 +1,13 @@
+import { STAMP } from "../../files/look";
 import type { InputFault, Kind, Reader, Session } from "../../kind";
+import { shellScripts } from "../../shell-file";
 import { type InstalledSet, installedSet, liveDownload } from "./record";
 import type { ArtifactInputs, Download } from "./resource";
-import { INSTALL, READ, REMOVE } from "./shell";
+
+const script = shellScripts(__dirname, "kind.sh", { STAMP });
+const READ = script("read_artifact");
+const INSTALL = script("install_artifact");
+const REMOVE = script("remove_artifact");
 
 const TIMEOUT_SECONDS = 1800;
 

@@ -1,19 +1,15 @@
 import { guardOfLogin } from "../../guard/guard";
 import type { Kind, Session } from "../../kind";
 import { rows } from "../../rows";
-import { shellFile } from "../../shell-file";
+import { shellScripts } from "../../shell-file";
 import type { AuthorizedKeyInputs } from "./resource";
 
 const file = "/root/.ssh/authorized_keys";
 
-/** Replaces all lines with this purpose by `line`, or removes them if it is empty. The file is replaced by a rename. */
-const WRITE = shellFile(__dirname, "write.sh", { KEYS_FILE: file });
-
-/** The fact "exposed" names what others could write to: sshd then ignores all keys. @see sshd_config(5), StrictModes */
-const READ = shellFile(__dirname, "read.sh", { KEYS_FILE: file });
-
-/** Settings by which the SSH server keeps root out who comes from $address, one per line. @see sshd_config(5) */
-const CLOSED = shellFile(__dirname, "closed.sh");
+const script = shellScripts(__dirname, "kind.sh", { KEYS_FILE: file });
+const WRITE = script("write_key");
+const READ = script("read_key");
+const CLOSED = script("read_closed");
 
 function lineOf({ options, key, purpose }: AuthorizedKeyInputs): string {
   return `${options === "" ? "" : `${options} `}${key} ${purpose}`;

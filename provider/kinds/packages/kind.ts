@@ -1,7 +1,14 @@
 import type { InputFault, Kind, Session } from "../../kind";
 import { rows } from "../../rows";
+import { shellScripts } from "../../shell-file";
 import type { PackagesInputs } from "./resource";
-import { INSTALL, READ, REMOVED } from "./shell";
+
+const INSTALL_OPTIONS = "--no-install-recommends --allow-downgrades --allow-change-held-packages";
+
+const script = shellScripts(__dirname, "kind.sh", { INSTALL_OPTIONS });
+export const READ = script("read_packages");
+const REMOVED = script("list_removed");
+export const INSTALL = script("install_packages");
 
 const TIMEOUT_SECONDS = 1200;
 

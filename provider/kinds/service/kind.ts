@@ -1,9 +1,15 @@
+import { STAMP } from "../../files/look";
 import { sameValue } from "../../grpc/detailed-diff";
 import type { InputFault, Kind, Session } from "../../kind";
+import { shellScripts } from "../../shell-file";
 import { liveService } from "./live";
 import { recordOf } from "./record";
 import type { ServiceInputs } from "./resource";
-import { APPLY, READ, REMOVE } from "./shell";
+
+const script = shellScripts(__dirname, "kind.sh", { STAMP });
+const READ = script("read_service");
+export const APPLY = script("apply_service");
+const REMOVE = script("remove_service");
 
 type Action = "restart" | "reload" | "keep";
 

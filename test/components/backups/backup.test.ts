@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { BACK_UP_CLUSTER } from "../../../components/backups/live/back-up-cluster";
 import { backupProgram } from "../../../components/backups/render";
 import { access } from "../../provider/support/world";
+import { scriptFrom } from "../../support/scripts";
 import { StandInHost } from "../kubernetes/stand-in-host";
 
 const borgmatic = 'echo "$*" >"$host/made"';
@@ -57,7 +57,7 @@ test.each([
 });
 
 const unit = (cluster: string) => ({ "systemd/croft-backup.service": `cluster=${cluster}\n` });
-const changing = { text: `${BACK_UP_CLUSTER}back_up_cluster` };
+const changing = { text: scriptFrom("components/backups/live/borg.sh", "back_up_cluster") };
 
 test("before the cluster changes, it is backed up where its backups are made, and nowhere else", async () => {
   const systemctl = 'echo "$*" >>"$host/log"';

@@ -1,8 +1,7 @@
 /** How a read interprets a host's modules and parameters, and where they stand. What a kernel makes of them is for test/lab. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/host/kinds/kernel/kind";
+import { kind, WITHOUT_VXLAN } from "../../../components/host/kinds/kernel/kind";
 import { liveModules, liveParameters } from "../../../components/host/kinds/kernel/live";
-import { WITHOUT_VXLAN } from "../../../components/host/kinds/kernel/shell";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 

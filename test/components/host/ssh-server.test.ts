@@ -6,9 +6,10 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { SSH_SERVER, sshServer } from "../../../components/host/kinds/machine/ssh-server";
-import { StandInHost } from "../kubernetes/stand-in-host";
+import { sshServer } from "../../../components/host/kinds/machine/ssh-server";
 import { access } from "../../provider/support/world";
+import { scriptFrom } from "../../support/scripts";
+import { StandInHost } from "../kubernetes/stand-in-host";
 
 const services = (unit: string) => `0::/system.slice/${unit}\n`;
 
@@ -56,7 +57,9 @@ async function seen(server: Server) {
     await host.run(access, {
       text: `mkdir -p /etc/systemd/system; ln -s ${target} /etc/systemd/system/default.target`,
     });
-  const text = SSH_SERVER.replaceAll("/proc/", `${folder}/`).replaceAll("$PPID", "40");
+  const text = scriptFrom("components/host/kinds/machine/kind.sh", "read_ssh_server")
+    .replaceAll("/proc/", `${folder}/`)
+    .replaceAll("$PPID", "40");
   return sshServer((await host.probe(access, { text })).facts);
 }
 

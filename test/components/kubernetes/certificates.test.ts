@@ -5,30 +5,22 @@
 import { X509Certificate } from "node:crypto";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { AWAITING } from "../../../provider/awaiting";
 import { kind as controlPlane } from "../../../components/kubernetes/kinds/control-plane/kind";
 import {
   reconfigure,
   restoreAuthorities,
 } from "../../../components/kubernetes/kinds/control-plane/repairing";
 import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
-import { renderBootstrap } from "../../../components/kubernetes/live/kubeconfig-files";
 import {
-  CERTIFICATE,
   certificateEnds,
   certificateStanding,
   dueCertificates,
   firstEnd,
 } from "../../../components/kubernetes/live/certificates";
-import {
-  ASK_API,
-  ASK_ETCD,
-  ENVIRONMENT,
-  MAKE_ANEW,
-  RESTART_POD,
-} from "../../../components/kubernetes/live/shell";
+import { renderBootstrap } from "../../../components/kubernetes/live/kubeconfig-files";
 import { sha256 } from "../../../provider/sha256";
 import { golden } from "../../support/golden";
+import { onNode } from "../../support/scripts";
 import { access, begun, FakeSession } from "./fake-session";
 import {
   authority,
@@ -98,7 +90,7 @@ test.each([
   ["that is missing, while its key is there", "rm apiserver.crt", "missing: apiserver.crt"],
 ])("a server's certificate %s", async (_, orders, shown) => {
   const host = new StandInHost({}, { "etc/pki/none": "" });
-  const text = `${ENVIRONMENT}${CERTIFICATE}${pki(orders)}`;
+  const text = onNode(pki(orders));
   const { facts } = await host.probe(access("a"), { text });
   expect(certificateStanding(certificateEnds(facts["servers"]!, { "ca.crt": facts["ca"]! }))).toBe(
     shown,
@@ -179,7 +171,7 @@ test.each([
   const curl = `if [ -e $host/stopped ]; then ${after}; else ${before}; fi`;
   const crictl = `case "$*" in *ps*) echo id ;; *stop*) touch $host/stopped ;; esac`;
   const host = new StandInHost({ curl, crictl }, { "own/member": "digest" });
-  const text = `${ENVIRONMENT}${ASK_API}${ASK_ETCD}${AWAITING}${RESTART_POD}own_server\nrestart_pod kube-apiserver`;
+  const text = onNode("own_server\nrestart_pod kube-apiserver");
   await host.run(access("a"), { text });
   expect(host.text("again")).toBe(before === "exit 1" ? undefined : "");
 });
@@ -264,7 +256,7 @@ test("the kubelet's bootstrap kubeconfig has the API's name, the declared author
 test("a directory in place of a kubeconfig is moved out of the way of the new one", async () => {
   const made = "echo new >/etc/kubernetes/scheduler.conf";
   const host = new StandInHost({}, { "etc/scheduler.conf/kept": "" });
-  const text = `${ENVIRONMENT}${MAKE_ANEW}renew() { ${made}; }\nmake_anew "$etc/scheduler.conf" renew`;
+  const text = onNode(`renew() { ${made}; }\nmake_anew "$etc/scheduler.conf" renew`);
   await host.run(access("a"), { text });
   expect(host.text("etc/scheduler.conf")).toBe("new\n");
   expect(host.text("etc/scheduler.conf.off/kept")).toBe("");

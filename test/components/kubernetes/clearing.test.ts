@@ -1,11 +1,11 @@
 /** Clearing a node must not delete what is in its volumes. The script runs in the real shell, on stand-in files. */
 import { expect, test } from "vitest";
-import { CLEANUP_NODE, ENVIRONMENT } from "../../../components/kubernetes/live/shell";
+import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";
 
 const file = "kubelet/pods/a/volumes/nfs/data";
-const clear = { text: `${ENVIRONMENT}${CLEANUP_NODE}cleanup_node` };
+const clear = { text: onNode("cleanup_node") };
 
 /**
  * A node with one volume, whose data are a folder of its own while it is mounted.

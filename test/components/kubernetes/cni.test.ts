@@ -1,20 +1,14 @@
 /** The pods' network on a node. The scripts run in the real shell, on stand-in files and programs. */
 import { expect, test } from "vitest";
-import { AWAITING } from "../../../provider/awaiting";
-import {
-  cniFile,
-  flannelSubnets,
-  READ_CNI,
-  WRITE_CNI,
-} from "../../../components/kubernetes/live/cni";
-import { ENVIRONMENT, RESTART_POD } from "../../../components/kubernetes/live/shell";
+import { cniFile, flannelSubnets } from "../../../components/kubernetes/live/cni";
+import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";
 
 const here = access("a");
-const script = (text: string, vars = {}) => ({ text: `${ENVIRONMENT}${text}`, vars });
+const script = (text: string, vars = {}) => ({ text: onNode(text), vars });
 
-const write = script(`${AWAITING}${RESTART_POD}${WRITE_CNI}`, {
+const write = script("write_cni", {
   node: "a",
   network: "{}",
   subnets_due: "10.9.1.1/24",
@@ -109,7 +103,7 @@ test.each<[string, Record<string, string>, string | undefined]>([
   const ways = { routes: "10.9.0.0\n", neighbours: "10.9.0.0\n" };
   const host = new StandInHost({ crictl, ip }, { ...ways, ...files });
   const look = async () => {
-    const { facts } = await host.probe(here, script(READ_CNI));
+    const { facts } = await host.probe(here, script("read_cni"));
     return facts["network"]?.replace(/\[\S*\/(cni|flannel)\//, "[$1/");
   };
   expect(await look()).toBe(shown);
@@ -140,7 +134,7 @@ test("if no address is left, those of pods that do not exist are released", asyn
   };
   const programs = { crictl: `echo ${running}`, ctr: `printf 'ID\n${created}\n'`, ip };
   const look = async (host: StandInHost) =>
-    (await host.probe(here, script(READ_CNI))).facts["network"];
+    (await host.probe(here, script("read_cni"))).facts["network"];
   expect(await look(new StandInHost(programs, files))).toBe("{}");
   const full = new StandInHost(programs, {
     ...files,
@@ -189,9 +183,9 @@ test("flannel with a former network is restarted, and its bridge recreated", asy
       neighbours: "",
     },
   );
-  expect((await host.probe(here, script(READ_CNI))).facts["subnets"]).toBe("10.9.7.1/24");
+  expect((await host.probe(here, script("read_cni"))).facts["subnets"]).toBe("10.9.7.1/24");
   await host.run(here, write);
-  expect((await host.probe(here, script(READ_CNI))).facts["subnets"]).toBe("10.9.1.1/24");
+  expect((await host.probe(here, script("read_cni"))).facts["subnets"]).toBe("10.9.1.1/24");
   expect(host.text("net/cni0/addresses")).toBe("10.9.1.1/24\n");
 });
 

@@ -1,9 +1,7 @@
 /** How a node announces the route to its pods. That others use it is shown on hosts. */
 import { expect, test } from "vitest";
-import { AWAITING } from "../../../provider/awaiting";
-import { READ_CNI, WRITE_CNI } from "../../../components/kubernetes/live/cni";
 import { announcementOf, misleading } from "../../../components/kubernetes/live/flannel-node";
-import { ENVIRONMENT, RESTART_POD } from "../../../components/kubernetes/live/shell";
+import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";
 
@@ -62,11 +60,11 @@ test("a node reports its interfaces, and annotates itself with the announcement"
     { kubectl: `printf '%s\\n' "$@" >$host/said` },
     { "net/flannel.1/address": `${mac}\n` },
   );
-  const { facts } = await host.probe(access("a"), { text: `${ENVIRONMENT}${READ_CNI}` });
+  const { facts } = await host.probe(access("a"), { text: onNode("read_cni") });
   expect(announcementOf(facts["interfaces"], "10.66.0.13")).toEqual(four);
   const announcement = Object.entries(four).map((entry) => entry.join("="));
   await host.run(access("a"), {
-    text: `${ENVIRONMENT}${AWAITING}${RESTART_POD}${WRITE_CNI}`,
+    text: onNode("write_cni"),
     vars: { node: "a", network: "{}", subnets_due: "", announcement: announcement.join("\n") },
   });
   expect(host.text("said")?.trim().split("\n").slice(2)).toEqual([

@@ -9,10 +9,9 @@ import { activeCluster } from "../../../components/kubernetes/live/kubeconfig";
 import {
   kubeconfigFaults,
   kubeconfigStanding,
-  READ_KUBECONFIGS,
   renderKubeletConf,
 } from "../../../components/kubernetes/live/kubeconfig-files";
-import { ENVIRONMENT } from "../../../components/kubernetes/live/shell";
+import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { authority, controlPlaneInputs, nodeInputs } from "./node-inputs";
 import { StandInHost } from "./stand-in-host";
@@ -68,7 +67,7 @@ type Files = Readonly<Record<string, string>>;
 async function standing(files: Files, server?: string): Promise<string> {
   const below = Object.entries(files).map(([name, text]) => [`etc/${name}`, text]);
   const host = new StandInHost({}, Object.fromEntries(below) as Files);
-  const answer = await host.probe(access("node3"), { text: `${ENVIRONMENT}${READ_KUBECONFIGS}` });
+  const answer = await host.probe(access("node3"), { text: onNode("read_kubeconfigs") });
   expect(answer.stdout + answer.stderr).toBe("");
   expect(JSON.stringify(answer.facts)).not.toContain(base64("the key"));
   expect(JSON.stringify(answer.facts)).not.toContain("open-sesame");

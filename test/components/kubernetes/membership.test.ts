@@ -6,8 +6,8 @@ import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind
 import { joinFaults } from "../../../components/kubernetes/live/joining";
 import { standings } from "../../../components/kubernetes/live/members";
 import { recordMember } from "../../../components/kubernetes/live/repairing";
-import { ENVIRONMENT, JOINING } from "../../../components/kubernetes/live/shell";
 import { sha256 } from "../../../provider/sha256";
+import { onNode } from "../../support/scripts";
 import { inputs as clusterInputs } from "./cluster-inputs";
 import { access } from "./fake-session";
 import { controlPlaneInputs, nodeInputs } from "./node-inputs";
@@ -36,7 +36,7 @@ test.each([
 
 // The real cleanup would clear the machine that runs the test.
 const cleaning = 'cleanup_node() { rm -r "$etc" "$own"; }\n';
-const begin = { text: `${ENVIRONMENT}${cleaning}${JOINING}begin_joining` };
+const begin = { text: onNode(`${cleaning}begin_joining`) };
 
 test.each([
   ["a bare host", {}],

@@ -2,27 +2,19 @@
  * Which of a node's files are checked and repaired as a whole. The scripts run in the real shell, on stand-in files.
  */
 import { expect, test } from "vitest";
-import { UNLIKE_COPIES } from "../../../components/kubernetes/live/copies";
-import {
-  KEEP_KUBELET,
-  kubeletStanding,
-  READ_KUBELET,
-  RESTORE_KUBELET,
-} from "../../../components/kubernetes/live/kubelet-files";
-import {
-  CLOSE,
-  permissionsStanding,
-  READ_PERMISSIONS,
-} from "../../../components/kubernetes/live/permissions";
 import { restoreManifests } from "../../../components/kubernetes/kinds/control-plane/repairing";
-import { ENVIRONMENT, KUBEADM_STEP } from "../../../components/kubernetes/live/shell";
-import { staticPods } from "../../../components/kubernetes/live/static-pods";
+import {
+  kubeletStanding,
+  staticPods,
+  permissionsStanding,
+} from "../../../components/kubernetes/live/node-files";
+import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { controlPlaneInputs } from "./node-inputs";
 import { StandInHost } from "./stand-in-host";
 
 const here = access("a");
-const script = (text: string, vars = {}) => ({ text: `${ENVIRONMENT}${text}`, vars });
+const script = (text: string, vars = {}) => ({ text: onNode(text), vars });
 
 const nodeFiles = [
   "admin.conf",
@@ -34,7 +26,7 @@ const nodeFiles = [
   "manifests/somebody.yaml",
 ];
 const standing = async (host: StandInHost) => {
-  const { facts } = await host.probe(here, script(READ_PERMISSIONS));
+  const { facts } = await host.probe(here, script("read_permissions"));
   return permissionsStanding(facts["permissions"]).replace(/\S*\/etc\//g, "");
 };
 
@@ -59,7 +51,7 @@ test.each([
   );
   await host.run(here, script(`cd "$etc"; ${tampering}`));
   expect(await standing(host)).toBe(shown);
-  await host.run(here, script(CLOSE));
+  await host.run(here, script("close_files"));
   expect(await standing(host)).toBe("root's alone");
   expect(host.text("etc/pki/ca.key")).toBe("text");
 });
@@ -81,12 +73,12 @@ test.each([
   const files = Object.fromEntries(names.map((name) => [`etc/manifests/${name}`, name]));
   const host = new StandInHost({}, { ...kubelets, ...files });
   const look = async () => {
-    const { facts } = await host.probe(here, script(`${UNLIKE_COPIES}${READ_KUBELET}`));
+    const { facts } = await host.probe(here, script("read_kubelet_files"));
     return kubeletStanding(facts).replace(/\S*\/etc\//g, "");
   };
   const shown = foreign.map((name) => `manifests/${name} is undeclared`).join(", ");
   expect(await look()).toBe(shown || "as made");
-  await host.run(here, script(`${KUBEADM_STEP}${KEEP_KUBELET}${RESTORE_KUBELET}restore_kubelet`));
+  await host.run(here, script("restore_kubelet"));
   expect(await look()).toBe("as made");
   for (const name of names) {
     const folder = foreign.includes(name) ? "manifests.off" : "manifests";

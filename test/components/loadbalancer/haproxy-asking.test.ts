@@ -1,8 +1,8 @@
 /** When a balancer's host considers haproxy silent. `socat` and `systemctl` are stand-ins. */
 import { expect, test } from "vitest";
-import { READ } from "../../../components/loadbalancer/live/assembly";
-import { StandInHost } from "../kubernetes/stand-in-host";
+import { READ } from "../../../components/loadbalancer/live/facts";
 import { access } from "../../provider/support/world";
+import { StandInHost } from "../kubernetes/stand-in-host";
 
 const there = "/dev/null";
 const goneFrom = "/dev/none";

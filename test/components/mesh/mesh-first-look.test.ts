@@ -3,10 +3,12 @@ import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { kind } from "../../../components/mesh/kinds/mesh-routes/kind";
 import type { MeshRoutesInputs } from "../../../components/mesh/kinds/mesh-routes/resource";
-import { SHUT_OUT } from "../../../components/mesh/live/host-firewall";
-import { TAKEN } from "../../../components/mesh/live/taken-interface";
+import { scriptFrom } from "../../support/scripts";
 import { FakeSession, access as accessOf } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
+
+const TAKEN = scriptFrom("components/mesh/kinds/mesh-routes/kind.sh", "read_taken");
+const SHUT_OUT = scriptFrom("components/mesh/kinds/mesh-routes/kind.sh", "read_shut_out");
 
 const access = accessOf("a");
 const routes: MeshRoutesInputs = {

@@ -3,12 +3,12 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { kind } from "../../../components/mesh/kinds/mesh-peer/kind";
 import type { HostAccess } from "../../../provider/access";
 import type { RunOptions, Script } from "../../../provider/kind";
-import { kind } from "../../../components/mesh/kinds/mesh-peer/kind";
-import { PEER_KEYS } from "../../../components/mesh/live/wireguard-peer-file";
-import { StandInHost } from "../kubernetes/stand-in-host";
 import { access } from "../../provider/support/world";
+import { scriptFrom } from "../../support/scripts";
+import { StandInHost } from "../kubernetes/stand-in-host";
 
 let folder = "";
 const host = () =>
@@ -35,7 +35,9 @@ test.each([
 ])("the key in a peer's file: %j", async (line, key) => {
   const path = join(folder, "wg7.d/x y.conf");
   writeFileSync(path, `[Peer]\n${line}\n`);
-  const { stdout } = await host().run(access, { text: `${PEER_KEYS}peer_keys '${path}'` });
+  const { stdout } = await host().run(access, {
+    text: scriptFrom("components/mesh/live/wireguard.sh", `peer_keys '${path}'`),
+  });
   expect(stdout).toBe(key === "" ? "" : `${key} ${path}\n`);
 });
 

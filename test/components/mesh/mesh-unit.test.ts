@@ -1,12 +1,15 @@
 /** What overrides the units that bring up the mesh, on a folder in place of a machine. */
 import { expect, test } from "vitest";
-import { FIND_OVERRIDES, RESTORE_UNIT } from "../../../components/mesh/live/unit";
-import { StandInHost } from "../kubernetes/stand-in-host";
 import { access } from "../../provider/support/world";
+import { scriptFrom } from "../../support/scripts";
+import { StandInHost } from "../kubernetes/stand-in-host";
 
 const unit = "wg-quick@wg0.service";
-const READ = `${FIND_OVERRIDES}find_overrides ${unit}
-for file in $overrides; do echo "\${file#/etc/systemd/system/}"; done`;
+const READ = scriptFrom(
+  "components/mesh/live/carrier.sh",
+  `find_overrides ${unit}
+for file in $overrides; do echo "\${file#/etc/systemd/system/}"; done`,
+);
 
 /** A machine after somebody's command in /etc/systemd/system. */
 async function machine(command: string, state = "enabled") {
@@ -35,14 +38,18 @@ test.each([
 ])("overrides of a unit: %s", async (_title, command, expected) => {
   const host = await machine(command);
   expect((await host.probe(access, { text: READ })).stdout.trim()).toBe(expected);
-  await host.run(access, { text: `${RESTORE_UNIT}restore_unit ${unit}` });
+  await host.run(access, {
+    text: scriptFrom("components/mesh/live/carrier.sh", `restore_unit ${unit}`),
+  });
   expect((await host.probe(access, { text: READ })).stdout).toBe("");
 });
 
 // Broken by: unmasking the instance only, which leaves it masked.
 test("a masked template is unmasked too", async () => {
   const host = await machine("true", "masked");
-  const { stdout } = await host.run(access, { text: `${RESTORE_UNIT}restore_unit ${unit}` });
+  const { stdout } = await host.run(access, {
+    text: scriptFrom("components/mesh/live/carrier.sh", `restore_unit ${unit}`),
+  });
   expect(stdout.trim().split("\n")).toEqual([
     `--quiet unmask -- ${unit}`,
     "--quiet unmask -- wg-quick@.service",

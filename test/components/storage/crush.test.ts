@@ -1,10 +1,9 @@
 /** The CRUSH map: weights and locations of OSDs, and the failure domains of rules. */
 import { expect, test } from "vitest";
-import { domainOf } from "../../../components/storage/live/crush";
+import { moveCommands } from "../../../components/storage/kinds/ceph-osd/kind";
+import { domainOf, weightBySize, weightWord } from "../../../components/storage/live/crush";
 import type { ClusterFacts } from "../../../components/storage/live/facts";
 import { spreadOverHosts } from "../../../components/storage/live/pools";
-import { moveCommands } from "../../../components/storage/kinds/ceph-osd/kind";
-import { weightBySize, weightWord } from "../../../components/storage/kinds/ceph-osd/weight";
 import { after, documents, facts, tampered } from "./golden-cluster";
 
 // Broken by: comparing Ceph's rounded weight for equality, which would always be a difference.

@@ -1,4 +1,5 @@
 /** Texts and commands of the storage kinds, all pure. What hosts do with them is tested in the lab. */
+import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { renderSettings } from "../../../components/storage/kinds/ceph-cluster/bootstrap";
 import {
@@ -8,13 +9,12 @@ import {
   rulingConfig,
   splitOption,
 } from "../../../components/storage/kinds/ceph-cluster/settings";
-import { setPool } from "../../../components/storage/live/pools";
-import { renderGrant } from "../../../components/storage/live/grant";
 import { labelCommands } from "../../../components/storage/kinds/ceph-host/kind";
 import { filesWord, podsWord } from "../../../components/storage/kinds/ceph-mount/kind";
 import { renderFiles, renderUnit } from "../../../components/storage/kinds/ceph-mount/render";
+import { renderGrant } from "../../../components/storage/live/client-files";
+import { setPool } from "../../../components/storage/live/pools";
 import { settled } from "../../../components/storage/live/settled";
-import { createHash } from "node:crypto";
 import { facts } from "./golden-cluster";
 
 test.each([

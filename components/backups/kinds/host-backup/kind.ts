@@ -1,15 +1,17 @@
 import { command } from "../../../../inventory/suggest";
 import type { Answer, Kind, Session } from "../../../../provider/kind";
 import { sha256 } from "../../../../provider/sha256";
-import { shellFile } from "../../../../provider/shell-file";
-import { LAST_WORDS } from "../../../../provider/steady";
-import { WITHIN } from "../../../storage/live/within";
-import { BORG } from "../../live/borg";
-import { folderAt, home, passphrase, sshKey, stateNote, unit } from "../../live/places";
+import { shellScripts } from "../../../../provider/shell-file";
+import {
+  backupConstants,
+  folderAt,
+  home,
+  passphrase,
+  sshKey,
+  stateNote,
+  unit,
+} from "../../live/places";
 import type { HostBackupInputs } from "./resource";
-
-const READ =
-  BORG + LAST_WORDS + shellFile(__dirname, "read.sh", { BACKUP_UNIT: unit, STATE_NOTE: stateNote });
 
 /**
  * Only the owner knows that nobody else has put it there. Borg's other notes stay: one keeps it from encrypting twice with
@@ -17,10 +19,15 @@ const READ =
  */
 const OLDER = `its repository is older than the one that it knows; if you have put an older copy there, accept it as root on that host with \`rm -rf ${home}/.cache/borg ${home}/.config/borg/security/*/manifest-timestamp && systemctl start ${unit}\``;
 
-const APPLY = BORG + shellFile(__dirname, "apply.sh", { SSH_KEY: sshKey, OLDER });
-
-/** A shared filesystem that does not answer has lost nothing. */
-const LOOK = WITHIN + shellFile(__dirname, "look.sh");
+const script = shellScripts(__dirname, "kind.sh", {
+  ...backupConstants,
+  STATE_NOTE: stateNote,
+  SSH_KEY: sshKey,
+  OLDER,
+});
+const READ = script("read_backup");
+const APPLY = script("apply_backup");
+const LOOK = script("look_for_repository");
 
 /** Without the metric, which would grow old and cause an alert. */
 const REMOVE = `rm -rf ${home} ${passphrase} /var/lib/prometheus/node-exporter/croft-backup.prom`;

@@ -1,5 +1,4 @@
-import { FIND_DROP_INS, REMOVE_DROP_INS } from "../../../../provider/drop-ins";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 
 /** Croft's own table. */
 export const table = "inet croft";
@@ -32,24 +31,11 @@ ExecStop=-/usr/sbin/nft delete table ${table}
 WantedBy=sysinit.target
 `;
 
-/**
- * The live rules, and the declared ones ($declared) as the same nft prints them from a network namespace of their own:
- * its output varies between versions, and differs from what a person would write.
- */
-export const READ =
-  FIND_DROP_INS +
-  shellFile(__dirname, "read.sh", {
-    FIREWALL_UNIT: unit,
-    FIREWALL_FILE: file,
-    FIREWALL_TABLE: table,
-  });
-
-/** New rules arrive on stdin. nft checks them before anything is changed. */
-export const APPLY =
-  REMOVE_DROP_INS + shellFile(__dirname, "apply.sh", { FIREWALL_FILE: file, FIREWALL_UNIT: unit });
-
-export const REMOVE = shellFile(__dirname, "remove.sh", {
+const script = shellScripts(__dirname, "kind.sh", {
   FIREWALL_UNIT: unit,
   FIREWALL_FILE: file,
   FIREWALL_TABLE: table,
 });
+export const READ = script("read_firewall");
+export const APPLY = script("apply_firewall");
+export const REMOVE = script("remove_firewall");

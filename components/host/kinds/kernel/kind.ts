@@ -1,8 +1,14 @@
 import type { InputFault, Kind, Reader, Session } from "../../../../provider/kind";
 import { rows, wordAndRest } from "../../../../provider/rows";
+import { shellScripts } from "../../../../provider/shell-file";
 import { liveModules, liveParameters } from "./live";
 import type { KernelInputs } from "./resource";
-import { APPLY, READ, REMOVE, WITHOUT_VXLAN } from "./shell";
+
+const script = shellScripts(__dirname, "kind.sh");
+const READ = script("read_kernel");
+export const WITHOUT_VXLAN = script("look_for_vxlan");
+const APPLY = script("apply_kernel");
+const REMOVE = script("remove_settings");
 
 export const kind: Kind<KernelInputs> = {
   type: "croft:host:Kernel",

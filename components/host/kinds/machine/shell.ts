@@ -1,6 +1,5 @@
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 import { podLogs } from "./facts";
-import { SSH_SERVER } from "./ssh-server";
 
 /**
  * The module of cloud-init that rewrites /etc/hosts at each boot if `manage_etc_hosts` is set, as Raspberry Pi Imager and
@@ -11,14 +10,12 @@ const rewriter = "^ *- *update_etc_hosts";
 /** Folders that must take writes where they exist, the outer ones first. */
 const WRITTEN_FOLDERS = ["/", "/etc", "/var", "/var/lib", podLogs];
 
-/** Facts of a host. Of $disks (one path per line), prints those that exist, each with an earlier path to the same disk. */
-export const READ = `${SSH_SERVER}${shellFile(__dirname, "read.sh", { REWRITER: rewriter, WRITTEN_FOLDERS })}`;
-
 /**
  * Comments the module out, since user data take precedence over any `manage_etc_hosts` in a file. Its template must not
  * be a link to /etc/hosts: dpkg would delete both when somebody purges cloud-init.
  */
 export const KEEP_HOSTS_FILE = `sed -i 's/${rewriter}/#&/' /etc/cloud/cloud.cfg`;
 
-/** Writes /etc/hostname in place, since it may be a mount point, which no rename can replace. */
-export const NAME = shellFile(__dirname, "name.sh");
+const script = shellScripts(__dirname, "kind.sh", { REWRITER: rewriter, WRITTEN_FOLDERS });
+export const READ = script("read_machine");
+export const NAME = script("set_hostname");

@@ -1,22 +1,9 @@
-import { AT_BOOT } from "../../../../provider/at-boot";
 import type { Answer } from "../../../../provider/kind";
 import { rows } from "../../../../provider/rows";
-import { shellFile } from "../../../../provider/shell-file";
-import { UNMASK } from "../../../../provider/unmasked";
+import { shellScripts } from "../../../../provider/shell-file";
 
-/**
- * Facts about the SSH server of this connection, which is the ancestor process that init has started:
- * - `ssh_unit`: the unit that has to start it at the next boot.
- * - `ssh_state`: whether that unit is enabled.
- * - `ssh_complaint`: why OpenSSH's server would not start again.
- * - `ssh_target`: systemd's default target, if a boot would end there before it starts any service.
- *
- * The first three are empty for a server that no unit has started.
- */
-export const SSH_SERVER = `${AT_BOOT}${shellFile(__dirname, "ssh-server.sh")}`;
-
-/** Enables $unit, and restores the distribution's default target if $target is given; "" skips either. */
-export const START_AT_BOOT = `${UNMASK}${shellFile(__dirname, "start-at-boot.sh")}`;
+const script = shellScripts(__dirname, "kind.sh");
+export const START_AT_BOOT = script("start_at_boot");
 
 /** Whether the host can be reached by SSH after its next boot. */
 export interface SshServer {
@@ -29,7 +16,7 @@ export interface SshServer {
   readonly complaint: string;
 }
 
-/** From the facts of `SSH_SERVER`. A server without facts counts as one that starts. */
+/** From the facts of `read_ssh_server`. A server without facts counts as one that starts. */
 export function sshServer(facts: Answer["facts"]): SshServer {
   const { ssh_unit: unit = "", ssh_state: state = "", ssh_target: target = "" } = facts;
   const said = rows(facts["ssh_complaint"]).map((row) => row.trim());

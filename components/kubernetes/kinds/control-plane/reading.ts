@@ -1,15 +1,14 @@
 import { apiPort } from "../../../../inventory/api-port";
 import { bracketed } from "../../../../provider/bracketed";
 import type { Answer, Reader } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { sha256 } from "../../../../provider/sha256";
+import { shellScripts } from "../../../../provider/shell-file";
 import { parseMembers } from "../../live/etcd";
 import { authorityFiles } from "../../live/files";
 import { settledControlPlane } from "../../live/inputs";
-import { memberFact } from "../../live/member-fact";
-import { liveNode, READ_NODE } from "../../live/node-read";
-import * as shell from "../../live/shell";
-import { ETCD_FULL, LOOK_FOR_ENDED, manifests } from "../../live/static-pods";
-import { sha256 } from "../../../../provider/sha256";
+import { memberFact } from "../../live/members";
+import { liveNode } from "../../live/node-read";
+import { nodeConstants } from "../../live/shell";
 import type { ControlPlaneInputs } from "./resource";
 
 /** What kubeadm makes from the authorities, without super-admin.conf: only the host that ran `kubeadm init` has that. */
@@ -26,16 +25,12 @@ export const serverCertificates = [
   "scheduler.conf",
 ] as const;
 
-const READ =
-  READ_NODE +
-  shell.ASK_ETCD +
-  ETCD_FULL +
-  LOOK_FOR_ENDED +
-  shellFile(__dirname, "read.sh", {
-    MANIFESTS: manifests,
-    AUTHORITY_FILES: authorityFiles,
-    SERVER_CERTIFICATES: serverCertificates,
-  });
+const script = shellScripts(__dirname, "kind.sh", {
+  ...nodeConstants,
+  AUTHORITY_FILES: authorityFiles,
+  SERVER_CERTIFICATES: serverCertificates,
+});
+const READ = script("read_control_plane");
 
 /** Asks the host about itself, its own API server and its own etcd in one script, independently of the other control planes. */
 export function lookAt(reader: Reader, inputs: ControlPlaneInputs): Promise<Answer> {

@@ -1,44 +1,22 @@
-import { AWAITING } from "../../../../provider/awaiting";
-import type { Session } from "../../../../provider/kind";
 import { bracketed } from "../../../../provider/bracketed";
-import { shellFile } from "../../../../provider/shell-file";
+import type { Session } from "../../../../provider/kind";
+import { shellScripts } from "../../../../provider/shell-file";
 import { departureFault } from "../../live/etcd";
-import { joinFile, joinFiles, joinLines, NEW_TOKEN, withToken } from "../../live/joining";
-import { ADMINISTRATION, etcdMembers } from "../../live/leaving";
+import { joinFile, joinFiles, joinLines, withToken } from "../../live/joining";
+import { etcdMembers } from "../../live/leaving";
 import { sponsor } from "../../live/members";
-import * as shell from "../../live/shell";
-import { ETCD_FULL } from "../../live/static-pods";
+import { nodeConstants } from "../../live/shell";
 import type { ControlPlaneInputs } from "./resource";
 
-/**
- * Fact `given_up`: the error with which etcd exited, if it exited because of its data. An etcd that was stopped by a
- * boot, a person or a full disk, or that waits for its peers, gives none.
- *
- * @see etcd, server/etcdserver: "the member has been permanently removed", and raft's "tocommit is out of range"
- */
-const GIVEN_UP = `${shell.ENVIRONMENT}${ETCD_FULL}${shellFile(__dirname, "given-up.sh")}`;
-
-const forget = {
-  text: `${shell.ENVIRONMENT}${ADMINISTRATION}
-drop_member
-${NEW_TOKEN}`,
-};
-
-/** Moves the data away instead of deleting them, in case somebody needs them. Only the latest are kept. */
-const rejoin = {
-  text:
-    shell.ENVIRONMENT +
-    shell.KUBEADM_STEP +
-    shell.RECEIVE_FILES +
-    AWAITING +
-    shellFile(__dirname, "rejoin.sh", { JOIN_FILE: joinFile, JOIN_FILES: joinFiles }),
-};
-
-/** etcd refuses this until the learner has caught up, and is asked again. */
-const promote = {
-  text: `${shell.ENVIRONMENT}${ADMINISTRATION}
-ask_etcd "$local_etcd/v3/cluster/member/promote" "{\\"ID\\":\\"$id\\"}" >/dev/null || :`,
-};
+const script = shellScripts(__dirname, "kind.sh", {
+  ...nodeConstants,
+  JOIN_FILE: joinFile,
+  JOIN_FILES: joinFiles,
+});
+const GIVEN_UP = script("read_given_up");
+const forget = { text: script("forget_member") };
+const rejoin = { text: script("rejoin_etcd") };
+const promote = { text: script("promote_learner") };
 
 /**
  * Replaces the etcd member of this control plane if etcd exited because of its data and the others have a quorum

@@ -1,8 +1,14 @@
 import type { Answer, InputFault, Kind, Live, Session } from "../../../../provider/kind";
-import { Turns } from "../../live/turns";
 import { rows } from "../../../../provider/rows";
+import { shellScripts } from "../../../../provider/shell-file";
+import { nodeConstants } from "../../live/shell";
+import { Turns } from "../../live/turns";
 import type { ImagesInputs } from "./resource";
-import { PULL, READ, UNPIN } from "./shell";
+
+const script = shellScripts(__dirname, "kind.sh", nodeConstants);
+const READ = script("read_images");
+const PULL = script("pull_images");
+const UNPIN = script("unpin_images");
 
 const TIMEOUT_SECONDS = 1800;
 const turns = new Turns();

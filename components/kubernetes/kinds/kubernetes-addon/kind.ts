@@ -1,39 +1,27 @@
+import { parse } from "yaml";
 import { firstThenOthers } from "../../../../provider/first-then-others";
 import type { Answer, Kind, Live } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
-import { ADMINISTRATION } from "../../live/leaving";
+import { shellScripts } from "../../../../provider/shell-file";
+import { fieldsOf } from "../../live/fields";
 import { sponsor, standings } from "../../live/members";
 import { outlivedPods, restartOutlived } from "../../live/outlived";
-import * as shell from "../../live/shell";
+import { nodeConstants } from "../../live/shell";
 import { liveObjects } from "./difference";
-import { workloadsOf } from "./workloads";
 import type { AddonInputs } from "./resource";
 
 const flags = "--server-side --force-conflicts --field-manager=croft -f -";
 
-/** In a namespace that is being deleted nothing can be created, and what is there goes with it. */
-const apply = {
-  text:
-    shell.ENVIRONMENT + ADMINISTRATION + shellFile(__dirname, "apply.sh", { APPLY_FLAGS: flags }),
-};
-
 /** Exit code of a host that is not a member of a cluster. */
 const noMember = 9;
 
-/** A comparison makes many requests, and an API without etcd lets each of them hang: `bounded` limits all of them together. */
-const compare = {
-  text:
-    shell.ENVIRONMENT +
-    ADMINISTRATION +
-    shellFile(__dirname, "compare.sh", { NO_MEMBER: noMember, APPLY_FLAGS: flags }),
-};
-
-const remove = {
-  text: `${shell.ENVIRONMENT}${ADMINISTRATION}
-scratch
-cat >"$tmp/objects"
-kubectl delete --ignore-not-found --wait=false -f "$tmp/objects" >/dev/null`,
-};
+const script = shellScripts(__dirname, "kind.sh", {
+  ...nodeConstants,
+  APPLY_FLAGS: flags,
+  NO_MEMBER: noMember,
+});
+const apply = { text: script("apply_addon") };
+const compare = { text: script("compare_addon") };
+const remove = { text: script("remove_addon") };
 
 export const kind: Kind<AddonInputs> = {
   type: "croft:kubernetes:Addon",
@@ -118,4 +106,18 @@ function live(
 
 function documents({ objects, order }: Pick<AddonInputs, "objects" | "order">): string {
   return order.map((key) => objects[key] ?? "").join("---\n");
+}
+
+/** Workloads among the objects, "DaemonSet/kube-flannel", by the service account of their pods, "NAMESPACE/ACCOUNT". */
+export function workloadsOf({ objects }: Pick<AddonInputs, "objects">): Record<string, string> {
+  return Object.fromEntries(
+    Object.values(objects).flatMap((text) => {
+      const object = fieldsOf(parse(text));
+      const { name, namespace } = fieldsOf(object["metadata"]);
+      const template = fieldsOf(fieldsOf(object["spec"])["template"]);
+      const account = fieldsOf(template["spec"])["serviceAccountName"];
+      const workload = `${String(object["kind"])}/${String(name)}`;
+      return account === undefined ? [] : [[`${String(namespace)}/${String(account)}`, workload]];
+    }),
+  );
 }

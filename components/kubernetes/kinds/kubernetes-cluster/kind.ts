@@ -1,38 +1,17 @@
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { sha256 } from "../../../../provider/sha256";
+import { shellScripts } from "../../../../provider/shell-file";
 import { addonsStanding, dropCorefile, noteAddons, restoreAddons } from "../../live/addons";
 import { etcdStanding, restoreEtcd } from "../../live/etcd-standing";
 import { fileLines, kubeadmFile, sentAuthorities } from "../../live/files";
-import { memberFact } from "../../live/member-fact";
+import { memberFact, strangerFaults } from "../../live/members";
 import { rivalClasses, unreadyPods } from "../../live/pods";
-import { USE_PROGRAMS } from "../../live/programs";
-import * as shell from "../../live/shell";
-import { READ_STRANGE_FILES, strangerFaults } from "../../live/strangers";
-import { sha256 } from "../../../../provider/sha256";
+import { nodeConstants } from "../../live/shell";
 import type { Candidate, ClusterInputs } from "./resource";
 
-/**
- * `kubeadm init` fixed what a cluster is: the networks are read from the saved copies of kubeadm's manifests, the
- * authority from its digest in the join record. A manifest that somebody edited on one control plane is drift of that
- * control plane, which repairs it, and not of the cluster, which could not be repaired.
- */
-const probe = {
-  text:
-    shell.ENVIRONMENT + shell.READ_MEMBER + READ_STRANGE_FILES + shellFile(__dirname, "read.sh"),
-};
-
-const initialise = {
-  text:
-    shell.ENVIRONMENT +
-    shell.KUBEADM_STEP +
-    shell.RECEIVE_FILES +
-    shell.CLEANUP_NODE +
-    shell.JOINING +
-    shell.KUBELET_UNIT +
-    shell.PREFLIGHT +
-    USE_PROGRAMS +
-    shellFile(__dirname, "initialise.sh"),
-};
+const script = shellScripts(__dirname, "kind.sh", nodeConstants);
+const probe = { text: script("read_cluster") };
+const initialise = { text: script("initialise_cluster") };
 
 /** What cannot change during a cluster's life. */
 const lasting = ["cluster", "authority", "podNetwork", "serviceNetwork"] as const;

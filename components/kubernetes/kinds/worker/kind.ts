@@ -2,8 +2,7 @@ import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
 import { nodeFacets } from "../../live/inputs";
 import { joinCluster, joinFaults } from "../../live/joining";
 import { leaveCluster } from "../../live/leaving";
-import { memberFact } from "../../live/member-fact";
-import { sponsor } from "../../live/members";
+import { memberFact, sponsor } from "../../live/members";
 import { liveNode, nodeOutputs, nodeWarnings, READ_NODE } from "../../live/node-read";
 import {
   awaitNode,

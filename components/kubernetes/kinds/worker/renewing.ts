@@ -1,29 +1,17 @@
-import { AWAITING } from "../../../../provider/awaiting";
 import type { Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
-import { kubeletCertificate } from "../../live/certificates";
+import { shellScripts } from "../../../../provider/shell-file";
 import { fileLines } from "../../live/files";
 import type { NodeInputs } from "../../live/inputs";
-import { NEW_TOKEN, withToken } from "../../live/joining";
+import { withToken } from "../../live/joining";
 import { renderBootstrap } from "../../live/kubeconfig-files";
 import { sponsor } from "../../live/members";
-import * as shell from "../../live/shell";
+import { nodeConstants } from "../../live/shell";
 
 const bootstrap = "/etc/kubernetes/bootstrap-kubelet.conf";
 
-const makeToken = { text: `${shell.ENVIRONMENT}${NEW_TOKEN}` };
-
-/** Makes the kubelet request a first certificate again. If it gets none, the old one is put back. */
-const renew = {
-  text:
-    shell.ENVIRONMENT +
-    shell.RECEIVE_FILES +
-    AWAITING +
-    shellFile(__dirname, "renew.sh", {
-      KUBELET_CERTIFICATE: kubeletCertificate,
-      BOOTSTRAP_FILE: bootstrap,
-    }),
-};
+const script = shellScripts(__dirname, "kind.sh", { ...nodeConstants, BOOTSTRAP_FILE: bootstrap });
+const makeToken = { text: script("make_token") };
+const renew = { text: script("renew_certificate") };
 
 /** Gets a new certificate for the kubelet by TLS bootstrapping, with a token that is deleted afterwards. */
 export async function renewCertificate(session: Session, inputs: NodeInputs): Promise<void> {

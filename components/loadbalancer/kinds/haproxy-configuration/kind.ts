@@ -1,14 +1,12 @@
-import { CHANGING, READ } from "../../live/assembly";
-import { balancerFacts } from "../../live/facts";
 import type { Kind, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
+import { READ, balancerFacts } from "../../live/facts";
 import { observeConfiguration } from "./observe";
 import type { HaproxyConfigurationInputs } from "./resource";
 
-/** The package's haproxy.cfg is kept in before.cfg, which delete restores. */
-const APPLY = `${CHANGING}${shellFile(__dirname, "apply.sh")}`;
-
-const REMOVE = `${CHANGING}${shellFile(__dirname, "remove.sh")}`;
+const script = shellScripts(__dirname, "kind.sh");
+const APPLY = script("apply_configuration");
+const REMOVE = script("remove_configuration");
 
 async function apply(
   session: Session,

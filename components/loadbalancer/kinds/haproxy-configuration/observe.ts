@@ -1,7 +1,6 @@
 import { bracketed } from "../../../../provider/bracketed";
-import { serversFolder } from "../../live/assembly";
-import { type BalancerFacts, linesIn, type ServerLine } from "../../live/facts";
 import { isUntouched } from "../../../../provider/noted-files";
+import { serversFolder, type BalancerFacts, linesIn, type ServerLine } from "../../live/facts";
 import type { HaproxyConfigurationInputs } from "./resource";
 
 const digestLine = /^(\s*description croft )([0-9a-f]{64})$/m;

@@ -1,14 +1,12 @@
-import { CHANGING, READ } from "../../live/assembly";
-import { balancerFacts } from "../../live/facts";
 import type { Kind, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
+import { READ, balancerFacts } from "../../live/facts";
 import { observeServer, renderTarget } from "./observe";
 import type { HaproxyServerInputs } from "./resource";
 
-const APPLY = `${CHANGING}${shellFile(__dirname, "apply.sh")}`;
-
-/** Field 5 of "show stat" is the number of current sessions. @see HAProxy 2.6 Management Guide, section 9.1 */
-const REMOVE = `${CHANGING}${shellFile(__dirname, "remove.sh")}`;
+const script = shellScripts(__dirname, "kind.sh");
+const APPLY = script("apply_server");
+const REMOVE = script("remove_server");
 
 async function apply(session: Session, inputs: HaproxyServerInputs, mode: "changed" | "always") {
   const { access, backend, server, address, port } = inputs;

@@ -1,30 +1,20 @@
 import { guardOfNetwork } from "../../../../provider/guard/guard";
 import type { Kind, Script, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 import { fixedAddressFaults } from "../../live/fixed-address";
-import { INTERFACE_ADDRESSES, SETTING_INTERFACE } from "../../live/interface";
 import { setupUnit } from "../../live/names";
-import { FIND_OVERRIDES, RESTORE_UNIT } from "../../live/unit";
-import { PEER_KEYS } from "../../live/wireguard-peer-file";
-import { UNMASK } from "../../../../provider/unmasked";
 import { observeInterface } from "./observe";
 import type { MeshInterfaceInputs } from "./resource";
-
-/**
- * Leaves out the private key, in the first row of the dump, and the preshared keys, in its second column. An interface
- * whose user-space daemon was stopped by a signal is still up but does not answer: it counts as down.
- */
-const READ = `${INTERFACE_ADDRESSES}${FIND_OVERRIDES}${PEER_KEYS}${shellFile(__dirname, "read.sh")}`;
 
 const look = (inputs: MeshInterfaceInputs): Script => ({
   text: READ,
   vars: { interface: inputs.interface, setup: setupUnit(inputs.interface) },
 });
 
-/** Sets only what differs: setting the same port again would rebind it. */
-const APPLY = `${SETTING_INTERFACE}${RESTORE_UNIT}${shellFile(__dirname, "apply.sh")}`;
-
-const REMOVE = `${UNMASK}${shellFile(__dirname, "remove.sh")}`;
+const script = shellScripts(__dirname, "kind.sh");
+const READ = script("read_interface");
+const APPLY = script("apply_interface");
+const REMOVE = script("remove_interface");
 
 export const kind: Kind<MeshInterfaceInputs> = {
   type: "croft:mesh:MeshInterface",

@@ -1,22 +1,14 @@
 import { differing, onEachPart, type OnHost, readParts } from "../../../../provider/host-parts";
 import type { Kind, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 import { wireguardFacts } from "../../live/wireguard-facts";
-import { PEER_KEYS, type PeerFacets, renderPeerFile } from "../../live/wireguard-peer-file";
+import { type PeerFacets, renderPeerFile } from "../../live/wireguard-peer-file";
 import { observePeer } from "./observe";
 import type { MeshPeerInputs } from "./resource";
 
-/** `find_file`: sets `$file`, its `$directory`, and `$former` to the key in it. If somebody has put several peers there, some may be declared ones. */
-const FIND_FILE = `${PEER_KEYS}${shellFile(__dirname, "find-file.sh")}`;
-
-/**
- * Writes the file before the live peer, so that a run killed in between leaves what the next boot needs, and removes other
- * files with this peer. If one of them belongs to a declared peer too, that one's own resource restores it. The lock makes
- * all peers together restart a missing interface (its user-space daemon died, say) only once.
- */
-const APPLY = `${FIND_FILE}${shellFile(__dirname, "apply.sh")}`;
-
-const REMOVE = `${FIND_FILE}${shellFile(__dirname, "remove.sh")}`;
+const script = shellScripts(__dirname, "kind.sh");
+const APPLY = script("apply_peer");
+const REMOVE = script("remove_peer");
 
 type Part = OnHost<PeerFacets>;
 

@@ -1,17 +1,14 @@
 import type { InputFault, Kind, Script, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
-import { firewallFaults, SHUT_OUT } from "../../live/host-firewall";
+import { shellScripts } from "../../../../provider/shell-file";
 import { meshInterfaces, tincNode } from "../../live/names";
-import { TAKEN, takenFaults } from "../../live/taken-interface";
 import { sessionSeconds } from "../../live/wireguard-facts";
 import { ledServices, observeRoutes, parseAddress } from "./observe";
-import { parseRule } from "./rules";
+import { firewallFaults, takenFaults } from "./obstacles";
 import type { MeshRoutesInputs } from "./resource";
+import { parseRule } from "./rules";
 
 /** How long a switch waits for peers that do not answer on the new carrier. */
 const patienceSeconds = 60;
-
-const READ = `${SHUT_OUT}${shellFile(__dirname, "read.sh")}`;
 
 const look = (inputs: MeshRoutesInputs): Script => ({
   text: READ,
@@ -22,13 +19,13 @@ const look = (inputs: MeshRoutesInputs): Script => ({
   },
 });
 
-/**
- * No packet is lost: a new route is added before the one it supersedes is removed, and `replace` atomically replaces a
- * route with the same metric.
- */
-const APPLY = shellFile(__dirname, "apply.sh");
-
-const REMOVE = shellFile(__dirname, "remove.sh");
+const script = shellScripts(__dirname, "kind.sh", {
+  WIREGUARD_INTERFACE: meshInterfaces.wireguard,
+});
+const FIRST_LOOK = script("first_look");
+const READ = script("read_routes");
+const APPLY = script("apply_routes");
+const REMOVE = script("remove_routes");
 
 export const kind: Kind<MeshRoutesInputs> = {
   type: "croft:mesh:MeshRoutes",
@@ -66,7 +63,7 @@ export const kind: Kind<MeshRoutesInputs> = {
     const added = carriers.filter((carrier) => !live?.atBoot.includes(carrier));
     if (added.length === 0) return [];
     const vars = { carriers: added.join(" ") };
-    const answer = await reader.probe(access, { text: `${TAKEN}${SHUT_OUT}`, vars });
+    const answer = await reader.probe(access, { text: FIRST_LOOK, vars });
     const taken = added.includes(meshInterfaces.wireguard) ? takenFaults(access.host, answer) : [];
     return [...taken, ...firewallFaults(access.host, answer)];
   },

@@ -75,7 +75,7 @@ function observeFiles(files: readonly string[]): string[] {
     const [name = "", ...metric] = file.split(" ");
     return [name, metric.join(" ")] as const;
   });
-  // As APPLY sets them.
+  // As `apply_routes` sets them.
   const metricAt = (place: number) => String(100 * (place + 1));
   return byMetric(entries).map(([name, metric], place) =>
     metric === metricAt(place) ? name : `${name} with metric "${metric}"`,

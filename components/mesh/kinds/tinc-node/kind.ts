@@ -1,22 +1,15 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { fixedAddressFaults } from "../../live/fixed-address";
-import { SETTING_INTERFACE } from "../../live/interface";
-import { tincFacts } from "../../live/tinc-facts";
-import { packed, WRITING } from "../../live/tinc-files";
-import { RESTORE_UNIT } from "../../live/unit";
 import { sha256 } from "../../../../provider/sha256";
-import { shellFile } from "../../../../provider/shell-file";
-import { UNMASK } from "../../../../provider/unmasked";
+import { shellScripts } from "../../../../provider/shell-file";
+import { fixedAddressFaults } from "../../live/fixed-address";
+import { tincFacts } from "../../live/tinc-facts";
+import { packed } from "../../live/tinc-files";
 import { observeNode, readOnce } from "./observe";
 import type { TincNodeInputs } from "./resource";
 
-/**
- * A restart interrupts everything that the mesh carries, so it happens only for files that tinc reads once: its own
- * configuration, key and host file. The interface of a running daemon is corrected in place.
- */
-const APPLY = `${WRITING}${SETTING_INTERFACE}${RESTORE_UNIT}${shellFile(__dirname, "apply.sh")}`;
-
-const REMOVE = `${UNMASK}${shellFile(__dirname, "remove.sh")}`;
+const script = shellScripts(__dirname, "kind.sh");
+const APPLY = script("apply_node");
+const REMOVE = script("remove_node");
 
 export const kind: Kind<TincNodeInputs> = {
   type: "croft:mesh:TincNode",

@@ -1,16 +1,14 @@
 import type { HostAccess } from "../../../../provider/access";
 import { differing, onEachPart, readParts } from "../../../../provider/host-parts";
 import type { Kind, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 import { tincFacts } from "../../live/tinc-facts";
-import { packed, peerPaths, type TincFiles, WRITING } from "../../live/tinc-files";
+import { packed, peerPaths, type TincFiles } from "../../live/tinc-files";
 import type { TincPeerInputs } from "./resource";
 
-const APPLY = `${WRITING}${shellFile(__dirname, "apply.sh")}`;
-
-const REMOVE = `
-[ -d "/etc/tinc/$network" ] || exit 0
-${APPLY}`;
+const script = shellScripts(__dirname, "kind.sh");
+const APPLY = script("apply_peer");
+const REMOVE = script("remove_peer");
 
 export const kind: Kind<TincPeerInputs> = {
   type: "croft:mesh:TincPeer",

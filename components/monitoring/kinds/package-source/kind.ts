@@ -1,12 +1,11 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 import type { PackageSourceInputs } from "./resource";
 
-/** Text of $source and the key, or no fact if one of them is missing. */
-const READ = shellFile(__dirname, "read.sh");
-const APPLY = shellFile(__dirname, "apply.sh");
-const REMOVE =
-  'rm -f "/etc/apt/sources.list.d/croft-$name.sources" "/etc/apt/keyrings/croft-$name.asc"';
+const script = shellScripts(__dirname, "kind.sh");
+const READ = script("read_source");
+const APPLY = script("apply_source");
+const REMOVE = script("remove_source");
 
 export function renderSource({ name, url, fingerprint }: PackageSourceInputs): string {
   return [

@@ -1,8 +1,8 @@
-import { ceph } from "../../live/commands";
-import { grantCommand } from "../../live/grant";
-import { look } from "../../live/look";
 import type { Kind, Session } from "../../../../provider/kind";
 import { sha256 } from "../../../../provider/sha256";
+import { grantCommand } from "../../live/client-files";
+import { ceph } from "../../live/commands";
+import { look } from "../../live/look";
 import type { CephClientInputs } from "./resource";
 
 const put = (session: Session, { members, client, key, caps }: CephClientInputs) =>

@@ -1,21 +1,16 @@
 import type { HostAccess } from "../../../../provider/access";
-import { shellFile } from "../../../../provider/shell-file";
-import { bootstrapRecord } from "../../live/bootstrap-record";
-import { forgetLooks } from "../../live/look";
 import type { Session } from "../../../../provider/kind";
 import { rows } from "../../../../provider/rows";
+import { shellScripts } from "../../../../provider/shell-file";
+import { forgetLooks } from "../../live/look";
+import { bootstrapRecord } from "../../live/session";
 import type { CephClusterInputs } from "./resource";
-
-/** Clusters with daemons' data on a host, the one whose bootstrap has not finished, and whether there are OSDs. */
-const SURVEY = shellFile(__dirname, "survey.sh", { BOOTSTRAP_RECORD: bootstrapRecord });
 
 const FORGET = `rm -f ${bootstrapRecord}`;
 
-/**
- * The record tells an unfinished bootstrap, which may be cleared because it has no data yet, from a cluster. The
- * orchestrator's SSH is set up afterwards with a key of our own, so no key is made here.
- */
-const BOOTSTRAP = shellFile(__dirname, "bootstrap.sh", { BOOTSTRAP_RECORD: bootstrapRecord });
+const script = shellScripts(__dirname, "kind.sh", { BOOTSTRAP_RECORD: bootstrapRecord });
+const SURVEY = script("survey_host");
+const BOOTSTRAP = script("bootstrap_cluster");
 
 interface Found {
   readonly access: HostAccess;

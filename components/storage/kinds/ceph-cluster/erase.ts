@@ -1,15 +1,13 @@
-import { bootstrapRecord } from "../../live/bootstrap-record";
+import type { Session } from "../../../../provider/kind";
+import { shellScripts } from "../../../../provider/shell-file";
 import { READ_DISK, parseDisk } from "../../live/disk";
 import { forgetLooks } from "../../live/look";
-import type { Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { bootstrapRecord } from "../../live/session";
 import type { CephClusterInputs } from "./resource";
 
-/** Removes all daemons of the cluster from one host, with everything that belongs to them. */
-const REMOVE = shellFile(__dirname, "remove.sh", { BOOTSTRAP_RECORD: bootstrapRecord });
-
-/** Only the label at its beginning makes a disk a BlueStore disk. Without it, the rest counts as free space. */
-const EMPTY = shellFile(__dirname, "empty.sh");
+const script = shellScripts(__dirname, "kind.sh", { BOOTSTRAP_RECORD: bootstrapRecord });
+const REMOVE = script("remove_cluster");
+const EMPTY = script("empty_disk");
 
 /**
  * Destroys a cluster: all daemons on all hosts, then the disks with this cluster's label, and no others.

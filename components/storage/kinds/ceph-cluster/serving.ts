@@ -1,26 +1,19 @@
 import type { HostAccess } from "../../../../provider/access";
-import { KEY_IN } from "../../live/client-files";
+import type { Session } from "../../../../provider/kind";
+import { shellScripts } from "../../../../provider/shell-file";
 import { orchestrated } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { type Look, lookOrSilence } from "../../live/look";
-import { wake } from "../../live/wake";
-import type { Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
-import type { CephClusterInputs } from "./resource";
 import { settled } from "../../live/settled";
+import { wake } from "../../live/wake";
+import type { CephClusterInputs } from "./resource";
 
 /** What serves a cluster whose monitors answer. Without a manager, the orchestrator takes no commands. */
 export const servingWord = ({ orchestrated }: ClusterFacts) =>
   orchestrated ? settled.cluster.serving : "monitors without a manager";
 
-/**
- * Restores ceph.conf and the administrator's keyring through this host's monitor. Monitors share a name that may do
- * everything, and find each other by their own configuration. They answer only once they have a majority.
- *
- * The administrator gets all capabilities back but keeps the key, since the other hosts have it: the one that the
- * monitors know or, if they no longer know an administrator, the one on this host.
- */
-const RESCUE = `${KEY_IN}${shellFile(__dirname, "rescue.sh")}`;
+const script = shellScripts(__dirname, "kind.sh");
+const RESCUE = script("rescue_admin");
 
 /**
  * The cluster, once monitors and managers serve it. If they do not, starts those on every host and waits. This run may

@@ -1,18 +1,12 @@
-import { WITHIN } from "../../live/within";
 import type { Kind, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silent-error";
-import type { CephDirectoryInputs } from "./resource";
 import { settled } from "../../live/settled";
+import type { CephDirectoryInputs } from "./resource";
 
-/** Without the mount, the directory would be created on the host's own disk, and later be hidden by the mount. */
-const MOUNTED = `${WITHIN}${shellFile(__dirname, "mounted.sh")}`;
-
-/** A stricter mode is kept: the owner may have closed the directory to others (PostgreSQL insists on 0700). */
-const APPLY = `${MOUNTED}${shellFile(__dirname, "apply.sh")}`;
-
-/** Only "No such file" means missing: a client that is cut off from its servers reports another error, or nothing at all. */
-const READ = `${MOUNTED}${shellFile(__dirname, "read.sh")}`;
+const script = shellScripts(__dirname, "kind.sh");
+const APPLY = script("apply_directory");
+const READ = script("read_directory");
 
 function variables(inputs: CephDirectoryInputs): Record<string, string> {
   return { mount: inputs.mountPoint, path: inputs.path, owner: String(inputs.owner) };

@@ -1,19 +1,15 @@
 import type { HostAccess } from "../../../../provider/access";
-import { shellFile } from "../../../../provider/shell-file";
-import type { Look } from "../../live/look";
 import type { Answer, Reader, Script, Session } from "../../../../provider/kind";
 import { rows } from "../../../../provider/rows";
+import { shellScripts } from "../../../../provider/shell-file";
+import type { Look } from "../../live/look";
+import { settled } from "../../live/settled";
 import { configurationFaults, type Wanted } from "./configuration";
 import type { CephHostInputs } from "./resource";
-import { settled } from "../../live/settled";
 
-const FILES = `conf=/etc/ceph/ceph.conf keyring=/etc/ceph/ceph.client.admin.keyring
-`;
-
-/** The key leaves the host only as a hash. */
-export const READ_ADMIN_FILES: Script = {
-  text: `${FILES}${shellFile(__dirname, "read-admin-files.sh")}`,
-};
+const script = shellScripts(__dirname, "kind.sh");
+export const READ_ADMIN_FILES: Script = { text: script("read_admin_files") };
+const RECEIVE = script("receive_admin_files");
 
 /** What the files of a host with the label "_admin" are compared with. */
 export interface Known extends Wanted {
@@ -58,11 +54,7 @@ export function adminFilesWord(
   return faults.length === 0 ? settled.host.adminFiles : faults.join("; ");
 }
 
-const SEND = { text: `${FILES}factf keyring <"$keyring"` };
-
-const RECEIVE = `${FILES}umask 077
-printf '%s' "$text" | put 0644 "$conf"
-put 0600 "$keyring"`;
+const SEND = { text: script("send_keyring") };
 
 /**
  * Gives a host the cluster's configuration, and the administrator's key from a host that the cluster answers. The

@@ -1,9 +1,10 @@
-import { orchestrated } from "../../live/commands";
 import type { Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
+import { orchestrated } from "../../live/commands";
 import type { CephHostInputs } from "./resource";
 
-const REMOVE = shellFile(__dirname, "remove.sh");
+const script = shellScripts(__dirname, "kind.sh");
+const REMOVE = script("remove_former_daemons");
 
 /**
  * Removes the daemons of a host that was taken out of the cluster while it was off. The orchestrator would count them as its

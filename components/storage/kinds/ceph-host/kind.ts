@@ -1,9 +1,10 @@
-import { shellFile } from "../../../../provider/shell-file";
+import type { Kind, Session } from "../../../../provider/kind";
+import { shellScripts } from "../../../../provider/shell-file";
+import { SilentError } from "../../../../provider/silent-error";
 import { answering, ceph, type CephCommand, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { lookOrSilence, noManager } from "../../live/look";
-import type { Kind, Session } from "../../../../provider/kind";
-import { SilentError } from "../../../../provider/silent-error";
+import { settled } from "../../live/settled";
 import {
   adminFilesWord,
   giveAdminFiles,
@@ -14,7 +15,6 @@ import {
 import { clearFormerDaemons } from "./former-daemons";
 import { leave } from "./leave";
 import type { CephHostInputs } from "./resource";
-import { settled } from "../../live/settled";
 import { enableUnits, readUnits, unitsWord } from "./units";
 
 const option = "osd_memory_target";
@@ -65,7 +65,8 @@ const deliverKey: CephCommand = {
   retrySeconds: 60,
 };
 
-const AWAIT_ADMIN_KEY = shellFile(__dirname, "await-admin-key.sh");
+const script = shellScripts(__dirname, "kind.sh");
+const AWAIT_ADMIN_KEY = script("await_admin_key");
 
 /** Waits for the files that the labels bring: without the key on a second host, losing the first would leave no way in. */
 async function labelled(session: Session, { access, labels }: CephHostInputs): Promise<void> {

@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Session } from "../../../../provider/kind";
+import { shellScripts } from "../../../../provider/shell-file";
 import { answering, ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { look, type Members } from "../../live/look";
-import type { Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
 import { giveUp } from "./give-up";
 import type { CephHostInputs } from "./resource";
 
-/** The next bootstrap on this host would take what is left for a living cluster. */
-const CLEAN = shellFile(__dirname, "clean.sh");
+const script = shellScripts(__dirname, "kind.sh");
+const CLEAN = script("clean_host");
 
 /**
  * Removes a host from the cluster: its daemons move to where their services' specifications say, then the host is

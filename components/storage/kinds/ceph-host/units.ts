@@ -1,33 +1,15 @@
-import { AWAITING } from "../../../../provider/awaiting";
-import { answering, ceph, type CephCommand, until } from "../../live/commands";
-import type { ClusterFacts } from "../../live/facts";
-import { FOLDERS } from "../../live/folders";
-import { FIND_DROP_INS, REMOVE_DROP_INS } from "../../../../provider/drop-ins";
 import type { Answer, Script, Session } from "../../../../provider/kind";
 import { rows } from "../../../../provider/rows";
-import { shellFile } from "../../../../provider/shell-file";
-import { UNMASK } from "../../../../provider/unmasked";
-import type { CephHostInputs } from "./resource";
+import { shellScripts } from "../../../../provider/shell-file";
+import { answering, ceph, type CephCommand, until } from "../../live/commands";
+import type { ClusterFacts } from "../../live/facts";
 import { settled } from "../../live/settled";
+import type { CephHostInputs } from "./resource";
 
-/**
- * Puts the units that start Ceph at boot into "$@": each daemon that the orchestrator has placed here, and the targets.
- * - `has_file UNIT`: whether its file exists. systemd reports no state for a unit without one.
- * - `lacks UNIT`: files that its daemon needs to start and that are missing; a running one does not notice.
- */
-const UNITS = shellFile(__dirname, "units.sh");
-
-/** Fact `units`: one line per unit that will not start at the next boot, or not as the orchestrator has set it up. */
-const READ = `${FIND_DROP_INS}${FOLDERS}${UNITS}${shellFile(__dirname, "read.sh")}`;
-
-/**
- * Fact `lost`, if files are missing: the daemons to redeploy. Missing unit files come back with any daemon, so the last
- * one is taken, which is an OSD or a monitor if there is one.
- */
-const ENABLE = `${UNMASK}${REMOVE_DROP_INS}${FOLDERS}${UNITS}${shellFile(__dirname, "enable.sh")}`;
-
-/** Waits until the orchestrator has written the files of $daemon, and then until it has restarted it. */
-const AWAIT = `${AWAITING}${UNITS}${shellFile(__dirname, "await.sh")}`;
+const script = shellScripts(__dirname, "kind.sh");
+const READ = script("read_units");
+const ENABLE = script("enable_units");
+const AWAIT = script("await_daemon");
 
 export function readUnits(fsid: string): Script {
   return { text: READ, vars: { fsid } };

@@ -1,26 +1,16 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { rows } from "../../../../provider/rows";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silent-error";
 import type { CephImageInputs } from "./resource";
-
-const PULL = `by_digest=\${reference%:*}@sha256:$digest
-podman pull --quiet "$by_digest" >/dev/null && podman tag "$by_digest" "$reference"`;
 
 /** User and group of the daemons in upstream's image. */
 const CEPH_ID = 167;
 
-/**
- * cephadm's start scripts call `install -o 167 -g 167`, and Ubuntu 26.04's `install` refuses numbers without a name. Any name
- * will do, except that "ceph" belongs to Debian's packages, with another number.
- */
-const ADD_USER = `set -e
-getent group ${CEPH_ID} >/dev/null || groupadd --system --gid ${CEPH_ID} croft-ceph
-getent passwd ${CEPH_ID} >/dev/null ||
-  useradd --system --uid ${CEPH_ID} --gid ${CEPH_ID} --home-dir /nonexistent --shell /usr/sbin/nologin croft-ceph`;
-
-/** Digests of the image with this name, of its list in the registry and its own; exit code 1 if there is none. */
-const READ = shellFile(__dirname, "read.sh", { CEPH_ID });
+const script = shellScripts(__dirname, "kind.sh", { CEPH_ID });
+const PULL = script("pull_image");
+const ADD_USER = script("add_user");
+const READ = script("read_image");
 
 function pull(session: Session, { access, reference, digest }: CephImageInputs): Promise<unknown> {
   session.progress("pulling the image");

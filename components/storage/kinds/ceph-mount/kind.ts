@@ -1,10 +1,20 @@
 import type { Answer, Kind, Session } from "../../../../provider/kind";
 import { rows } from "../../../../provider/rows";
 import { sha256 } from "../../../../provider/sha256";
+import { shellScripts } from "../../../../provider/shell-file";
+import { settled } from "../../live/settled";
 import { renderFiles, renderUnit, unitName } from "./render";
 import type { CephMountInputs } from "./resource";
-import { settled } from "../../live/settled";
-import { APPLY, READ, REMOVE } from "./shell";
+
+/** A pod as "NAMESPACE/NAME", from the labels that the kubelet gives its containers. */
+const podName = [".namespace", ".name"]
+  .map((part) => `{{ index .status.labels "io.kubernetes.pod${part}" }}`)
+  .join("/");
+
+const script = shellScripts(__dirname, "kind.sh", { POD_NAME: podName });
+export const READ = script("read_mount");
+export const APPLY = script("apply_mount");
+const REMOVE = script("remove_mount");
 
 function names(inputs: CephMountInputs): Record<string, string> {
   const [conf = "", keyring = "", table = ""] = Object.keys(renderFiles(inputs));

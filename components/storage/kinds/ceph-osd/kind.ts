@@ -1,25 +1,23 @@
 import type { HostAccess } from "../../../../provider/access";
-import { answering, ceph, type CephCommand, lookAgain, until } from "../../live/commands";
-import { ROOT } from "../../live/crush";
-import { keyStanding, restoreKey } from "../../live/daemon-key";
-import { diskRefusal, failure } from "../../live/disk";
-import { oneAtATime } from "../../live/health-gate";
-import type { ClusterFacts, OsdFacts } from "../../live/facts";
-import { look, lookOrSilence } from "../../live/look";
-import type { Needed } from "../../live/standstill";
 import type { Kind, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silent-error";
 import { OfflineError } from "../../../../provider/ssh/errors";
-import { UNMASK } from "../../../../provider/unmasked";
+import { answering, ceph, type CephCommand, lookAgain, until } from "../../live/commands";
+import { ROOT, weightBySize, weightWord } from "../../live/crush";
+import { keyStanding, restoreKey } from "../../live/daemon-key";
+import { diskRefusal, failure } from "../../live/disk";
+import type { ClusterFacts, OsdFacts } from "../../live/facts";
+import { oneAtATime } from "../../live/health-gate";
+import { look, lookOrSilence } from "../../live/look";
+import type { Needed } from "../../live/standstill";
 import { leave } from "./leave";
 import { clearLeftovers } from "./leftovers";
 import { osdOf, readDisk, removedRefusal } from "./locate";
 import type { CephOsdInputs } from "./resource";
-import { weightBySize, weightWord } from "./weight";
 
-/** Starts the daemon; fact `none` if the host has none for this OSD. One for a former OSD of the same number is removed. */
-const START = `${UNMASK}${shellFile(__dirname, "start.sh")}`;
+const script = shellScripts(__dirname, "kind.sh");
+const START = script("start_osd");
 
 /** Starts the OSD's daemon. If the host has lost it, the orchestrator recreates it from what the disk says. */
 async function start(

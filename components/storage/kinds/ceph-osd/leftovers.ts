@@ -1,17 +1,13 @@
-import { ceph } from "../../live/commands";
-import type { DiskFacts } from "../../live/disk";
 import type { Session } from "../../../../provider/kind";
 import { words } from "../../../../provider/rows";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
+import { ceph } from "../../live/commands";
+import type { DiskFacts } from "../../live/disk";
 import type { CephOsdInputs } from "./resource";
 
-/** Fact `leftovers`: daemons on the host that serve the device $real for another OSD than $uuid, which is on it. */
-const LEFTOVERS = shellFile(__dirname, "leftovers.sh");
-
-/** Removes the daemons $names that the orchestrator has not removed: it does not know those of a host that is new to it. */
-const REMOVE = `for name in $names; do
-  if [ -e "/var/lib/ceph/$fsid/$name" ]; then cephadm rm-daemon --fsid "$fsid" --name "$name" --force >&2 || exit; fi
-done`;
+const script = shellScripts(__dirname, "kind.sh");
+const LEFTOVERS = script("read_leftovers");
+const REMOVE = script("remove_leftovers");
 
 /**
  * Removes the daemon of this disk's former OSD, if that was removed only from the cluster (`ceph osd purge`, or its host

@@ -1,19 +1,18 @@
 import { firstThenOthers } from "../../../../provider/first-then-others";
 import type { Kind, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silent-error";
-import { ADMINISTRATION } from "../../../kubernetes/live/leaving";
 import { sponsor } from "../../../kubernetes/live/members";
 import { parseNode } from "../../../kubernetes/live/node-object";
-import { ENVIRONMENT } from "../../../kubernetes/live/shell";
+import { nodeConstants } from "../../../kubernetes/live/shell";
 import type { GivenUpNodeInputs } from "./resource";
 
 const key = "node.kubernetes.io/out-of-service";
 
-const scriptOf = (file: string) => `${ENVIRONMENT}${ADMINISTRATION}${shellFile(__dirname, file)}`;
-const LOOK = scriptOf("look.sh");
-const TAINT = scriptOf("taint.sh");
-const UNTAINT = scriptOf("untaint.sh");
+const script = shellScripts(__dirname, "kind.sh", nodeConstants);
+const LOOK = script("look_at_node");
+const TAINT = script("taint_node");
+const UNTAINT = script("untaint_node");
 
 async function run(session: Session, { members, node }: GivenUpNodeInputs, text: string) {
   const through = await sponsor(session, members);

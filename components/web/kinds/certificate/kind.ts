@@ -1,21 +1,22 @@
 import { firstThenOthers } from "../../../../provider/first-then-others";
 import type { Kind, Session } from "../../../../provider/kind";
-import { shellFile } from "../../../../provider/shell-file";
+import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silent-error";
-import { ADMINISTRATION } from "../../../kubernetes/live/leaving";
 import { sponsor } from "../../../kubernetes/live/members";
-import { ENVIRONMENT } from "../../../kubernetes/live/shell";
+import { nodeConstants } from "../../../kubernetes/live/shell";
 import { certificateLabel, certificateList, certifierFolder } from "../../live/certificates";
 import { observeCertificate } from "./observe";
 import type { CertificateInputs } from "./resource";
 
-const scriptOf = (file: string, constants: Readonly<Record<string, string>> = {}) =>
-  `${ENVIRONMENT}${ADMINISTRATION}${shellFile(__dirname, file, constants)}`;
-
-/** The same for all certificates, so that it runs once. */
-const LIST = scriptOf("list.sh", { LABEL: certificateLabel, LIST: certificateList });
-const GET = scriptOf("get.sh", { FOLDER: certifierFolder });
-const REMOVE = scriptOf("remove.sh");
+const script = shellScripts(__dirname, "kind.sh", {
+  ...nodeConstants,
+  LABEL: certificateLabel,
+  LIST: certificateList,
+  FOLDER: certifierFolder,
+});
+const LIST = script("list_certificates");
+const GET = script("get_certificate");
+const REMOVE = script("remove_certificate");
 
 /** Those of other pages may come first, and each takes some ten seconds. */
 const patienceSeconds = 900;

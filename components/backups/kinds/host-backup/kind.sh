@@ -1,0 +1,62 @@
+. ../../../../provider/systemd.sh
+. ../../../../provider/waiting.sh
+. ../../live/borg.sh
+
+read_backup() {
+  use_borg
+  if [ -f "$PASSPHRASE_FILE" ]; then
+    sha256sum <"$PASSPHRASE_FILE" | cut -c1-64 | factf hash
+    rights 0600 "$PASSPHRASE_FILE" | factf rights
+  fi
+  if [ -f "$HOME/repository" ]; then
+    factf repository <"$HOME/repository"
+    if [ -f "$HOME/done" ]; then fact newest "$(stat -c %Y "$HOME/done")"; fi
+    if [ -f "$STATE_NOTE" ]; then factf state <"$STATE_NOTE"; fi
+    fact since "$(stat -c %Y "$HOME/repository")"
+    fact now "$(date +%s)"
+    if systemctl -q is-failed "$BACKUP_UNIT"; then
+      fact failed "$(last_words "$BACKUP_UNIT")"
+      attempt=$(systemctl show -P InvocationID "$BACKUP_UNIT")
+      if journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$attempt" | grep -q 'is newer than repository'; then fact older yes; fi
+    fi
+  fi
+}
+
+# A shared filesystem that does not answer has lost nothing.
+look_for_repository() {
+  within 5 test -f "$folder/config"
+  if [ $? = 1 ]; then fact gone yes; fi
+}
+
+apply_backup() {
+  use_borg
+  set -eu
+  mkdir -p "$HOME"
+  chmod 0700 "$HOME"
+  rm -f "$HOME/repository"
+  if [ -f "$PASSPHRASE_FILE" ] && ! printf '%s' "$passphrase" | cmp -s - "$PASSPHRASE_FILE"; then
+    # Borg asks for the old one and twice for the new one, if its environment has none. This fails if somebody has only
+    # edited the file: the repository then has the declared passphrase already.
+    { cat "$PASSPHRASE_FILE"; printf '\n%s\n%s\n' "$passphrase" "$passphrase"; } |
+      BORG_DISPLAY_PASSPHRASE=no env -u BORG_PASSCOMMAND setsid -w borg key change-passphrase "$repository" >/dev/null 2>&1 || :
+  fi
+  printf '%s' "$passphrase" | put 0600 "$PASSPHRASE_FILE"
+  if ! said=$(borg init --encryption repokey-blake2 --make-parent-dirs "$repository" 2>&1); then
+    case $said in
+      *"already exists"*) ;;
+      *"Permission denied"*)
+        printf '%s\n%s\n' "the server refuses this host's key; add it to the authorized_keys there:" "$(ssh-keygen -y -f "$SSH_KEY")" >&2
+        exit 1 ;;
+      *) printf '%s\n' "$said" >&2; exit 1 ;;
+    esac
+  fi
+  if ! said=$(borg list --last 1 "$repository" 2>&1 >/dev/null); then
+    case $said in
+      *"is incorrect"*) echo "$repository was encrypted with another passphrase; set backupPassphrase to that one" >&2 ;;
+      *"is newer than repository"*) printf '%s\n' "$OLDER" >&2 ;;
+      *) printf '%s\n' "$said" >&2 ;;
+    esac
+    exit 1
+  fi
+  printf '%s' "$repository" | put 0600 "$HOME/repository"
+}

@@ -1,2 +1,0 @@
-within 5 test -f "$folder/config"
-if [ $? = 1 ]; then fact gone yes; fi

@@ -1,2 +1,0 @@
-areas | factf areas
-units | factf units

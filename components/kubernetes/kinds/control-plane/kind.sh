@@ -1,0 +1,203 @@
+. ../../live/membership.sh
+. ../../live/node-read.sh
+. ../../live/static-pods.sh
+
+read_control_plane() {
+  read_node
+  servers_answer() {
+    ready=$(ask /readyz || :) members=$(ask_etcd "$local_etcd/v3/cluster/member/list" '{}' || :)
+    case $ready in ok*) [ -n "$members" ] ;; *) return 1 ;; esac
+  }
+  await "$left" "the servers" servers_answer 2>/dev/null || [ -z "$digest" ] || [ -n "$ended" ] || look_for_ended
+  fact ended "$ended"
+  # What its files have room for, it can still write.
+  if [ -n "$digest" ] && etcd_full; then fact ending "the disk of /var/lib/etcd is full, and etcd will soon end"; fi
+  fact ready "$ready"
+  fact etcd "$members"
+  fact manifests "$(unlike_copies "$etc/manifests" "$own/manifests" $MANIFESTS)"
+  [ ! -e "$own/reconfiguring" ] && [ -f "$own/kubeadm.yaml" ] && factf configuration <"$own/kubeadm.yaml"
+  # From the live manifest: an upgrade that was killed has changed it before its copy.
+  fact server_version "$(sed -n 's/.*image: .*:\(v.*\)/\1/p' "$etc/manifests/kube-apiserver.yaml" 2>/dev/null || :)"
+  fact authorities "$(cd "$etc/pki" 2>/dev/null && sha256sum $AUTHORITY_FILES 2>/dev/null || :)"
+  {
+    for f in $SERVER_CERTIFICATES; do
+      case $f in *.conf) certificate $f "$etc/$f" ;; *) certificate $f "$etc/pki/$f" ;; esac
+    done
+    [ ! -e "$etc/super-admin.conf" ] || certificate super-admin.conf "$etc/super-admin.conf"
+  } | factf servers
+  [ ! -e "$own/renewing" ] || fact renewing yes
+}
+
+# Reads the lines of `receive_files`. Fact `misled`: a server has started since one of the files was changed, and most
+# files are read only then. As after a renewal, the file `renewing` stays until all have started again.
+receive_authorities() {
+  on_node
+  scratch
+  latest=0
+  for id in $(running "($(echo $STATIC_PODS | tr ' ' '|'))"); do
+    start=$(date +%s -d "$(cri inspect --output go-template --template '{{ .status.startedAt }}' "$id")")
+    [ "$start" -le "$latest" ] || latest=$start
+  done
+  while read -r mode path data && [ -n "$mode" ]; do
+    printf '%s' "$data" | base64 -d >"$tmp/right"
+    if cmp -s "$tmp/right" "$path"; then continue; fi
+    if [ -e "$path" ] && [ "$(stat -c %Z "$path")" -le "$latest" ]; then
+      touch "$own/renewing"
+      fact misled yes
+    fi
+    put "$mode" "$path" <"$tmp/right"
+  done
+}
+
+# kubeadm keeps an existing kubeconfig even if it points to another server, so the file has to be out of the way.
+remake_kubeconfigs() {
+  on_node
+  receive_files
+  own_server
+  for name in $names; do
+    progress "recreating $name"
+    make_anew "$etc/$name" kubeadm_step init phase kubeconfig "${name%.conf}" --config $ORDER_FILE
+    case $name in admin.conf) ;; *) restart_pod "kube-${name%.conf}" ;; esac
+  done
+  rm -f $ORDER_FILE
+}
+
+# Leaves out etcd's manifest: it lists the members at the time it was made, which no configuration has. The file
+# `reconfiguring` stays until all is done, so that the next preview shows a run that was killed in between.
+reconfigure_servers() {
+  on_node
+  touch "$own/reconfiguring"
+  receive_files
+  make_anew "$etc/pki/apiserver.crt $etc/pki/apiserver.key" kubeadm_step init phase certs apiserver --config "$own/kubeadm.yaml"
+  kubeadm_step init phase control-plane all --config "$own/kubeadm.yaml"
+  cp "$etc"/manifests/kube-*.yaml "$own/manifests/"
+  kubeadm_step init phase upload-config all --config "$own/kubeadm.yaml"
+  kubeadm_step upgrade node phase kubelet-config
+  keep_kubelet
+  systemctl restart kubelet.service
+}
+
+end_reconfiguring() {
+  on_node
+  rm -f "$own/reconfiguring"
+}
+
+# Moves the files in from outside the directory: the kubelet must never see half a manifest, or two of them. A manifest
+# that has lost its copy counts as it is, as on a node that has lost its whole record.
+restore_manifests() {
+  on_node
+  # shellcheck disable=SC2174 # Its parent exists.
+  mkdir -p -m 700 "$etc/manifests"
+  for name in $MANIFESTS; do
+    copy=$own/manifests/$name live=$etc/manifests/$name
+    if [ ! -f "$copy" ] && [ -f "$live" ]; then put 600 "$copy" <"$live"; fi
+    if cmp -s "$copy" "$live"; then continue; fi
+    progress "restoring $name"
+    cp "$copy" "$etc/.croft-$name"
+    chmod 600 "$etc/.croft-$name"
+    aside "$live"
+    mv -fT "$etc/.croft-$name" "$live"
+  done
+}
+
+# kubeadm's procedure for expired certificates: renews all of them with the authorities on this host, then restarts
+# every static pod, since not all of them reload the files. Nothing here asks the API, so a cluster that was off until
+# its certificates expired recovers as well. The file `renewing` stays until the last pod uses the new ones, so that the
+# next preview shows a run that was killed in between.
+#
+# See kubernetes.io, "Certificate Management with kubeadm", sections "Manual certificate renewal" and "Kubelet client
+# certificate rotation fails"
+renew_certificates() {
+  on_node
+  receive_files
+  touch "$own/renewing"
+  step() { kubeadm_step "$@" --config $ORDER_FILE; }
+  progress "renewing certificates"
+  # kubeadm keeps what is there: a file without a certificate in it, over which it then fails, and one of somebody else's. Where
+  # a container was started without its file, containerd has made a folder of that name.
+  for f in $useless; do
+    for path in "$etc/$f" "$etc/pki/$f"; do
+      aside "$path"
+      rm -f "$path"
+    done
+  done
+  # Only what is there is renewed, and half a pair is worse than none.
+  missing=
+  for f in $SERVER_CERTIFICATES; do
+    case $f in
+      *.conf) [ -s "$etc/$f" ] || step init phase kubeconfig "${f%.conf}" ;;
+      *)
+        [ -s "$etc/pki/$f" ] && [ -s "$etc/pki/${f%.crt}.key" ] && continue
+        rm -f "$etc/pki/$f" "$etc/pki/${f%.crt}.key"
+        missing=yes
+        ;;
+    esac
+  done
+  [ -z "$missing" ] || step init phase certs all
+  step certs renew all
+  if [ "$kubelet" = yes ]; then
+    progress "renewing the kubelet's certificate"
+    make_anew "$etc/kubelet.conf" step init phase kubeconfig kubelet
+    rm -f $KUBELET_CERTIFICATE
+    systemctl restart kubelet.service
+    await 60 "the kubelet to use its new certificate" test -s $KUBELET_CERTIFICATE
+    # With the first certificate inside it the file would be worth nothing a year from now.
+    step init phase kubelet-finalize enable-client-cert-rotation
+  fi
+  own_server
+  for pod in $STATIC_PODS; do restart_pod "$pod"; done
+  rm -f $ORDER_FILE "$own/renewing"
+}
+
+# Fact `given_up`: the error with which etcd exited, if it exited because of its data. An etcd that was stopped by a
+# boot, a person or a full disk, or that waits for its peers, gives none.
+#
+# See etcd, server/etcdserver: "the member has been permanently removed", and raft's "tocommit is out of range"
+read_given_up() {
+  on_node
+  if [ -z "$(running etcd)" ] && ! etcd_full; then
+    id=$(cri ps --all --quiet --latest --name '^etcd$')
+    [ -z "$id" ] || cri logs --tail 60 "$id" 2>&1 |
+      grep -oE 'permanently removed from the cluster|raft log corrupted, truncated, or lost|crc mismatch|"level":"(panic|fatal)".*' |
+      head -n 1 | cut -c1-200 | factf given_up
+  fi
+}
+
+forget_member() {
+  on_node
+  administer
+  drop_member
+  new_token
+}
+
+# Moves the data away instead of deleting them, in case somebody needs them. Only the latest are kept.
+rejoin_etcd() {
+  on_node
+  receive_files
+  rm -f "$etc/manifests/etcd.yaml"
+  stopped_etcd() { [ -z "$(running etcd)" ]; }
+  await 60 "etcd to stop" stopped_etcd
+  # A kubelet that remembers how often etcd has ended, or that waits for an API server which waits for etcd, would not start
+  # the new one for minutes. An API server that is started without etcd refuses to be asked.
+  servers=$(running kube-apiserver)
+  [ -z "$servers" ] || cri stop --timeout 5 $servers >/dev/null
+  systemctl restart kubelet.service
+  if [ -d /var/lib/etcd/member ]; then
+    rm -rf /var/lib/etcd.given-up
+    mkdir -m 700 /var/lib/etcd.given-up
+    mv /var/lib/etcd/member /var/lib/etcd.given-up/
+  fi
+  # Once there is a manifest kubeadm only waits for the member's vote, and not for long.
+  kubeadm_step join phase etcd-join --config $JOIN_FILE || [ -f "$etc/manifests/etcd.yaml" ]
+  rm -f $JOIN_FILES
+  cp "$etc/manifests/etcd.yaml" "$own/manifests/"
+  # The API server has ended all the while.
+  systemctl restart kubelet.service
+}
+
+# etcd refuses this until the learner has caught up, and is asked again.
+promote_learner() {
+  on_node
+  administer
+  ask_etcd "$local_etcd/v3/cluster/member/promote" "{\"ID\":\"$id\"}" >/dev/null || :
+}

@@ -1,0 +1,135 @@
+. ../../../../provider/systemd.sh
+. ../../live/static-pods.sh
+
+use_store() {
+  export PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+  limit='' root=/var/lib/containerd pinned=io.cri-containerd.pinned=pinned
+}
+
+# `store ARGUMENTS`: `ctr images` in the kubelet's namespace. Callers that cannot wait set `$limit`.
+store() { ctr --connect-timeout 5s $limit --namespace k8s.io images "$@"; }
+
+# containerd's complaint about its database, since it was last started. It then answers nothing, though systemd may call
+# it running.
+damage() {
+  life=$(systemctl show -p InvocationID --value containerd.service)
+  journalctl -q --no-pager -o cat "_SYSTEMD_INVOCATION_ID=$life" | grep -m 1 -E \
+    -e '(invalid database|version mismatch|checksum error|file size too small).*metadata\.v1\.bolt' \
+    -e '^panic: (freepages|page |assertion failed)' | cut -c1-300
+}
+
+# Turns the list of `store` into lines "REFERENCE SHA256 pinned" (or "loose").
+remembered() {
+  awk -v pinned="$pinned" 'NR > 1 { sub(/^sha256:/, "", $3); print $1, $3, ($NF ~ pinned ? "pinned" : "loose") }'
+}
+
+# Drops lines whose content is missing on disk, which containerd notices only when it starts again.
+#
+# See containerd docs/namespaces.md, docs/content-flow.md
+kept() {
+  [ -e "$root/io.containerd.metadata.v1.bolt/meta.db" ] || return 0
+  [ -d "$root/io.containerd.snapshotter.v1.overlayfs/snapshots" ] || return 0
+  while read -r reference digest kept; do
+    if [ -e "$root/io.containerd.content.v1.content/blobs/sha256/$digest" ]; then echo "$reference $digest $kept"; fi
+  done
+}
+
+# Fact `store`: containerd has a folder; `answers`: it answers. If not, `damage` and `said` tell why. Stdout: "REFERENCE
+# SHA256 pinned" (or "loose") per image.
+read_images() {
+  use_store
+  [ -d "$root" ] || exit 0
+  fact store yes
+  limit="--timeout 15s"
+  if ! list=$(store ls 2>/dev/null); then
+    # The row of its service shows one that was stopped.
+    if [ "$(systemctl is-active containerd.service)" != inactive ]; then
+      fact damage "$(damage)"
+      fact said "$(last_words containerd.service)"
+    fi
+    exit 0
+  fi
+  fact answers yes
+  printf '%s\n' "$list" | remembered | kept
+}
+
+# Whether containerd's database is damaged, or lists an image of $wanted whose content is gone: its folder was emptied,
+# while it ran or before it started.
+lost() {
+  list=$(store ls 2>/dev/null) || { [ -n "$(damage)" ]; return; }
+  known=$(printf '%s\n' "$list" | remembered | grep -F -e "$wanted" || :)
+  [ -n "$known" ] && [ "$(printf '%s\n' "$known" | kept)" != "$known" ]
+}
+
+# Prints processes of containers unknown to containerd; they would hold the ports of new ones.
+strays() {
+  files=$(find /sys/fs/cgroup -path '*/kubepods*' -name cgroup.procs)
+  # After the look at what runs: a container is on this list before its first process is there.
+  known=$(ctr --namespace k8s.io containers ls --quiet)
+  printf '%s\n' "$files" | grep -E '[0-9a-f]{64}(\.scope)?/cgroup.procs$' | grep -Fv -e "${known:-none}" |
+    xargs -r cat 2>/dev/null || :
+}
+
+# containerd does not pull again what it still lists, so its metadata are deleted and all containers end.
+start_anew() {
+  progress "containerd has lost its data: restarting all containers of this host"
+  own_server
+  come_back=$(state etcd)
+  # Not whether it runs: without containerd it may just have ended.
+  if systemctl -q is-enabled kubelet.service 2>/dev/null; then kubelet=yes; fi
+  systemctl stop kubelet.service
+  if lost; then
+    remove_pods
+    systemctl stop containerd.service
+    mv -f "$root/io.containerd.metadata.v1.bolt/meta.db" "$root/meta.db.old" 2>/dev/null || :
+    rm -rf "$root"/io.containerd.*
+    systemctl start containerd.service
+  fi
+  strays | xargs -r kill -KILL 2>/dev/null || :
+}
+
+# Once the images are there: starts the kubelet, which starts the static pods without their back-off. Waits
+# until they serve, or only run if etcd did not serve before.
+resume() {
+  systemctl start kubelet.service
+  for manifest in "$etc/manifests"/*.yaml; do
+    if [ -e "$manifest" ]; then
+      name=${manifest##*/}
+      await_pod "${name%.yaml}" $come_back
+    fi
+  done
+}
+
+# `$wanted` has lines "REFERENCE SHA256". Images are pulled by digest and never by tag, so a digest that the registry
+# does not have is an error. If all containers of the host must restart for it, this only prints the fact `lost`, unless
+# `$anew` is "yes".
+#
+# See kubernetes.io, "Garbage collection"; containerd internal/cri/labels
+pull_images() {
+  use_store
+  on_node
+  kubelet=no
+  if [ "$anew" = yes ]; then start_anew
+  elif lost || [ -n "$(strays)" ]; then
+    fact lost yes
+    exit 0
+  fi
+  printf '%s\n' "$wanted" | while read -r reference digest; do
+    by_digest=${reference%:*}@sha256:$digest
+    if ! store ls "name==$reference" | grep -q "sha256:$digest"; then
+      progress "pulling $reference"
+      store pull --hosts-dir /etc/containerd/certs.d "$by_digest" >/dev/null
+      store tag --force "$by_digest" "$reference" >/dev/null
+    fi
+    store label "$reference" $pinned >/dev/null
+  done
+  [ "$kubelet" = no ] || resume
+}
+
+# Lets garbage collection remove `$references` again; missing ones are ignored.
+unpin_images() {
+  use_store
+  for reference in $references; do
+    store label "$reference" io.cri-containerd.pinned= >/dev/null 2>&1 || true
+  done
+}

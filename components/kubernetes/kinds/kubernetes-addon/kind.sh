@@ -1,0 +1,41 @@
+. ../../live/node.sh
+
+# A comparison makes many requests, and an API without etcd lets each of them hang: `bounded` limits all of them
+# together.
+compare_addon() {
+  on_node
+  administer
+  [ -n "$(member)" ] || exit $NO_MEMBER
+  scratch
+  code=0
+  printf '%s' "$objects" | bounded diff $APPLY_FLAGS 2>"$tmp/why" || code=$?
+  case $code in
+    0) exit 0 ;;
+    1) live=$(printf '%s' "$objects" | bounded get --ignore-not-found -o json -f -) && fact live "$live" && exit 0 ;;
+    124) echo "its API did not answer within 15 seconds" >&2 ;;
+  esac
+  cat "$tmp/why" >&2
+  exit 2
+}
+
+# In a namespace that is being deleted nothing can be created, and what is there goes with it.
+apply_addon() {
+  on_node
+  administer
+  scratch
+  cat >"$tmp/objects"
+  kubectl get namespaces --field-selector status.phase=Terminating -o name | while read -r name; do
+    grep -q "^  namespace: ${name#*/}$" "$tmp/objects" || continue
+    progress "waiting for $name to be gone"
+    kubectl wait --for=delete "$name" --timeout=120s >/dev/null </dev/null
+  done
+  kubectl apply $APPLY_FLAGS <"$tmp/objects" >/dev/null
+}
+
+remove_addon() {
+  on_node
+  administer
+  scratch
+  cat >"$tmp/objects"
+  kubectl delete --ignore-not-found --wait=false -f "$tmp/objects" >/dev/null
+}

@@ -1,0 +1,29 @@
+# The containers of a host, as its runtime knows them.
+
+# The line of a log that says why its program has ended: the last one about an error, or else the last one. The lines of
+# a stack trace, which follow it, do not count.
+telling() {
+  awk '/^[[:space:]]|^goroutine |[[:alnum:]][(].*[)]$/ { next }
+    tolower($0) ~ /fatal|panic|error|fail/ { telling = $0 }
+    { last = $0 }
+    END { print (telling == "" ? last : telling) }' | cut -c1-400
+}
+
+# `cri ARGUMENTS`: asks containerd.
+cri() { crictl --config /dev/null --runtime-endpoint unix:///run/containerd/containerd.sock "$@"; }
+
+# `running NAME`: prints the IDs of the running containers of that name.
+running() { cri ps --quiet --name "^$1$"; }
+
+# `words_of NAME`: the telling line of the latest one's log.
+words_of() {
+  latest=$(cri ps --all --quiet --latest --name "^$1$" || :)
+  [ -z "$latest" ] || cri logs --tail 60 "$latest" 2>&1 | telling
+}
+
+# Removes all pods, by force.
+remove_pods() {
+  for pod in $(cri pods -q 2>/dev/null); do
+    cri rmp -f "$pod" >/dev/null 2>&1 || true
+  done
+}

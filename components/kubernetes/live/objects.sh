@@ -1,0 +1,168 @@
+# Objects of the cluster, through the API of a control plane.
+
+. ./containers.sh
+. ./node.sh
+
+look_at_node() {
+  on_node
+  administer
+  scratch
+  kubectl get node "$node" -o json 2>"$tmp/why" && exit 0
+  grep -q NotFound "$tmp/why" && exit 0
+  cat "$tmp/why" >&2
+  exit 1
+}
+
+# Arguments come one per line: no label or taint contains a newline.
+settle_node() {
+  on_node
+  administer
+  each() { set --; while IFS= read -r line; do [ -z "$line" ] || set -- "$@" "$line"; done; [ $# = 0 ] || "$verb" "$@"; }
+  label() { kubectl label node "$node" --overwrite "$@" >/dev/null; }
+  taint() { kubectl taint node "$node" --overwrite "$@" >/dev/null; }
+  verb=label
+  each <<END
+$labels
+END
+  verb=taint
+  each <<END
+$taints
+END
+  [ "$uncordon" = no ] || kubectl uncordon "$node" >/dev/null
+}
+
+# One look at all pods. No facts if the API does not answer. Pods that are being deleted do not count.
+# - `outlived`: pods that are older than their service account, one "NAMESPACE/ACCOUNT POD" per line.
+# - `storage`: "default CLASS PROVISIONER" for each default StorageClass, and "waiting NAMESPACE/CLAIM CLASS" for each
+#   claim without a volume.
+# - `unready`: pods that should run and do not, "NAMESPACE/POD" per line. A young pod is given a minute, and so is one
+#   that starts again, unless it has ended several times in a row. A pod whose containers are all ready has lost its
+#   node, which shows itself.
+# - For the first of these, `pod:NAMESPACE/POD` is the object, and `said:NAMESPACE/POD` its latest event, or the last
+#   words of the cluster's own. Those of other pods may hold anything, also secrets.
+#
+# The API's timestamps sort as text.
+look_at_pods() {
+  on_node
+  administer
+  [ -n "$(member)" ] || exit 0
+  ready='{.status.conditions[?(@.type=="ContainersReady")]'
+  default='{.metadata.annotations.storageclass\.kubernetes\.io/is-default-class}'
+  list=$(bounded get pods,serviceaccounts,storageclasses,persistentvolumeclaims -A -o "jsonpath={range .items[*]}{.kind}|{.metadata.namespace}/{.metadata.name}|{.metadata.creationTimestamp}|{.spec.serviceAccountName}|{.metadata.deletionTimestamp}|{.status.phase}|$ready.status}|$ready.lastTransitionTime}|{.status.containerStatuses[*].state.waiting.message}|{.spec.storageClassName}{.provisioner}|$default{'\n'}{end}") || exit 0
+  printf '%s\n' "$list" | awk -F '|' '
+    $1 == "ServiceAccount" { made[$2] = $3 }
+    $1 == "Pod" && $4 != "" && $5 == "" { split($2, name, "/"); account[$2] = name[1] "/" $4; started[$2] = $3 }
+    END { for (pod in account) if (account[pod] in made && started[pod] < made[account[pod]]) { split(pod, name, "/"); print account[pod], name[2] } }' |
+    sort | factf outlived
+  printf '%s\n' "$list" | awk -F '|' '
+    $1 == "StorageClass" && $11 == "true" { print "default", substr($2, 2), $10 }
+    $1 == "PersistentVolumeClaim" && $6 == "Pending" { print "waiting", $2, $10 }' | factf storage
+  unready=$(printf '%s\n' "$list" | awk -F '|' -v recently="$(date -u -d '-1 min' +%FT%TZ)" '
+    $1 == "Pod" && $5 == "" && ($6 == "Pending" || $6 == "Running") && $7 != "True" &&
+      (($8 == "" ? $3 : $8) < recently || $9 ~ /back-off ([4-9][0-9]s|[0-9]+m)/) { print $2 }' | sort)
+  fact unready "$unready"
+  printf '%s\n' "$unready" | head -n $DESCRIBED | while IFS=/ read -r namespace pod; do
+    [ -n "$pod" ] || continue
+    bounded -n "$namespace" get pod "$pod" -o json | factf "pod:$namespace/$pod"
+    said=
+    case $namespace in kube-*) said=$(bounded -n "$namespace" logs --previous --tail 30 "$pod" | grep -v '^unable to retrieve' | telling) ;; esac
+    [ -n "$said" ] || said=$(bounded -n "$namespace" get events --field-selector "involvedObject.name=$pod,type=Warning" \
+      -o 'jsonpath={range .items[*]}{.lastTimestamp} {.message}{"\n"}{end}' | grep -v 'Back-off restarting' | sort | tail -n 1 | cut -d' ' -f2-)
+    fact "said:$namespace/$pod" "$said"
+  done 2>/dev/null
+}
+
+# Recreates pods, one "NAMESPACE POD WORKLOAD" per line. One after another, since a cluster has no more DNS pods than it
+# needs. If one does not come back, other resources report it.
+restart_outlived() {
+  on_node
+  administer
+  printf '%s\n' "$pods" | while read -r namespace pod workload; do
+    progress "restarting $pod, which is older than its service account"
+    kubectl -n "$namespace" delete pod "$pod" --ignore-not-found --wait=false >/dev/null </dev/null
+    kubectl -n "$namespace" wait --for=delete "pod/$pod" --timeout=60s >/dev/null 2>&1 </dev/null || :
+    kubectl -n "$namespace" rollout status "$workload" --timeout=60s >/dev/null 2>&1 </dev/null || :
+  done
+}
+
+look_at_addons() {
+  on_node
+  administer
+  [ -n "$(member)" ] || exit 0
+  scratch
+  if found=$(bounded -n kube-system get --ignore-not-found -o json $ADDON_OBJECTS 2>"$tmp/why"); then
+    fact found "$found"
+  elif grep -q Forbidden "$tmp/why"; then
+    # A server that is coming up forbids everything to everybody.
+    case $(ask /readyz) in ok*) fact forbidden yes ;; esac
+  fi
+}
+
+make_addons() {
+  on_node
+  receive_files
+  printf '%s\n' "$faulty" | while IFS= read -r phase; do
+    progress "recreating the objects of kubeadm phase $phase"
+    kubeadm_step init phase $phase --config $ORDER_FILE </dev/null
+  done
+  rm -f $ORDER_FILE
+}
+
+# Replaces objects. An object is deleted and created again only if the API says that a field cannot be changed. A
+# deletion ends the object's pods, so no other refusal justifies one. Objects come one per line, "NAME JSON".
+replace_objects() {
+  on_node
+  administer
+  scratch
+  while read -r name object; do
+    progress "restoring $name"
+    printf '%s\n' "$object" >"$tmp/object"
+    kubectl replace -f "$tmp/object" >/dev/null 2>"$tmp/why" && continue
+    grep -qE 'immutable|cannot change roleRef|may not change' "$tmp/why" || { cat "$tmp/why" >&2; exit 1; }
+    kubectl replace --force -f "$tmp/object" >/dev/null
+  done
+}
+
+drop_corefile() {
+  on_node
+  administer
+  kubectl -n kube-system delete --ignore-not-found $COREFILE_MAP
+}
+
+keep_objects() {
+  on_node
+  administer
+  kubectl apply --server-side --force-conflicts --field-manager=croft -f - >/dev/null
+}
+
+# Acts as `system:masters`, which the API obeys without any role binding. kubeadm signs the certificate with the host's
+# own authority: the file that `kubeadm init` creates for this is on one control plane only, which may be gone.
+bind_administrators() {
+  on_node
+  administer
+  receive_files
+  scratch
+  umask 077
+  progress "restoring the administrators' rights"
+  kubeadm kubeconfig user --config $ORDER_FILE --client-name croft-rescue --org system:masters --validity-period 1h >"$tmp/rescue" 2>"$tmp/why" ||
+    { cat "$tmp/why" >&2; exit 1; }
+  rm -f $ORDER_FILE
+  export KUBECONFIG=$tmp/rescue
+  printf '%s' "$role" | kubectl apply --server-side --force-conflicts --field-manager=croft -f - >/dev/null
+  kubectl delete clusterrolebinding $ADMINISTRATORS --ignore-not-found >/dev/null
+  kubectl create clusterrolebinding $ADMINISTRATORS --clusterrole=cluster-admin --group=$ADMINISTRATORS >/dev/null
+}
+
+look_at_resolver() {
+  on_node
+  administer
+  case $(bounded -n kube-system get configmap kubelet-config -o yaml) in *"$RESOLVER_LINE"*) fact named yes ;; esac
+}
+
+# Without the version, since several workers may join at once.
+forget_resolver() {
+  on_node
+  administer
+  kubectl -n kube-system get configmap kubelet-config -o yaml |
+    sed -e '/^ *resolvConf: /d' -e '/^  resourceVersion: /d' | kubectl replace -f - >/dev/null
+}

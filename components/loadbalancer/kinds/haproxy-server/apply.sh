@@ -1,2 +1,0 @@
-locked
-printf '    server %s %s\n' "$server" "$target" | change "$parts/servers/$backend/$server" "$mode"

@@ -1,3 +1,0 @@
-drop_all
-put_all
-reload

@@ -1,0 +1,114 @@
+. ../../../../provider/waiting.sh
+. ../../../kubernetes/live/containers.sh
+
+# Which driver this host uses; the same test for all scripts. Not the kernel's beside an OSD: a host that runs out of
+# memory writes its cache back to the OSD, which needs memory for that.
+# See docs.ceph.com, "Mount CephFS using Kernel Driver" and "Mount CephFS using FUSE"
+choose_driver() {
+  if ls -d /var/lib/ceph/*-*-*-*-*/osd.* >/dev/null 2>&1; then
+    driver=fuse
+  elif grep -qw ceph /proc/filesystems || modprobe -q ceph 2>/dev/null; then
+    driver=kernel
+  else
+    driver=fuse
+  fi
+  fact driver "$driver"
+}
+
+# `here [rw|ro]`: whether it is in the table, mounted that way.
+here() {
+  within 4 findmnt --noheadings --output FSTYPE,OPTIONS --mountpoint "$mount" | tail -n 1 |
+    grep -qE "^(ceph|fuse\.ceph)[^ ]* +${1-}"
+}
+
+# A mount counts only if it answers and is writable. One whose daemon died stays in the mount table and hangs. One whose
+# client was evicted (blocklisted) still shows the filesystem but opens nothing.
+answers() { here rw && within 4 find "$mount" -mindepth 1 -maxdepth 1 -quit; }
+
+# IDs of containers, one per line, that hold a CephFS mount which the host itself no longer has. A pod keeps the mount
+# that was there when it started; only a restart of its container gives it another.
+lost_containers() {
+  grep -sE ' - (ceph|fuse\.ceph[^ ]*) ' /proc/1/mountinfo /proc/[0-9]*/mountinfo |
+    awk '{ split($1, at, "/") } at[3] == 1 { known[$3] = 1; next } !($3 in known) { print at[3] }' | sort -u |
+    while read -r pid; do
+      grep -soE 'kubepods.*[0-9a-f]{64}' "/proc/$pid/cgroup" | head -n 1 | tail -c 65
+    done | sort -u
+}
+
+read_mount() {
+  choose_driver
+  digest() { [ ! -f "$2" ] || fact "$2" "$(contents "$1" "$2" | sha256sum | cut -d" " -f1)"; }
+  digest 0644 "$conf"
+  digest 0600 "$keyring"
+  digest 0600 "$table"
+  digest 0644 "/etc/systemd/system/$unit"
+  fact enabled "$(systemctl is-enabled "$unit" 2>/dev/null)"
+  if answers; then fact mounted yes; fi
+  for id in $(lost_containers); do
+    cri inspect --output go-template --template "$POD_NAME" "$id" 2>/dev/null && echo
+  done | factf lost
+}
+
+# Files travel as variables; the unit's text is that of the driver found. A mount that answers is kept unless `fresh` is
+# "yes": pods that use it would not see the new one.
+apply_mount() {
+  choose_driver
+  set -e
+  umask 077
+  printf '%s' "$conf_text" | put 0644 "$conf"
+  printf '%s' "$keyring_text" | put 0600 "$keyring"
+  if [ "$driver" = kernel ]; then
+    printf '%s' "$table_text" | put 0600 "$table"
+    unit_text=$kernel_text
+  else
+    rm -f "$table"
+    unit_text=$fuse_text
+  fi
+  printf '%s' "$unit_text" | put 0644 "/etc/systemd/system/$unit"
+  umask 022
+  # Pods keep a mount that is only made writable. The kernel's driver wants the key again, which the table has.
+  if here ro; then
+    if [ "$driver" = kernel ]; then set -- --fstab "$table"; else set --; fi
+    within 10 mount --internal-only "$@" --options remount,rw "$mount" || true
+  fi
+  # What is unmounted is lost to the pods that have it, and servers that were silent take a while to hear a client again.
+  i=0
+  until answers || ! here || [ "$i" -ge 6 ]; do
+    i=$((i + 1))
+    progress "waiting for the mount to answer"
+    sleep 1
+  done
+  # One that hangs would hang this as well.
+  answers || within 10 umount --lazy --no-canonicalize "$mount" || true
+  mkdir -p "$mount"
+  systemctl daemon-reload
+  systemctl enable --quiet "$unit"
+  if [ "$fresh" = yes ] || ! answers || ! systemctl --quiet is-active "$unit"; then
+    progress "mounting"
+    systemctl restart "$unit"
+  fi
+  i=0
+  until answers; do
+    i=$((i + 1))
+    if [ "$i" -gt 60 ]; then
+      echo "not mounted after a minute:" >&2
+      systemctl status --no-pager --lines 20 "$unit" >&2 || true
+      exit 1
+    fi
+    sleep 1
+  done
+  for id in $(lost_containers); do
+    progress "restarting a container with a stale mount"
+    cri stop --timeout 30 "$id" >/dev/null || true
+  done
+}
+
+remove_mount() {
+  systemctl disable --now --quiet "$unit" 2>/dev/null
+  umount --lazy --no-canonicalize "$mount" 2>/dev/null
+  rm -f "/etc/systemd/system/$unit" "$conf" "$keyring" "$table"
+  systemctl daemon-reload
+  chattr -i "$mount" 2>/dev/null
+  rmdir "$mount" "$(dirname "$conf")" /etc/croft/ceph /etc/croft 2>/dev/null
+  true
+}

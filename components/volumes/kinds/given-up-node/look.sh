@@ -1,3 +1,0 @@
-[ -n "$(member)" ] || exit 1
-object=$(bounded get node "$node" --ignore-not-found -o json) || exit 1
-fact node "$object"

@@ -1,2 +1,0 @@
-progress "asking for a certificate"
-sh "$FOLDER/certificates.sh" "$place" "$hostname"

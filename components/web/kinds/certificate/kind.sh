@@ -1,0 +1,23 @@
+. ../../../kubernetes/live/node.sh
+
+# The same for all certificates, so that it runs once.
+list_certificates() {
+  on_node
+  administer
+  [ -n "$(member)" ] || exit 1
+  list=$(bounded get secrets --all-namespaces -l "$LABEL" -o "jsonpath=$LIST") || exit 1
+  fact list "$list"
+}
+
+get_certificate() {
+  on_node
+  administer
+  progress "asking for a certificate"
+  sh "$FOLDER/certificates.sh" "$place" "$hostname"
+}
+
+remove_certificate() {
+  on_node
+  administer
+  kubectl delete secret --namespace "${place%/*}" "${place#*/}" --ignore-not-found >/dev/null
+}

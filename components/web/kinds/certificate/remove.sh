@@ -1,1 +1,0 @@
-kubectl delete secret --namespace "${place%/*}" "${place#*/}" --ignore-not-found >/dev/null

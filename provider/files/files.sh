@@ -1,0 +1,54 @@
+# Reads the files at $paths (one per line) with one `stat` and one `sha256sum`, however many there are. $wanted has
+# lines of "HASH PATH". Content is sent back only if it differs, has at most 64 KiB, and $shown has its path.
+read_files() {
+  newline='
+'
+  set -f
+  IFS=$newline
+  set -- $paths
+  unset IFS
+  stat -c '%F|%U:%G|%u:%g|%a|%n' -- "$@" | factf stats
+  regular=
+  for path in "$@"; do
+    if [ -f "$path" ] && [ ! -L "$path" ]; then regular="$regular$path$newline"; fi
+  done
+  IFS=$newline
+  set -- $regular
+  unset IFS
+  if [ $# -gt 0 ]; then sums=$(sha256sum -- "$@"); else sums=; fi
+  printf '%s\n' "$sums" | factf sums
+  printf '%s\n' "$sums" | while IFS= read -r row; do
+    path=${row#*  }
+    case $newline$wanted$newline in *"$newline$row$newline"*) continue ;; esac
+    case $newline$shown$newline in *"$newline$path$newline"*) ;; *) continue ;; esac
+    if [ "$(stat -c %s -- "$path")" -le 65536 ]; then factf "content:$path" <"$path"; fi
+  done
+}
+
+# Writes stdin to $path.
+write_file() {
+  set -eu
+  dir=$(dirname -- "$path")
+  mkdir -p -- "$dir"
+  candidate "$path"
+  trap 'rm -f "$candidate"' EXIT
+  cat >"$candidate"
+  sum=$(sha256sum <"$candidate")
+  [ "${sum%% *}" = "$want" ] || { echo "the content arrived incomplete" >&2; exit 1; }
+  chown -- "$owner" "$candidate"
+  chmod -- "$mode" "$candidate"
+  if [ -n "$checker" ]; then
+    export candidate
+    if ! said=$(sh -c "$checker" 2>&1); then
+      printf 'the checker rejected the new %s: %s\n' "$path" "$said" >&2
+      exit 1
+    fi
+  fi
+  sync "$candidate"
+  replace "$path"
+  sync "$dir"
+}
+
+remove_file() {
+  rm -f -- "$path"
+}
