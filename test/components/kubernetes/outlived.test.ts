@@ -27,7 +27,7 @@ const listed = [
 
 const kubectl = `
 case "$*" in
-  "--server https://10.66.0.11:6443 get pods,serviceaccounts -A "*) cat $host/listed ;;
+  "--server https://10.66.0.11:6443 get pods,serviceaccounts,storageclasses,persistentvolumeclaims -A "*) cat $host/listed ;;
   *) echo "$*" | sed 's/^--server [^ ]* //' >>$host/asked ;;
 esac`;
 

@@ -120,10 +120,10 @@ test.each([
   expect(programStanding(found, "v1.36.2")).toBe(standing),
 );
 
-/** The step of each script, found in its own last lines and not in the functions it includes. */
+/** The step of each script, by what it calls. */
 const acts = (session: FakeSession) =>
   session.ran.map(({ host, script }) => {
-    const act = /kubeadm_step upgrade node|\ndrain_node$|use_programs kubelet|kubectl apply/.exec(
+    const act = /kubeadm_step upgrade node| drain_node\n|use_programs kubelet|kubectl apply/.exec(
       script.text,
     );
     return `${host}: ${act?.[0].trim()}`;
