@@ -2,7 +2,7 @@ import { differences, loud } from "./difference";
 import { topLevel } from "./grpc/detailed-diff";
 import type { DiffKind } from "./grpc/handlers";
 import type { Facet, Properties } from "./kind";
-import { sha256 } from "./sha256";
+import { sha256 } from "./text";
 
 type Facets = Readonly<Record<string, Facet>>;
 

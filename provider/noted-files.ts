@@ -1,4 +1,4 @@
-import { rows, wordAndRest } from "./rows";
+import { rows, wordAndRest } from "./text";
 
 /**
  * When the files of objects with their own resources (a mesh's peers, a balancer's servers) last changed, by path, in

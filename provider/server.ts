@@ -1,19 +1,19 @@
 import { AddressBook } from "./address-book";
 import { checkInputs, keepingNotes } from "./check";
 import { changedInputs, differences } from "./difference";
-import { checkStep, type PreviewCheck } from "./preview-check";
-import { containsUnknown } from "./grpc/sentinels";
+import { appliedDigest, DriftOrigins } from "./drift-origin";
 import type { DiffAnswer, OperationCall, ResourceHandlers } from "./grpc/handlers";
+import { containsUnknown } from "./grpc/sentinels";
+import { withoutOffline } from "./host-parts";
 import type { Live, Properties } from "./kind";
 import type { AnyKind } from "./kinds/registry";
-import { withoutOffline } from "./host-parts";
 import { OfflineHosts } from "./offline-hosts";
 import { Operations } from "./operations";
-import { appliedDigest, DriftOrigins } from "./drift-origin";
 import { keepingPart } from "./partial-state";
+import { checkStep, type PreviewCheck } from "./preview-check";
 import { refusalsOf, requireNone, type Step } from "./refusal";
 import { RenamedHosts } from "./renamed-hosts";
-import { SilentError } from "./silent-error";
+import { SilentError } from "./silence";
 import { OfflineError, SaidError } from "./ssh/errors";
 
 /** One resource reports which hosts are unreachable and fails the run. Others on these hosts would only repeat the error. */

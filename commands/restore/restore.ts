@@ -1,8 +1,8 @@
 import { type HostBackupPlan, planBackups } from "../../components/backups/plan";
 import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
-import { rows } from "../../provider/rows";
 import { shellFile } from "../../provider/shell-file";
+import { rows } from "../../provider/text";
 import { type Archive, archiveScript, archivesOf, chosen, PATIENCE_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";

@@ -5,7 +5,7 @@ import { AuthorizedKey } from "../../provider/kinds/authorized-key/resource";
 import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
 import { Service } from "../../provider/kinds/service/resource";
-import { sha256 } from "../../provider/sha256";
+import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
 import type { CephStorage } from "../storage/ceph-storage";

@@ -6,7 +6,7 @@ import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
 import { Packages } from "../../provider/kinds/packages/resource";
 import { Service } from "../../provider/kinds/service/resource";
-import { sha256 } from "../../provider/sha256";
+import { sha256 } from "../../provider/text";
 import { rules } from "../rules";
 import { renderFirewall } from "./firewall";
 import { Firewall } from "./kinds/firewall/resource";

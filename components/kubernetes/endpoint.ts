@@ -1,7 +1,6 @@
 import { apiPort } from "../../inventory/api-port";
 import { type Host, type Site, withRole } from "../../inventory/site";
-import { bracketed } from "../../provider/bracketed";
-import { sha256 } from "../../provider/sha256";
+import { sha256, bracketed } from "../../provider/text";
 
 /** The name that all kubelets and control planes use for the API. It is in /etc/hosts of every managed host. */
 export function apiName(site: Pick<Site, "name">): string {

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { Artifact } from "../../provider/kinds/artifact/resource";
 import { Files } from "../../provider/kinds/files/resource";
 import { Service } from "../../provider/kinds/service/resource";
-import { sha256 } from "../../provider/sha256";
+import { sha256 } from "../../provider/text";
 import type { HostPartArgs } from "../host/managed-host";
 import {
   imageDigests,

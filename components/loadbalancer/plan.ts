@@ -1,6 +1,6 @@
 import { apiPort } from "../../inventory/api-port";
 import { type Host, type Site, withRole } from "../../inventory/site";
-import { bracketed } from "../../provider/bracketed";
+import { bracketed } from "../../provider/text";
 import { nearest } from "../kubernetes/endpoint";
 import { gatewayHosts, objectsPort } from "../storage/objects";
 

@@ -1,10 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Site } from "../../inventory/site";
-import { MeshHandover } from "./kinds/mesh-handover/resource";
-import { MeshRoutes } from "./kinds/mesh-routes/resource";
-import type { TincFiles } from "./live/tinc-files";
 import type { ManagedHost } from "../host/managed-host";
 import type { CarrierMesh } from "./carrier";
+import { MeshHandover } from "./kinds/mesh-handover/resource";
+import { MeshRoutes } from "./kinds/mesh-routes/resource";
+import type { TincFiles } from "./live/tinc-facts";
 import { interfaceOf, type MeshPair, type MeshPlan, planMesh } from "./plan";
 import { TincMesh } from "./tinc-mesh";
 import { WireguardMesh } from "./wireguard-mesh";

@@ -1,5 +1,5 @@
 import { type Host, isNode, type RoamingPeer, type Site } from "../../inventory/site";
-import { bracketed } from "../../provider/bracketed";
+import { bracketed } from "../../provider/text";
 import { meshInterfaces } from "./live/names";
 import type { Carrier } from "./words";
 

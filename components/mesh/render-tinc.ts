@@ -1,5 +1,5 @@
-import type { TincFiles } from "./live/tinc-files";
 import { tincNode } from "./live/names";
+import type { TincFiles } from "./live/tinc-facts";
 import {
   interfaceOf,
   keepaliveSeconds,

@@ -1,11 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
+import type { ManagedHost } from "../host/managed-host";
+import { type CarrierMesh, type CarrierMeshArgs, peersOf } from "./carrier";
 import { TincNode } from "./kinds/tinc-node/resource";
 import { TincPeer } from "./kinds/tinc-peer/resource";
 import { tincNetwork } from "./live/names";
-import type { TincFiles } from "./live/tinc-files";
-import type { ManagedHost } from "../host/managed-host";
-import { type CarrierMesh, type CarrierMeshArgs, peersOf } from "./carrier";
+import type { TincFiles } from "./live/tinc-facts";
 import { interfaceOf, type MeshMember, type MeshPlan } from "./plan";
 import { renderTincNode, renderTincPeer, renderTincRoaming } from "./render-tinc";
 

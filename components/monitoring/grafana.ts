@@ -1,12 +1,11 @@
 import { scryptSync } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import type { Host } from "../../inventory/site";
-import { bracketed } from "../../provider/bracketed";
 import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
 import { Packages } from "../../provider/kinds/packages/resource";
 import { Service } from "../../provider/kinds/service/resource";
-import { sha256 } from "../../provider/sha256";
+import { sha256, bracketed } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import { PackageSource } from "./kinds/package-source/resource";
 import { ports } from "./plan";

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { Service } from "../../provider/kinds/service/resource";
-import { sha256 } from "../../provider/sha256";
+import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { KubernetesCluster } from "../kubernetes/kubernetes-cluster";
 import type { Mesh } from "../mesh/mesh";

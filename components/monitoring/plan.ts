@@ -1,6 +1,6 @@
 import { apiPort } from "../../inventory/api-port";
 import { type Host, isNode, type Power, type Site, withRole } from "../../inventory/site";
-import { bracketed } from "../../provider/bracketed";
+import { bracketed } from "../../provider/text";
 import type { ComponentFault } from "../refuse";
 import { planStorage } from "../storage/plan";
 import { planWeb } from "../web/plan";

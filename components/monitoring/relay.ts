@@ -1,5 +1,5 @@
 import type { Host } from "../../inventory/site";
-import { bracketed } from "../../provider/bracketed";
+import { bracketed } from "../../provider/text";
 import type { Program } from "./programs";
 
 /**

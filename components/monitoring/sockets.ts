@@ -1,6 +1,6 @@
 import type { Host, Site } from "../../inventory/site";
-import { bracketed } from "../../provider/bracketed";
 import { shellFile } from "../../provider/shell-file";
+import { bracketed } from "../../provider/text";
 import { isMeter, ports } from "./plan";
 import type { Program } from "./programs";
 

@@ -1,4 +1,4 @@
-import { bracketed } from "../../provider/bracketed";
+import { bracketed } from "../../provider/text";
 import { meshInterfaces } from "../mesh/live/names";
 import type { NfsPlan } from "./plan";
 

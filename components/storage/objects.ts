@@ -1,5 +1,5 @@
 import { type Host, type Site, withRole } from "../../inventory/site";
-import { bracketed } from "../../provider/bracketed";
+import { bracketed } from "../../provider/text";
 import { nearest } from "../kubernetes/endpoint";
 import { addressHolders } from "../loadbalancer/holders";
 

@@ -5,7 +5,7 @@ import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import { type Site, withRole } from "../../inventory/site";
 import { Service } from "../../provider/kinds/service/resource";
-import { sha256 } from "../../provider/sha256";
+import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import { Certificate } from "./kinds/certificate/resource";
 import type { WebPlan } from "./plan";

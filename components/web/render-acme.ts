@@ -1,7 +1,7 @@
-import type { Host } from "../../inventory/site";
 import { parseAddress } from "../../inventory/network";
-import { bracketed } from "../../provider/bracketed";
+import type { Host } from "../../inventory/site";
 import { quote, shellFile } from "../../provider/shell-file";
+import { bracketed } from "../../provider/text";
 import { certificateLabel, certificateList, certifierFolder as folder } from "./live/certificates";
 import type { WebPlan } from "./plan";
 import { traefik } from "./render";

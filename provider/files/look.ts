@@ -1,8 +1,7 @@
 import type { HostAccess } from "../access";
 import type { Reader } from "../kind";
-import { rows } from "../rows";
-import { sha256 } from "../sha256";
 import { shellScripts } from "../shell-file";
+import { sha256, rows } from "../text";
 
 const READ = shellScripts(__dirname, "files.sh")("read_files");
 

@@ -1,7 +1,7 @@
 import type { HostAccess } from "../access";
 import type { InputFault, Session } from "../kind";
-import { sha256 } from "../sha256";
 import { shellScripts } from "../shell-file";
+import { sha256 } from "../text";
 import type { FileFacets } from "./look";
 
 const script = shellScripts(__dirname, "files.sh");

@@ -1,5 +1,5 @@
 import type { HostAccess } from "../access";
-import { bracketed } from "../bracketed";
+import { bracketed } from "../text";
 import type { Ending } from "./exchange";
 
 /** What went wrong, and in which step of reaching a host. */

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { InitFailedError } from "../../provider/grpc/init-failed-error";
+import { appliedDigest } from "../../provider/drift-origin";
 import type { ProviderHandlers } from "../../provider/grpc/handlers";
+import { InitFailedError } from "../../provider/grpc/init-failed-error";
 import { UNKNOWN } from "../../provider/grpc/sentinels";
 import type { AnyKind } from "../../provider/kinds/registry";
-import { appliedDigest } from "../../provider/drift-origin";
 import { croftHandlers } from "../../provider/server";
-import { SilentError } from "../../provider/silent-error";
+import { SilentError } from "../../provider/silence";
 import { OfflineError } from "../../provider/ssh/errors";
 import { access, inputs, World } from "./support/world";
 

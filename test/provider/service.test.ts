@@ -12,7 +12,7 @@ import { kind, APPLY } from "../../provider/kinds/service/kind";
 import { liveService } from "../../provider/kinds/service/live";
 import { recordOf } from "../../provider/kinds/service/record";
 import type { ServiceInputs } from "../../provider/kinds/service/resource";
-import { sha256 } from "../../provider/sha256";
+import { sha256 } from "../../provider/text";
 import { StandInHost } from "../components/kubernetes/stand-in-host";
 import { scriptFrom } from "../support/scripts";
 import { access } from "./support/world";

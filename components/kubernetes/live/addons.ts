@@ -1,8 +1,8 @@
 import type { HostAccess } from "../../../provider/access";
-import { firstThenOthers } from "../../../provider/first-then-others";
 import type { Answer, Reader, Session } from "../../../provider/kind";
 import { poll } from "../../../provider/poll";
 import { shellScripts } from "../../../provider/shell-file";
+import { firstThenOthers } from "../../../provider/silence";
 import {
   corefileMap,
   dnsIn,

@@ -1,10 +1,9 @@
 import { stringify } from "yaml";
 import { apiPort } from "../../../inventory/api-port";
 import type { HostAccess } from "../../../provider/access";
-import { bracketed } from "../../../provider/bracketed";
 import type { Reader, Script, Session } from "../../../provider/kind";
-import { sha256 } from "../../../provider/sha256";
 import { shellScripts } from "../../../provider/shell-file";
+import { sha256, bracketed } from "../../../provider/text";
 import { type Authorities, fileLines, kubeadmFile, sentAuthorities } from "./files";
 import { foreignMember, type NodeInputs } from "./inputs";
 import { renderBootstrap } from "./kubeconfig-files";

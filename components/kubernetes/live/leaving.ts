@@ -1,8 +1,8 @@
 import type { HostAccess } from "../../../provider/access";
-import { bracketed } from "../../../provider/bracketed";
 import type { Reader, Session } from "../../../provider/kind";
 import { shellScripts } from "../../../provider/shell-file";
 import { OfflineError } from "../../../provider/ssh/errors";
+import { bracketed } from "../../../provider/text";
 import { backupSeconds, backupConstants } from "../../backups/live/places";
 import { departureFault, type EtcdMember, parseMembers } from "./etcd";
 import type { NodeInputs } from "./inputs";

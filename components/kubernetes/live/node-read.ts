@@ -1,6 +1,6 @@
 import type { Answer, Properties } from "../../../provider/kind";
-import { sha256 } from "../../../provider/sha256";
 import { shellScripts } from "../../../provider/shell-file";
+import { sha256 } from "../../../provider/text";
 import {
   certificateEnds,
   type CertificateEnd,

@@ -1,7 +1,7 @@
 import type { HostAccess } from "../../../provider/access";
 import type { Reader, Session } from "../../../provider/kind";
-import { rows, words } from "../../../provider/rows";
 import { shellScripts } from "../../../provider/shell-file";
+import { rows, words } from "../../../provider/text";
 import { sponsor } from "./members";
 import { factsOfPods } from "./pods";
 import { nodeConstants } from "./shell";

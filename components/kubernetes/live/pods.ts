@@ -1,8 +1,8 @@
 import type { HostAccess } from "../../../provider/access";
-import { firstThenOthers } from "../../../provider/first-then-others";
 import type { Answer, Reader } from "../../../provider/kind";
-import { rows } from "../../../provider/rows";
 import { shellScripts } from "../../../provider/shell-file";
+import { firstThenOthers } from "../../../provider/silence";
+import { rows } from "../../../provider/text";
 import { claimedAs } from "../../volumes/render";
 import { type Pod, troubleOf } from "./pod";
 import { nodeConstants } from "./shell";

@@ -1,9 +1,25 @@
 import type { HostAccess } from "../../../provider/access";
 import type { Answer, Reader } from "../../../provider/kind";
 import { type NotedFiles, parseStamps } from "../../../provider/noted-files";
-import { rows, wordAndRest, words } from "../../../provider/rows";
 import { shellScripts } from "../../../provider/shell-file";
-import type { TincFiles } from "./tinc-files";
+import { rows, wordAndRest, words } from "../../../provider/text";
+import { tincNode } from "./names";
+
+/** Files by path relative to /etc/tinc/<network>/; those that tinc runs are executable on the host. */
+export type TincFiles = Readonly<Record<string, string>>;
+
+/** Every file that a peer with this inventory name may have. */
+export function peerPaths(peer: string): string[] {
+  const node = tincNode(peer);
+  return [`conf.d/${node}.conf`, `hosts/${node}`, `hosts/${node}-up`, `hosts/${node}-down`];
+}
+
+/** One line "PATH BASE64" per file, for `put_all`. */
+export function packed(files: TincFiles): string {
+  return Object.entries(files)
+    .map(([path, content]) => `${path} ${Buffer.from(content, "utf8").toString("base64")}`)
+    .join("\n");
+}
 
 /** What one probe found out about a host's tinc. */
 export interface TincFacts {

@@ -1,7 +1,6 @@
 import type { HostAccess } from "../../../provider/access";
-import { firstThenOthers } from "../../../provider/first-then-others";
 import type { Reader } from "../../../provider/kind";
-import { SilentError } from "../../../provider/silent-error";
+import { firstThenOthers, SilentError } from "../../../provider/silence";
 import type { ClusterFacts } from "./facts";
 import { parseFacts } from "./parse-facts";
 import { READ } from "./session";

@@ -1,4 +1,4 @@
-import { rows } from "../../rows";
+import { rows } from "../../text";
 import type { Download } from "./resource";
 
 /** One installed download: its lines in the record, and what has happened to its files since. */

@@ -1,7 +1,7 @@
 import { guardOfLogin } from "../../guard/guard";
 import type { Kind, Session } from "../../kind";
-import { rows } from "../../rows";
 import { shellScripts } from "../../shell-file";
+import { rows } from "../../text";
 import type { AuthorizedKeyInputs } from "./resource";
 
 const file = "/root/.ssh/authorized_keys";

@@ -1,6 +1,6 @@
 import type { InputFault, Kind, Session } from "../../kind";
-import { rows } from "../../rows";
 import { shellScripts } from "../../shell-file";
+import { rows } from "../../text";
 import type { PackagesInputs } from "./resource";
 
 const INSTALL_OPTIONS = "--no-install-recommends --allow-downgrades --allow-change-held-packages";

@@ -1,5 +1,5 @@
 import type { Answer } from "../../kind";
-import { rows } from "../../rows";
+import { rows } from "../../text";
 import { parseRecord, type ServiceRecord, startedWith } from "./record";
 import type { ServiceInputs } from "./resource";
 

@@ -1,4 +1,4 @@
-import { sha256 } from "../../sha256";
+import { sha256 } from "../../text";
 import type { ServiceInputs } from "./resource";
 
 type Hashes = Readonly<Record<string, string>>;

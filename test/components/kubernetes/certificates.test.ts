@@ -18,7 +18,7 @@ import {
   firstEnd,
 } from "../../../components/kubernetes/live/certificates";
 import { renderBootstrap } from "../../../components/kubernetes/live/kubeconfig-files";
-import { sha256 } from "../../../provider/sha256";
+import { sha256 } from "../../../provider/text";
 import { golden } from "../../support/golden";
 import { onNode } from "../../support/scripts";
 import { access, begun, FakeSession } from "./fake-session";

@@ -1,14 +1,14 @@
 /** Joining and leaving: through which host, in which order, and what is refused. The scripts run in the lab's tests. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { sha256 } from "../../../provider/sha256";
-import { joinCluster, joinFaults, joinLines } from "../../../components/kubernetes/live/joining";
-import { leaveCluster } from "../../../components/kubernetes/live/leaving";
-import { OfflineError } from "../../../provider/ssh/errors";
-import { sponsor } from "../../../components/kubernetes/live/members";
-import { golden } from "../../support/golden";
 import { kind as controlPlane } from "../../../components/kubernetes/kinds/control-plane/kind";
 import { foreignMember } from "../../../components/kubernetes/live/inputs";
+import { joinCluster, joinFaults, joinLines } from "../../../components/kubernetes/live/joining";
+import { leaveCluster } from "../../../components/kubernetes/live/leaving";
+import { sponsor } from "../../../components/kubernetes/live/members";
+import { OfflineError } from "../../../provider/ssh/errors";
+import { sha256 } from "../../../provider/text";
+import { golden } from "../../support/golden";
 import { access, FakeSession, type Hosts } from "./fake-session";
 import { authority, controlPlaneInputs, nodeInputs as inputs } from "./node-inputs";
 

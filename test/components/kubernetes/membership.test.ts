@@ -6,7 +6,7 @@ import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind
 import { joinFaults } from "../../../components/kubernetes/live/joining";
 import { standings } from "../../../components/kubernetes/live/members";
 import { recordMember } from "../../../components/kubernetes/live/repairing";
-import { sha256 } from "../../../provider/sha256";
+import { sha256 } from "../../../provider/text";
 import { onNode } from "../../support/scripts";
 import { inputs as clusterInputs } from "./cluster-inputs";
 import { access } from "./fake-session";

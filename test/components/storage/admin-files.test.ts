@@ -1,16 +1,16 @@
 /** ceph.conf and admin key of a storage host. That Ceph accepts copied ones is shown on machines. */
 import { expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import { forgetLooks } from "../../../components/storage/live/look";
-import type { Script } from "../../../provider/kind";
 import {
   type Known,
   adminFilesWord,
 } from "../../../components/storage/kinds/ceph-host/admin-files";
 import { kind } from "../../../components/storage/kinds/ceph-host/kind";
 import type { CephHostInputs } from "../../../components/storage/kinds/ceph-host/resource";
+import { forgetLooks } from "../../../components/storage/live/look";
 import { settled } from "../../../components/storage/live/settled";
-import { SilentError } from "../../../provider/silent-error";
+import type { HostAccess } from "../../../provider/access";
+import type { Script } from "../../../provider/kind";
+import { SilentError } from "../../../provider/silence";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { documents, facts } from "./golden-cluster";
 

@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from "vitest";
 import { kind } from "../../../components/storage/kinds/ceph-metrics/kind";
 import { forgetLooks } from "../../../components/storage/live/look";
 import { settled } from "../../../components/storage/live/settled";
-import { SilentError } from "../../../provider/silent-error";
+import { SilentError } from "../../../provider/silence";
 import { access, begun, FakeSession } from "../kubernetes/fake-session";
 import { documents } from "./golden-cluster";
 

@@ -1,7 +1,7 @@
 import { command } from "../../../../inventory/suggest";
 import type { Answer, Kind, Session } from "../../../../provider/kind";
-import { sha256 } from "../../../../provider/sha256";
 import { shellScripts } from "../../../../provider/shell-file";
+import { sha256 } from "../../../../provider/text";
 import {
   backupConstants,
   folderAt,

@@ -1,6 +1,6 @@
 import type { InputFault, Kind, Reader, Session } from "../../../../provider/kind";
-import { rows, wordAndRest } from "../../../../provider/rows";
 import { shellScripts } from "../../../../provider/shell-file";
+import { rows, wordAndRest } from "../../../../provider/text";
 import { liveModules, liveParameters } from "./live";
 import type { KernelInputs } from "./resource";
 

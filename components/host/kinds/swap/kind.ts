@@ -1,6 +1,6 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { rows } from "../../../../provider/rows";
 import { shellScripts } from "../../../../provider/shell-file";
+import { rows } from "../../../../provider/text";
 import type { SwapInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh");

@@ -1,8 +1,7 @@
 import { apiPort } from "../../../../inventory/api-port";
-import { bracketed } from "../../../../provider/bracketed";
 import type { Answer, Reader } from "../../../../provider/kind";
-import { sha256 } from "../../../../provider/sha256";
 import { shellScripts } from "../../../../provider/shell-file";
+import { sha256, bracketed } from "../../../../provider/text";
 import { parseMembers } from "../../live/etcd";
 import { authorityFiles } from "../../live/files";
 import { settledControlPlane } from "../../live/inputs";

@@ -1,6 +1,6 @@
-import { bracketed } from "../../../../provider/bracketed";
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
+import { bracketed } from "../../../../provider/text";
 import { departureFault } from "../../live/etcd";
 import { joinFile, joinFiles, joinLines, withToken } from "../../live/joining";
 import { etcdMembers } from "../../live/leaving";

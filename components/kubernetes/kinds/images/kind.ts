@@ -1,6 +1,6 @@
 import type { Answer, InputFault, Kind, Live, Session } from "../../../../provider/kind";
-import { rows } from "../../../../provider/rows";
 import { shellScripts } from "../../../../provider/shell-file";
+import { rows } from "../../../../provider/text";
 import { nodeConstants } from "../../live/shell";
 import { Turns } from "../../live/turns";
 import type { ImagesInputs } from "./resource";

@@ -1,7 +1,7 @@
 import { parse } from "yaml";
-import { firstThenOthers } from "../../../../provider/first-then-others";
 import type { Answer, Kind, Live } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
+import { firstThenOthers } from "../../../../provider/silence";
 import { fieldsOf } from "../../live/fields";
 import { sponsor, standings } from "../../live/members";
 import { outlivedPods, restartOutlived } from "../../live/outlived";

@@ -1,6 +1,6 @@
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
-import { sha256 } from "../../../../provider/sha256";
 import { shellScripts } from "../../../../provider/shell-file";
+import { sha256 } from "../../../../provider/text";
 import { addonsStanding, dropCorefile, noteAddons, restoreAddons } from "../../live/addons";
 import { etcdStanding, restoreEtcd } from "../../live/etcd-standing";
 import { fileLines, kubeadmFile, sentAuthorities } from "../../live/files";

@@ -1,5 +1,5 @@
-import { bracketed } from "../../../../provider/bracketed";
 import { isUntouched } from "../../../../provider/noted-files";
+import { bracketed } from "../../../../provider/text";
 import { serversFolder, type BalancerFacts, linesIn, type ServerLine } from "../../live/facts";
 import type { HaproxyConfigurationInputs } from "./resource";
 

@@ -1,6 +1,6 @@
 import type { Answer } from "../../../../provider/kind";
 import { isUntouched, type NotedFiles, parseStamps } from "../../../../provider/noted-files";
-import { rows, wordAndRest, words } from "../../../../provider/rows";
+import { rows, wordAndRest, words } from "../../../../provider/text";
 import type { MeshInterfaceInputs } from "./resource";
 
 /** The interface as its host has it; undefined if it is neither up nor enabled at boot. */

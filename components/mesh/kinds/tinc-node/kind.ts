@@ -1,9 +1,8 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { sha256 } from "../../../../provider/sha256";
 import { shellScripts } from "../../../../provider/shell-file";
+import { sha256 } from "../../../../provider/text";
 import { fixedAddressFaults } from "../../live/fixed-address";
-import { tincFacts } from "../../live/tinc-facts";
-import { packed } from "../../live/tinc-files";
+import { tincFacts, packed } from "../../live/tinc-facts";
 import { observeNode, readOnce } from "./observe";
 import type { TincNodeInputs } from "./resource";
 

@@ -1,6 +1,5 @@
-import type { TincFacts } from "../../live/tinc-facts";
-import { peerPaths } from "../../live/tinc-files";
 import { isUntouched } from "../../../../provider/noted-files";
+import { type TincFacts, peerPaths } from "../../live/tinc-facts";
 import type { TincNodeInputs } from "./resource";
 
 /** What a preview shows in place of a private key that is not the declared one. */

@@ -2,8 +2,7 @@ import type { HostAccess } from "../../../../provider/access";
 import { differing, onEachPart, readParts } from "../../../../provider/host-parts";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { tincFacts } from "../../live/tinc-facts";
-import { packed, peerPaths, type TincFiles } from "../../live/tinc-files";
+import { tincFacts, packed, peerPaths, type TincFiles } from "../../live/tinc-facts";
 import type { TincPeerInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh");

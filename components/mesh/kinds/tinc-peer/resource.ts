@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { HostParts, OnHost } from "../../../../provider/host-parts";
-import type { TincFiles } from "../../live/tinc-files";
 import { type InputsOf, KindResource } from "../../../../provider/resource";
+import type { TincFiles } from "../../live/tinc-facts";
 
 export interface TincPeerInputs {
   /** Name of tinc's network: /etc/tinc/<network>/. */

@@ -1,9 +1,9 @@
-import { firstThenOthers } from "../../../../provider/first-then-others";
 import type { Kind, Properties, Session } from "../../../../provider/kind";
+import { poll } from "../../../../provider/poll";
+import { firstThenOthers } from "../../../../provider/silence";
 import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api";
 import { isUninstalled, type Revision } from "../../../kubernetes/live/helm-records";
 import { credentialsOf } from "../../../kubernetes/live/kubeconfig";
-import { poll } from "../../../../provider/poll";
 import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";
 import { forget, getFrom, type Records, recordsOf } from "./record";

@@ -1,5 +1,5 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { sha256 } from "../../../../provider/sha256";
+import { sha256 } from "../../../../provider/text";
 import { grantCommand } from "../../live/client-files";
 import { ceph } from "../../live/commands";
 import { look } from "../../live/look";

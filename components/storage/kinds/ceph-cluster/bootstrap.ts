@@ -1,7 +1,7 @@
 import type { HostAccess } from "../../../../provider/access";
 import type { Session } from "../../../../provider/kind";
-import { rows } from "../../../../provider/rows";
 import { shellScripts } from "../../../../provider/shell-file";
+import { rows } from "../../../../provider/text";
 import { forgetLooks } from "../../live/look";
 import { bootstrapRecord } from "../../live/session";
 import type { CephClusterInputs } from "./resource";

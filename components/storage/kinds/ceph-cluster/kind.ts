@@ -1,8 +1,8 @@
+import type { Kind } from "../../../../provider/kind";
+import { SilentError } from "../../../../provider/silence";
+import { sha256 } from "../../../../provider/text";
 import { ceph, until } from "../../live/commands";
 import { lookOrSilence } from "../../live/look";
-import type { Kind } from "../../../../provider/kind";
-import { sha256 } from "../../../../provider/sha256";
-import { SilentError } from "../../../../provider/silent-error";
 import { bootstrap } from "./bootstrap";
 import { erase } from "./erase";
 import type { CephClusterInputs } from "./resource";

@@ -1,6 +1,6 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { SilentError } from "../../../../provider/silent-error";
+import { SilentError } from "../../../../provider/silence";
 import { answering, ceph, type CephCommand, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { lookOrSilence, noManager } from "../../live/look";

@@ -1,6 +1,6 @@
 import type { Answer, Script, Session } from "../../../../provider/kind";
-import { rows } from "../../../../provider/rows";
 import { shellScripts } from "../../../../provider/shell-file";
+import { rows } from "../../../../provider/text";
 import { answering, ceph, type CephCommand, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { settled } from "../../live/settled";

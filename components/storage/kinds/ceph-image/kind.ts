@@ -1,7 +1,7 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { rows } from "../../../../provider/rows";
 import { shellScripts } from "../../../../provider/shell-file";
-import { SilentError } from "../../../../provider/silent-error";
+import { SilentError } from "../../../../provider/silence";
+import { rows } from "../../../../provider/text";
 import type { CephImageInputs } from "./resource";
 
 /** User and group of the daemons in upstream's image. */

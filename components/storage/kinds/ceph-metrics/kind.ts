@@ -1,8 +1,8 @@
+import type { Kind, Session } from "../../../../provider/kind";
+import { SilentError } from "../../../../provider/silence";
 import { ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { look, noManager } from "../../live/look";
-import type { Kind, Session } from "../../../../provider/kind";
-import { SilentError } from "../../../../provider/silent-error";
 import type { CephMetricsInputs } from "./resource";
 
 const toMonitors = (command: CephCommand["command"]): CephCommand => ({ to: "mon", command });

@@ -1,7 +1,6 @@
 import type { Answer, Kind, Session } from "../../../../provider/kind";
-import { rows } from "../../../../provider/rows";
-import { sha256 } from "../../../../provider/sha256";
 import { shellScripts } from "../../../../provider/shell-file";
+import { sha256, rows } from "../../../../provider/text";
 import { settled } from "../../live/settled";
 import { renderFiles, renderUnit, unitName } from "./render";
 import type { CephMountInputs } from "./resource";

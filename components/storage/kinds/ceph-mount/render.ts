@@ -1,6 +1,6 @@
-import { bracketed } from "../../../../provider/bracketed";
-import { renderConfiguration, renderKeyring } from "../../live/client-files";
+import { bracketed } from "../../../../provider/text";
 import { meshInterfaces } from "../../../mesh/live/names";
+import { renderConfiguration, renderKeyring } from "../../live/client-files";
 import type { CephMountInputs } from "./resource";
 
 export function unitName({ filesystem }: Pick<CephMountInputs, "filesystem">): string {

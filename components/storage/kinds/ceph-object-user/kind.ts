@@ -1,13 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
+import type { HostAccess } from "../../../../provider/access";
+import type { Kind, Reader, Session } from "../../../../provider/kind";
+import { quote, shellFile } from "../../../../provider/shell-file";
+import { firstThenOthers, SilentError } from "../../../../provider/silence";
+import { sha256 } from "../../../../provider/text";
 import { until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { look, type Members } from "../../live/look";
-import type { HostAccess } from "../../../../provider/access";
-import { firstThenOthers } from "../../../../provider/first-then-others";
-import type { Kind, Reader, Session } from "../../../../provider/kind";
-import { sha256 } from "../../../../provider/sha256";
-import { quote, shellFile } from "../../../../provider/shell-file";
-import { SilentError } from "../../../../provider/silent-error";
 import type { CephObjectUserInputs } from "./resource";
 
 const PROGRAM = quote(shellFile(__dirname, "user.py"));

@@ -1,7 +1,7 @@
 import type { HostAccess } from "../../../../provider/access";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { SilentError } from "../../../../provider/silent-error";
+import { SilentError } from "../../../../provider/silence";
 import { OfflineError } from "../../../../provider/ssh/errors";
 import { answering, ceph, type CephCommand, lookAgain, until } from "../../live/commands";
 import { ROOT, weightBySize, weightWord } from "../../live/crush";

@@ -1,9 +1,9 @@
+import type { Kind, Session } from "../../../../provider/kind";
+import { SilentError } from "../../../../provider/silence";
 import { answering, ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { look, noManager } from "../../live/look";
 import { type Needed, standstill } from "../../live/standstill";
-import type { Kind, Session } from "../../../../provider/kind";
-import { SilentError } from "../../../../provider/silent-error";
 import { livingOn } from "./living";
 import type { CephServiceInputs } from "./resource";
 import { dead, removal, restart } from "./restart";

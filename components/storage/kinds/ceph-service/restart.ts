@@ -1,12 +1,12 @@
+import type { HostAccess } from "../../../../provider/access";
+import type { Session } from "../../../../provider/kind";
+import { words } from "../../../../provider/text";
 import { answering, ceph, type CephCommand, lookAgain } from "../../live/commands";
 import { configurationEntries, monitorsIn } from "../../live/configuration-text";
 import { keyStanding, restoreKey } from "../../live/daemon-key";
 import type { ClusterFacts } from "../../live/facts";
 import { hasDamagedStore } from "../../live/standstill";
 import { wake } from "../../live/wake";
-import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
-import { words } from "../../../../provider/rows";
 import type { CephServiceInputs } from "./resource";
 
 /** `force` skips the check whether the daemon may stop, but not the check that a majority remains. */

@@ -1,7 +1,6 @@
-import { firstThenOthers } from "../../../../provider/first-then-others";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { SilentError } from "../../../../provider/silent-error";
+import { firstThenOthers, SilentError } from "../../../../provider/silence";
 import { sponsor } from "../../../kubernetes/live/members";
 import { parseNode } from "../../../kubernetes/live/node-object";
 import { nodeConstants } from "../../../kubernetes/live/shell";
