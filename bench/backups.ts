@@ -1,9 +1,12 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseDocument } from "yaml";
-import { archiveScript } from "../commands/archives";
+import { backupConstants } from "../components/backups/live/places";
+import { shellScripts } from "../provider/shell-file";
 import { LabSite } from "../test/lab/support/site";
 import { type Figures, renderBackups } from "./backups-report";
 import { machine, say, writePart } from "./page";
+
+const borgScript = shellScripts(__dirname, "../components/backups/live/borg.sh", backupConstants);
 
 const inventory = "stacks/lab.yaml";
 const host = "node2";
@@ -16,7 +19,7 @@ const rounds = 3;
 /** Each backs up the same folders into the same repository, whose caches both use. */
 const ways = {
   croft: "systemctl start croft-backup",
-  borg: archiveScript(
+  borg: borgScript(
     `use_borg; borg create --compression auto,zstd "$(cat "$HOME/repository")::hand-{now}" /etc ${folder}`,
   ),
 };
