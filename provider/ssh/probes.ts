@@ -12,7 +12,8 @@ import { renderProbes } from "./script";
 const QUIET_MILLISECONDS = 25;
 /** With many hosts the engine sends reads for seconds; the first ones can run meanwhile. */
 const WINDOW_MILLISECONDS = 500;
-const TIMEOUT_SECONDS = 120;
+/** How long a host may answer none of the questions that are left. */
+const IDLE_SECONDS = 120;
 
 interface Batch {
   readonly scripts: Map<string, { readonly script: Script; readonly index: number }>;
@@ -57,7 +58,8 @@ export class Probes {
       throw new RemoteError(
         access.host,
         -1,
-        `a read hung, and was stopped after ${TIMEOUT_SECONDS} s`,
+        `a read was stopped, since the host answered no further question within ${IDLE_SECONDS} s: it is overloaded, or a ` +
+          "disk or mount hangs; look at `uptime` and `dmesg` there, and run this again",
       );
     }
     return answer;
@@ -80,7 +82,10 @@ export class Probes {
     }
     const list = [...scripts.values()].map(({ script }) => script);
     const reply = await this.pool.exchange(access, {
-      program: probeProgram(DECIDED + renderProbes(list), TIMEOUT_SECONDS),
+      program: probeProgram(
+        DECIDED + renderProbes(list, IDLE_SECONDS),
+        IDLE_SECONDS * (list.length + 1),
+      ),
       scripts: list.length,
       patient,
     });

@@ -30,15 +30,43 @@ const PRELUDE = shellFile(__dirname, "prelude.sh");
  */
 const WRITING = shellFile(__dirname, "script-writing.sh");
 
-/** Sends every file of the working folder: a table of sizes from `wc`, then the bytes in the same order. */
-const CLOSING = `cd "$work" && set -- * && printf '@files\\n' && wc -c -- "$@" && cat -- "$@"
+/** Sends the files that are named as arguments: a table of sizes from `wc`, then the bytes in the same order. */
+const SENDING = `printf '@files\\n' && wc -c -- "$@" && cat -- "$@"`;
+
+/** Sends every file of the working folder. */
+const CLOSING = `cd "$work" && set -- * && ${SENDING}\n`;
+
+/**
+ * Gives up when no script has ended for so many seconds: sends the answers that there are, and ends the process group, which
+ * must be this program's own. The files of the other scripts stay behind, since one that grows between `wc` and `cat` would
+ * shift all after it. `wc` prints a total only for two files or more.
+ */
+const watchdog = (seconds: number) => `give_up() {
+  trap '' TERM
+  cd "$work" && set -- end end
+  for code in *.code; do [ ! -s "$code" ] || set -- "$@" "\${code%code}"*; done
+  ${SENDING}
+  kill -TERM 0
+  exit 143
+}
+trap give_up TERM
+read -r _self _ </proc/self/stat
+( {
+  idle=0 answered=
+  while sleep 1 && [ -d "$work" ]; do
+    set -- "$work"/*.code
+    if [ "$*" = "$answered" ]; then idle=$((idle + 1)); else idle=0 answered=$*; fi
+    if [ "$idle" -ge ${seconds} ]; then kill -TERM "$_self"; break; fi
+  done
+} </dev/null >/dev/null 2>&1 & )
 `;
 
 /**
- * Runs read-only scripts in parallel. Each has its own output, facts and exit code, and none can end another. If one
- * hangs, the time limit ends it, and what the others have found is still sent.
+ * Runs read-only scripts in parallel. Each has its own output, facts and exit code, and none can end another.
+ * @param idleSeconds time for the next answer. It begins anew with each, since a slow host shares its processor among all
+ * scripts. @default no limit of its own
  */
-export function renderProbes(scripts: readonly Script[]): string {
+export function renderProbes(scripts: readonly Script[], idleSeconds?: number): string {
   const texts = [...new Set(scripts.map((script) => script.text))];
   const lines = texts.map((text, i) => `text${i}=${quote(text)}\n`);
   const probes = scripts.map((script, i) => {
@@ -47,8 +75,8 @@ export function renderProbes(scripts: readonly Script[]): string {
     return `{ ( ${body}\n) ${files}\necho $? >"$work/${i}.code"; } &\n`;
   });
   const progress = "progress() { :; }\n";
-  const closing = `closing() { ${CLOSING}}\ntrap 'sleep 0.3; closing; exit 143' TERM\n`;
-  return [PRELUDE, progress, closing, ...lines, ...probes, "wait\nclosing\n"].join("");
+  const limit = idleSeconds === undefined ? "" : watchdog(idleSeconds);
+  return [PRELUDE, progress, limit, ...lines, ...probes, "wait\n", CLOSING].join("");
 }
 
 /** One script that changes things: its stdin is the data, and its stderr and progress are visible while it runs. */

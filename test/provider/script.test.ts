@@ -120,16 +120,37 @@ test("scripts of one read run in parallel", () => {
   expect(Date.now() - started).toBeLessThan(1500);
 });
 
-// Broken by: waiting for a script that never ends, which fails every resource of its host.
+/** The answers to scripts that have two seconds for each. */
+function limited(...texts: readonly string[]) {
+  const { command, input } = probeProgram(
+    renderProbes(
+      texts.map((text) => ({ text })),
+      2,
+    ),
+    60,
+  );
+  const files = read(
+    spawnSync("sh", ["-c", command("root")], {
+      input: Buffer.concat([input, Buffer.from("done\n")]),
+    }).stdout,
+  );
+  return texts.map((_, i) => answerOf(files, i));
+}
+
+// Broken by: waiting for a script that never ends; or sending its files, which grow meanwhile and garble the others'.
 test("a read that hangs is ended by the time limit, and the others keep their answers", () => {
-  const scripts = [{ text: "fact a 1; sleep 30" }, { text: "echo out; fact b 2" }];
-  const { command, input } = probeProgram(renderProbes(scripts), 1);
-  // Keeps the channel open, since closing it would be another reason to end.
-  const open = `{ cat; sleep 3; } | { ${command("root")}; }`;
-  const { stdout } = spawnSync("sh", ["-c", open], { input });
-  const files = read(stdout);
-  expect(answerOf(files, 0)).toBeUndefined();
-  expect(answerOf(files, 1)).toMatchObject({ code: 0, stdout: "out\n", facts: { b: "2" } });
+  const [hung, other] = limited(
+    "timeout 6 sh -c 'while sleep 0.001; do echo; done'; sleep 30",
+    "echo out; fact b 2",
+  );
+  expect(hung).toBeUndefined();
+  expect(other).toMatchObject({ code: 0, stdout: "out\n", facts: { b: "2" } });
+  expect(limited("sleep 30")).toEqual([undefined]);
+});
+
+test("the time begins anew with each answer", () => {
+  const answers = limited(...[1, 2, 3, 4, 5].map((seconds) => `sleep ${seconds}`));
+  expect(answers.map((answer) => answer?.code)).toEqual([0, 0, 0, 0, 0]);
 });
 
 test("a change gets its data on stdin, and reports progress while it runs", () => {
