@@ -4,6 +4,7 @@ import { type Site, withRole } from "../inventory/site";
 import { Backups } from "./backups/backups";
 import { passphraseFaults } from "./backups/plan";
 import { ManagedHost, type PowerPasswords } from "./host/managed-host";
+import { apiProvider } from "./kubernetes/api-provider";
 import { clusterArtifactFaults } from "./kubernetes/artifacts";
 import { KubernetesCluster } from "./kubernetes/kubernetes-cluster";
 import { LoadBalancer } from "./loadbalancer/load-balancer";
@@ -71,7 +72,7 @@ export interface DatacentreOutputs {
  * pages, monitoring, backups.
  *
  * Creates: a ManagedHost per host; the Mesh; a LoadBalancer per balancer; the MovingAddress; the KubernetesCluster; the
- * CephStorage; the NfsShare; the Volumes; the Releases; the Web; the Monitoring; the Backups.
+ * CephStorage; the NfsShare; the cluster's provider; the Volumes; the Releases; the Web; the Monitoring; the Backups.
  */
 export class Datacentre extends pulumi.ComponentResource {
   static readonly type = "croft:index:Datacentre";
@@ -119,29 +120,31 @@ export class Datacentre extends pulumi.ComponentResource {
 
     const nfs = site.nfs && new NfsShare("nfs", { site, hosts, mesh }, within);
 
+    const hasObjects = (site.volumes ?? site.releases[0] ?? site.web) !== undefined;
+    const provider = kubernetes && hasObjects && apiProvider(site.name, kubernetes, this);
+
     const files = [...(storage?.ready ?? []), ...(nfs?.ready ?? [])];
     let volumes: Volumes | undefined;
-    if (kubernetes !== undefined && site.volumes !== undefined) {
+    if (kubernetes && provider && site.volumes !== undefined) {
       const standsOn = [...kubernetes.ready, ...files];
-      const args = { site, artifacts, kubeconfig: kubernetes.superKubeconfig, standsOn };
+      const args = { site, artifacts, provider, standsOn };
       volumes = new Volumes("volumes", args, within);
     }
 
     let releases: Releases | undefined;
-    if (kubernetes !== undefined && site.releases.length > 0) {
+    if (kubernetes && provider && site.releases.length > 0) {
       const { superKubeconfig: kubeconfig, otherServers, serverName, ready } = kubernetes;
       const { name: clusterName } = site;
       const standsOn = [...ready, ...files, ...(volumes?.ready ?? [])];
-      const api = { clusterName, kubeconfig, otherServers, serverName };
+      const api = { provider, clusterName, kubeconfig, otherServers, serverName };
       const args = { ...api, releases: site.releases, standsOn };
       releases = new Releases("releases", args, within);
     }
 
     let web: Web | undefined;
-    if (kubernetes !== undefined && site.web !== undefined) {
-      const { superKubeconfig: kubeconfig, ready: standsOn } = kubernetes;
+    if (provider && site.web !== undefined) {
       const made = releases?.made ?? new Map();
-      const args = { site, hosts, artifacts, kubeconfig, standsOn, releases: made };
+      const args = { site, hosts, artifacts, provider, releases: made };
       web = new Web("web", args, within);
     }
 

@@ -1,6 +1,6 @@
 // Imported by module: the whole package also loads code that reads and renders YAML, a third of the program's start-up time.
 import { Release as HelmRelease } from "@pulumi/kubernetes/helm/v3/release";
-import { Provider } from "@pulumi/kubernetes/provider";
+import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import * as state from "@pulumi/pulumi/runtime/state";
 import { KubernetesApi } from "../kubernetes/live/api";
@@ -13,7 +13,7 @@ import { helmSeconds, SlowImages } from "./slow-images";
 import type { Release } from "./words";
 
 export interface ReleasesArgs {
-  /** Identifies the cluster to the provider, so that a new address or CA is not taken for another cluster. */
+  readonly provider: Provider;
   readonly clusterName: string;
   readonly kubeconfig: pulumi.Input<string>;
   /** Other URLs of the same API, in case the kubeconfig's does not answer. All their certificates hold `serverName`. */
@@ -28,7 +28,7 @@ export interface ReleasesArgs {
 /**
  * The site's Helm releases.
  *
- * Creates: a Kubernetes provider; for each release, in order, the ReleaseObjects, which restore what its last
+ * Creates: for each release, in order, the ReleaseObjects, which restore what its last
  * revision made, and the Helm release itself.
  *
  * Delete uninstalls them, last one first, even if the whole site is destroyed: a release left running would write to
@@ -49,17 +49,7 @@ export class Releases extends pulumi.ComponentResource {
     const plans = planReleases(args.releases, digests);
     super(Releases.type, name, {}, opts);
 
-    const provider = new Provider(
-      name,
-      {
-        kubeconfig: args.kubeconfig,
-        clusterIdentifier: args.clusterName,
-        // A run that repairs a silent cluster must get past its releases, which keep their last known state.
-        skipUpdateUnreachable: true,
-      },
-      // The provider looks for its cluster once, when it is registered, and would take one that does not exist yet for lost.
-      { parent: this, dependsOn: [...args.standsOn] },
-    );
+    const { provider } = args;
     const made = new Map<string, HelmRelease>();
     for (const plan of plans) {
       const before = plan.after === undefined ? undefined : made.get(plan.after);

@@ -2,7 +2,7 @@ import { Deployment } from "@pulumi/kubernetes/apps/v1/deployment";
 import { Job } from "@pulumi/kubernetes/batch/v1/job";
 import { ConfigMap } from "@pulumi/kubernetes/core/v1/configMap";
 import { Namespace } from "@pulumi/kubernetes/core/v1/namespace";
-import { Provider } from "@pulumi/kubernetes/provider";
+import type { Provider } from "@pulumi/kubernetes/provider";
 import { ClusterRole } from "@pulumi/kubernetes/rbac/v1/clusterRole";
 import { ClusterRoleBinding } from "@pulumi/kubernetes/rbac/v1/clusterRoleBinding";
 import { Role } from "@pulumi/kubernetes/rbac/v1/role";
@@ -29,7 +29,7 @@ export interface VolumesArgs {
   readonly site: Site;
   /** Must have passed `volumesArtifactFaults`. */
   readonly artifacts: ArtifactSources;
-  readonly kubeconfig: pulumi.Input<string>;
+  readonly provider: Provider;
   /** Nodes that can run pods, and have the shared filesystem. */
   readonly standsOn: readonly pulumi.Resource[];
 }
@@ -37,7 +37,7 @@ export interface VolumesArgs {
 /**
  * Volumes on demand, as folders of the shared filesystem.
  *
- * Creates: a Kubernetes provider; upstream's local-path-provisioner with its namespace, rights and configuration; the
+ * Creates: upstream's local-path-provisioner with its namespace, rights and configuration; the
  * StorageClass that is the cluster's default; a Job that erases what the inventory gives up; a GivenUpNode for each node that
  * is declared offline.
  *
@@ -57,19 +57,7 @@ export class Volumes extends pulumi.ComponentResource {
     const { architecture } = site.hosts.find(isNode)!;
     const image = foundArtifact(artifacts, "local-path-provisioner", architecture);
 
-    const provider = new Provider(
-      name,
-      {
-        kubeconfig: args.kubeconfig,
-        clusterIdentifier: site.name,
-        skipUpdateUnreachable: true,
-        // The provisioner reads a changed configuration by itself.
-        enableConfigMapMutable: true,
-      },
-      // As for the releases: a cluster that does not exist yet would be taken for lost.
-      { parent: this, dependsOn: [...args.standsOn] },
-    );
-    const within = { parent: this, provider };
+    const within = { parent: this, provider: args.provider };
     const metadata = { name: provisioner };
     const namespace = new Namespace(name, { metadata }, within);
     const inside = { ...within, dependsOn: [namespace] };
@@ -95,7 +83,8 @@ export class Volumes extends pulumi.ComponentResource {
     const configuration = new ConfigMap(
       name,
       { ...own, data: renderConfiguration(plan, shell) },
-      inside,
+      // All pods wait for this, and would make their folders beneath the mount point of a filesystem that is not there yet.
+      { ...within, dependsOn: [namespace, ...args.standsOn] },
     );
     const deployment = new Deployment(
       name,

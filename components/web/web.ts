@@ -5,7 +5,7 @@ import { ServiceAccount } from "@pulumi/kubernetes/core/v1/serviceAccount";
 import type { Release } from "@pulumi/kubernetes/helm/v3/release";
 import { Ingress } from "@pulumi/kubernetes/networking/v1/ingress";
 import { IngressClass } from "@pulumi/kubernetes/networking/v1/ingressClass";
-import { Provider } from "@pulumi/kubernetes/provider";
+import type { Provider } from "@pulumi/kubernetes/provider";
 import { ClusterRole } from "@pulumi/kubernetes/rbac/v1/clusterRole";
 import { ClusterRoleBinding } from "@pulumi/kubernetes/rbac/v1/clusterRoleBinding";
 import * as pulumi from "@pulumi/pulumi";
@@ -25,9 +25,7 @@ export interface WebArgs {
   readonly hosts: Readonly<Record<string, ManagedHost>>;
   /** Must have passed `webArtifactFaults`. */
   readonly artifacts: ArtifactSources;
-  readonly kubeconfig: pulumi.Input<string>;
-  /** Nodes that can run pods. */
-  readonly standsOn: readonly pulumi.Resource[];
+  readonly provider: Provider;
   /** The releases that the pages belong to, by name. */
   readonly releases: ReadonlyMap<string, Release>;
 }
@@ -35,7 +33,7 @@ export interface WebArgs {
 /**
  * Names and HTTPS for the releases' pages.
  *
- * Creates: a Kubernetes provider; Traefik on every worker, with its rights and its IngressClass; the site's authority with a
+ * Creates: Traefik on every worker, with its rights and its IngressClass; the site's authority with a
  * certificate and a Secret for each page, or else the AcmeCertificates; an Ingress for each page.
  *
  * Delete takes the pages away and keeps the releases.
@@ -52,18 +50,7 @@ export class Web extends pulumi.ComponentResource {
     const plan = planWeb(site);
     if (plan === undefined) throw new Error("a site without pages");
     super(Web.type, name, {}, opts);
-    const provider = new Provider(
-      name,
-      {
-        kubeconfig: args.kubeconfig,
-        clusterIdentifier: site.name,
-        skipUpdateUnreachable: true,
-        // A renewed certificate replaces the old one in place. Between two Secrets, visitors would get Traefik's own.
-        enableSecretMutable: true,
-      },
-      // As for the releases: a cluster that does not exist yet would be taken for lost.
-      { parent: this, dependsOn: [...args.standsOn] },
-    );
+    const { provider } = args;
     const within = { parent: this, provider };
     const metadata = { name: traefik };
     const namespace = new Namespace(name, { metadata }, within);

@@ -29,9 +29,9 @@ test("no two balancers are changed at once", async () => {
 
 // Broken by: a Kubernetes provider that depends on nothing. The original plugin looks for its cluster when it is
 // configured, and treats one that does not exist yet as unreachable for the rest of the run.
-test("the releases' Kubernetes provider waits for all nodes of the cluster", async () => {
+test("the Kubernetes provider waits for all nodes of the cluster", async () => {
   const { resources } = await graph();
-  const before = ancestors(resources).get("pulumi:providers:kubernetes releases");
+  const before = ancestors(resources).get("pulumi:providers:kubernetes kubernetes");
   const nodes = resources.filter(({ type }) => /:(ControlPlane|Worker)$/.test(type));
   expect(nodes.length).toBeGreaterThan(1);
   expect([...before!]).toEqual(expect.arrayContaining(nodes.map((r) => `${r.type} ${r.name}`)));

@@ -127,7 +127,7 @@ test("releases are managed as super-administrator, and people get an administrat
   expect(subject(own)).toMatchObject({ organization: "system:masters" });
   expect(subject(people)).toMatchObject({ organization: "kubeadm:cluster-admins" });
   expect(holds(outputs["kubeconfig"], people)).toBe(true);
-  const { kubeconfig } = one("pulumi:providers:kubernetes", "releases").inputs;
+  const { kubeconfig } = one("pulumi:providers:kubernetes", "kubernetes").inputs;
   expect(holds(kubeconfig, own)).toBe(true);
 });
 

@@ -106,6 +106,6 @@ test("the Raspberry Pis' charts get their volumes on it", async () => {
     "nfs-pi4",
     "nfs-pi4-automount",
   ]);
-  const before = ancestors(resources).get("pulumi:providers:kubernetes volumes");
+  const before = ancestors(resources).get("kubernetes:apps/v1:Deployment volumes");
   expect([...before!]).toContain("croft:host:Service nfs-pi4");
 });

@@ -131,7 +131,6 @@ test("children, and what waits for them", async () => {
     "kubernetes:rbac.authorization.k8s.io/v1:Role volumes",
     "kubernetes:rbac.authorization.k8s.io/v1:RoleBinding volumes",
     "kubernetes:storage.k8s.io/v1:StorageClass volumes",
-    "pulumi:providers:kubernetes volumes",
   ]);
   // Broken by: a release whose claims wait for a class that comes after it.
   const before = ancestors(resources).get("kubernetes:helm.sh/v3:Release releases-visits");

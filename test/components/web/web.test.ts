@@ -153,7 +153,6 @@ test("children, outputs, and secrets", async () => {
     "kubernetes:networking.k8s.io/v1:IngressClass web",
     "kubernetes:rbac.authorization.k8s.io/v1:ClusterRole web",
     "kubernetes:rbac.authorization.k8s.io/v1:ClusterRoleBinding web",
-    "pulumi:providers:kubernetes web",
   ]);
   expect(within("croft:web:PageAuthority web")).toEqual([
     "tls:index/certRequest:CertRequest web-wiki",
