@@ -23,7 +23,16 @@ export class ApiError extends Error {
   }
 }
 
-const REQUEST_MILLISECONDS = 10_000;
+export type Verb = "GET" | "POST" | "PATCH" | "DELETE";
+
+interface Body {
+  readonly text: string;
+  readonly contentType: string;
+}
+
+const READ_MILLISECONDS = 10_000;
+/** A write waits for etcd's disks. The API server gives up after this time too. */
+const WRITE_MILLISECONDS = 60_000;
 
 /** Status codes of a load balancer, or of an API server that is still starting. */
 const NOT_NOW = new Set([502, 503, 504]);
@@ -43,11 +52,12 @@ export class ClusterApi {
    * @throws UnreachableError, ApiError
    */
   async request(
-    method: "GET" | "DELETE",
+    method: Verb,
     path: string,
     accept = "application/json",
+    sent?: Body,
   ): Promise<unknown> {
-    const { status, body } = await this.send(method, path, accept);
+    const { status, body } = await this.send(method, path, accept, sent);
     if (status === 404) {
       return undefined;
     }
@@ -83,11 +93,21 @@ export class ClusterApi {
     this.agent.destroy();
   }
 
-  private async send(method: string, path: string, accept: string): Promise<Answer> {
+  private async send(method: string, path: string, accept: string, sent?: Body): Promise<Answer> {
     const { server, headers } = this.credentials;
-    const options = { method, agent: this.agent, headers: { ...headers, accept } };
+    const about = sent && {
+      "content-type": sent.contentType,
+      "content-length": Buffer.byteLength(sent.text),
+    };
+    const options = { method, agent: this.agent, headers: { ...headers, accept, ...about } };
+    const limit = method === "GET" ? READ_MILLISECONDS : WRITE_MILLISECONDS;
+    const attempt = () => exchange(`${server}${path}`, options, limit, sent?.text);
     try {
-      return await exchange(`${server}${path}`, options, REQUEST_MILLISECONDS);
+      return await attempt().catch((error: unknown) => {
+        // A load balancer may close a kept connection just when it is used again.
+        if (method === "POST" || !/socket hang up|ECONNRESET/.test(String(error))) throw error;
+        return attempt();
+      });
     } catch (error) {
       throw new UnreachableError(server, (error as Error).message);
     }

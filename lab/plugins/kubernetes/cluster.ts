@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { activeCluster } from "../../../components/kubernetes/live/kubeconfig";
 import { ClusterApi } from "./cluster-api";
-import { objectClient, type ObjectClient } from "./objects/object-client";
+import { ObjectClient } from "./objects/object-client";
 import { credentials, findKubeconfig, type KubeconfigSource } from "./kubeconfig";
 import type { Settings } from "./settings";
 
@@ -11,7 +11,7 @@ import type { Settings } from "./settings";
 export class Cluster {
   private source: KubeconfigSource | undefined;
   private connection: ClusterApi | undefined;
-  private client: Promise<ObjectClient> | undefined;
+  private client: ObjectClient | undefined;
   private folder: string | undefined;
 
   constructor(readonly settings: Settings) {}
@@ -29,9 +29,8 @@ export class Cluster {
     return this.connection;
   }
 
-  /** Kubernetes' own client, for objects. */
-  objects(): Promise<ObjectClient> {
-    this.client ??= Promise.resolve().then(() => objectClient(this.kubeconfig(), this.settings));
+  objects(): ObjectClient {
+    this.client ??= new ObjectClient(this.api(), this.namespace());
     return this.client;
   }
 

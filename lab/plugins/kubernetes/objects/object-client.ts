@@ -1,12 +1,5 @@
-import type { KubernetesObject, ResponseContext } from "@kubernetes/client-node" with {
-  "resolution-mode": "import",
-};
-import { ApiError, UnreachableError } from "../cluster-api";
-import type { KubeconfigSource } from "../kubeconfig";
-import type { Settings } from "../settings";
+import { ApiError, type ClusterApi, type Verb } from "../cluster-api";
 import type { Manifest } from "./manifest";
-
-export type Verb = "GET" | "POST" | "PATCH" | "DELETE";
 
 export interface ObjectRequest {
   /** Query parameters. */
@@ -15,110 +8,64 @@ export interface ObjectRequest {
   readonly contentType?: string;
 }
 
-/** Accesses objects by their manifests; `undefined` stands for 404. */
-export interface ObjectClient {
-  /** @throws ApiError (404 for a kind that the cluster does not have), UnreachableError */
-  request(verb: Verb, object: Manifest, request?: ObjectRequest): Promise<Manifest | undefined>;
-}
-
 export const SERVER_SIDE_APPLY = "application/apply-patch+yaml";
 export const JSON_PATCH = "application/json-patch+json";
 
-/**
- * Kubernetes' own client, for its kubeconfig parsing, discovery and transport. Bodies bypass its models, which would
- * silently drop fields that are newer than the client.
- */
-export async function objectClient(
-  source: KubeconfigSource,
-  settings: Settings,
-): Promise<ObjectClient> {
-  // Imported on demand: the module is slow to load, and releases do not need it.
-  const { KubeConfig, KubernetesObjectApi } = await import("@kubernetes/client-node");
-
-  class PlainObjectApi extends KubernetesObjectApi implements ObjectClient {
-    async request(
-      verb: Verb,
-      object: Manifest,
-      request: ObjectRequest = {},
-    ): Promise<Manifest | undefined> {
-      const response = await this.send(verb, object, request);
-      const body = await response.body.text();
-      if (response.httpStatusCode === 404) {
-        return undefined;
-      }
-      if (response.httpStatusCode >= 400) {
-        throw new ApiError(response.httpStatusCode, messageOf(body));
-      }
-      return JSON.parse(body) as Manifest;
-    }
-
-    private async send(
-      verb: Verb,
-      object: Manifest,
-      { query = {}, body, contentType = "application/json" }: ObjectRequest,
-    ): Promise<ResponseContext> {
-      const path = await this.pathOf(verb, object);
-      const context = this.configuration.baseServer.makeRequestContext(path, verb as never);
-      context.setHeaderParam("Accept", "application/json");
-      for (const [name, value] of Object.entries(query)) {
-        context.setQueryParam(name, value);
-      }
-      if (body !== undefined) {
-        context.setHeaderParam("Content-Type", contentType);
-        context.setBody(JSON.stringify(body));
-      }
-      await this.configuration.authMethods.default?.applySecurityAuthentication(context);
-      const send = () => this.configuration.httpApi.send(context).toPromise();
-      try {
-        return await send().catch((error: unknown) => {
-          // A load balancer may close a kept connection just when it is used again.
-          if (verb === "POST" || !/socket hang up|ECONNRESET/.test(String(error))) throw error;
-          return send();
-        });
-      } catch (error) {
-        throw new UnreachableError(this.server(), (error as Error).message);
-      }
-    }
-
-    private async pathOf(verb: Verb, object: Manifest): Promise<string> {
-      const actions = { GET: "read", POST: "create", PATCH: "patch", DELETE: "delete" } as const;
-      // A copy, since the client adds the default namespace to its argument.
-      const spec = { ...object, metadata: { ...object.metadata } } as KubernetesObject;
-      try {
-        return await this.specUriPath(spec, actions[verb]);
-      } catch (error) {
-        const { message, code } = error as Error & { code?: unknown };
-        if (message.startsWith("Unrecognized API version") || code === 404) {
-          throw new ApiError(404, `the cluster has no kind ${object.apiVersion} ${object.kind}`);
-        }
-        if (typeof code === "number") {
-          throw new ApiError(code, message);
-        }
-        throw new UnreachableError(this.server(), message);
-      }
-    }
-
-    private server(): string {
-      return config.getCurrentCluster()?.server ?? "no server";
-    }
-  }
-
-  const config = new KubeConfig();
-  if (source.file === undefined) {
-    config.loadFromString(source.text);
-  } else {
-    config.loadFromFile(source.file);
-  }
-  if (settings.context !== undefined) {
-    config.setCurrentContext(settings.context);
-  }
-  return config.makeApiClient(PlainObjectApi as never) as unknown as PlainObjectApi;
+/** A kind as the API lists it. A name with a slash is a subresource. */
+interface Discovered {
+  readonly name: string;
+  readonly kind: string;
+  readonly namespaced: boolean;
 }
 
-function messageOf(body: string): string {
-  try {
-    return (JSON.parse(body) as { message?: string }).message ?? body;
-  } catch {
-    return body;
+/** Accesses objects by their manifests. Kubernetes' own client would take longer to load than a preview asks it. */
+export class ObjectClient {
+  /** By path of group and version. Asked again for a kind that is not there: its definition may have come since. */
+  private readonly known = new Map<string, readonly Discovered[]>();
+
+  /** @param namespace of objects that name none */
+  constructor(
+    private readonly api: ClusterApi,
+    private readonly namespace: string,
+  ) {}
+
+  /**
+   * @returns undefined if the object does not exist
+   * @throws ApiError (404 for a kind that the cluster does not have), UnreachableError
+   */
+  async request(
+    verb: Verb,
+    { apiVersion, kind, metadata }: Manifest,
+    { query = {}, body, contentType = "application/json" }: ObjectRequest = {},
+  ): Promise<Manifest | undefined> {
+    const group = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
+    const found = await this.discover(group, kind);
+    if (found === undefined)
+      throw new ApiError(404, `the cluster has no kind ${apiVersion} ${kind}`);
+    const path = [
+      group,
+      ...(found.namespaced ? ["namespaces", metadata.namespace || this.namespace] : []),
+      found.name,
+      ...(verb === "POST" ? [] : [encodeURIComponent(metadata.name!)]),
+    ].join("/");
+    const sent = body === undefined ? undefined : { text: JSON.stringify(body), contentType };
+    const answer = await this.api.request(
+      verb,
+      `${path}?${new URLSearchParams(query)}`,
+      undefined,
+      sent,
+    );
+    return answer as Manifest | undefined;
+  }
+
+  private async discover(group: string, kind: string): Promise<Discovered | undefined> {
+    const find = () =>
+      this.known.get(group)?.find((one) => one.kind === kind && !one.name.includes("/"));
+    if (find() === undefined) {
+      const listed = (await this.api.request("GET", group)) as
+        { resources: Discovered[] } | undefined;
+      this.known.set(group, listed?.resources ?? []);
+    }
+    return find();
   }
 }

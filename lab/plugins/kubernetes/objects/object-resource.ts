@@ -80,7 +80,7 @@ export class ObjectResource implements EditionResource {
       );
       return { id: "", outputs: dry ?? call.inputs };
     }
-    const client = await this.cluster().objects();
+    const client = this.cluster().objects();
     const { settings } = this.cluster();
     const found = settings.upsertExistingObjects
       ? undefined
@@ -106,7 +106,7 @@ export class ObjectResource implements EditionResource {
     const { settings } = this.cluster();
     let live: Manifest | undefined;
     try {
-      live = await (await this.cluster().objects()).request("GET", { apiVersion, kind, metadata });
+      live = await this.cluster().objects().request("GET", { apiVersion, kind, metadata });
     } catch (error) {
       if (error instanceof ApiError && error.status === 404) return undefined;
       if (!(error instanceof UnreachableError)) throw error;
@@ -136,7 +136,7 @@ export class ObjectResource implements EditionResource {
       );
       return { outputs: dry ?? { ...call.olds, ...call.news } };
     }
-    const client = await this.cluster().objects();
+    const client = this.cluster().objects();
     const live = await client.request("GET", manifest);
     if (live !== undefined) {
       await takeOverFields(client, live, fieldManager);
@@ -152,7 +152,7 @@ export class ObjectResource implements EditionResource {
     const annotations = annotationsOf(object.metadata);
     const propagation = annotations["pulumi.com/deletionPropagationPolicy"] ?? "foreground";
     try {
-      const client = await this.cluster().objects();
+      const client = this.cluster().objects();
       const body = {
         apiVersion: "v1",
         kind: "DeleteOptions",
@@ -201,7 +201,7 @@ export class ObjectResource implements EditionResource {
       return undefined;
     }
     try {
-      const made = without(await ask(await this.cluster().objects()), "status");
+      const made = without(await ask(this.cluster().objects()), "status");
       return checkpoint(made as Manifest, inputs, "");
     } catch (error) {
       const invalid = error instanceof ApiError && (error.status === 400 || error.status === 422);
