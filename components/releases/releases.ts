@@ -2,7 +2,6 @@
 import { Release as HelmRelease } from "@pulumi/kubernetes/helm/v3/release";
 import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
-import * as state from "@pulumi/pulumi/runtime/state";
 import { KubernetesApi } from "../kubernetes/live/api";
 import { credentialsOf } from "../kubernetes/live/kubeconfig";
 import { getFrom } from "./kinds/release-objects/record";
@@ -71,8 +70,12 @@ export class Releases extends pulumi.ComponentResource {
           dependsOn: before === undefined ? [...args.standsOn] : [before],
         },
       );
-      const patience = patienceWithImages(`${name}-${plan.name}`, plan.namespace, args, (text) =>
-        pulumi.log.info(text, made.get(plan.name), undefined, true),
+      const patience = patienceWithImages(
+        `${name}-${plan.name}`,
+        plan.namespace,
+        args,
+        [objects],
+        (text) => pulumi.log.info(text, made.get(plan.name), undefined, true),
       );
       const helm = new HelmRelease(
         `${name}-${plan.name}`,
@@ -95,7 +98,7 @@ export class Releases extends pulumi.ComponentResource {
         // Helm patches from one revision to the next. What was edited in between may make the patch invalid (two ports
         // with one node port), and every later run would fail on it too.
         // In another namespace, it could not have the node port that it still holds in the old one.
-        { parent: this, provider, dependsOn: [objects], deleteBeforeReplace: true, ...patience },
+        { parent: this, provider, deleteBeforeReplace: true, ...patience },
       );
       made.set(plan.name, helm);
     }
@@ -104,18 +107,19 @@ export class Releases extends pulumi.ComponentResource {
   }
 }
 
-/** The SDK keeps what the engine supports to itself. */
-const { getStore } = state as unknown as { getStore(): { supportsErrorHooks: boolean } };
-
-/** The option by which the engine has Helm try again if slow images were why it failed. */
+/**
+ * The options by which the engine has Helm try again if slow images were why it failed.
+ * @param dependsOn what the release waits for
+ */
 function patienceWithImages(
   name: string,
   namespace: string,
   { kubeconfig }: ReleasesArgs,
+  dependsOn: pulumi.Resource[],
   progress: (text: string) => unknown,
 ): pulumi.CustomResourceOptions {
-  // A preview would start a server for the hook in vain, and an engine without such hooks would refuse the whole program.
-  if (pulumi.runtime.isDryRun() || !getStore().supportsErrorHooks) return {};
+  // A preview would start a server for the hook in vain.
+  if (pulumi.runtime.isDryRun()) return { dependsOn };
   const images = new SlowImages(namespace, progress);
   const hook = new pulumi.ErrorHook(name, async ({ errors: [latest = ""] }) => {
     if (!/timed out|deadline/.test(latest)) return false;
@@ -127,5 +131,13 @@ function patienceWithImages(
       .catch(() => false)
       .finally(() => api.close());
   });
-  return { hooks: { onError: [hook] } };
+  // An older Pulumi has no such hooks, and the release must do without. Only the answer to the registration tells, which the
+  // SDK keeps to itself; it reads the hooks when it has the dependencies.
+  const onError: pulumi.ErrorHook[] = [];
+  const { __registered: registered } = hook as unknown as { __registered: Promise<void> };
+  const answered = registered.then(
+    () => onError.push(hook),
+    () => undefined,
+  );
+  return { hooks: { onError }, dependsOn: answered.then(() => dependsOn) };
 }

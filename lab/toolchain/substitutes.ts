@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync } from "node:f
 import { basename, dirname, join, relative } from "node:path";
 import { run } from "../twin/run";
 
-/** Stands for all files of its package. One with another name replaces the file of that name. */
+/** Stands for all files of its package. One with another name replaces the file of that name, or is added. */
 const whole = "absent.go";
 
 /** Paths of the substitutes below a module's folder, each in a folder named after the package that it belongs to. */
