@@ -23,3 +23,12 @@ export function traffic(text: string): readonly HostTraffic[] {
     .map(([host, count]) => ({ host, ...count }))
     .sort((a, b) => (a.host < b.host ? -1 : 1));
 }
+
+/** CPU seconds that all hosts together have spent on the questions in a trace. */
+export function hostSeconds(text: string): number {
+  const lines = text.split("\n").filter((one) => one !== "");
+  return lines.reduce(
+    (sum, line) => sum + ((JSON.parse(line) as { cpuSeconds?: number }).cpuSeconds ?? 0),
+    0,
+  );
+}

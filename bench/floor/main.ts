@@ -1,12 +1,14 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { parseDocument } from "yaml";
 import { packageRoot } from "../../lab/paths";
 import { LabSite } from "../../test/lab/support/site";
 import { machine, say, writePart } from "../page";
 import { BenchProject } from "../project";
 import { type Cost, timed } from "../timed";
-import { renderFloor } from "./report";
+import { hostSeconds } from "../traffic";
+import { type Floor, type PreviewCost, renderFloor } from "./report";
 
 const RUNS = 5;
 /** The stack and its provider are resources too. */
@@ -22,21 +24,59 @@ export async function preview(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "croft-bench-"));
   try {
     const floor = await layFloor(folder, resources);
-    const lab = () =>
-      timed(["pulumi", "preview", "--non-interactive", "--expect-no-changes"], {
-        cwd: process.cwd(),
-        env: site.environment,
-      });
-    const costs: { croft: Cost; floor: Cost }[] = [];
+    const costs: { croft: PreviewCost; floor: Cost }[] = [];
     for (let run = 0; run < RUNS; run++) {
-      const { code, cost, stdout, stderr } = await lab();
-      if (code !== 0) throw new Error(`the preview should be empty\n${stdout}${stderr}`);
-      costs.push({ croft: cost, floor: (await floor.quietPreview()).cost });
-      say(`preview ${cost.wall.toFixed(1)} s, floor ${costs.at(-1)!.floor.wall.toFixed(1)} s`);
+      const croft = await quietPreview(site, folder);
+      costs.push({ croft, floor: (await floor.quietPreview()).cost });
+      say(`preview ${croft.wall.toFixed(1)} s, floor ${costs.at(-1)!.floor.wall.toFixed(1)} s`);
     }
-    await writePart("An unchanged site", renderFloor({ machine: machine(), resources, costs }));
+    const whole = await withAllLayers(site, folder);
+    await writePart(
+      "An unchanged site",
+      renderFloor({ machine: machine(), resources, costs, whole }),
+    );
   } finally {
     rmSync(folder, { recursive: true });
+  }
+}
+
+async function quietPreview(site: LabSite, folder: string): Promise<PreviewCost> {
+  const trace = join(folder, "trace.jsonl");
+  rmSync(trace, { force: true });
+  const { code, cost, stdout, stderr } = await timed(
+    ["pulumi", "preview", "--non-interactive", "--expect-no-changes"],
+    {
+      cwd: process.cwd(),
+      env: { ...site.environment, CROFT_TRACE: trace },
+    },
+  );
+  if (code !== 0) throw new Error(`the preview should be empty\n${stdout}${stderr}`);
+  return { ...cost, hosts: hostSeconds(readFileSync(trace, "utf8")) };
+}
+
+/** Previews of the lab with web, monitoring, backups and an address that moves. It is without them again afterwards. */
+async function withAllLayers(site: LabSite, folder: string): Promise<Floor["whole"]> {
+  const inventory = "stacks/lab.yaml";
+  const before = readFileSync(inventory, "utf8");
+  const document = parseDocument(before);
+  document.set("web", { domain: "lab.internal", certificates: "own" });
+  document.deleteIn(["releases", "visits", "expose"]);
+  document.setIn(["releases", "visits", "page"], { name: "visits", service: "visits", port: 80 });
+  document.setIn(["classes", "gate", "roles"], ["load-balancer", "monitoring"]);
+  document.set("monitoring", { keep: "1d" });
+  document.set("backups", { to: "gate:/srv/bench-backups", folders: ["/etc"] });
+  document.setIn(["kubernetes", "address"], "10.77.0.5");
+  try {
+    say("adding the other layers");
+    writeFileSync(inventory, document.toString());
+    await site.up();
+    await site.quiet(300);
+    const costs: PreviewCost[] = [];
+    for (let run = 0; run < RUNS; run++) costs.push(await quietPreview(site, folder));
+    return { resources: (await site.resources()).length, costs };
+  } finally {
+    writeFileSync(inventory, before);
+    await site.up();
   }
 }
 

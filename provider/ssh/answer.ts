@@ -35,3 +35,12 @@ export function parseFacts(bytes: Buffer): Record<string, string> {
   }
   return facts;
 }
+
+/** CPU seconds that a batch has cost its host: the sum of what the shell's `times` printed, as "0m1.25s". */
+export function cpuSecondsOf(files: ReadonlyMap<string, Buffer>): number {
+  const times = [...String(files.get("times") ?? "").matchAll(/(\d+)m([\d.]+)s/g)];
+  return times.reduce(
+    (sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds),
+    0,
+  );
+}

@@ -2,7 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { HostAccess } from "../access";
 import { DECIDED } from "../guard/shell";
 import type { Answer, Script } from "../kind";
-import { answerOf } from "./answer";
+import { trace } from "../trace";
+import { answerOf, cpuSecondsOf } from "./answer";
 import { probeProgram } from "./boot";
 import { RemoteError, unusable } from "./errors";
 import type { Pool } from "./pool";
@@ -95,6 +96,7 @@ export class Probes {
       if (typeof ended === "object") throw unusable(access, said, ended);
       throw new RemoteError(access.host, -1, `reading: ${ended}: ${said}`);
     }
+    trace({ event: "read", host: access.host, cpuSeconds: cpuSecondsOf(files) });
     return list.map((_, i) => answerOf(files, i) as Answer);
   }
 

@@ -62,7 +62,8 @@ read -r _self _ </proc/self/stat
 `;
 
 /**
- * Runs read-only scripts in parallel. Each has its own output, facts and exit code, and none can end another.
+ * Runs read-only scripts in parallel. Each has its own output, facts and exit code, and none can end another. The
+ * file "times" has the CPU time that they took.
  * @param idleSeconds time for the next answer. It begins anew with each, since a slow host shares its processor among all
  * scripts. @default no limit of its own
  */
@@ -76,7 +77,15 @@ export function renderProbes(scripts: readonly Script[], idleSeconds?: number): 
   });
   const progress = "progress() { :; }\n";
   const limit = idleSeconds === undefined ? "" : watchdog(idleSeconds);
-  return [PRELUDE, progress, limit, ...lines, ...probes, "wait\n", CLOSING].join("");
+  return [
+    PRELUDE,
+    progress,
+    limit,
+    ...lines,
+    ...probes,
+    'wait\ntimes >"$work/times"\n',
+    CLOSING,
+  ].join("");
 }
 
 /** One script that changes things: its stdin is the data, and its stderr and progress are visible while it runs. */

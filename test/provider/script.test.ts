@@ -5,7 +5,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Script } from "../../provider/kind";
-import { answerOf, parseFacts } from "../../provider/ssh/answer";
+import { answerOf, cpuSecondsOf, parseFacts } from "../../provider/ssh/answer";
 import { FrameReader } from "../../provider/ssh/frame-reader";
 import { changeProgram, type Program, probeProgram } from "../../provider/ssh/boot";
 import { quote } from "../../provider/shell-file";
@@ -146,6 +146,14 @@ test("a read that hangs is ended by the time limit, and the others keep their an
   expect(hung).toBeUndefined();
   expect(other).toMatchObject({ code: 0, stdout: "out\n", facts: { b: "2" } });
   expect(limited("sleep 30")).toEqual([undefined]);
+});
+
+test("a read tells the CPU time that it has cost", () => {
+  const text = "head -c 100M /dev/zero | sha256sum";
+  expect(cpuSecondsOf(read(converse(renderProbes([{ text }]))))).toBeGreaterThan(0);
+  expect(
+    cpuSecondsOf(new Map([["times", Buffer.from("0m0.50s 0m0.25s\n1m2.00s 0m4.00s\n")]])),
+  ).toBe(66.75);
 });
 
 test("the time begins anew with each answer", () => {
