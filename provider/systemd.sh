@@ -47,7 +47,10 @@ remove_drop_ins() {
 }
 
 # `stopped PID`: whether a signal has stopped the process. It does nothing then, though systemd calls it running.
-stopped() { grep -qs '^State:.*stopped' "/proc/$1/status"; }
+stopped() {
+  { read -r _stat <"/proc/$1/stat"; } 2>/dev/null || return 1
+  case ${_stat##*) } in T*) ;; *) return 1 ;; esac
+}
 
 # `wake_unit UNIT`: resumes the unit's stopped processes, which would otherwise not react to a request to terminate, and
 # thaws the unit: a restart does that by itself with systemd 252, and is refused with 257.

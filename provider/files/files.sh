@@ -7,7 +7,7 @@ read_files() {
   IFS=$newline
   set -- $paths
   unset IFS
-  stat -c '%F|%U:%G|%u:%g|%a|%n' -- "$@" | factf stats
+  fact stats "$(stat -c '%F|%U:%G|%u:%g|%a|%n' -- "$@")"
   regular=
   for path in "$@"; do
     if [ -f "$path" ] && [ ! -L "$path" ]; then regular="$regular$path$newline"; fi
@@ -16,7 +16,8 @@ read_files() {
   set -- $regular
   unset IFS
   if [ $# -gt 0 ]; then sums=$(sha256sum -- "$@"); else sums=; fi
-  printf '%s\n' "$sums" | factf sums
+  fact sums "$sums"
+  [ "$sums" != "$wanted" ] || return 0
   printf '%s\n' "$sums" | while IFS= read -r row; do
     path=${row#*  }
     case $newline$wanted$newline in *"$newline$row$newline"*) continue ;; esac

@@ -6,11 +6,11 @@
 #   " (open to others)" follows, as after a damaged disk or a chmod in the wrong folder. What is in it is not compared.
 # - "lost NAME user USER": the package's user in $users ("NAME USER" per line) or the user's group does not exist.
 read_packages() {
-  dpkg-query -W -f '${db:Status-Status} ${Package} ${Version}\n' 2>/dev/null | names="dpkg $names" awk '
+  dpkg-query -W -f '${db:Status-Status} ${Package} ${Version} ${db:Status-Want}\n' 2>/dev/null | names="dpkg $names" awk '
     BEGIN { split(ENVIRON["names"], list); for (i in list) asked[list[i]] }
     $1 == "installed" && $2 in asked { print $2, $3 }
+    $NF == "hold" && $2 in asked && $2 != "dpkg" { print "hold", $2 }
     $1 == "half-configured" && !($2 in asked) { print "unfinished", $2 }'
-  apt-mark showhold $names | sed 's/^/hold /'
   set --
   for name in $names; do set -- "$@" "/var/lib/dpkg/info/$name.list" "/var/lib/dpkg/info/$name":*.list; done
   grep -sE '^/(usr/)?(s?bin|lib/systemd/system)/.' "$@" /dev/null | while IFS= read -r row; do

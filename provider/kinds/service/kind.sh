@@ -27,7 +27,7 @@ read_service() {
   for text in "/usr/local/lib/systemd/system/$unit" "/run/systemd/system/$unit" "/etc/systemd/system/$unit"; do
     if [ -f "$text" ]; then contents 0644 "$text" | factf text; fi
   done
-  names=$(printf '%s\n' "$shown" | sed -n 's/^Names=//p')
+  case $shown in *Names=*) names=${shown#*Names=} names=${names%%[![:print:]]*} ;; *) names= ;; esac
   find_drop_ins ${names:-"$unit"}
   for file in $drop_ins; do contents 0644 "$file" | factf "drop_in:${file#"/etc/systemd/system/$unit.d/"}"; done
   record=/var/lib/croft/services/$unit.json
