@@ -139,5 +139,8 @@ function patienceWithImages(
     () => onError.push(hook),
     () => undefined,
   );
-  return { hooks: { onError }, dependsOn: answered.then(() => dependsOn) };
+  return {
+    hooks: { onError },
+    dependsOn: answered.then<pulumi.Resource[], never>(() => dependsOn),
+  };
 }
