@@ -140,7 +140,8 @@ function patienceWithImages(
     () => undefined,
   );
   return {
-    hooks: { onError },
+    // As a plain option, the list would be copied while it is still empty.
+    transformations: [({ props, opts }) => ({ props, opts: { ...opts, hooks: { onError } } })],
     dependsOn: answered.then<pulumi.Resource[], never>(() => dependsOn),
   };
 }

@@ -70,3 +70,10 @@ test("no WireGuard private key is in a name or a plain input", async () => {
   );
   expect(plain.filter((text) => keys.some((key) => text.includes(key)))).toEqual([]);
 });
+
+// Broken by: an SDK that reads a resource's hooks before its dependencies.
+test("a release has the hook that waits for slow images, and still waits for its objects", async () => {
+  const release = (await graph()).one("kubernetes:helm.sh/v3:Release", "releases-visits");
+  expect(release.onError).toEqual(["releases-visits"]);
+  expect(release.dependsOn).toContain("croft:releases:ReleaseObjects releases-visits");
+});

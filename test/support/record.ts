@@ -21,6 +21,8 @@ export interface Recorded {
   /** Paths of the inputs that travel as secrets, e.g. "content", sorted. */
   readonly secrets: readonly string[];
   readonly deleteBeforeReplace: boolean;
+  /** Names of the hooks that the engine calls if it fails. @default absent: none */
+  readonly onError?: readonly string[] | undefined;
 }
 
 export interface Recording {
@@ -74,6 +76,7 @@ class RecordingMonitor extends MockMonitor {
             inputs: inputs as Record<string, unknown>,
             secrets: secrets.sort(),
             deleteBeforeReplace: request.getDeletebeforereplace(),
+            onError: request.getHooks()?.getOnErrorList(),
           });
         }
       }
@@ -99,6 +102,7 @@ interface RegisterRequest {
   getParent(): string;
   getDependenciesList(): string[];
   getDeletebeforereplace(): boolean;
+  getHooks(): { getOnErrorList(): string[] } | undefined;
   getObject(): { toJavaScript(): Record<string, unknown> } | undefined;
 }
 
