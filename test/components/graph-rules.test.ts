@@ -73,7 +73,7 @@ test("no WireGuard private key is in a name or a plain input", async () => {
 
 // Broken by: an SDK that reads a resource's hooks before its dependencies.
 test("a release has the hook that waits for slow images, and still waits for its objects", async () => {
-  const release = (await graph()).one("kubernetes:helm.sh/v3:Release", "releases-visits");
-  expect(release.onError).toEqual(["releases-visits"]);
-  expect(release.dependsOn).toContain("croft:releases:ReleaseObjects releases-visits");
+  const release = (await graph()).of("kubernetes:helm.sh/v3:Release")[0]!;
+  expect(release.onError).toEqual([release.name]);
+  expect(release.dependsOn).toContain(`croft:releases:ReleaseObjects ${release.name}`);
 });
