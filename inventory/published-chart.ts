@@ -11,7 +11,7 @@ export function chartName({ url }: Pick<PublishedChart, "url">): string {
   return url.replace(/^\w+:\/\//, "");
 }
 
-/** The file in which `npm run artifacts:lock` keeps the chart, relative to the project. */
+/** The file in which `npx croft lock` keeps the chart, relative to the project. */
 export function chartFile(chart: PublishedChart): string {
   return `artifacts/charts/${chartName(chart)}-${chart.version}.tgz`;
 }

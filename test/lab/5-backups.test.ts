@@ -16,7 +16,7 @@ const passphrase = "correct horse battery staple";
 function declare(backups?: object): void {
   const document = parseDocument(before);
   if (backups !== undefined) document.set("backups", backups);
-  writeFileSync(inventory, document.toString());
+  writeFileSync(inventory, backups === undefined ? before : document.toString());
 }
 
 let site: LabSite;
