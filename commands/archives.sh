@@ -7,6 +7,11 @@ list_archives() {
   borg list --lock-wait 600 --json "$repository"
 }
 
+describe_archive() {
+  use_borg
+  borg info --lock-wait 600 --json "$repository::$archive"
+}
+
 # What restoring $path from $archive would change, as JSON.
 survey_path() {
   use_borg

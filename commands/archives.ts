@@ -1,5 +1,6 @@
 import {
   backupConstants,
+  longestBackupSeconds,
   releaseSeries,
   stateNote,
   stateSeries,
@@ -9,6 +10,7 @@ import { accessOf } from "../provider/access";
 import { shellScripts } from "../provider/shell-file";
 import { UsageError } from "./command-line";
 import type { SiteContext } from "./site";
+import { counted, size } from "./units";
 
 /** The functions of archives.sh. */
 export const archiveScript = shellScripts(__dirname, "archives.sh", {
@@ -36,8 +38,37 @@ function lastOf<One extends Archive>(archives: readonly One[], at = ""): One | u
   return archives.filter(({ time }) => time.startsWith(at.replace("T", " "))).at(-1);
 }
 
-/** Many files take hours. */
-export const PATIENCE_SECONDS = 24 * 60 * 60;
+export const PATIENCE_SECONDS = longestBackupSeconds;
+
+/** What a backup holds, as one or two lines for a person who is about to restore it. */
+export async function describeArchive(
+  { host, repository }: HostBackupPlan,
+  archive: Archive,
+  { session }: SiteContext,
+): Promise<string[]> {
+  const script = {
+    text: archiveScript("describe_archive"),
+    vars: { repository, archive: archive.name },
+  };
+  const { stdout } = await session.run(accessOf(host), script, {
+    timeoutSeconds: PATIENCE_SECONDS,
+  });
+  const { stats, comment } = (JSON.parse(stdout) as ArchiveInfo).archives[0];
+  return [
+    `The backup has ${counted(stats.nfiles, "file")} with ${size(stats.original_size)}.`,
+    ...(comment ? [`It is not clean: ${comment}.`] : []),
+  ];
+}
+
+/** Of `borg info --json`. */
+interface ArchiveInfo {
+  readonly archives: readonly [
+    {
+      readonly comment?: string;
+      readonly stats: { readonly nfiles: number; readonly original_size: number };
+    },
+  ];
+}
 
 /** A host's backups, oldest first. */
 export async function archivesOf(plan: HostBackupPlan, context: SiteContext): Promise<Archive[]> {

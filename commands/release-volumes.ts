@@ -1,5 +1,7 @@
 import { sponsor, standings } from "../components/kubernetes/live/members";
 import { nodeConstants } from "../components/kubernetes/live/shell";
+import { stopScriptSeconds } from "../components/kubernetes/live/stopping";
+import { leaseConstants, renewSeconds } from "../components/releases/live/lease";
 import { isWithin } from "../components/releases/programs";
 import type { Release } from "../components/releases/words";
 import { type SharedFiles, sharedFilesOf } from "../components/shared-files";
@@ -7,12 +9,16 @@ import { planVolumes } from "../components/volumes/plan";
 import { type Host, isNode, type Site, withRole } from "../inventory/site";
 import { didYouMean } from "../inventory/suggest";
 import { accessOf, type HostAccess } from "../provider/access";
+import { poll } from "../provider/poll";
 import { shellScripts } from "../provider/shell-file";
 import { rows } from "../provider/text";
 import { UsageError } from "./command-line";
 import type { SiteContext } from "./site";
 
-const script = shellScripts(__dirname, "../components/releases/live/hold.sh", nodeConstants);
+const script = shellScripts(__dirname, "../components/releases/live/hold.sh", {
+  ...nodeConstants,
+  ...leaseConstants,
+});
 
 /** Where the data of a volume are. */
 export interface Place {
@@ -103,12 +109,50 @@ export async function whileStill<T>(
   return result;
 }
 
+/** Does the work while a Lease in the cluster makes `pulumi up` wait. If this process dies, the Lease expires. */
+export async function whileLeased<T>(
+  release: Release,
+  context: SiteContext,
+  work: () => Promise<T>,
+): Promise<T> {
+  // Before the first `pulumi up`, the release has no namespace, and nothing to protect.
+  const step = (name: string) => inCluster(name, release, context).catch(() => undefined);
+  let renewing = step("renew_lease");
+  await renewing;
+  const timer = setInterval(() => {
+    renewing = renewing.then(() => step("renew_lease"));
+  }, renewSeconds * 1000);
+  try {
+    return await work();
+  } finally {
+    clearInterval(timer);
+    await renewing;
+    await step("drop_lease");
+  }
+}
+
+/** Waits until all pods of the release are ready. @returns the workloads that still lack some when the time is over */
+export async function awaitReady(
+  release: Release,
+  context: SiteContext,
+  seconds: number,
+): Promise<string[]> {
+  let unready: string[] = [];
+  const look = async () => {
+    unready = await inCluster("unready_workloads", release, context);
+    return unready.length === 0 || undefined;
+  };
+  await poll(context.session, seconds, look, 2);
+  return unready;
+}
+
 /** The lines that a function prints; none before the site has a cluster. */
 async function inCluster(step: string, { name, namespace }: Release, context: SiteContext) {
   const access = await controlPlane(context);
   if (access === undefined) return [];
   const vars = { release: name, namespace, holder: "command" };
-  return rows((await context.session.run(access, { text: script(step), vars })).stdout);
+  const options = { timeoutSeconds: stopScriptSeconds };
+  return rows((await context.session.run(access, { text: script(step), vars }, options)).stdout);
 }
 
 /** Undefined only if all say that they are in no cluster: pods go on writing while the API is down. */

@@ -141,8 +141,9 @@ export class Datacentre extends pulumi.ComponentResource {
         within,
       );
 
+    const nodes = kubernetes?.ready ?? [];
     const storage =
-      site.storage && new CephStorage("storage", { site, hosts, mesh, artifacts }, within);
+      site.storage && new CephStorage("storage", { site, hosts, mesh, artifacts, nodes }, within);
 
     const nfs = site.nfs && new NfsShare("nfs", { site, hosts, mesh }, within);
 
@@ -166,7 +167,13 @@ export class Datacentre extends pulumi.ComponentResource {
     if (kubernetes && provider && site.releases.length > 0) {
       const { superKubeconfig: kubeconfig, otherServers, serverName, ready } = kubernetes;
       const { name: clusterName } = site;
-      const standsOn = [...ready, ...files, ...(volumes?.ready ?? []), ...(addresses?.ready ?? [])];
+      const standsOn = [
+        ...ready,
+        ...files,
+        ...(storage ? [storage.remounted] : []),
+        ...(volumes?.ready ?? []),
+        ...(addresses?.ready ?? []),
+      ];
       const api = { provider, clusterName, kubeconfig, otherServers, serverName };
       const args = { ...api, site, artifacts, stackSecret, standsOn };
       releases = new Releases("releases", args, within);

@@ -95,7 +95,7 @@ export interface Live<I> {
 
 /**
  * One kind of resource. `I` is the shape of its inputs, plain values after the engine has resolved them. Only `refuse`,
- * `read`, `create`, `update` and `delete` contact hosts. Each must be idempotent, and `create` adopts what it finds,
+ * `warn`, `read`, `create`, `update` and `delete` contact hosts. Each must be idempotent, and `create` adopts what it finds,
  * because an engine that was killed may have lost the record of a finished step.
  */
 export interface Kind<I extends object> {
@@ -131,6 +131,12 @@ export interface Kind<I extends object> {
    * @param live inputs as last read; absent for an object that is to be created
    */
   refuse?(reader: Reader, declared: I, live?: I): readonly string[] | Promise<readonly string[]>;
+  /**
+   * What the user should know before `create` or `update`, one sentence each. Only reads. The preview and the run both print
+   * them, and neither fails if this does.
+   * @param live as for `refuse`
+   */
+  warn?(reader: Reader, declared: I, live?: I): Promise<readonly string[]>;
   /** Creates the object and returns outputs that are not inputs. */
   create(session: Session, inputs: I): Promise<Properties | void>;
   /**

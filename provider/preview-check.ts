@@ -1,13 +1,14 @@
 import { changedInputs } from "./difference";
 import { containsUnknown } from "./grpc/sentinels";
 import type { Reader } from "./kind";
-import { refusalsOf, type Step } from "./refusal";
+import { refusalsOf, type Step, warningsOf } from "./refusal";
 import { UnreachableError } from "./ssh/errors";
 
 /** What a preview predicts about a step. */
 export interface PreviewCheck {
   /** Why the run will refuse it, one sentence each. */
   readonly refusals: readonly string[];
+  readonly warnings: readonly string[];
   /**
    * What a create will find on a site that was set up by hand or whose state was lost. Absent if nothing exists yet, and
    * for an update, whose object has already been read.
@@ -20,11 +21,12 @@ export interface PreviewCheck {
  * @throws UnreachableError, since a host that cannot be reached cannot be converged either
  */
 export async function checkStep(reader: Reader, step: Step): Promise<PreviewCheck> {
-  const [refusals = [], found] = await Promise.all([
+  const [refusals = [], warnings, found] = await Promise.all([
     asFarAsThere(() => refusalsOf(reader, step)),
+    warningsOf(reader, step),
     step.verb === "create" ? asFarAsThere(() => foundAlready(reader, step)) : undefined,
   ]);
-  return { refusals, found };
+  return { refusals, warnings, found };
 }
 
 async function foundAlready(reader: Reader, { kind, declared }: Step): Promise<string | undefined> {

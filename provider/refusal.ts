@@ -23,6 +23,15 @@ export async function refusalsOf(
   return (await kind.refuse?.(looking, declared, live)) ?? [];
 }
 
+/** What the user should know before a step; empty if the kind cannot find out. */
+export async function warningsOf(
+  reader: Reader,
+  { kind, declared, live }: Step,
+): Promise<readonly string[]> {
+  const looking = containsUnknown(declared) ? blind : reader;
+  return (await kind.warn?.(looking, declared, live).catch(() => [])) ?? [];
+}
+
 /** @throws Error with every refusal, if there is any */
 export function requireNone(refusals: readonly string[], { kind, verb, declared }: Step): void {
   if (refusals.length > 0)

@@ -5,13 +5,13 @@ import { appliedDigest, DriftOrigins } from "./drift-origin";
 import type { DiffAnswer, OperationCall, ResourceHandlers } from "./grpc/handlers";
 import { containsUnknown } from "./grpc/sentinels";
 import { withoutOffline } from "./host-parts";
-import type { Live, Properties } from "./kind";
+import type { Live, Properties, Reader } from "./kind";
 import type { AnyKind } from "./kinds/registry";
 import { OfflineHosts } from "./offline-hosts";
 import { Operations } from "./operations";
 import { keepingPart, withFormer } from "./partial-state";
 import { checkStep, type PreviewCheck } from "./preview-check";
-import { refusalsOf, requireNone, type Step } from "./refusal";
+import { refusalsOf, requireNone, type Step, warningsOf } from "./refusal";
 import { RenamedHosts } from "./renamed-hosts";
 import { SilentError } from "./silence";
 import { OfflineError, SaidError } from "./ssh/errors";
@@ -47,6 +47,13 @@ export function croftHandlers(
     return kind;
   };
 
+  const warned = new Set<string>();
+  /** Once, since many resources may depend on the same host or cluster. */
+  const warn = (call: OperationCall, words: string): void => {
+    if (!warned.has(words)) call.log("warning", words);
+    warned.add(words);
+  };
+
   /**
    * Checks a step in the preview. An unreachable host fails the preview of a new resource, as it does for an existing
    * one. Drift is shown even if the run will refuse to repair it, since hiding the difference helps nobody.
@@ -54,20 +61,20 @@ export function croftHandlers(
   const foretell = async (call: OperationCall, step: Step): Promise<void> => {
     const { kind, declared } = step;
     const now = { ...step, declared: await book.beforehand(call.urn, declared) };
-    const { refusals, found } = await operations
+    const { refusals, warnings, found } = await operations
       .read(call, now.declared, (session) => checkStep(session, now))
-      .catch(unlessSaid<PreviewCheck>({ refusals: [] }));
+      .catch(unlessSaid<PreviewCheck>({ refusals: [], warnings: [] }));
     if (!origins.isApplied(call.urn, kind.facets, declared)) requireNone(refusals, step);
     for (const refusal of refusals)
       call.log("warning", `\`pulumi up\` will refuse this: ${refusal}`);
+    for (const words of warnings) warn(call, words);
     if (found !== undefined) call.log("info", found);
   };
 
-  const warnings = new Set<string>();
-  /** Once, since many resources may depend on the same host or cluster. */
-  const warn = (call: OperationCall, words: string): void => {
-    if (!warnings.has(words)) call.log("warning", words);
-    warnings.add(words);
+  /** Before the run changes anything. @throws Error with the kind's refusals */
+  const admit = async (call: OperationCall, reader: Reader, step: Step): Promise<void> => {
+    requireNone(await refusalsOf(reader, step), step);
+    for (const words of await warningsOf(reader, step)) warn(call, words);
   };
 
   /** Live inputs by resource, where Diff had to read again. */
@@ -114,7 +121,7 @@ export function croftHandlers(
         return { id: "", outputs: {}, refreshBeforeUpdate: true };
       }
       return operations.change(call, "create", inputs, async (session) => {
-        requireNone(await refusalsOf(session, step), step);
+        await admit(call, session, step);
         session.progress(kind.sentence("create", inputs));
         const outputs = await keepingPart(kind, session, inputs, () =>
           kind.create(session, inputs),
@@ -189,7 +196,7 @@ export function croftHandlers(
         return { outputs: call.olds, refreshBeforeUpdate: true };
       }
       return operations.change(call, "update", news, async (session) => {
-        requireNone(await refusalsOf(session, step), step);
+        await admit(call, session, step);
         session.progress(kind.sentence("update", news));
         const changed = changedInputs(kind.facets, live, news);
         const outputs = await keepingPart(kind, session, withFormer(kind, live, news), () =>

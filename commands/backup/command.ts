@@ -3,6 +3,7 @@ import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
 import { onSite } from "../site";
 import { backUpRelease } from "./release";
+import { acceptSizes } from "./sizes";
 import { readStack } from "./stack";
 import { backUpState } from "./state";
 
@@ -15,19 +16,28 @@ ${command("backup", "--release RELEASE --stack STACK")}
 
 Backs up one of \`backups.releases\` now, as each night does. The release stops for a moment.
 
+${command("backup", "accept-sizes --stack STACK")}
+
+Accepts the present size of every backup that has shrunk to less than half. The status then stops reporting it, and older
+backups of a release are pruned again.
+
 The hosts make their own backups each night. This makes one now, as root on a host: systemctl start croft-backup`;
 
 interface BackupArgs {
   readonly stack: string;
   /** @default absent: the state is backed up */
   readonly release?: string;
+  /** Nothing is backed up. @default absent */
+  readonly acceptSizes?: true;
 }
 
 /** @throws UsageError */
 export function parseBackup(line: readonly string[]): BackupArgs {
   const { stack, values, positionals } = parseStackLine(line, { release: { type: "string" } });
   const { release } = values;
-  if (positionals.join(" ") !== (release === undefined ? "state" : ""))
+  const words = positionals.join(" ");
+  if (release === undefined && words === "accept-sizes") return { stack, acceptSizes: true };
+  if (words !== (release === undefined ? "state" : ""))
     throw new UsageError("write what to back up, `state` or `--release RELEASE`");
   return { stack, ...(release !== undefined && { release }) };
 }
@@ -35,9 +45,10 @@ export function parseBackup(line: readonly string[]): BackupArgs {
 export const backupCommand: Command<BackupArgs> = {
   usage,
   parse: parseBackup,
-  work: onSite(async ({ stack, release }, context) =>
-    release === undefined
-      ? backUpState(await readStack(context.project, stack), context)
-      : backUpRelease(release, context),
-  ),
+  work: onSite(async (args, context) => {
+    if (args.acceptSizes) return acceptSizes(context);
+    return args.release === undefined
+      ? backUpState(await readStack(context.project, args.stack), context)
+      : backUpRelease(args.release, context);
+  }),
 };

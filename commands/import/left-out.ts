@@ -16,7 +16,6 @@ const reasons: readonly (readonly [RegExp, string])[] = [
   [/^sysctls$/, "the kubelet refuses most of them"],
   [/^logging$/, "the kubelet keeps and rotates logs"],
   [/^(tty|stdin_open)$/, "a program has no terminal"],
-  [/^stop_grace_period$/, "every program has 30 seconds to stop"],
   [/^deploy\.(placement|mode)$/, "the site is no Swarm; `host` names a worker"],
   [/^volumes_from$/, "programs share a volume by its `name`"],
   [/^labels /, "nothing reads them here"],

@@ -1,3 +1,4 @@
+import { longestStopSeconds } from "../../components/kubernetes/live/stopping";
 import { capabilityName } from "../../components/releases/capabilities";
 import type { ProgramWords } from "../../components/releases/program-words";
 import type { Member } from "./members";
@@ -29,6 +30,7 @@ export function processOf(member: Member, passwords: Passwords): Omit<ProgramWor
     healthcheck: healthcheckOf(member, passwords),
     memory: service.deploy?.resources?.limits?.memory ?? service.mem_limit,
     user: userOf(member),
+    stopTimeout: stopTimeoutOf(member),
     capabilities: {
       add: service.cap_add?.map(capabilityName),
       drop: service.cap_drop?.map(capabilityName),
@@ -58,6 +60,15 @@ function healthcheckOf({ service, note }: Member, passwords: Passwords): string[
     return kind === "CMD" ? words : ["/bin/sh", "-c", ...words];
   note("without healthcheck: it has a password");
   return undefined;
+}
+
+function stopTimeoutOf({ service, note }: Member): string | undefined {
+  const { stop_grace_period: wanted } = service;
+  if (!wanted) return undefined;
+  const seconds = Math.min(wanted, longestStopSeconds);
+  const timeout = seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`;
+  if (seconds < wanted) note(`stop_grace_period is cut to ${timeout}, the longest \`stopTimeout\``);
+  return timeout;
 }
 
 function userOf({ service: { user = "" }, note }: Member): ProgramWords["user"] {

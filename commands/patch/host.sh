@@ -36,7 +36,7 @@ take_leave() {
 # One unit stops the programs and restarts the host, so that a killed run cannot leave it between the two.
 begin_restart() {
   printf '%s' "$leave" >"$last_steps" &&
-    systemd-run --quiet --collect --unit=croft-restart -p RuntimeMaxSec=300 \
+    systemd-run --quiet --collect --unit=croft-restart -p RuntimeMaxSec=$((240 + stop_seconds)) \
       -p ExecStopPost='/bin/systemctl --no-block reboot' /bin/sh "$last_steps" && return
   rm -f "$last_steps"
   return 1

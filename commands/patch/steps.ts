@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { tellCluster } from "../../components/host/live/power";
+import { siteStopSeconds } from "../../components/kubernetes/plan";
 import { ceph } from "../../components/storage/live/commands";
 import { type Host, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
@@ -70,7 +71,10 @@ export function stepsOn(context: SiteContext, lock: Pick<Lock, "take" | "release
     async restart(host) {
       const goesAway = ({ name, jump }: Host): boolean =>
         name === host.name || (jump !== undefined && goesAway(jump));
-      await onHost(host, "begin_restart", { leave: hostScript("take_leave") });
+      await onHost(host, "begin_restart", {
+        leave: hostScript("take_leave"),
+        stop_seconds: String(siteStopSeconds(site)),
+      });
       await lock.release(site.hosts.filter(goesAway).map(({ name }) => name));
     },
     hasRestarted,

@@ -7,9 +7,22 @@ import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { rows } from "../../provider/text";
-import { allArchivesOf, type Archive, chosen, PATIENCE_SECONDS } from "../archives";
+import {
+  allArchivesOf,
+  type Archive,
+  chosen,
+  describeArchive,
+  PATIENCE_SECONDS,
+} from "../archives";
 import { UsageError } from "../command-line";
-import { claimsOf, releaseNamed, volumesOf, whileStill } from "../release-volumes";
+import {
+  awaitReady,
+  claimsOf,
+  releaseNamed,
+  volumesOf,
+  whileLeased,
+  whileStill,
+} from "../release-volumes";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 
@@ -57,7 +70,8 @@ export async function restoreRelease(
     throw new UsageError(
       `${name} has no backups of its own: \`backups.releases\` does not name it`,
     );
-  const { by, time, name: archive } = chosen(name, archives, args.at);
+  const backup = chosen(name, archives, args.at);
+  const { by, time, name: archive } = backup;
   const run = async (text: string, more = {}) => {
     const vars = { repository: by.repository, archive, ...more };
     const options = { timeoutSeconds: PATIENCE_SECONDS };
@@ -66,12 +80,12 @@ export async function restoreRelease(
 
   const kept = (await run(CLAIMS)).map((folder) => folder.split("/")[0]!);
   const claims = await announce(release, time, kept, context);
+  for (const line of await describeArchive(by, backup, context)) say(`  ${line}`);
   if (!args.yes && !(await agreed(context, "restore it"))) return false;
 
   const vars = { directory, namespace, claims: claims.join(" ") };
   say(`Unpacking the backup on ${by.host.name}.`);
-  await run(UNPACK, vars);
-  await whileStill(release, context, async () => {
+  const exchange = async () => {
     for (const folder of await run(EXCHANGE, vars))
       say(`  The former data stay in ${folder} until you remove them.`);
     const workers = withRole(site, "worker").filter(({ state }) => state === "present");
@@ -79,9 +93,30 @@ export async function restoreRelease(
     await Promise.allSettled(
       workers.map((one) => session.probe(accessOf(one), { text: LOOK, vars })),
     );
+  };
+  await whileLeased(release, context, async () => {
+    await run(UNPACK, vars);
+    await whileStill(release, context, exchange);
   });
-  say(`${name}: restored`);
-  return true;
+  return reportReadiness(release, context);
+}
+
+/** @param seconds as long as Helm waits for a release */
+export async function reportReadiness(
+  release: Release,
+  context: SiteContext,
+  seconds = 300,
+): Promise<boolean> {
+  const { name, namespace } = release;
+  context.say(`Waiting for ${name} to become ready.`);
+  const unready = await awaitReady(release, context, seconds);
+  context.say(
+    unready.length === 0
+      ? `${name}: restored`
+      : `${name}: its data are restored, but it is not ready after ${seconds} s: ${unready.join(", ")}. ` +
+          `\`kubectl -n ${namespace} logs ${unready[0]!.split(" ")[0]!.toLowerCase()}\` may say why; \`--at\` takes an earlier backup.`,
+  );
+  return unready.length === 0;
 }
 
 /** Says what will happen. @param kept the backup's claims @returns those of them that the release has */

@@ -3,7 +3,14 @@ import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { shellFile } from "../../provider/shell-file";
 import { rows } from "../../provider/text";
-import { type Archive, archiveScript, archivesOf, chosen, PATIENCE_SECONDS } from "../archives";
+import {
+  type Archive,
+  archiveScript,
+  archivesOf,
+  chosen,
+  describeArchive,
+  PATIENCE_SECONDS,
+} from "../archives";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
@@ -96,11 +103,12 @@ interface Survey {
 
 async function bringBack(
   { path, at, to, yes }: RestoreArgs & { readonly path: string },
-  { host, repository }: HostBackupPlan,
+  plan: HostBackupPlan,
   archives: readonly Archive[],
   context: SiteContext,
 ): Promise<boolean> {
   const { session, say } = context;
+  const { host, repository } = plan;
   const archive = chosen(host.name, archives, at);
   // What stands above the last part of the path is not put into another folder.
   const above = path.split("/").length - 2;
@@ -127,6 +135,7 @@ async function bringBack(
   for (const name of first) say(`  ${name}`);
   if (changed > first.length) say(`  and ${changed - first.length} more`);
   say("  Files that the backup does not have stay.");
+  for (const line of await describeArchive(plan, archive, context)) say(`  ${line}`);
   if (!yes && !(await agreed(context, "restore it"))) return false;
   const { stderr } = await session.run(
     accessOf(host),

@@ -1,4 +1,4 @@
-import { percent, size } from "./units";
+import { percent, size } from "../units";
 
 /** A mounted filesystem. */
 export interface Disk {

@@ -3,7 +3,7 @@ import { command } from "../../inventory/suggest";
 import { rows } from "../../provider/text";
 import { type Disk, parseDisks, shortagesOf } from "./disks";
 import { type Attention, type Heard, type Questions, statusScript, type Survey } from "./topic";
-import { DAY_SECONDS, duration, percent } from "./units";
+import { DAY_SECONDS, duration, percent } from "../units";
 
 /** A host's line. What it has not told is absent. */
 export interface HostStatus {

@@ -1,7 +1,7 @@
 import { type HostStatus, skewOf } from "./hosts";
 import type { Report } from "./report";
 import type { Attention } from "./topic";
-import { counted, size } from "./units";
+import { counted, size } from "../units";
 
 const HEAD = ["host", "up since", "load", "memory", "disks", "temp", "updates", "restart", "clock"];
 const MARKS = { ok: "ok", attention: "!!", unknown: "?", absent: "-" };
@@ -9,7 +9,7 @@ const MARKS = { ok: "ok", attention: "!!", unknown: "?", absent: "-" };
 const DISKS = 2;
 
 /** The screen, with times in the workstation's zone. */
-export function renderReport({ site, time, attention, hosts, layers }: Report): string {
+export function renderReport({ site, time, attention, notes, hosts, layers }: Report): string {
   const needs = merged(attention);
   const verdict =
     needs.length === 0 ? "nothing needs you" : `${counted(needs.length, "thing")} to see to`;
@@ -26,6 +26,11 @@ export function renderReport({ site, time, attention, hosts, layers }: Report): 
     ...table(
       Object.entries(layers).map(([name, { state, summary }]) => [name, MARKS[state], summary]),
     ),
+    ...(notes.length > 0 ? [""] : []),
+    ...notes.flatMap(({ subject, problem, advice }) => [
+      `-- ${subject}: ${problem}`,
+      `   ${advice}`,
+    ]),
   ];
   // Words of logs and alerts must not steer the terminal.
   return lines.map((line) => line.replace(/\p{Cc}+/gu, " ")).join("\n");

@@ -10,6 +10,7 @@ import {
   type Topic,
   type Verdict,
 } from "./topic";
+import { addresses } from "./topics/addresses";
 import { alerts } from "./topics/alerts";
 import { backups } from "./topics/backups";
 import { certificates } from "./topics/certificates";
@@ -17,9 +18,10 @@ import { cluster } from "./topics/cluster";
 import { mesh } from "./topics/mesh";
 import { pages } from "./topics/pages";
 import { storage } from "./topics/storage";
+import { volumes } from "./topics/volumes";
 
 /** From the bottom up, so that a cause stands before what follows from it. */
-const topics = { mesh, cluster, storage, pages, certificates, backups, alerts };
+const topics = { mesh, addresses, cluster, storage, volumes, pages, certificates, backups, alerts };
 
 export interface LayerStatus {
   readonly state: "ok" | "attention" | "unknown" | "absent";
@@ -32,6 +34,8 @@ export interface Report {
   /** ISO 8601. */
   readonly time: string;
   readonly attention: readonly Attention[];
+  /** What may be intended. */
+  readonly notes: readonly Attention[];
   readonly hosts: readonly HostStatus[];
   readonly layers: Readonly<Record<string, LayerStatus>>;
 }
@@ -59,6 +63,7 @@ export function reportOf(survey: Survey): Report {
       ...judged("hazards", hazardsOf, survey).attention,
       ...upkeep(hosts, stack),
     ],
+    notes: layers.flatMap(({ notes = [] }) => notes),
     hosts,
     layers: Object.fromEntries(
       layers.map(({ name, state, summary }) => [name, { state, summary }]),
@@ -70,9 +75,10 @@ function layerOf(name: string, topic: Topic, survey: Survey): LayerStatus & Verd
   const { site } = survey;
   if (site.hosts.every((host) => Object.keys(topic.questions(site, host)).length === 0))
     return { state: "absent", summary: "not in the inventory", attention: [] };
-  const { summary, attention } = judged(name, topic.judge, survey);
-  if (summary === undefined) return { state: "unknown", summary: "no host has told", attention };
-  return { state: attention.length > 0 ? "attention" : "ok", summary, attention };
+  const { summary, attention, notes = [] } = judged(name, topic.judge, survey);
+  if (summary === undefined)
+    return { state: "unknown", summary: "no host has told", attention, notes };
+  return { state: attention.length > 0 ? "attention" : "ok", summary, attention, notes };
 }
 
 function hazardsOf(survey: Survey): Verdict {

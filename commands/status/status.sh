@@ -6,6 +6,7 @@
 . ../../provider/systemd.sh
 . ../../provider/waiting.sh
 . ../updates.sh
+. ./data.sh
 
 tell_machine() {
   fact now "$(date +%s)"
@@ -75,7 +76,7 @@ tell_cluster() {
   own_server
   fields='{.kind}|{.metadata.namespace}|{.metadata.name}|{.metadata.creationTimestamp}|{.metadata.deletionTimestamp}'
   fields="$fields|{.spec.nodeName}|{.spec.unschedulable}|{.status}"
-  found=$(timeout "$PATIENCE" kubectl --server "https://$server" get nodes,pods -A -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
+  found=$(timeout "$PATIENCE" kubectl --server "https://$server" get nodes,pods,pvc -A -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
   fact objects "$found"
 }
 
@@ -104,17 +105,27 @@ tell_mount() {
   fact space "$space"
 }
 
-# `$route` is for curl's --connect-to. Only the head is asked for, and only these lines leave the host: others have cookies.
+# `$route` is for curl's --connect-to. The request is a GET, since applications answer HEAD without their database, or not at
+# all. /dev/full ends it at the first byte of the body. Only these lines leave the host: others have cookies.
 tell_page() {
-  curl -q -skvI --globoff --noproxy '*' --max-time "$PATIENCE" --connect-to "$route" -o /dev/null -w '\n* code: %{http_code}\n' "$url" 2>&1 |
+  curl -q -skvN --globoff --noproxy '*' --max-time "$PATIENCE" --connect-to "$route" -o /dev/full -w '\n* code: %{http_code}\n' "$url" 2>&1 |
     sed -nE 's/^\* +(code|subject|start date|expire date): /\1:/p' |
     while IFS=: read -r name value; do fact "$name" "$value"; done
 }
 
-tell_backup() {
-  [ ! -f "$BACKUP_HOME/repository" ] || fact since "$(stat -c %Y "$BACKUP_HOME/repository")"
-  [ ! -f "$BACKUP_HOME/done" ] || fact newest "$(stat -c %Y "$BACKUP_HOME/done")"
-  if systemctl -q is-failed "$BACKUP_UNIT"; then fact failed "$(last_words "$BACKUP_UNIT")"; fi
+# Facts `replies`, with lines "ADDRESS MAC" for ARP requests for $addresses; `own`, the MACs of this host; and `neighbours`, as
+# which it sees the others. Requests come from an ordinary address, since a device ignores those from its own.
+report_arp() {
+  command -v arping >/dev/null || return 0
+  fact own "$(cat /sys/class/net/*/address)"
+  ip -o -4 route show table main scope link to match "${addresses%% *}" |
+    sed -n '/^default/d; s/.* dev \([^ ]*\) .* src \([^ ]*\).*/\1 \2/p' | head -n 1 | while read -r device source; do
+    for address in $addresses; do
+      timeout 3 arping -b -w 1 -I "$device" -s "$source" "$address" | sed -n "s/.* reply from .*\[\(.*\)\].*/$address \1/p" &
+    done
+    wait
+  done | factf replies
+  fact neighbours "$(ip -4 neigh show)"
 }
 
 tell_body() { body=$(curl -q -sf --globoff --noproxy '*' --max-time "$PATIENCE" "$url") && fact body "$body"; }

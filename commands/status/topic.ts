@@ -54,6 +54,8 @@ export interface Verdict {
   /** One line; undefined if no host that could tell has answered. */
   readonly summary: string | undefined;
   readonly attention: readonly Attention[];
+  /** What may be intended, and so does not change the exit status. @default none */
+  readonly notes?: readonly Attention[];
 }
 
 /** A line below the hosts. A site has it if it has a question for any host. */

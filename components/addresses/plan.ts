@@ -1,6 +1,7 @@
 import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
 import { addressesIn, stemOf } from "../../inventory/address-range";
 import { type Host, isNode, type Site } from "../../inventory/site";
+import { addressHolders } from "../loadbalancer/holders";
 import type { ComponentFault } from "../refuse";
 
 /** Of the speakers, on their hosts: where they watch each other, and where the kubelet watches them. */
@@ -41,6 +42,19 @@ export function planAddresses(site: Site): AddressesPlan | undefined {
     named,
     free: all.filter((one) => !named.includes(one)),
     away: site.hosts.filter((it) => isNode(it) && !atHome.includes(it)).map(({ name }) => name),
+  };
+}
+
+/** The virtual IP and the service addresses, those in use first, and the hosts that may answer ARP for any of them. */
+export function sharedAddressesOf(site: Site): { addresses: string[]; hosts: Host[] } {
+  const virtual = site.kubernetes?.address;
+  const plan = planAddresses(site);
+  const holders = virtual === undefined ? [] : addressHolders(site.hosts);
+  const announces = (host: Host) =>
+    plan !== undefined && isNode(host) && !plan.away.includes(host.name);
+  return {
+    addresses: [virtual ?? [], plan?.named ?? [], plan?.free ?? []].flat(),
+    hosts: site.hosts.filter((host) => holders.includes(host) || announces(host)),
   };
 }
 

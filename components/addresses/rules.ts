@@ -9,8 +9,8 @@ import { networkAround } from "../../inventory/checks/networks";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
 import { isNode } from "../../inventory/site";
-import type { LayerRules } from "../layer";
-import { announcers, speakerPorts } from "./plan";
+import type { LayerRules, PreparationOf } from "../layer";
+import { sharedAddressesOf, announcers, speakerPorts } from "./plan";
 
 const rangesPath: Path = ["kubernetes", "serviceAddresses"];
 
@@ -105,7 +105,12 @@ function releaseFindings({ inventory, isRefused }: Draft): Finding[] {
   });
 }
 
+/** With arping, `croft status` finds another device that answers for one of these addresses. */
+const preparation: PreparationOf = (site, host) =>
+  sharedAddressesOf(site).hosts.includes(host) ? { packages: ["iputils-arping"] } : {};
+
 export const addressesRules: LayerRules = {
   findings: addressesFindings,
   listeners: addressesListeners,
+  preparation,
 };

@@ -26,9 +26,10 @@ files() {
     *) matic --no-source-directories-must-exist ;;
   esac
 }
+sizes() { sh "$SIZES_PROGRAM" || echo "the size of this backup was not recorded" >&2; }
 saved=yes
 if [ "${cluster-}" = yes ]; then snapshot || saved=no; fi
-files || exit
+files && sizes || exit
 [ "$saved" = yes ] || { echo "error: there is no snapshot of the cluster in this backup" >&2; exit 1; }
 touch "$HOME/done"
 # For the node exporter, on a host that has one.

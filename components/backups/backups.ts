@@ -15,6 +15,7 @@ import {
   folderAt,
   knownHosts,
   program,
+  sizesProgram,
   sshConfiguration,
   sshKey,
   unit,
@@ -28,6 +29,7 @@ import {
   renderSsh,
   renderTimer,
   renderUnit,
+  sizesScript,
 } from "./render";
 import { renderReleaseFiles } from "./render-releases";
 
@@ -76,6 +78,7 @@ export class Backups extends pulumi.ComponentResource {
           files: {
             [configuration]: renderBorgmatic(plan, keep),
             [program]: backupProgram,
+            [sizesProgram]: sizesScript,
             [`/etc/systemd/system/${unit}`]: service,
             ...(releases && renderReleaseFiles(releases, keep)),
             ...(host === keeper
@@ -94,6 +97,7 @@ export class Backups extends pulumi.ComponentResource {
           keeper: keeper !== undefined && hosts[keeper.name]!.access,
           passphrase: pulumi.secret(args.passphrase),
           lastUp: plan === stateKeeper(plans) ? args.startedAt : "",
+          cacheVersion: plan.readsCephfs ? 1 : 0,
         },
         {
           parent: this,
@@ -103,6 +107,8 @@ export class Backups extends pulumi.ComponentResource {
             ...way,
             ...(keeper ? mesh.between([host.name, keeper.name]) : []),
             ...("folder" in to && to.host === undefined ? args.storage!.ready : []),
+            // Borg's cache is discarded only when no mount can fill it with stale data again.
+            ...(plan.readsCephfs ? [args.storage!.remounted] : []),
           ],
         },
       );

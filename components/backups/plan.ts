@@ -1,6 +1,8 @@
 import { isWithin } from "../../inventory/checks/mounts";
 import { type Host, mountingHosts, type Site, withRole } from "../../inventory/site";
 import type { ComponentFault } from "../refuse";
+import type { Allowance } from "../releases/allowances";
+import { writablePaths } from "../releases/host-folders";
 import { sharedFilesOf } from "../shared-files";
 import { planVolumes } from "../volumes/plan";
 import { alias, home } from "./live/places";
@@ -20,6 +22,8 @@ export interface HostBackupPlan {
   readonly exclude: readonly string[];
   /** Whether a snapshot of the cluster is a part of it. */
   readonly cluster: boolean;
+  /** Whether the host mounts the CephFS. */
+  readonly readsCephfs: boolean;
 }
 
 /** What a cluster is restored from: its snapshot, its keys, and Croft's record of the node. */
@@ -50,7 +54,8 @@ export function planBackups(site: Site): readonly HostBackupPlan[] {
       const sources = sourcesOf(site, host, backups);
       const cluster = host === firstPresent(withRole(site, "control-plane"));
       const folders = cluster ? [...sources.folders, ...clusterFolders] : sources.folders;
-      return { host, ...place, ...sources, folders, cluster };
+      const readsCephfs = site.storage !== undefined && mountingHosts(site.hosts).includes(host);
+      return { host, ...place, ...sources, folders, cluster, readsCephfs };
     })
     .filter(({ folders }) => folders.length > 0);
 }
@@ -70,7 +75,14 @@ export interface ReleaseBackupsPlan {
   readonly by: HostBackupPlan;
   /** Of all volumes. */
   readonly directory: string;
-  readonly releases: readonly (ReleaseBackup & { readonly namespace: string })[];
+  readonly releases: readonly ReleaseBackupPlan[];
+}
+
+export interface ReleaseBackupPlan extends ReleaseBackup {
+  readonly namespace: string;
+  readonly allow: readonly Allowance[];
+  /** Its writable `path` volumes. They are not in the backup, but an empty one may be a sign that a stop would erase data. */
+  readonly paths: readonly string[];
 }
 
 /** Plans of the hosts that can stop a release. Those that have the shared files come first: not all mount a NAS. */
@@ -91,12 +103,19 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
     by: all.find(({ host }) => host.state === "present") ?? all[0]!,
     directory: planVolumes(site)!.directory,
     releases: named.map(({ name, before }) => {
-      const { namespace, programs = [] } = site.releases.find((one) => one.name === name)!;
+      const release = site.releases.find((one) => one.name === name)!;
+      const { namespace, programs = [], allow = [] } = release;
       const stopped = programs.filter(({ replicas }) => replicas === 0).map(({ pod }) => pod);
       const running = Object.entries(before).filter(
         ([its]) => !programs.some(({ name, pod }) => name === its && stopped.includes(pod)),
       );
-      return { name, namespace, before: Object.fromEntries(running) };
+      return {
+        name,
+        namespace,
+        before: Object.fromEntries(running),
+        allow,
+        paths: writablePaths(release),
+      };
     }),
   };
 }

@@ -2,13 +2,15 @@
 
 . ../releases/live/hold.sh
 . ./live/claims.sh
+. ./live/sizes.sh
+. ./safe-stop.sh
 
 # `back_up_releases [RELEASE | --resume]`
 back_up_releases() {
   holder=backup notes=$BACKUP_HOME/held
   case ${1-} in
     "") every_release ;;
-    --resume) take_turn; resume_noted ;;
+    --resume) take_turn; resume_noted drop_lease ;;
     *) release=$1; as_declared back_up_release ;;
   esac
 }
@@ -25,11 +27,13 @@ every_release() {
   [ -z "$failures" ] || { failures=${failures#; }; give_up "error: ${failures%.}."; }
 }
 
+# `resume_noted [COMMAND]`, which then runs for each release.
 resume_noted() (
   for note in "$notes"/*; do
     [ -f "$note" ] || continue
     release=${note##*/} namespace=$(cat "$note")
     resume_release
+    "$@"
     rm "$note"
   done
 )
@@ -59,10 +63,64 @@ run_before() {
   return 1
 }
 
-# `copy_volumes ARCHIVE SECONDS`, which it waits for the repository at most.
-copy_volumes() { borg create --lock-wait "$2" --compression auto,zstd "$repository::$1" $folders; }
+# `copy_volumes ARCHIVE SECONDS`, which it waits for the repository at most. A restore shows the comment.
+copy_volumes() { borg create --lock-wait "$2" --comment "$problem" --compression auto,zstd "$repository::$1" $folders; }
 
 api_ready() { bounded get --raw /readyz >/dev/null 2>&1; }
+
+# Renews the release's Lease for as long as this process lives.
+keep_lease() {
+  renew_lease
+  (
+    trap 'kill $! || :; exit' TERM
+    while { sleep "$RENEW_SECONDS" & wait $!; } && kill -0 $$; do renew_lease || :; done
+  ) </dev/null >/dev/null 2>&1 9>&- &
+  renewer=$! watcher=
+  trap 'code=$?; kill $renewer $watcher 2>/dev/null || :; wait $renewer || :; drop_lease || :; exit $code' EXIT
+}
+
+# Copies what has changed lately while the release is stopped, as the archive "${draft}still".
+copy_stopped() {
+  mkdir -p "$notes"
+  echo "$namespace" >"$notes/$release"
+  sync "$notes/$release" "$notes"
+  # It waits for its turn, and so starts the release however this process ends.
+  systemctl restart --no-block "$RESUME_UNIT"
+  stopped_at=$(date +%s)
+  stop_release
+  if [ -n "$killed" ] && ! is_allowed forced-stop; then
+    problem="$killed did not stop within the stop timeout and was killed, so unsaved data are missing"
+    advice="Raise \`stopTimeout\` of $killed (in a chart, terminationGracePeriodSeconds). $ALLOW_FORCED_STOP$release."
+  fi
+  await_unused
+  # Borg skips a file whose ctime it knows, and a second write to a mapped page sets none. This does.
+  find $folders -type f -newerct "@$recently" -exec touch -ac {} +
+  copy_volumes "${draft}still" 30
+  claims_unused || give_up "a pod has started while its volumes were copied: $user"
+  resume_noted
+  pause=$(($(date +%s) - stopped_at))
+}
+
+# `finish_archive DRAFT` gives it its name, and notes its sizes. The last backup of a volume that the release no longer has
+# gets a name that is never pruned.
+finish_archive() {
+  previous=$(borg list --lock-wait 600 --short --last 1 --glob-archives "$series*Z" "$repository")
+  now=$(measure "$1" "$namespace")
+  before=
+  if [ -s "$SIZES_FOLDER/$note" ]; then before=$(cat "$SIZES_FOLDER/$note")
+  elif [ -n "$previous" ]; then before=$(measure "$previous" "$namespace")
+  fi
+  for part in $(printf '%s\n' "$before" | cut -d ' ' -f 1); do
+    [ -n "$previous" ] && ! printf '%s\n' "$now" | grep -q "^$part " || continue
+    borg rename --lock-wait 600 "$repository::$previous" "$previous@kept"
+    echo "$previous is the last backup of $part, and is kept until you delete it."
+    break
+  done
+  borg rename --lock-wait 600 "$repository::$1" "$series$(date -u +%Y-%m-%dT%H:%M:%S.%3NZ)"
+  borg delete --lock-wait 600 --glob-archives "$draft*" "$repository"
+  if is_allowed shrinking-backups; then before=; fi
+  note_sizes "$note" "$before" "$now"
+}
 
 # `back_up_release [CONTAINER COMMAND]...`
 back_up_release() {
@@ -74,7 +132,12 @@ back_up_release() {
   claims=$(printf '%s\n' "$claims" | sort -u)
   [ -n "$claims" ] || give_up "it has no volume in the cluster"
   enter_claims
+  keep_lease
   folders=$(printf '%s/data\n' $claims)
+  # Before a dump fills the empty volume.
+  risk=$(why_not_to_stop)
+  problem=${risk:+it was copied without being stopped, since a stop could erase data: $risk}
+  advice="See \"A volume at the wrong path\" in docs/data-safety.md. $ALLOW_WRITES_OUTSIDE$release."
   # The files are worth having without a dump, too.
   failed=
   while [ $# -gt 0 ]; do
@@ -84,35 +147,37 @@ back_up_release() {
 
   # Borg forgets a file that twenty backups with the same cache have not seen.
   export BORG_FILES_CACHE_SUFFIX="$release"
-  series=$RELEASE_SERIES$release@
+  series=$RELEASE_SERIES$release@ note=$RELEASE_SERIES$release
+  # Without a note, the status takes that cache for the sign of a backup. An empty note says that there is none yet.
+  mkdir -p "$SIZES_FOLDER"
+  ls "$HOME"/.cache/borg/*/"files.$release" >/dev/null 2>&1 || : >>"$SIZES_FOLDER/$note"
   # No restore takes one of this name.
   draft=${RELEASE_SERIES}_$release@
   borg delete --lock-wait 600 --glob-archives "$draft*" "$repository"
   # Most is copied while it runs. Exit code 1 is about files that change meanwhile.
   recently=$(($(date +%s) - 600))
   copy_volumes "${draft}running" 600 || [ $? = 1 ]
+  if [ -n "$risk" ]; then
+    finish_archive "${draft}running"
+  else
+    copy_stopped
+    finish_archive "${draft}still"
+  fi
 
-  mkdir -p "$notes"
-  echo "$namespace" >"$notes/$release"
-  sync "$notes/$release" "$notes"
-  # It waits for its turn, and so starts the release however this process ends.
-  systemctl restart --no-block "$RESUME_UNIT"
-  stopped_at=$(date +%s)
-  hold_release >/dev/null
-  await_unused
-  # Borg skips a file whose ctime it knows, and a second write to a mapped page sets none. This does.
-  find $folders -type f -newerct "@$recently" -exec touch -ac {} +
-  copy_volumes "${draft}still" 30
-  claims_unused || give_up "a pod has started while its volumes were copied: $user"
-  resume_noted
-  pause=$(($(date +%s) - stopped_at))
-
-  borg rename --lock-wait 600 "$repository::${draft}still" "$series$(date -u +%Y-%m-%dT%H:%M:%S.%3NZ)"
-  borg delete --lock-wait 600 --glob-archives "$draft*" "$repository"
-  # Those with a good dump do not make way for it.
+  # Good backups do not make way for a doubtful one.
+  mkdir -p "$PROBLEMS_FOLDER"
+  rm -f "$PROBLEMS_FOLDER/$release"
+  if [ -n "$problem" ]; then
+    printf '%s\n' "$problem" "$advice" >"$PROBLEMS_FOLDER/$release"
+    give_up "its backup is not clean: $problem. $advice"
+  fi
   [ -z "$failed" ] || give_up "its volumes are backed up, but $failed"
-  # A backup by hand, made after the damage, must not replace last night's.
-  borg prune --lock-wait 600 --glob-archives "$series*" --keep-within 2d \
-    --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly" "$repository"
-  echo "$release is backed up; it stood still for $pause s."
+  if has_shrunk "$note"; then
+    echo "A volume of $release has less than half of its former size, so no older backup is removed."
+  else
+    # A backup by hand, made after the damage, must not replace last night's.
+    borg prune --lock-wait 600 --glob-archives "$series*Z" --keep-within 2d \
+      --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly" "$repository"
+  fi
+  echo "$release is backed up; it was stopped for $pause s."
 }

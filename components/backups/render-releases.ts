@@ -1,5 +1,8 @@
 import { quote, shellScripts } from "../../provider/shell-file";
 import { nodeConstants } from "../kubernetes/live/shell";
+import { stopScriptSeconds } from "../kubernetes/live/stopping";
+import { allowAdvice } from "../releases/allowances";
+import { leaseConstants } from "../releases/live/lease";
 import { backupConstants, program, releasesProgram, resumeUnit } from "./live/places";
 import type { ReleaseBackupsPlan } from "./plan";
 import { backupProgram } from "./render";
@@ -15,23 +18,52 @@ export function renderReleaseFiles(
     [`/etc/systemd/system/${resumeUnit}`]: resumeUnitText,
     // In one run, so that no stopped release waits for the repository, and a failure is reported like any other.
     [program]: backupProgram.replace(
-      "\nfiles || exit\n",
-      `\nfiles\ncode=$?\nsh ${releasesProgram} && [ $code = 0 ] || exit\n`,
+      "\nfiles && sizes || exit\n",
+      `\nfiles && sizes\ncode=$?\nsh ${releasesProgram} && [ $code = 0 ] || exit\n`,
     ),
   };
 }
 
+/** Of the pod that looks for misplaced data on a node, without its node, image and command. */
+const inspector = {
+  automountServiceAccountToken: false,
+  hostNetwork: true,
+  tolerations: [{ operator: "Exists" }],
+  volumes: [{ name: "host", hostPath: { path: "/" } }],
+  containers: [
+    {
+      name: "croft-backup-inspector",
+      resources: { requests: { memory: "16Mi" }, limits: { memory: "128Mi" } },
+      volumeMounts: [{ name: "host", mountPath: "/host", readOnly: true }],
+    },
+  ],
+};
+
 function renderProgram({ by, directory, releases }: ReleaseBackupsPlan, keep: Backups["keep"]) {
-  const script = shellScripts(__dirname, "releases.sh", { ...nodeConstants, ...backupConstants });
+  const script = shellScripts(__dirname, "releases.sh", {
+    ...nodeConstants,
+    ...backupConstants,
+    ...leaseConstants,
+    STOP_SCRIPT_SECONDS: stopScriptSeconds,
+    // The script appends the release's name.
+    ALLOW_FORCED_STOP: allowAdvice("", "forced-stop"),
+    ALLOW_WRITES_OUTSIDE: allowAdvice("", "writes-outside-volumes"),
+    FIND_MISPLACED: shellScripts(
+      __dirname,
+      "../releases/live/misplaced.sh",
+    )("folders=$1; find_misplaced 2>/dev/null"),
+    INSPECTOR_SPEC: JSON.stringify(inspector).slice(1, -1),
+  });
   const names = releases.map(({ name }) => name).join(" ");
   const vars = { repository: by.repository, directory, releases: names, ...keep };
   return [
     ...Object.entries(vars).map(([name, value]) => `${name}=${quote(String(value))}`),
     "as_declared() {",
     "  case $release in",
-    ...releases.map(({ name, namespace, before }) => {
+    ...releases.map(({ name, namespace, before, allow, paths }) => {
       const call = ['"$1"', ...Object.entries(before).flat().map(quote)].join(" ");
-      return `    ${quote(name)}) namespace=${namespace}; ${call} ;;`;
+      const its = `namespace=${namespace} allow=${quote(allow.join(" "))} paths=${quote(paths.join("\n"))}`;
+      return `    ${quote(name)}) ${its}; ${call} ;;`;
     }),
     "    *) give_up 'its backups are not set up yet; run `pulumi up` first' ;;",
     "  esac",

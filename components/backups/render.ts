@@ -1,15 +1,17 @@
 import { stringify } from "yaml";
-import { shellFile } from "../../provider/shell-file";
+import { shellFile, shellScripts } from "../../provider/shell-file";
 import type { Host } from "../../inventory/site";
 import type { Backups } from "./words";
 import {
   alias,
+  backupConstants,
   configuration,
   home,
   knownHosts,
   passphrase,
   program,
   resumeUnit,
+  sizesProgram,
   sshConfiguration,
   sshKey,
   unit,
@@ -84,7 +86,14 @@ export function renderKeyOptions({ meshAddress }: Host, folder: string): string 
 }
 
 /** The program of the unit. */
-export const backupProgram = shellFile(__dirname, "backup.sh");
+export const backupProgram = shellFile(__dirname, "backup.sh", { SIZES_PROGRAM: sizesProgram });
+
+/** What that runs after the backup of the host's files. */
+export const sizesScript = shellScripts(
+  __dirname,
+  "live/sizes.sh",
+  backupConstants,
+)("note_host_size");
 
 export function renderUnit({ cluster }: Pick<HostBackupPlan, "cluster">): string {
   return `[Unit]

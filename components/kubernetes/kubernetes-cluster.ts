@@ -18,7 +18,13 @@ import {
   type WorkstationApi,
 } from "./endpoint";
 import { NodeRuntime } from "./node-runtime";
-import { clusterHosts, type ClusterPlan, type NodePlan, planCluster } from "./plan";
+import {
+  clusterHosts,
+  type ClusterPlan,
+  type NodePlan,
+  planCluster,
+  siteStopSeconds,
+} from "./plan";
 import { renderCni, renderFlannel } from "./render-flannel";
 import { renderKubeadm } from "./render-kubeadm";
 import { renderKubeconfig } from "./render-kubeconfig";
@@ -75,12 +81,13 @@ export class KubernetesCluster extends pulumi.ComponentResource {
 
     this.authorities = new ClusterAuthorities(name, { parent: this });
     const { authorities } = this;
+    const stopSeconds = siteStopSeconds(site);
     const runtimes = Object.fromEntries(
       clusterHosts(site).map((host) => [
         host.name,
         new NodeRuntime(
           `${name}-${host.name}`,
-          { host: hosts[host.name]!, artifacts, version: plan.version },
+          { host: hosts[host.name]!, artifacts, version: plan.version, stopSeconds },
           { parent: this },
         ),
       ]),
@@ -95,7 +102,7 @@ export class KubernetesCluster extends pulumi.ComponentResource {
       authority: authorities.authority,
       peers: members.filter(({ host }) => host !== node.name),
       version: plan.version,
-      unit: renderKubeletUnit(node.address),
+      unit: renderKubeletUnit(node.address, stopSeconds),
       network: renderCni(),
       labels: node.labels,
       taints: node.taints,
@@ -113,7 +120,7 @@ export class KubernetesCluster extends pulumi.ComponentResource {
         cluster: plan.name,
         candidates: plan.controlPlanes.map((node) => ({
           access: hosts[node.name]!.access,
-          unit: renderKubeletUnit(node.address),
+          unit: renderKubeletUnit(node.address, stopSeconds),
           configuration: renderKubeadm(plan, node),
         })),
         version: plan.version,

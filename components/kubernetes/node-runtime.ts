@@ -13,16 +13,21 @@ import {
 } from "./artifacts";
 import { Images } from "./kinds/images/resource";
 import { renderContainerd, renderContainerdUnit, renderRegistryMirror } from "./render-containerd";
+import { renderKubeletFiles } from "./render-kubelet";
+import { podResolverFiles } from "./render-pod-resolver";
 
 export interface NodeRuntimeArgs extends HostPartArgs {
   /** Kubernetes' version, "v1.36.2". */
   readonly version: string;
+  /** How long a shutdown waits for the node's pods. */
+  readonly stopSeconds: number;
 }
 
 /**
  * What a host needs before it can become a node.
  *
- * Creates: containerd with its configuration, its service, and the registry mirror if the site has one; crictl and the
+ * Creates: containerd with its configuration, its service, and the registry mirror if the site has one; the kubelet's
+ * drop-in configuration; the units that keep the pods' resolv.conf up to date; crictl and the
  * CNI plugins; the images of the cluster's own pods; Kubernetes' programs. A new version of these is installed beside
  * the running one, which the engine removes last, after every node has switched.
  *
@@ -53,6 +58,8 @@ export class NodeRuntime extends pulumi.ComponentResource {
         set: "kubernetes",
         files: {
           "/etc/containerd/config.toml": configuration,
+          ...renderKubeletFiles(args.stopSeconds),
+          ...podResolverFiles,
           ...(artifacts.mirror === undefined
             ? {}
             : {

@@ -10,6 +10,7 @@ import {
 } from "../../inventory/site";
 import { planForwarding } from "../dns/servers";
 import { interfaceOf, meshMtu } from "../mesh/plan";
+import { dataStopSeconds } from "./live/stopping";
 import { renderCorefile } from "./corefile";
 import { apiBalancers, apiName } from "./endpoint";
 
@@ -108,4 +109,10 @@ function planCertificateNames(site: Site): string[] {
       ? balancers.flatMap((host) => [host.address, host.meshAddress])
       : withRole(site, "control-plane").map((host) => host.address);
   return [...new Set([apiName(site), ...fronts])].sort();
+}
+
+/** How long a node that shuts down waits for its pods: the longest stop timeout of the site's containers. */
+export function siteStopSeconds({ releases }: Site): number {
+  const containers = releases.flatMap(({ programs = [] }) => programs);
+  return Math.max(dataStopSeconds, ...containers.map(({ stopSeconds }) => stopSeconds));
 }

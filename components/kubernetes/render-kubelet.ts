@@ -1,21 +1,64 @@
+import { stringify } from "yaml";
+import { sha256 } from "../../provider/text";
+import { podResolvConf, podResolverScript, podResolverTriggers } from "./render-pod-resolver";
+
+const dropInFolder = "/etc/croft/kubelet.conf.d";
+
+/** For etcd, the API server and the pod network, after all other pods. The API server always uses it up. */
+const criticalPodsSeconds = 15;
+/** So that a pod's own grace period ends before the kubelet stops waiting for it. */
+const marginSeconds = 10;
+
+const shutdownSeconds = (stopSeconds: number) => stopSeconds + marginSeconds + criticalPodsSeconds;
+
+/**
+ * Settings that override kubeadm's. They are a drop-in because kubeadm rewrites the main file only when a node joins or upgrades.
+ * @see kubernetes.io, "Node Shutdowns" and "Set Kubelet Parameters Via A Configuration File"
+ */
+function renderDropIn(stopSeconds: number): string {
+  return stringify({
+    apiVersion: "kubelet.config.k8s.io/v1beta1",
+    kind: "KubeletConfiguration",
+    shutdownGracePeriod: `${shutdownSeconds(stopSeconds)}s`,
+    shutdownGracePeriodCriticalPods: `${criticalPodsSeconds}s`,
+    resolvConf: podResolvConf,
+  });
+}
+
+/**
+ * What the kubelet reads besides kubeadm's files, by path.
+ * @param stopSeconds how long a shutdown waits for the node's pods
+ */
+export function renderKubeletFiles(stopSeconds: number): Record<string, string> {
+  return {
+    [`${dropInFolder}/50-croft.conf`]: renderDropIn(stopSeconds),
+    // The last name in alphabetical order wins. unattended-upgrades-logind-maxdelay.conf sets 30 seconds and beats the kubelet's
+    // own 99-kubelet.conf, after which the kubelet gives up its graceful shutdown. The kubelet makes logind reload this.
+    "/etc/systemd/logind.conf.d/zz-croft-kubelet.conf": `[Login]\nInhibitDelayMaxSec=${shutdownSeconds(stopSeconds)}\n`,
+  };
+}
+
 /**
  * kubelet.service: upstream's unit and kubeadm's drop-in in one. The node's address is its mesh address,
- * which does not change with the local network.
+ * which does not change with the local network. The kubelet asks logind for its shutdown inhibitor only once, when it starts.
  *
  * @param address the node's mesh address
+ * @param stopSeconds as for {@link renderKubeletFiles}
  * @see kubernetes/release cmd/krel/templates/latest/{kubelet/kubelet.service,kubeadm/10-kubeadm.conf}
  */
-export function renderKubeletUnit(address: string): string {
+export function renderKubeletUnit(address: string, stopSeconds: number): string {
   return `[Unit]
 Description=kubelet: The Kubernetes Node Agent
 Documentation=https://kubernetes.io/docs/
-Wants=network-online.target
-After=network-online.target containerd.service
+Wants=network-online.target systemd-logind.service ${podResolverTriggers.join(" ")}
+After=network-online.target containerd.service systemd-logind.service
 
 [Service]
+# Restarts the kubelet when ${dropInFolder} changes: ${sha256(renderDropIn(stopSeconds)).slice(0, 16)}
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
-Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml"
+Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml --config-dir=${dropInFolder}"
 EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
+ExecStartPre=/bin/sh ${podResolverScript}
 ExecStart=/usr/local/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS --node-ip=${address}
 Restart=always
 StartLimitInterval=0

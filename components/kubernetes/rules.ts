@@ -169,8 +169,8 @@ function duplicates(list: readonly (string | undefined)[], path: readonly string
   });
 }
 
-/** What containerd, the kubelet, kube-proxy and kubeadm's preflight checks look for on a node. */
-const packages = ["conntrack", "ebtables", "ethtool", "iptables", "kmod", "runc", "socat"];
+/** What containerd, the kubelet, kube-proxy and kubeadm's preflight checks look for on a node. The kubelet reaches logind by D-Bus. */
+const packages = ["conntrack", "dbus", "ebtables", "ethtool", "iptables", "kmod", "runc", "socat"];
 
 /** kubeadm's minimum, 1700 MB, is for the whole machine. A Raspberry Pi 4 with 2 GB reports 1845 MiB. */
 const controlPlaneMiB = 1700 - 256;

@@ -7,6 +7,7 @@ import { type Site, withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import type { ComponentFault } from "../refuse";
 import { sharedFilesOf } from "../shared-files";
+import { awaitedFolders } from "./host-folders";
 import type { Program } from "./programs";
 import type { Surroundings } from "./render";
 
@@ -47,6 +48,12 @@ export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundin
     shell: sources.catalogue.find(({ name }) => name === "flannel")!.source,
     imageOf: (program) =>
       `${taggedImage(program.image)}@sha256:${digestOf(site, sources, program)}`,
+    awaitedBy: (program) =>
+      awaitedFolders(
+        site,
+        site.releases.find((one) => one.programs?.includes(program))!,
+        program,
+      ),
   };
 }
 

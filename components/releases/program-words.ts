@@ -2,6 +2,7 @@ import { z } from "zod";
 import { parseImage } from "../../inventory/image-reference";
 import { shown } from "../../inventory/one-line";
 import { absolutePath, dnsLabel, text } from "../../inventory/schema/texts";
+import { longestStopSeconds } from "../kubernetes/live/stopping";
 import { capability } from "./capabilities";
 
 export const programDefaults = { memory: "1Gi", replicas: 1 } as const;
@@ -45,6 +46,17 @@ const port = numberOrText(
 const user = numberOrText(
   (value) => /^\d{1,9}(:\d{1,9})?$/.test(value),
   'is not the number of a user, alone or with that of a group; write one like 1000 or "1000:100"',
+);
+
+/** "90s" or "5m" in seconds; NaN for any other text. */
+export function secondsOf(duration: string): number {
+  const [, number, unit] = /^([1-9]\d*)([sm])$/.exec(duration) ?? [];
+  return Number(number) * (unit === "m" ? 60 : 1);
+}
+
+const stopTimeout = numberOrText(
+  (value) => secondsOf(value) <= longestStopSeconds,
+  `is not a duration of at most ${longestStopSeconds / 60} minutes; write one like 90s or 5m`,
 );
 
 const volume = z.union(
@@ -166,6 +178,12 @@ export const programFields = {
       "A command that runs in it every ten seconds, and says in place of a port whether it is ready. It gets connections only then.",
     )
     .meta({ examples: [["redis-cli", "ping"]] }),
+  stopTimeout: stopTimeout
+    .optional()
+    .describe(
+      "How long it may take to stop after SIGTERM before it is killed: its pod's termination grace period. The default is `2m` with a writable volume, and `30s` without.",
+    )
+    .meta({ examples: ["5m"] }),
   host: dnsLabel
     .optional()
     .describe("The worker that it runs on. Without this, it runs on any.")

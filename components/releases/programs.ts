@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
 import { sortedEntries } from "../../inventory/sorted-entries";
-import { programDefaults, type ProgramWords } from "./program-words";
+import { dataStopSeconds, defaultStopSeconds } from "../kubernetes/live/stopping";
+import { programDefaults, type ProgramWords, secondsOf } from "./program-words";
 
 export interface ProgramPort {
   readonly port: number;
@@ -39,6 +40,8 @@ export interface Program {
   readonly healthcheck: readonly string[];
   readonly hostNetwork: boolean;
   readonly replicas: number;
+  /** Between SIGTERM and SIGKILL. A pod has the longest of its containers'. */
+  readonly stopSeconds: number;
   /** @default absent: the image's */
   readonly user?: { readonly uid: number; readonly gid: number };
   /** @default absent: any worker */
@@ -79,9 +82,16 @@ export function programOf(name: string, words: ProgramWords, pagePort?: number):
     healthcheck: words.healthcheck ?? [],
     hostNetwork: words.network === hostNetwork,
     replicas: words.replicas ?? programDefaults.replicas,
+    stopSeconds: stopSecondsOf(words),
     ...(user === undefined ? {} : { user: { uid, gid } }),
     ...(host === undefined ? {} : { host }),
   };
+}
+
+function stopSecondsOf({ stopTimeout, volumes = {} }: ProgramWords): number {
+  if (stopTimeout !== undefined) return secondsOf(String(stopTimeout));
+  const writes = Object.values(volumes).some((one) => typeof one === "string" || !one.readOnly);
+  return writes ? dataStopSeconds : defaultStopSeconds;
 }
 
 /** Each once, in their order. */

@@ -12,10 +12,11 @@ import { getFrom } from "./kinds/release-objects/record";
 import { ReleaseObjects } from "./kinds/release-objects/resource";
 import { surroundingsOf } from "./artifacts";
 import { chartDigest } from "./chart-digest";
+import { dataGuard } from "./data-guard";
 import { passwordsOf, type StackSecret, valuesWithPasswords } from "./passwords";
 import { planReleases, withCharts } from "./plan";
 import { mentionsIn } from "./secrets";
-import { helmSeconds, SlowImages } from "./slow-images";
+import { helmSecondsOf, SlowImages } from "./slow-images";
 
 export interface ReleasesArgs {
   readonly provider: Provider;
@@ -35,7 +36,7 @@ export interface ReleasesArgs {
 /**
  * The site's Helm releases.
  *
- * Creates: for each release, in order, the ReleaseObjects, which restore what its last
+ * Creates: the ReleaseData; for each release, in order, the ReleaseObjects, which restore what its last
  * revision made, and the Helm release itself. A chart with passwords has another such pair before it, for their Secret.
  *
  * Delete uninstalls them, last one first, even if the whole site is destroyed: a release left running would write to
@@ -63,7 +64,9 @@ export class Releases extends pulumi.ComponentResource {
     const { provider } = args;
     const made = new Map<string, HelmRelease>();
     const passwords = passwordsOf(site, args.stackSecret);
+    const guard = dataGuard(name, site, passwords, this);
     for (const plan of plans) {
+      const timeout = helmSecondsOf(site.releases.find((one) => one.name === plan.name));
       const values = valuesWithPasswords(plan, passwords);
       const before = plan.after === undefined ? undefined : made.get(plan.after);
       const objects = new ReleaseObjects(
@@ -82,12 +85,13 @@ export class Releases extends pulumi.ComponentResource {
           parent: this,
           // Without the release before, the cluster may lack custom resources that the chart uses. Without nodes and
           // storage, the release would wait for pods that cannot start.
-          dependsOn: before === undefined ? [...args.standsOn] : [before],
+          dependsOn:
+            before === undefined ? [...args.standsOn, ...(guard ? [guard] : [])] : [before],
         },
       );
       const patience = patienceWithImages(
         `${name}-${plan.name}`,
-        plan.namespace,
+        { namespace: plan.namespace, timeout },
         args,
         [objects],
         (text) => pulumi.log.info(text, made.get(plan.name), undefined, true),
@@ -106,7 +110,7 @@ export class Releases extends pulumi.ComponentResource {
           // Delete what a failed upgrade has created: nobody would own it.
           cleanupOnFail: true,
           maxHistory: 5,
-          timeout: helmSeconds,
+          timeout,
           // A second attempt to install finds the name taken by the first. Helm gives up only the name of a failed release.
           replace: true,
         },
@@ -128,14 +132,14 @@ export class Releases extends pulumi.ComponentResource {
  */
 function patienceWithImages(
   name: string,
-  namespace: string,
+  { namespace, timeout }: { readonly namespace: string; readonly timeout: number },
   { kubeconfig }: ReleasesArgs,
   dependsOn: pulumi.Resource[],
   progress: (text: string) => unknown,
 ): pulumi.CustomResourceOptions {
   // A preview would start a server for the hook in vain.
   if (pulumi.runtime.isDryRun()) return { dependsOn };
-  const images = new SlowImages(namespace, progress);
+  const images = new SlowImages(namespace, timeout, progress);
   const hook = new pulumi.ErrorHook(name, async ({ errors: [latest = ""] }) => {
     if (!/timed out|deadline/.test(latest)) return false;
     const text = await new Promise<string>((resolve) => pulumi.output(kubeconfig).apply(resolve));

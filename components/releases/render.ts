@@ -1,6 +1,7 @@
 import type { Host } from "../../inventory/site";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { isMapping } from "../../inventory/source";
+import { defaultStopSeconds } from "../kubernetes/live/stopping";
 import type { SharedFiles } from "../shared-files";
 import { isWithin, type Program, type ProgramVolume, shortHash } from "./programs";
 import { mentionOf, mentionsIn } from "./secrets";
@@ -13,6 +14,8 @@ export interface Surroundings {
   readonly shell: string;
   /** Full reference, with its digest. */
   readonly imageOf: (program: Program) => string;
+  /** Folders of its node that must be mounted before it starts, if /etc/fstab lists their filesystems. */
+  readonly awaitedBy: (program: Program) => readonly string[];
 }
 
 type Values = Record<string, unknown>;
@@ -42,8 +45,11 @@ function renderPod(leader: Program, all: readonly Program[], around: Surrounding
   const others = writtenClaims(all.filter((program) => !members.includes(program)));
   const taints = around.hosts.find(({ name }) => name === host)?.taints ?? [];
   const preparation = preparationOf(members, around);
+  const awaited = [...new Set(members.flatMap(around.awaitedBy))];
+  const stopSeconds = Math.max(...members.map((one) => one.stopSeconds));
   const mounts = [
     ...members.flatMap((one) => mountsOf(one, around)),
+    ...(awaited.length > 0 ? [hostRoot] : []),
     ...(preparation?.mounts ?? []),
   ];
   return filled({
@@ -62,6 +68,8 @@ function renderPod(leader: Program, all: readonly Program[], around: Surrounding
     volumes: Object.fromEntries(
       mounts.map(({ source, name = volumeName(source) }) => [name, source]),
     ),
+    stopSeconds: stopSeconds !== defaultStopSeconds && stopSeconds,
+    mountWait: awaited.length > 0 && renderMountWait(awaited, around),
     preparation: preparation?.container,
     programs: Object.fromEntries(members.map((one) => [one.name, renderContainer(one, around)])),
   });
@@ -189,6 +197,23 @@ const deviceTypes: readonly (readonly [RegExp, string])[] = [
   [/^\/dev\/disk\/by-\w+\/./, "BlockDevice"],
   [/^\/dev\/(dri|snd|dvb|bus\/usb)$/, "Directory"],
 ];
+
+const hostRoot: Mount = {
+  source: { hostPath: { path: "/" } },
+  mountPath: "/host",
+  readOnly: true,
+  ...following,
+};
+
+/** The container that runs charts/programs/wait-for-mounts.sh. */
+function renderMountWait(folders: readonly string[], { shell }: Surroundings): Values {
+  return {
+    image: shell,
+    args: folders.map(literally),
+    env: [{ name: "WAIT", value: "yes" }],
+    volumeMounts: [renderMount(hostRoot)],
+  };
+}
 
 /** The container that runs charts/programs/prepare.sh; undefined if it has nothing to do. */
 function preparationOf(members: readonly Program[], around: Surroundings) {

@@ -1,9 +1,15 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { Get } from "../kubernetes/live/helm-records";
 import { isReady, type Pod } from "../kubernetes/live/pod";
+import { defaultStopSeconds } from "../kubernetes/live/stopping";
+import type { Release } from "./words";
 
-/** How long Helm waits for the pods of a release in one attempt. */
-export const helmSeconds = 300;
+/** How long Helm waits for the pods of a release in one attempt: five minutes, and what its old pods may need more to stop. */
+export function helmSecondsOf(release: Pick<Release, "programs"> | undefined): number {
+  const longer = release?.programs?.map(({ stopSeconds }) => stopSeconds - defaultStopSeconds);
+  return 300 + Math.max(0, ...(longer ?? []));
+}
+
 /** How long a release may take while its images are being pulled. */
 const patienceSeconds = 1800;
 /** A pull that has taken less than this is not why Helm's time ran out. */
@@ -33,6 +39,7 @@ export class SlowImages {
 
   constructor(
     private readonly namespace: string,
+    private readonly helmSeconds: number,
     private readonly progress: (text: string) => void,
     private readonly paceSeconds = 5,
   ) {}
@@ -40,7 +47,7 @@ export class SlowImages {
   /** After Helm has failed: waits until the images are there, and says whether Helm is to try again. */
   async excuse(get: Get): Promise<boolean> {
     // An image that came before Helm's latest attempt excuses nothing.
-    const since = Date.now() - helmSeconds * 1000;
+    const since = Date.now() - this.helmSeconds * 1000;
     this.deadline ??= since + patienceSeconds * 1000;
     for (let waited = false; Date.now() < this.deadline; waited = true) {
       const pulls = await pullsIn(get, this.namespace);

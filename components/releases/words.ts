@@ -6,6 +6,7 @@ import { didYouMean } from "../../inventory/suggest";
 import { type Reach, reachOf, reachWords } from "../ports/words";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { page, type Page } from "../web/page";
+import { type Allowance, allowField } from "./allowances";
 import { program, programFields } from "./program-words";
 import { type Program, programOf } from "./programs";
 
@@ -24,6 +25,8 @@ export interface Release extends Reach {
   readonly values: Readonly<Record<string, unknown>>;
   /** Its HTTPS page. @default absent: none */
   readonly page?: Page;
+  /** @default absent: none */
+  readonly allow?: readonly Allowance[];
 }
 
 const defaults = { namespace: "default" } as const;
@@ -89,6 +92,7 @@ const release = z
       ),
     ...reachWords,
     page: page.optional(),
+    allow: allowField,
   })
   .describe("A Helm release: of a `chart`, an `image`, or several `programs`.");
 
@@ -111,6 +115,7 @@ function releaseOf([name, release]: [string, Words]): Release {
     ...(Object.keys(secrets).length > 0 && { secrets }),
     values: release.values ?? {},
     ...reachOf(release),
+    ...(release.allow && { allow: release.allow }),
     ...(release.page && { page: { ...release.page, service: release.page.service ?? name } }),
   };
 }

@@ -35,6 +35,8 @@ export interface CephStorageArgs {
   readonly mesh: Mesh;
   /** Must have passed `storageArtifactFaults`. */
   readonly artifacts: ArtifactSources;
+  /** The cluster's nodes. @default absent: the site has no cluster */
+  readonly nodes?: readonly pulumi.Resource[];
 }
 
 /**
@@ -52,6 +54,8 @@ export class CephStorage extends pulumi.ComponentResource {
   static readonly type = "croft:storage:CephStorage";
   /** What users of the filesystem need: it is healthy, mounted, and has its directories. Virtual disks are mounted too. */
   readonly ready: readonly pulumi.Resource[];
+  /** What pods and backups need besides: no running mount can serve stale data. */
+  readonly remounted: pulumi.Resource;
   /** Files of the roaming peers that may mount the filesystem, by name and by path under /etc/ceph/; secret. */
   readonly roaming: Readonly<Record<string, pulumi.Output<ClientFiles>>>;
   /** @default absent: the site has no object storage */
@@ -221,9 +225,11 @@ export class CephStorage extends pulumi.ComponentResource {
         mesh,
         storageHosts: plan.hosts.map((host) => host.name),
         dependsOn: [healthy, client],
+        nodes: args.nodes ?? [],
       },
       within,
     );
+    this.remounted = shared.remounted;
     const disks = site.storage.virtualDisks?.length
       ? new VirtualDisks(`${name}-disks`, { site, hosts, mesh, members, cluster, healthy }, within)
       : undefined;

@@ -1,4 +1,4 @@
-import { renderConfiguration, renderKeyring } from "./live/client-files";
+import { noObjectCache, renderConfiguration, renderKeyring } from "./live/client-files";
 import type { ServicePlan } from "./plan";
 
 /** Text by path under /etc/ceph/. */
@@ -15,7 +15,7 @@ export function renderClientFiles(
   monitors: readonly string[],
 ): ClientFiles {
   return {
-    "ceph.conf": renderConfiguration(fsid, monitors),
+    "ceph.conf": renderConfiguration(fsid, monitors) + noObjectCache.section,
     [`ceph.client.${client}.keyring`]: renderKeyring(`client.${client}`, key),
   };
 }

@@ -1,6 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
+import { type Host, isNode } from "../../inventory/site";
 import { CephDirectory } from "./kinds/ceph-directory/resource";
 import { CephMount } from "./kinds/ceph-mount/resource";
+import { CephRemount } from "./kinds/ceph-remount/resource";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
 import type { Filesystem } from "./words";
@@ -20,12 +22,14 @@ export interface SharedFilesystemArgs {
   readonly storageHosts: readonly string[];
   /** What must exist before it can be mounted. */
   readonly dependsOn: readonly pulumi.Resource[];
+  /** The cluster's nodes; empty on a site without a cluster. */
+  readonly nodes: readonly pulumi.Resource[];
 }
 
 /**
  * The CephFS on the hosts that use it.
  *
- * Creates: the mount of each host; the directories.
+ * Creates: the mount of each host; the CephRemount; the directories.
  *
  * Delete unmounts and keeps the directories.
  */
@@ -33,6 +37,8 @@ export class SharedFilesystem extends pulumi.ComponentResource {
   static readonly type = "croft:storage:SharedFilesystem";
   /** What users of the filesystem need. */
   readonly ready: readonly pulumi.Resource[];
+  /** After this, every running mount has the declared options. Unlike `ready`, it depends on the cluster. */
+  readonly remounted: pulumi.Resource;
 
   constructor(name: string, args: SharedFilesystemArgs, opts?: pulumi.ComponentResourceOptions) {
     super(SharedFilesystem.type, name, {}, opts);
@@ -56,6 +62,22 @@ export class SharedFilesystem extends pulumi.ComponentResource {
         },
       );
     });
+    const having = (wanted: (host: Host) => boolean) =>
+      args.hosts.filter(({ host }) => wanted(host));
+    this.remounted = new CephRemount(
+      name,
+      {
+        filesystem: filesystem.name,
+        mountPoint: filesystem.mountPoint,
+        hosts: args.hosts.map(({ access }) => access),
+        nodes: having(isNode).map(({ host }) => host.name),
+        controlPlanes: having(({ roles }) => roles.includes("control-plane")).map(
+          ({ access }) => access,
+        ),
+      },
+      // The update of a node would uncordon it in the middle of its turn.
+      { parent: this, dependsOn: [...mounts, ...args.nodes] },
+    );
     const directories: CephDirectory[] = [];
     for (const [path, { owner }] of Object.entries(filesystem.directories))
       directories.push(

@@ -1,5 +1,5 @@
 import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
-import { isNode, type Site } from "../../inventory/site";
+import { type Host, isNode, type Site } from "../../inventory/site";
 import type { ComponentFault } from "../refuse";
 import { claimsVolumes } from "../releases/words";
 import { sharedFilesOf } from "../shared-files";
@@ -24,12 +24,22 @@ export function hasVolumes({ volumes, releases }: Site): boolean {
   return volumes !== undefined || releases.some(claimsVolumes);
 }
 
+/** Where the site's volumes are, or would be. */
+export function volumesDirectory(site: Site): string {
+  return `${sharedFilesOf(site)[0]?.mountPoint ?? ownFolder}/volumes`;
+}
+
+/** The hosts that have this directory. */
+export function volumeHosts(site: Site): readonly Host[] {
+  return sharedFilesOf(site)[0]?.hosts ?? site.hosts.filter(isNode);
+}
+
 /** @returns undefined for a site without volumes */
 export function planVolumes(site: Site): VolumesPlan | undefined {
   if (!hasVolumes(site)) return undefined;
   const { class: className, erase } = site.volumes ?? volumesDefaults;
   const [shared] = sharedFilesOf(site);
-  const directory = `${shared?.mountPoint ?? ownFolder}/volumes`;
+  const directory = volumesDirectory(site);
   if (shared === undefined) {
     const { name: node } = site.hosts.find(isNode)!;
     return { className, source: ownSource(node), node, directory, erase };

@@ -8,6 +8,8 @@ export interface Volumes {
   readonly class: string;
   /** Claims whose data may be erased, "NAMESPACE/NAME", sorted. @default none */
   readonly erase: readonly string[];
+  /** Claims whose data a release may leave behind, likewise. @default absent: none */
+  readonly abandon?: readonly string[];
 }
 
 /** Also of a site that has volumes without the section. */
@@ -35,6 +37,13 @@ const words = z
         "Claims whose data may be erased, as `NAMESPACE/NAME`. `pulumi up` erases those of claims that are gone; the others go with their claim.",
       )
       .meta({ examples: [["wiki/pages"]] }),
+    abandon: z
+      .array(claim)
+      .optional()
+      .describe(
+        "Claims whose data a release may leave behind to start on an empty volume, as `NAMESPACE/NAME`. The data stay on disk.",
+      )
+      .meta({ examples: [["wiki/db-var-lib-mysql"]] }),
   })
   .describe(
     "Volumes on demand: each PersistentVolumeClaim gets a folder on the shared filesystem, or else on the disk of the only node. Charts need this section, at least as `{}`; releases from images do not.",
@@ -46,5 +55,6 @@ export const volumesSection = section(
     volumes && {
       class: volumes.class ?? volumesDefaults.class,
       erase: [...(volumes.erase ?? [])].sort(),
+      ...(volumes.abandon && { abandon: [...volumes.abandon].sort() }),
     },
 );

@@ -4,7 +4,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { versions } from "../../artifacts/versions";
-import { helmSeconds } from "../../components/releases/slow-images";
+import { helmSecondsOf } from "../../components/releases/slow-images";
 import { eventually, LabSite } from "./support/site";
 
 const inventory = "stacks/lab.yaml";
@@ -53,7 +53,7 @@ test("the run waits for an image that comes over a slow line", async () => {
   );
   declare({ image });
   const up = site.tryUp();
-  await eventually("the end of Helm's own time", helmSeconds + 300, async () => {
+  await eventually("the end of Helm's own time", helmSecondsOf({}) + 300, async () => {
     await pause(10_000);
     return (await site.on("workstation", "helm list -n slow --failed -q")) || undefined;
   });

@@ -57,8 +57,22 @@ spec:
               labelSelector: { matchLabels: { volume.croft.internal/{{ . }}: writer } }
             {{- end }}
       {{- end }}
-      {{- with .preparation }}
+      {{- with .stopSeconds }}
+      terminationGracePeriodSeconds: {{ . }}
+      {{- end }}
+      {{- if or .mountWait .preparation }}
       initContainers:
+      {{- end }}
+      {{- /* First, and without the volumes: containerd would create their folders below the bare mount point. */}}
+      {{- with .mountWait }}
+        - name: wait--mounts
+          command: [chroot, /host, /bin/sh, -c, {{ $.Files.Get "wait-for-mounts.sh" | toJson }}, wait]
+          resources: { requests: { memory: 16Mi }, limits: { memory: 64Mi } }
+          {{- range $field, $value := . }}
+          {{ $field }}: {{ toJson $value }}
+          {{- end }}
+      {{- end }}
+      {{- with .preparation }}
         - name: prepare--volumes
           command: [/bin/sh, -c, {{ $.Files.Get "prepare.sh" | toJson }}, prepare]
           resources: { requests: { memory: 16Mi }, limits: { memory: 64Mi } }

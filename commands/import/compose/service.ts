@@ -97,6 +97,18 @@ const size = text
   .refine((it) => /^0?$/.test(it) || sizeOf(it) !== undefined)
   .transform((it) => sizeOf(it));
 
+/** Seconds, rounded up, of a duration like "1m30s"; NaN for any other text. */
+function secondsIn(written: string): number {
+  const units: Record<string, number> = { h: 3600, m: 60, s: 1, ms: 1e-3, us: 1e-6 };
+  const parts = [...written.matchAll(/(\d+(?:\.\d+)?)(h|ms|m|s|us)/gy)];
+  if (parts.map(([part]) => part).join("") !== written) return NaN;
+  return Math.ceil(
+    parts.reduce((sum, [, number, unit]) => sum + Number(number) * units[unit!]!, 0),
+  );
+}
+
+const seconds = text.refine((it) => !Number.isNaN(secondsIn(it))).transform(secondsIn);
+
 const mount = z.preprocess(
   (value) => {
     if (typeof value !== "string") return value;
@@ -136,6 +148,7 @@ export const serviceFields = {
   links: texts.describe("[db]"),
   depends_on: byName(z.object({ condition: text }).partial()).describe("[db]"),
   restart: text.describe("always"),
+  stop_grace_period: seconds.describe("1m30s"),
   entrypoint: words.describe("[/cron.sh]"),
   command: words.describe("[--verbose]"),
   environment: pairs.describe("{ TZ: Europe/Oslo }"),

@@ -5,7 +5,7 @@ import { accessOf } from "../../../provider/access";
 import { Pool } from "../../../provider/ssh/pool";
 import { PATIENCE_SECONDS } from "../../archives";
 import { UsageError } from "../../command-line";
-import { type Place, whileStill } from "../../release-volumes";
+import { type Place, whileLeased, whileStill } from "../../release-volumes";
 import { agreed, type CommandContext, type Dialogue } from "../../run";
 import type { SiteContext } from "../../site";
 import { dataScript, lookAtSource, type Route, rsync } from "./copy";
@@ -69,7 +69,9 @@ export async function importData(
       if (more > 0) say(`  and ${more} more`);
       if (!yes && !(await agreed(context, "replace them"))) return false;
     }
-    await whileStill(release, context, () => copy(route, context));
+    await whileLeased(release, context, () =>
+      whileStill(release, context, () => copy(route, context)),
+    );
     return true;
   } finally {
     await route.pool.close();

@@ -1,8 +1,28 @@
-import { planBackups } from "../../../components/backups/plan";
-import { askedFor, repairAdvice, statusScript, type Topic, unknown } from "../topic";
-import { counted, DAY_SECONDS, duration } from "../units";
+import { releaseSeries } from "../../../components/backups/live/places";
+import { planBackups, planReleaseBackups } from "../../../components/backups/plan";
+import { allowAdvice, allows } from "../../../components/releases/allowances";
+import { command } from "../../../inventory/suggest";
+import type { Answer } from "../../../provider/kind";
+import { rows } from "../../../provider/text";
+import { counted, DAY_SECONDS, duration, size } from "../../units";
+import {
+  askedFor,
+  type Attention,
+  repairAdvice,
+  statusScript,
+  type Survey,
+  type Topic,
+  unknown,
+} from "../topic";
+import {
+  describeSize,
+  listVolumes,
+  parseSizeNote,
+  parseSizes,
+  releaseBackupFacts,
+} from "../volume-list";
 
-const questions = { backup: { text: statusScript("tell_backup") } };
+const text = statusScript("report_backups");
 
 /** Two nights, as for a preview and the alert BackupOld. */
 const OLD_SECONDS = 2 * DAY_SECONDS;
@@ -11,30 +31,97 @@ const advice =
 
 /** By each host's own notes: opening a repository takes seconds, and its lock. */
 export const backups: Topic = {
-  questions: (site, host) =>
-    planBackups(site).some((plan) => plan.host === host) ? questions : {},
+  questions(site, host) {
+    const plan = planBackups(site).find((one) => one.host === host);
+    if (plan === undefined) return {};
+    const ofReleases = planReleaseBackups(site);
+    const releases = ofReleases?.by.host === host ? ofReleases.releases : [];
+    const vars = {
+      folders: plan.folders.join("\n"),
+      releases: releases.map(({ name }) => name).join(" "),
+    };
+    return { backup: { text, vars } };
+  },
 
   judge(survey) {
     const asked = askedFor(survey, "backup").filter(({ answer }) => answer);
     if (asked.length === 0) return unknown;
-    const ageOf = (time: string) => survey.now.getTime() / 1000 - Number(time);
-    const ages = asked.flatMap(({ facts }) => facts["newest"] ?? []).map(ageOf);
+    const ages = asked
+      .flatMap(({ facts }) => facts["newest"] ?? [])
+      .map((time) => ageOf(time, survey));
     const hosts = counted(planBackups(survey.site).length, "host");
     return {
       summary:
         ages.length === 0
           ? "none yet"
           : `${ages.length} of ${hosts} backed up, at most ${duration(Math.max(...ages))} ago`,
-      attention: asked.flatMap(({ host: { name: subject }, facts: { since, newest, failed } }) => {
-        if (since === undefined)
-          return { subject, problem: "backups are not set up", advice: repairAdvice(survey) };
-        const age = ageOf(newest ?? since);
-        const problems = [
-          ...(age > OLD_SECONDS ? [`no backup for ${duration(age)}`] : []),
-          ...(failed === undefined ? [] : [`the last backup has failed: ${failed}`]),
-        ];
-        return problems.length === 0 ? [] : { subject, problem: problems.join("; "), advice };
-      }),
+      attention: [
+        ...asked.flatMap(({ host, facts }) => hostProblems(host.name, facts, survey)),
+        ...releaseProblems(survey),
+      ],
     };
   },
 };
+
+const ageOf = (time: string, { now }: Survey) => now.getTime() / 1000 - Number(time);
+
+function hostProblems(subject: string, facts: Answer["facts"], survey: Survey): Attention[] {
+  const { since, newest, failed } = facts;
+  if (since === undefined)
+    return [{ subject, problem: "backups are not set up", advice: repairAdvice(survey) }];
+  const age = ageOf(newest ?? since, survey);
+  const problems = [
+    ...(age > OLD_SECONDS ? [`no backup for ${duration(age)}`] : []),
+    ...(failed === undefined ? [] : [`the last backup has failed: ${failed}`]),
+  ];
+  if (problems.length > 0) return [{ subject, problem: problems.join("; "), advice }];
+  if (newest !== undefined) return shrunk(subject, facts["sizes:host"], survey);
+  // A folder that was too large to measure is not among them.
+  const measured = describeSize(0, ...parseSizes(facts["sizes"]).values());
+  const problem = `has no backup yet (at least ${measured})`;
+  return [
+    { subject, problem, advice: "`systemctl start croft-backup` there makes the first one now." },
+  ];
+}
+
+function releaseProblems(survey: Survey): Attention[] {
+  const { site, stack } = survey;
+  const facts = releaseBackupFacts(survey);
+  if (facts?.["since"] === undefined) return [];
+  return planReleaseBackups(site)!.releases.flatMap((release): Attention[] => {
+    const { name } = release;
+    const subject = `release ${name}`;
+    const note = facts[`sizes:${releaseSeries}${name}`];
+    if ((note ?? facts[`cached:${name}`] ?? "") === "") {
+      const own = listVolumes(survey).filter((one) => one.isClaim && one.release?.name === name);
+      const sizes = own.length === 0 ? [undefined] : own.map(({ bytes }) => bytes);
+      const advice = `Run \`${command("backup", `--release ${name} --stack ${stack}`)}\`.`;
+      return [{ subject, problem: `has no backup yet (${describeSize(...sizes)})`, advice }];
+    }
+    const [problem, advice = ""] = rows(facts[`problem:${name}`]);
+    const always = ` ${allowAdvice(name, "shrinking-backups").replace("is intended", "is usual")}.`;
+    return [
+      ...(problem
+        ? [{ subject, problem: `its last backup is not clean: ${problem}`, advice }]
+        : []),
+      ...(allows(release, "shrinking-backups") ? [] : shrunk(subject, note, survey, always)),
+    ];
+  });
+}
+
+function shrunk(
+  subject: string,
+  note: string | undefined,
+  { stack }: Survey,
+  more = "",
+): Attention[] {
+  return parseSizeNote(note)
+    .filter(({ bytes, expected }) => bytes < expected)
+    .map(({ part, bytes, expected }) => ({
+      subject,
+      problem: `the backup${part === "host" ? "" : ` of ${part}`} has shrunk from ${size(expected)} to ${size(bytes)}`,
+      advice:
+        `If data are missing, restore an earlier backup. If not, run \`${command("backup", `accept-sizes --stack ${stack}`)}\`.` +
+        more,
+    }));
+}

@@ -2,7 +2,7 @@ import { certificateEnds, renewalDays } from "../../../components/kubernetes/liv
 import { pageHosts } from "../../../components/web/plan";
 import { isNode } from "../../../inventory/site";
 import { askedFor, statusScript, type Survey, type Topic, unknown } from "../topic";
-import { DAY_SECONDS, duration } from "../units";
+import { DAY_SECONDS, duration } from "../../units";
 import { pageQuestion } from "./pages";
 
 const questions = { certificates: { text: statusScript("tell_certificates") } };

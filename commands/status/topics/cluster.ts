@@ -1,6 +1,8 @@
-import { isReady, type Pod, troubleOf } from "../../../components/kubernetes/live/pod";
+import { isReady, troubleOf } from "../../../components/kubernetes/live/pod";
+import { allowAdvice, allows } from "../../../components/releases/allowances";
 import { isNode, withRole } from "../../../inventory/site";
-import { rows, words } from "../../../provider/text";
+import { words } from "../../../provider/text";
+import { clusterObjects, type Item, releaseOfContainer } from "../cluster-objects";
 import {
   askedFor,
   type Attention,
@@ -11,7 +13,7 @@ import {
   type Topic,
   unknown,
 } from "../topic";
-import { counted } from "../units";
+import { counted, DAY_SECONDS, duration } from "../../units";
 
 const questions = {
   cluster: { text: statusScript("tell_cluster") },
@@ -23,16 +25,8 @@ const START_SECONDS = 120;
 /** How many pods are described: the others mostly have the same problem. */
 const TOLD = 3;
 
-type Status = NonNullable<Pod["status"]>;
-type Item = ReturnType<typeof parseItem>;
-
-/** A node or pod, from its line of `tell_cluster`. */
-function parseItem(row: string) {
-  const [kind, namespace, name = "", created = "", deleted, node, cordoned, ...rest] =
-    row.split("|");
-  const status = JSON.parse(rest.join("|") || "{}") as Status;
-  return { kind, namespace, metadata: { name }, created, deleted, node, cordoned, status };
-}
+/** An older kill for memory is not reported. */
+const OOM_SECONDS = 7 * DAY_SECONDS;
 
 /** Every control plane is asked, since nobody knows before which of them answers. */
 export const cluster: Topic = {
@@ -51,10 +45,9 @@ export const cluster: Topic = {
       ...(sick.length > 0 ? [`etcd is not healthy on ${namesOf(sick)}`] : []),
       ...addressProblems(survey),
     ].map((problem) => ({ subject: "cluster", problem, advice: repairAdvice(survey) }));
-    const serving = servers.find((one) => !mute.includes(one));
-    if (serving === undefined) return { summary: `no API, ${etcd}`, attention };
+    const items = clusterObjects(survey);
+    if (items === undefined) return { summary: `no API, ${etcd}`, attention };
 
-    const items = rows(serving.facts["objects"]).map(parseItem);
     const nodes = items.filter(({ kind }) => kind === "Node");
     const pods = items.filter(
       ({ kind, deleted, status: { phase } }) =>
@@ -68,6 +61,7 @@ export const cluster: Topic = {
         ...attention,
         ...nodeTroubles(nodes, survey),
         ...podTroubles(pods, nodes, survey),
+        ...pods.flatMap((pod) => memoryKills(pod, survey)),
       ],
     };
   },
@@ -126,4 +120,24 @@ function podTroubles(pods: readonly Item[], nodes: readonly Item[], { now }: Sur
   if (stuck.length <= TOLD) return told;
   const problem = `${stuck.length} pods in all are not ready`;
   return [...told, { subject: "cluster", problem, advice: "`kubectl get pods -A` lists them." }];
+}
+
+/** Such a container is ready again within seconds, so nothing else shows it. */
+function memoryKills({ namespace, metadata, status }: Item, { site, now }: Survey): Attention[] {
+  return (status.containerStatuses ?? []).flatMap(
+    ({ name, restartCount = 0, state, lastState }) => {
+      const { reason, finishedAt = "" } = state.terminated ?? lastState.terminated ?? {};
+      const age = (now.getTime() - Date.parse(finishedAt)) / 1000;
+      const release = releaseOfContainer(site, namespace, metadata.name, name);
+      if (reason !== "OOMKilled" || age > OOM_SECONDS || (release && allows(release, "oom-kills")))
+        return [];
+      const limit = release?.programs?.find((one) => one.name === name)?.memory;
+      const remedy = limit ? `Raise its \`memory\`, which is ${limit}.` : "Raise its memory limit.";
+      return {
+        subject: `pod ${namespace}/${metadata.name}`,
+        problem: `${name} was killed for lack of memory ${duration(age)} ago, and has restarted ${counted(restartCount, "time")}`,
+        advice: release ? `${remedy} ${allowAdvice(release.name, "oom-kills")}.` : remedy,
+      };
+    },
+  );
 }

@@ -1,7 +1,7 @@
 import { meshInterfaces } from "../../../components/mesh/live/names";
 import { rows } from "../../../provider/text";
 import { askedFor, namesOf, repairAdvice, statusScript, type Topic, unknown } from "../topic";
-import { counted } from "../units";
+import { counted } from "../../units";
 
 const text = statusScript("tell_mesh");
 

@@ -4,7 +4,7 @@ import { pageHosts, planWeb } from "../../../components/web/plan";
 import { type Host, type Site, withRole } from "../../../inventory/site";
 import { bracketed } from "../../../provider/text";
 import { askedFor, namesOf, repairAdvice, statusScript, type Topic, unknown } from "../topic";
-import { counted } from "../units";
+import { counted } from "../../units";
 
 const text = statusScript("tell_page");
 
@@ -41,8 +41,8 @@ function pagesOf(site: Site): Page[] {
   return [...named, ...plain];
 }
 
-/** A login, or a program that has nothing at "/" or does not know HEAD (501), is an answer. */
-const isAnswer = (code = "") => /^([1-4]\d\d|501)$/.test(code);
+/** A login, or an application that has nothing at "/", is an answer. */
+const isAnswer = (code = "") => /^[1-4]\d\d$/.test(code);
 
 /** Each front asks itself, so a workstation that reaches the site by SSH alone sees the same. */
 export const pages: Topic = {

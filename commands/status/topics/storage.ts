@@ -1,9 +1,12 @@
 import { type SharedFiles, sharedFilesOf } from "../../../components/shared-files";
 import { STATUS } from "../../../components/storage/live/session";
+import { watchdogUnit } from "../../../components/storage/live/watchdog";
+import { isNode } from "../../../inventory/site";
 import { rows } from "../../../provider/text";
 import { parseDisks, shortagesOf } from "../disks";
 import {
   askedFor,
+  type Attention,
   namesOf,
   PATIENCE_SECONDS,
   repairAdvice,
@@ -13,9 +16,10 @@ import {
   unknown,
   type Verdict,
 } from "../topic";
-import { counted, percent, size } from "../units";
+import { counted, percent, size } from "../../units";
 
 const MOUNT = statusScript("tell_mount");
+const DEAD_MOUNTS = statusScript("report_dead_mounts");
 const CEPH = `timeout ${PATIENCE_SECONDS} ${STATUS}`;
 
 /** Of `ceph status --format json`. */
@@ -38,6 +42,7 @@ export const storage: Topic = {
       .map(({ mountPoint: folder }) => [folder, { text: MOUNT, vars: { folder } }] as const);
     return {
       ...(host.roles.includes("storage") && { ceph: { text: CEPH } }),
+      ...(site.storage && isNode(host) && { "dead mounts": { text: DEAD_MOUNTS } }),
       ...Object.fromEntries(mounts),
     };
   },
@@ -46,10 +51,20 @@ export const storage: Topic = {
     const parts = [ceph(survey), ...sharedFilesOf(survey.site).map((one) => mount(one, survey))];
     return {
       summary: parts.flatMap(({ summary }) => summary ?? []).join("; ") || undefined,
-      attention: parts.flatMap(({ attention }) => attention),
+      attention: [...parts.flatMap(({ attention }) => attention), ...deadMounts(survey)],
     };
   },
 };
+
+function deadMounts(survey: Survey): Attention[] {
+  return askedFor(survey, "dead mounts").flatMap(({ host, facts }) =>
+    [...new Set(rows(facts["lost"]))].map((pod) => ({
+      subject: `pod ${pod}`,
+      problem: `has a dead mount of the CephFS on ${host.name}`,
+      advice: `${watchdogUnit} restarts it within a minute once the host has its mount. If this stays, delete the pod.`,
+    })),
+  );
+}
 
 function ceph(survey: Survey): Verdict {
   const asked = askedFor(survey, "ceph");

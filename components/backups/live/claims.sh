@@ -12,7 +12,7 @@ take_turn() {
   on_node
   administer
   use_borg
-  exec 9>"$HOME/releases.lock"
+  exec 9>"$RELEASES_LOCK"
   flock 9
 }
 

@@ -23,6 +23,9 @@ export const program = "/usr/local/lib/croft/backup.sh";
 /** What backs up releases, on one host. */
 export const releasesProgram = "/usr/local/lib/croft/backup-releases.sh";
 
+/** Records the size of a backup; on every host. */
+export const sizesProgram = "/usr/local/lib/croft/backup-sizes.sh";
+
 /** Starts what a backup has stopped, if that has failed, was killed, or has lost its power. */
 export const resumeUnit = "croft-backup-resume.service";
 
@@ -40,6 +43,9 @@ export function folderAt(repository: string): string {
 /** How long a change of the cluster waits for it. */
 export const backupSeconds = 600;
 
+/** Many files take hours. */
+export const longestBackupSeconds = 24 * 60 * 60;
+
 /** Constants of borg.sh, for every script that includes it. */
 export const backupConstants = {
   BACKUP_HOME: home,
@@ -47,7 +53,10 @@ export const backupConstants = {
   BACKUP_UNIT: unit,
   CLUSTER_ONLY: "/run/croft-backup-cluster-only",
   PASSPHRASE_FILE: passphrase,
+  PROBLEMS_FOLDER: `${home}/problems`,
+  RELEASES_LOCK: `${home}/releases.lock`,
   RELEASE_SERIES: releaseSeries,
   RESUME_UNIT: resumeUnit,
+  SIZES_FOLDER: `${home}/sizes`,
   SSH_CONFIG: sshConfiguration,
 };

@@ -5,6 +5,7 @@ import { shellScripts } from "../../../provider/shell-file";
 import type { Standing } from "../../../provider/ssh/standing";
 import { sponsor } from "../../kubernetes/live/members";
 import { nodeConstants } from "../../kubernetes/live/shell";
+import { stopScriptSeconds } from "../../kubernetes/live/stopping";
 import { ALLOW_WAKING } from "../wake-on-lan";
 
 const script = shellScripts(__dirname, "power.sh", nodeConstants);
@@ -40,7 +41,7 @@ export interface SwitchedHost {
 
 /** Ends what writes data. */
 export async function settle({ access, session }: SwitchedHost): Promise<undefined> {
-  await session.run(access, { text: SETTLE });
+  await session.run(access, { text: SETTLE }, { timeoutSeconds: stopScriptSeconds });
 }
 
 /** Shuts a settled machine down, and cuts its power when it is off. @returns what it is then */
@@ -119,5 +120,9 @@ export async function tellCluster(
   node: string,
 ): Promise<void> {
   const through = await sponsor(session, controlPlanes);
-  await session.run(through, { text: SCRIPTS[what], vars: { node } });
+  await session.run(
+    through,
+    { text: SCRIPTS[what], vars: { node } },
+    { timeoutSeconds: stopScriptSeconds },
+  );
 }

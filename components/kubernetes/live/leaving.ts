@@ -8,6 +8,7 @@ import { departureFault, type EtcdMember, parseMembers } from "./etcd";
 import type { NodeInputs } from "./inputs";
 import { sponsor, standings } from "./members";
 import { nodeConstants } from "./shell";
+import { stopScriptSeconds } from "./stopping";
 
 const script = shellScripts(__dirname, "membership.sh", { ...nodeConstants, ...backupConstants });
 const listMembers = { text: script("list_members") };
@@ -41,7 +42,11 @@ export async function leaveCluster(session: Session, inputs: NodeInputs): Promis
       alive: alive ? "yes" : "no",
       etcd_id: members.find(({ name }) => names.includes(name))?.id ?? "",
     };
-    await session.run(through, { ...depart, vars }, { timeoutSeconds: backupSeconds + 240 });
+    await session.run(
+      through,
+      { ...depart, vars },
+      { timeoutSeconds: backupSeconds + stopScriptSeconds },
+    );
   }
   if (alive) await session.run(access, reset, { timeoutSeconds: 240 });
   else if (!others)

@@ -142,7 +142,8 @@ reset_host() {
   cleanup_node
   cri rmi --all >/dev/null 2>&1 || :
   systemctl -q disable kubelet.service 2>/dev/null || true
-  rm -f /etc/systemd/system/kubelet.service
+  # The kubelet writes the second file itself, for its graceful node shutdown.
+  rm -f /etc/systemd/system/kubelet.service /etc/systemd/logind.conf.d/99-kubelet.conf
   systemctl daemon-reload
   drop_programs
 }

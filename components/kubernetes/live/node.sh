@@ -54,10 +54,19 @@ administer() {
 # functions.
 bounded() { timeout 15 kubectl --server "https://$server" "$@"; }
 
-# `drain_node FLAG...`: evicts the pods of `$node` that may be evicted.
+# `longest_stop ARGUMENT...`: the longest termination grace period, in seconds, of the pods that these arguments of
+# `kubectl get pods` select. It comes from the cluster, because the inventory does not know what a chart sets.
+longest_stop() {
+  kubectl get pods "$@" -o 'jsonpath={range .items[*]}{.spec.terminationGracePeriodSeconds}{"\n"}{end}' </dev/null |
+    awk 'BEGIN { most = 30 } $1 + 0 > most { most = $1 } END { print most }'
+}
+
+# `drain_node FLAG...`: evicts the pods of `$node` that may be evicted. Disruption budgets get two minutes to allow it.
 drain_node() {
   progress "draining $node"
-  kubectl drain "$node" --ignore-daemonsets --delete-emptydir-data --timeout=150s "$@" >"$tmp/drain" 2>&1 && return 0
+  drain_seconds=$((120 + $(longest_stop --all-namespaces --field-selector "spec.nodeName=$node")))
+  kubectl drain "$node" --ignore-daemonsets --delete-emptydir-data --timeout="${drain_seconds}s" "$@" >"$tmp/drain" 2>&1 &&
+    return 0
   tail -n 5 "$tmp/drain" >&2
   return 1
 }

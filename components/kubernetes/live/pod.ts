@@ -3,6 +3,7 @@ export interface Pod {
   readonly metadata: { readonly name: string; readonly deletionTimestamp?: string };
   readonly status?: {
     readonly phase?: string;
+    readonly reason?: string;
     readonly conditions?: readonly Condition[];
     readonly initContainerStatuses?: readonly Container[];
     readonly containerStatuses?: readonly Container[];
@@ -18,6 +19,7 @@ interface Condition {
 interface Container {
   readonly name: string;
   readonly ready: boolean;
+  readonly restartCount?: number;
   readonly state: { readonly waiting?: Reason; readonly terminated?: Ended };
   readonly lastState: { readonly terminated?: Ended };
 }
@@ -29,6 +31,8 @@ interface Reason {
 
 interface Ended {
   readonly exitCode: number;
+  readonly reason?: string;
+  readonly finishedAt?: string;
 }
 
 export const isReady = ({ status }: Pod) =>

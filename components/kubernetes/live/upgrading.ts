@@ -10,6 +10,7 @@ import type { NodeInputs } from "./inputs";
 import { sponsor } from "./members";
 import { awaitNode } from "./repairing";
 import { nodeConstants } from "./shell";
+import { stopScriptSeconds } from "./stopping";
 import { Turns } from "./turns";
 
 const script = shellScripts(__dirname, "upgrading.sh", {
@@ -77,7 +78,7 @@ async function moveKubelet(
   server: string,
 ): Promise<void> {
   const { access, node, version } = inputs;
-  await session.run(through, { ...drain, vars: { node } }, { timeoutSeconds: 240 });
+  await session.run(through, { ...drain, vars: { node } }, { timeoutSeconds: stopScriptSeconds });
   await session.run(access, { ...turnKubelet, vars: { version } });
   await awaitNode(session, inputs, server, { ready: true, seconds: 240 });
 }

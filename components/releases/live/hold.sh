@@ -44,8 +44,9 @@ hold_release() {
     set_replicas "$workload" 0 "\"$replicas $holder\""
     echo "$workload"
   done
+  stop_seconds=$((120 + $(longest_stop -n "$namespace")))
   printf '%s\n' "$found" | while read -r workload _ selector _; do
-    await 240 "the pods of $workload to end" pods_ended "${selector%,}"
+    await "$stop_seconds" "the pods of $workload to end" pods_ended "${selector%,}"
   done
 }
 
@@ -74,4 +75,35 @@ release_claims() {
   for selector in $(printf '%s\n' "$found" | sed -n 's/^StatefulSet[^,]*,\([^ ]*\),.*/\1/p'); do
     kubectl -n "$namespace" get pvc -l "$selector" -o go-template='{{range .items}}{{.metadata.name}}{{"\n"}}{{end}}'
   done
+}
+
+# Tells `pulumi up` for a while that $holder is at work on the release. A holder that has died renews nothing.
+renew_lease() {
+  on_node
+  administer
+  bounded -n "$namespace" apply --server-side --force-conflicts --validate=false -f - >/dev/null <<END
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: { name: croft.$release.$holder, labels: { $LEASE_LABEL: "$release" } }
+spec: { holderIdentity: $holder, leaseDurationSeconds: $LEASE_SECONDS, renewTime: "$(date -u +%FT%T.%6NZ)" }
+END
+}
+
+drop_lease() {
+  on_node
+  administer
+  bounded -n "$namespace" delete lease "croft.$release.$holder" --ignore-not-found --wait=false </dev/null >/dev/null
+}
+
+# Prints "KIND/NAME has READY of REPLICAS pods ready" for each of its workloads that lacks some.
+unready_workloads() {
+  on_node
+  administer
+  listed=$(bounded -n "$namespace" get deployments,statefulsets -o go-template='
+    {{- range $one := .items}}{{with .metadata.annotations}}
+      {{- index . "meta.helm.sh/release-name"}} {{$one.kind}}/{{$one.metadata.name}} {{$one.spec.replicas}}
+      {{- " "}}{{or $one.status.readyReplicas 0}}{{"\n"}}
+    {{- end}}{{end}}')
+  printf '%s\n' "$listed" |
+    awk -v release="$release" '$1 == release && $4 < $3 { print $2 " has " $4 " of " $3 " pods ready" }'
 }

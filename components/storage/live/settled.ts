@@ -9,5 +9,11 @@ export const settled = {
   host: { maintenance: false, adminFiles: "in place", units: "enabled" },
   image: { user: "known to the host" },
   metrics: { served: "http://127.0.0.1:9283/" },
-  mount: { mounted: true, pods: "on this mount", enabled: true, files: "as declared" },
+  mount: {
+    mounted: true,
+    pods: "on this mount",
+    enabled: true,
+    files: "as declared",
+    watchdog: "as declared",
+  },
 } as const;

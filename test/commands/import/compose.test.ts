@@ -51,6 +51,9 @@ test.each<[string, object]>([
     `command: '-x "" a\\ b', entrypoint: /run.sh`,
     { command: ["-x", "", "a b"], entrypoint: ["/run.sh"] },
   ],
+  ["stop_grace_period: 1m30s", { stopTimeout: "90s" }],
+  ["stop_grace_period: 500ms", { stopTimeout: "1s" }],
+  ["stop_grace_period: 2h", { stopTimeout: "60m" }],
   ['entrypoint: "", command: [sleep, 9]', { entrypoint: ["sleep", "9"] }],
   [
     "environment: { A: 022, B: yes, c.d: $$x, E: $NONE }, ports: ",

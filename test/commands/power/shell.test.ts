@@ -14,7 +14,8 @@ test("containers end before the shared filesystem goes, and all is written", asy
   const machine = new StandInHost({
     systemctl: 'echo "systemctl $*" >>"$host/log"',
     sync: 'echo sync >>"$host/log"',
-    crictl: 'case $* in *ps*) printf "a\\nb\\n" ;; *) echo "${*##*0 }" >>"$host/log" ;; esac',
+    crictl:
+      'case $* in *ps*) printf "a\\nb\\n" ;; *" inspect "*) echo 30 ;; *) echo "${*##*0 }" >>"$host/log" ;; esac',
   });
   await machine.run(accessOf(store), { text: SETTLE });
   const lines = machine.text("log")?.trim().split("\n") ?? [];

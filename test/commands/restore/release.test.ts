@@ -5,6 +5,8 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { backUpRelease } from "../../../commands/backup/release";
+import { acceptSizes } from "../../../commands/backup/sizes";
+import { reportReadiness } from "../../../commands/restore/release";
 import { restore } from "../../../commands/restore/restore";
 import { program, releasesProgram } from "../../../components/backups/live/places";
 import { planReleaseBackups } from "../../../components/backups/plan";
@@ -18,11 +20,22 @@ import { nodes, smallSite } from "../../support/site";
 const kubectl = `cd "$host"; read -r replicas note <workload
 case $* in
   *" exec "*) while [ "$1" != -- ]; do shift; done; shift; cd volumes/web/db/data; exec "$@" ;;
+  *" apply "*) cat >lease ;;
+  *" delete lease "*) rm -f lease ;;
+  *readyReplicas*) echo "page Deployment/db $replicas $(cat ready 2>/dev/null || echo "$replicas")" ;;
+  *terminationGracePeriodSeconds*) echo 120 ;;
+  *" --watch "*)
+    echo "db-1 db "
+    until grep -q ^0 workload; do sleep 0.1; done
+    echo "db-1 db exit $(cat exit-code 2>/dev/null || echo 0)" ;;
+  *volumeMounts*) [ "$replicas" = 0 ] || echo "db-1 node1 db" ;;
+  *" get pod croft-backup-inspector "*) printf Succeeded ;;
+  *" logs "*) cat inspected ;;
   *deployments,statefulsets*) echo "page Deployment/db $replicas ,app=db,\${note:+ $note}" ;;
   *" patch "*)
     echo "$*" | sed 's/.*held":"*\\([^"}]*\\).*replicas":\\([0-9]*\\).*/\\2 \\1/; s/ null//' >workload
     [ "$replicas" = 0 ] || echo closed >>volumes/web/db/data/table ;;
-  *" pvc "*) printf 'page db\\npage files\\nother foreign\\n' ;;
+  *" pvc "*) cat claims ;;
   *containerStatuses*) [ "$replicas" = 0 ] || echo "db db-1" ;;
   *claimName*) [ "$replicas" = 0 ] || echo "db db-1" ;;
 esac`;
@@ -40,6 +53,7 @@ async function prepared(before: Record<string, string> = {}) {
     },
     {
       workload: "2\n",
+      claims: "page db\npage files\nother foreign\n",
       "own/member": "digest",
       "borgmatic/passphrase": "word",
       "volumes/web/db/data/table": "row\n",
@@ -74,7 +88,7 @@ async function prepared(before: Record<string, string> = {}) {
   const context = { site, session: host, say: (line: string) => void lines.push(line) };
   const args = { stack: "home", cluster: false, yes: true };
   return {
-    ...{ host, sh, lines },
+    ...{ host, sh, lines, context },
     night: () => sh(`sh ${program} config.yaml`),
     backUp: () => backUpRelease("page", context),
     bringBack: (yes = true) => restore({ ...args, release: "page", yes }, context),
@@ -152,12 +166,96 @@ describe.skipIf(spawnSync("borg", ["-V"]).status !== 0)("with Borg", { timeout: 
 
   test("only the release's own old backups are removed, and none of today", async () => {
     const { sh, backUp } = await prepared();
-    await sh(`for one in 1:release@pages@other 2:release@page@older 3:release@page@old; do
+    await sh(`for one in 1:release@pages@other 2:release@page@olderZ 3:release@page@oldZ; do
       borg create --timestamp 2020-01-0\${one%:*}T12:00:00 node1::\${one#*:} workload; done
-      borg create node1::release@page@night workload`);
+      borg create node1::release@page@nightZ workload`);
     await backUp();
     expect(await sh("borg list --short node1")).toMatch(
-      /^\S+@other\n\S+@old\n\S+@night\nrelease@page@\S+Z\n$/,
+      /^\S+@other\n\S+@oldZ\n\S+@nightZ\nrelease@page@\S+Z\n$/,
+    );
+  });
+
+  /** Two backups of 2020, of which a prune leaves one. */
+  const oldOnes = `for day in 1 2; do borg create --timestamp 2020-01-0\${day}T12:00:00 node1::release@page@2020-\${day}Z workload; done`;
+  const countOld = "borg list --short node1 | grep -c @2020";
+
+  test("a backup has a Lease while it runs, and a restore says what it holds", async () => {
+    const { host, sh, backUp, bringBack, lines } = await prepared();
+    await sh("cat >borg.hook", 'case $* in create*@still*) cp "$host/lease" "$host/seen" ;; esac');
+    await backUp();
+    expect([host.text("seen"), host.text("lease")]).toEqual([
+      expect.stringContaining("holderIdentity: backup"),
+      undefined,
+    ]);
+    await bringBack();
+    expect(lines).toContain("  The backup has 2 files with 0.0 KiB.");
+  });
+
+  test("a backup after a kill is kept as not clean, and removes no older one", async () => {
+    const { host, sh, backUp, bringBack, lines } = await prepared();
+    await sh(`${oldOnes}; echo 137 >exit-code`);
+    await expect(backUp()).rejects.toThrow(
+      /not clean: db did not stop within .*`stopTimeout`.*`allow: \[forced-stop\]` to releases.page/,
+    );
+    expect([host.text("workload"), await sh(countOld)]).toEqual(["2\n", "2\n"]);
+    await bringBack(false);
+    expect(lines.at(-2)! + lines.at(-1)!).toContain("It is not clean: db did not stop");
+    await sh("rm exit-code");
+    await backUp();
+    expect([host.text("backups/problems/page"), await sh(countOld)]).toEqual([undefined, "1\n"]);
+  });
+
+  test("a release with data beside an empty volume is copied without a stop", async () => {
+    const { host, sh, backUp, list } = await prepared();
+    await sh(
+      "rm volumes/web/db/data/table; printf 'web\\tdb-1\\tdb\\t/data\\t42\\t/var/lib/db\\n' >inspected",
+    );
+    await expect(backUp()).rejects.toThrow(
+      /without being stopped.*db has written 42 MiB to \/var\/lib\/db/,
+    );
+    expect([host.text("units"), await list()]).toEqual([
+      undefined,
+      expect.stringContaining("page: 1 backup"),
+    ]);
+    await sh(": >inspected");
+    expect(await backUp()).toBe(true);
+  });
+
+  test("a volume that has shrunk stops the pruning until its size is accepted", async () => {
+    const { host, sh, backUp, context, lines } = await prepared();
+    await sh("head -c 2M /dev/zero >volumes/web/files/data/film");
+    await backUp();
+    await sh(`rm volumes/web/files/data/film; ${oldOnes}`);
+    await backUp();
+    await backUp();
+    expect([host.text("backups/sizes/release@page"), await sh(countOld)]).toEqual([
+      expect.stringContaining("web/files 5 2097157\n"),
+      "2\n",
+    ]);
+    await acceptSizes(context);
+    expect(lines.at(-1)).toBe("Accepted the smaller backups of release page.");
+    await backUp();
+    expect(await sh(countOld)).toBe("1\n");
+  });
+
+  test("the last backup of a volume that the release has lost is never pruned", async () => {
+    const { sh, backUp } = await prepared();
+    await sh(
+      "cd volumes/web; borg create --timestamp 2019-01-01T12:00:00 ../../node1::release@page@2019Z db/data files/data",
+    );
+    await sh("echo page db >claims");
+    await backUp();
+    await sh(oldOnes);
+    await backUp();
+    expect(await sh("borg list --short node1")).toMatch(/^release@page@2019Z@kept\n/);
+  });
+
+  test("a release that does not become ready is no success", async () => {
+    const { sh, context, lines } = await prepared();
+    await sh("echo 1 >ready");
+    expect(await reportReadiness(context.site.releases[0]!, context, 0)).toBe(false);
+    expect(lines.at(-1)).toMatch(
+      /^page: its data are restored, but it is not ready .* Deployment\/db has 1 of 2 pods ready/,
     );
   });
 

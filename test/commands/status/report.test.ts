@@ -2,123 +2,30 @@
 import { expect, test } from "vitest";
 import { parseStatus, showStatus } from "../../../commands/status/command";
 import { renderReport } from "../../../commands/status/render";
-import { planQuestions, type Report, reportOf } from "../../../commands/status/report";
+import type { Report } from "../../../commands/status/report";
 import type { Site } from "../../../inventory/site";
-import type { Answer } from "../../../provider/kind";
-import { certifiedFor } from "../../support/certificate";
 import { inventories, siteOf, stackDocument } from "../../support/stacks";
+import {
+  ago,
+  alert,
+  type Answers,
+  ceph,
+  DAY,
+  df,
+  kubelet,
+  lab,
+  machine,
+  node,
+  objects,
+  PAGE,
+  page,
+  pod,
+  problems,
+  report,
+  told,
+  whole,
+} from "./answers";
 
-const DAY = 86_400;
-const now = Math.floor(Date.now() / 1000);
-const ago = (seconds: number) => String(now - seconds);
-const inDays = (days: number) => new Date((now + days * DAY) * 1000).toUTCString();
-const PAGE = "https://files.home.internal/";
-
-const lab = siteOf(stackDocument("lab"));
-const whole = siteOf({
-  ...stackDocument("lab"),
-  classes: {
-    gate: { architecture: "amd64", roles: ["load-balancer", "monitoring"] },
-    node: { architecture: "amd64", roles: ["control-plane", "worker", "storage"] },
-  },
-  releases: {},
-  monitoring: {},
-  backups: { to: "/srv/home/backups" },
-  web: { domain: "home.internal", certificates: "own", pages: { files: "http://192.0.2.5:5000" } },
-});
-
-const told = (facts: Answer["facts"], rest: Partial<Answer> = {}): Answer => ({
-  code: 0,
-  stdout: "",
-  stderr: "",
-  facts,
-  ...rest,
-});
-const machine = (changes = {}) =>
-  told({
-    now: ago(0),
-    uptime: "7200.5",
-    load: "0.42",
-    memory: "MemTotal:        4194304 kB\nMemFree:  1 kB\nMemAvailable:    3145728 kB\n",
-    clock: "C0000201,192.0.2.1,3,1.0,0.0,0.0,0.0,0.0,0.0,0.0,0.0,0.0,64.0,Normal",
-    temperatures: "41000\n52400",
-    ...changes,
-  });
-const df = (used: number, inodes: string, place: string) =>
-  `Used Avail IUse% Mounted on\n${used * 2 ** 30} ${(100 - used) * 2 ** 30}  ${inodes} ${place}\n`;
-const conditions = (...types: string[]) => types.map((type) => ({ type, status: "True" }));
-const node = (name: string, types = ["Ready"], cordoned = "") =>
-  `Node||${name}||||${cordoned}|${JSON.stringify({ conditions: conditions(...types) })}`;
-const pod = (name: string, days: number, phase = "Running") =>
-  `Pod|web|${name}|${inDays(-days)}||node3||${JSON.stringify({ phase, conditions: conditions("PodScheduled") })}`;
-const objects = (...more: string[]) =>
-  told({ objects: [node("node1"), node("node2"), ...more].join("\n") });
-const ceph = (code: string, muted = false) =>
-  told(
-    {},
-    {
-      stdout: JSON.stringify({
-        health: { checks: { [code]: { summary: { message: "1 osds down" }, muted } } },
-        osdmap: { num_osds: 3, num_up_osds: 3 },
-        pgmap: { bytes_used: 7, bytes_total: 100 },
-      }),
-    },
-  );
-const page = (days: number, changes = {}) =>
-  told({ code: "200", "start date": inDays(days - 90), "expire date": inDays(days), ...changes });
-const kubelet = (days: number) =>
-  told({ certificates: `# kubelet\n${certifiedFor("node", -9, days).certificate}` });
-const alert = (alertname: string, state: string, summary = "it burns") =>
-  told({
-    body: JSON.stringify([
-      { labels: { alertname, instance: "node3" }, annotations: { summary }, status: { state } },
-    ]),
-  });
-
-type Answers = Record<string, Answer | undefined>;
-const healthy: Answers = {
-  hazards: told({}),
-  machine: machine(),
-  disks: told({ disks: df(40, "3%", "/") + df(40, "3%", "/") + df(60, "-", "/boot") }),
-  smart: told({}),
-  updates: told({ updates: "tzdata 1 2 other", listed: ago(DAY) }),
-  restart: told({ restart: "" }),
-  mesh: told({ reached: lab.hosts.map(({ meshAddress }) => meshAddress).join("\n") }),
-  cluster: objects(node("node3")),
-  etcd: told({ health: '{"health":"true","reason":""}' }),
-  ceph: ceph("AUTH_INSECURE_KEYS_ALLOWED"),
-  "/srv/home": told({ space: df(10, "100%", "/srv/home") }),
-  [PAGE]: page(80),
-  "page of visits": told({ code: "200" }),
-  certificates: kubelet(300),
-  backup: told({ since: ago(30 * DAY), newest: ago(8 * 3600) }),
-  Prometheus: told({ body: "ready" }),
-  Alertmanager: told({ body: "[]" }),
-};
-
-/** @param changes by host, or for "all" */
-function report(changes: Record<string, Answers> = {}, site = whole, silent: string[] = []) {
-  const present = site.hosts.filter(({ state }) => state === "present");
-  return reportOf({
-    stack: "home",
-    site,
-    now: new Date(now * 1000),
-    unheard: present
-      .filter(({ name }) => silent.includes(name))
-      .map((host) => ({ host, reason: "no answer", silent: true })),
-    heard: present
-      .filter(({ name }) => !silent.includes(name))
-      .map((host) => {
-        const all = { ...healthy, ...changes["all"], ...changes[host.name] };
-        const answers = Object.fromEntries(
-          Object.keys(planQuestions(site, host)).map((name) => [name, all[name]]),
-        );
-        return { host, answers, between: [now, now + 15] };
-      }),
-  });
-}
-const problems = ({ attention }: Report) =>
-  attention.map(({ subject, problem }) => `${subject}: ${problem}`);
 const restart = told({ restart: "new linux-image-amd64" });
 
 test("the screen begins with what needs a person, once for all hosts", () => {
@@ -138,8 +45,10 @@ node2  YYYY-MM-DD hh:mm  0.4   25% of 4.0 GiB  /boot 60%, / 40%  52 °C  ?      
 node3  YYYY-MM-DD hh:mm  0.4   25% of 4.0 GiB  /boot 60%, / 40%  52 °C  1        no       ok
 
 mesh          ok  wireguard, 4 of 4 hosts connected
+addresses     -   not in the inventory
 cluster       ok  3 of 3 nodes and 0 of 0 pods ready, etcd healthy on 3 of 3
 storage       ok  Ceph healthy, 3 of 3 disks up, 7% used; /srv/home on 3 of 3 hosts, 90 GiB free
+volumes       ok  0 volumes in use, 0 covered by backups
 pages         ok  1 of 1 page answering
 certificates  ok  the first expires in 80 days (${PAGE})
 backups       ok  4 of 4 hosts backed up, at most 8 hours ago
@@ -204,6 +113,7 @@ test.each<[string, string, Answers]>([
     { "/srv/home": told({ space: df(1, "-", "/") }) },
   ],
   [`${PAGE}: error 502 through gate`, "gate", { [PAGE]: page(80, { code: "502" }) }],
+  [`${PAGE}: error 501 through gate`, "gate", { [PAGE]: page(80, { code: "501" }) }],
   [`${PAGE}: no answer through gate`, "gate", { [PAGE]: told({ code: "000" }) }],
   [`${PAGE}: the certificate expires in 29 days`, "gate", { [PAGE]: page(29) }],
   [
@@ -213,6 +123,11 @@ test.each<[string, string, Answers]>([
   ],
   ["node1: the certificate kubelet has expired", "node1", { certificates: kubelet(-1) }],
   ["gate: backups are not set up", "gate", { backup: told({}) }],
+  [
+    "gate: has no backup yet (at least 3.0 MiB)",
+    "gate",
+    { backup: told({ since: ago(60), sizes: "1048576\t/etc\n2097152\t/home\n" }) },
+  ],
   ["gate: no backup for 3 days", "gate", { backup: told({ since: ago(3 * DAY) }) }],
   [
     "gate: the last backup has failed: full",
@@ -233,7 +148,6 @@ test.each<[string, Answers]>([
   ],
   ["a muted warning", { ceph: ceph("OSD_DOWN", true) }],
   ["a login", { [PAGE]: page(80, { code: "401" }) }],
-  ["a first night that is still to come", { backup: told({ since: ago(60) }) }],
   ["a silenced alert", { Alertmanager: alert("TooHot", "suppressed") }],
 ])("nobody is needed for %s", (_, all) => expect(problems(report({ all }))).toEqual([]));
 

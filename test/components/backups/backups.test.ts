@@ -53,7 +53,9 @@ test("releases are backed up by a control plane that is present, and nothing run
     }),
   );
   expect(plan?.by.host).toBe(node2);
-  expect(plan?.releases).toEqual([{ name: "wiki", namespace: "web", before: { db: "dump" } }]);
+  expect(plan?.releases).toEqual([
+    { name: "wiki", namespace: "web", before: { db: "dump" }, allow: [], paths: [] },
+  ]);
   expect(planReleaseBackups(site)).toBeUndefined();
 });
 

@@ -14,7 +14,14 @@ beforeEach(() => {
   const kept = mkdtempSync(join(tmpdir(), "croft-kept-"));
   onTestFinished(() => rmSync(kept, { recursive: true }));
   folder = join(kept, "a");
-  declared = { access, keeper: access, repository: folder, passphrase: "first", lastUp: "" };
+  declared = {
+    access,
+    keeper: access,
+    repository: folder,
+    passphrase: "first",
+    lastUp: "",
+    cacheVersion: 0,
+  };
 });
 const passphraseOf = () => readFileSync(join(folder, "config"), "utf8");
 
@@ -29,6 +36,7 @@ case $1 in
   key)
     [ -z "$given" ] && read -r old && read -r new && read -r again && [ "$new" = "$again" ] || exit 2
     [ "$old" = "$(cat "$repository/config")" ] && printf '%s' "$new" >"$repository/config" ;;
+  with-lock) shift 4; "$@" ;;
   list)
     [ "$given" = "$(cat "$repository/config")" ] || { echo "passphrase supplied in BORG_PASSPHRASE is incorrect." >&2; exit 2; } ;;
 esac`;
@@ -82,6 +90,22 @@ test("a deleted repository is missing, unless its host is declared offline", asy
   expect(await kind.read(host, declared)).toBeUndefined();
   const away = { ...declared, keeper: { ...access, offline: true } };
   expect((await kind.read(host, away))?.inputs).toEqual(away);
+});
+
+// Broken by: keeping the cache, from which Borg would take the stale chunks of unchanged files again.
+test("Borg's files cache is discarded once, and its other caches stay", async () => {
+  const paths = ["files", "files.wiki", "chunks"].map((name) => `backups/.cache/borg/a/${name}`);
+  const host = new StandInHost(well, Object.fromEntries(paths.map((path) => [path, "old"])));
+  await kind.create(host, declared);
+  expect(paths.map((path) => host.text(path))).toEqual(["old", "old", "old"]);
+  const news = { ...declared, cacheVersion: 1 };
+  expect((await kind.read(host, news))?.inputs.cacheVersion).toBe(0);
+  await kind.update(host, declared, news, ["cacheVersion"]);
+  expect(paths.map((path) => host.text(path))).toEqual([undefined, undefined, "old"]);
+  expect((await kind.read(host, news))?.inputs).toEqual(news);
+  await host.run(access, { text: "echo new >/var/lib/croft/backups/.cache/borg/a/files" });
+  await kind.create(host, news);
+  expect(host.text(paths[0]!)).toBe("new\n");
 });
 
 test("a state that was not backed up after the last run is told", async () => {

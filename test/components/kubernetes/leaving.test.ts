@@ -12,7 +12,7 @@ import { StandInHost } from "./stand-in-host";
 const peer = (node: string, members = golden("kubernetes/members.json")) =>
   new StandInHost(
     {
-      kubectl: `shift 2; case "$*" in "get node"*) ${node} ;; *" get configmap "*) ;; *) echo "$*" >>"$host/said" ;; esac`,
+      kubectl: `shift 2; case "$*" in "get node"*) ${node} ;; "get pods"*) echo 30 ;; *" get configmap "*) ;; *) echo "$*" >>"$host/said" ;; esac`,
       kubeadm: "echo abcdef.0123456789abcdef",
       curl: `case "$*" in
         */readyz*) printf 'ok\\n200' ;;

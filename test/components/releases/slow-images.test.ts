@@ -17,7 +17,7 @@ async function verdict(events: Events): Promise<[boolean, number]> {
         lastTimestamp: new Date(seconds * 1000).toISOString(),
         involvedObject: { uid: "7", fieldPath: "spec.containers{web}" },
       }));
-  const images = new SlowImages("web", () => vi.setSystemTime(Date.now() + 100_000), 0);
+  const images = new SlowImages("web", 300, () => vi.setSystemTime(Date.now() + 100_000), 0);
   const again = await images.excuse(async (path) => ({
     items: path.endsWith("/pods") ? [{ metadata: { name: "page", uid: "7" } }] : reported(),
   }));

@@ -35,6 +35,7 @@ test("children of the lab's storage", async () => {
       "croft:storage:CephDirectory storage-home-visits",
       "croft:storage:CephFilesystem storage-home",
       "croft:storage:CephHealth storage",
+      "croft:storage:CephRemount storage-home",
       "croft:storage:CephService storage-mds.home",
       "croft:storage:CephService storage-mgr",
       "croft:storage:CephService storage-mon",
@@ -143,7 +144,12 @@ test("Ceph knows its hosts by their mesh addresses", async () => {
   const moved = difference(resources, ours(await graphOf(document)));
   const touched = Object.values(moved.changed).flat();
   expect([moved.added, moved.removed]).toEqual([[], []]);
-  expect([...new Set(touched)].sort()).toEqual(["access", "members"]);
+  expect([...new Set(touched)].sort()).toEqual([
+    "access",
+    "controlPlanes",
+    "hosts[1].address",
+    "members",
+  ]);
 });
 
 // Broken by: keeping all mounts or all clients in one resource.
@@ -153,8 +159,15 @@ test("one more worker adds its own mount and changes no other host's", async () 
     added: ["croft:storage:CephMount storage-home-node4"],
     removed: [],
     // Any host that mounts the filesystem can create a directory. Which hosts do is never shown as a difference.
-    changed: { "croft:storage:CephDirectory storage-home-visits": ["members"] },
+    changed: {
+      "croft:storage:CephDirectory storage-home-visits": ["members"],
+      "croft:storage:CephRemount storage-home": ["hosts[3]", "nodes"],
+    },
     edges: {
+      "croft:storage:CephRemount storage-home": [
+        "+ croft:kubernetes:Worker kubernetes-node4",
+        "+ croft:storage:CephMount storage-home-node4",
+      ],
       "croft:storage:CephDirectory storage-home-visits": [
         "+ croft:storage:CephMount storage-home-node4",
       ],

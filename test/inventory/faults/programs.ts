@@ -215,4 +215,22 @@ export const cases = faultCases("programs", [
       'site.yaml:62:48 releases.app.secrets."a.b": is not a password\'s name; rename it with letters, digits, _ and -, like smtp-password',
     ],
   },
+  {
+    title: "stop timeouts without a unit, or too long",
+    text: withReleases(
+      "app: { image: a:1, stopTimeout: 90 }",
+      "two: { image: a:1, stopTimeout: 61m }",
+    ),
+    faults: [
+      "site.yaml:62:22 releases.app.stopTimeout: is not a duration of at most 60 minutes; write one like 90s or 5m",
+      "site.yaml:63:22 releases.two.stopTimeout: is not a duration of at most 60 minutes; write one like 90s or 5m",
+    ],
+  },
+  {
+    title: "a misspelled allowance",
+    text: withReleases("app: { image: a:1, allow: [forced-stops] }"),
+    faults: [
+      'site.yaml:62:30 releases.app.allow[0]: "forced-stops" is unknown; did you mean forced-stop?',
+    ],
+  },
 ]);

@@ -27,6 +27,8 @@ const node = {
     "the running kubelet's own word, said anew every few seconds; another program shows in the row of its Artifact",
 };
 
+const edited =
+  "what the inventory said last time, which stands on no machine; edited in 5-data-guards";
 const grafana = "on a site with Grafana, which the lab cannot download";
 const backups = "on a site with backups, in 5-backups";
 const objects = "on a site with object storage, in 5-objects";
@@ -244,11 +246,29 @@ export const stillFacets: Readonly<Record<string, Readonly<Record<string, string
     monitors: "stand in the mount's files, which `files` compares as a whole",
     mountPoint: identity,
   },
+  "croft:storage:CephRemount": {
+    filesystem: identity,
+    mountPoint: "each mount is a row of its own",
+    hosts: access,
+    nodes: "which hosts to drain, which is no part of what they are",
+    controlPlanes: members,
+  },
+  "croft:releases:ReleaseData": {
+    volumes: edited,
+    secrets: edited,
+    awaited: edited,
+    sizes: "only for the advice of a refusal",
+    abandoned: "permission in the inventory for a change; it stands on no machine",
+    directory: "where it looks for data",
+    volumeHosts: access,
+    workers: access,
+  },
   "croft:backups:HostBackup": {
     access,
     repository: backups,
     keeper: "how the host with the repository is reached",
     passphrase: backups,
+    cacheVersion: "a note of what was done once; host-backup.test.ts has it missing",
     lastUp: "what the next preview compares the last backup of the state with",
   },
 };

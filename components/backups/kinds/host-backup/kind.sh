@@ -12,6 +12,7 @@ read_backup() {
     factf repository <"$HOME/repository"
     if [ -f "$HOME/done" ]; then fact newest "$(stat -c %Y "$HOME/done")"; fi
     if [ -f "$STATE_NOTE" ]; then factf state <"$STATE_NOTE"; fi
+    if [ -f "$HOME/cache-version" ]; then factf cache_version <"$HOME/cache-version"; fi
     fact since "$(stat -c %Y "$HOME/repository")"
     fact now "$(date +%s)"
     if systemctl -q is-failed "$BACKUP_UNIT"; then
@@ -59,4 +60,16 @@ apply_backup() {
     exit 1
   fi
   printf '%s' "$repository" | put 0600 "$HOME/repository"
+}
+
+# Under Borg's lock, since a running backup writes its cache back when it ends.
+discard_files_cache() {
+  use_borg
+  set -eu
+  [ "$(cat "$HOME/cache-version" 2>/dev/null || echo 0)" != "$cache_version" ] || return 0
+  if ls "$HOME"/.cache/borg/*/files* >/dev/null 2>&1; then
+    progress "discarding Borg's files cache"
+    borg with-lock --lock-wait "$LONGEST_BACKUP" "$repository" sh -c 'rm -f "$HOME"/.cache/borg/*/files*'
+  fi
+  printf '%s' "$cache_version" | put 0600 "$HOME/cache-version"
 }

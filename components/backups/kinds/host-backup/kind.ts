@@ -6,6 +6,7 @@ import {
   backupConstants,
   folderAt,
   home,
+  longestBackupSeconds,
   passphrase,
   sshKey,
   stateNote,
@@ -23,10 +24,12 @@ const script = shellScripts(__dirname, "kind.sh", {
   ...backupConstants,
   STATE_NOTE: stateNote,
   SSH_KEY: sshKey,
+  LONGEST_BACKUP: longestBackupSeconds,
   OLDER,
 });
 const READ = script("read_backup");
 const APPLY = script("apply_backup");
+const DISCARD = script("discard_files_cache");
 const LOOK = script("look_for_repository");
 
 /** Without the metric, which would grow old and cause an alert. */
@@ -43,6 +46,7 @@ export const kind: Kind<HostBackupInputs> = {
     keeper: "silent",
     passphrase: "update",
     lastUp: "silent",
+    cacheVersion: "update",
   },
 
   check: ({ passphrase }) =>
@@ -67,10 +71,11 @@ export const kind: Kind<HostBackupInputs> = {
     ]);
     const { repository, hash, rights } = own.facts;
     if (repository === undefined || kept?.facts["gone"] !== undefined) return undefined;
+    const cacheVersion = Number(own.facts["cache_version"] ?? 0);
     const same = hash?.trim() === sha256(declared.passphrase) && rights === "";
     const live = same ? declared.passphrase : "[differs, is missing, or can be read by others]";
     return {
-      inputs: { ...declared, repository, passphrase: live },
+      inputs: { ...declared, repository, passphrase: live, cacheVersion },
       warnings: [
         ...warningsOf(access.host, own.facts),
         ...(declared.lastUp && declared.lastUp !== own.facts["state"]
@@ -80,8 +85,16 @@ export const kind: Kind<HostBackupInputs> = {
     };
   },
 
-  create: apply,
-  update: (session, _olds, news) => apply(session, news),
+  async create(session, inputs) {
+    await apply(session, inputs);
+    await discardCache(session, inputs);
+  },
+
+  async update(session, _olds, news, changed) {
+    // Opening the repository fails while a backup runs, and the cache alone does not need that.
+    if (changed.join() !== "cacheVersion") await apply(session, news);
+    await discardCache(session, news);
+  },
 
   async delete(session, { access }) {
     await session.run(access, { text: REMOVE });
@@ -93,6 +106,14 @@ async function apply(
   { access, repository, passphrase }: HostBackupInputs,
 ): Promise<void> {
   await session.run(access, { text: APPLY, vars: { repository, passphrase } });
+}
+
+async function discardCache(
+  session: Session,
+  { access, repository, cacheVersion }: HostBackupInputs,
+): Promise<void> {
+  const vars = { repository, cache_version: String(cacheVersion) };
+  await session.run(access, { text: DISCARD, vars }, { timeoutSeconds: longestBackupSeconds });
 }
 
 const withoutState = (host: string) =>

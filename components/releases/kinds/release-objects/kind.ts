@@ -4,6 +4,7 @@ import { firstThenOthers } from "../../../../provider/silence";
 import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api";
 import { isUninstalled, type Revision } from "../../../kubernetes/live/helm-records";
 import { credentialsOf } from "../../../kubernetes/live/kubeconfig";
+import { awaitWork, runningWork } from "./busy";
 import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";
 import { policyWarnings } from "./policies";
@@ -50,7 +51,7 @@ export const kind: Kind<ReleaseObjectsInputs> = {
       return { inputs: { ...declared, comparison: `unknown: ${reasons.join("; ")}` } };
     }
     seen.api.close();
-    const { pending, failed, unready, deployed, surveyed } = seen;
+    const { pending, failed, unready, deployed, surveyed, work } = seen;
     if (pending !== undefined) {
       const inputs = { ...declared, differences: unfinished(pending) };
       if (!isUninstalled(pending.status)) return { inputs };
@@ -69,7 +70,10 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     return {
       inputs: {
         ...declared,
-        differences: { ...addedValues(deployed, values), ...shown(surveyed, declared) },
+        differences: {
+          ...addedValues(deployed, values),
+          ...duringWork(work, shown(surveyed, declared)),
+        },
       },
       outputs: { description: descriptionOf(deployed, values) },
       warnings: policyWarnings(release, objects),
@@ -98,7 +102,8 @@ async function mend(session: Session, inputs: ReleaseObjectsInputs): Promise<Pro
   const { api, ...found } = await patientLook(session, inputs);
   try {
     const waited = await awaitNamespace(session, api, inputs.namespace);
-    let seen: Found = waited ? await find(api, inputs) : found;
+    if (found.work !== undefined) await awaitWork(session, api, inputs);
+    let seen: Found = waited || found.work !== undefined ? await find(api, inputs) : found;
     let uninstalled: number | undefined;
     while (seen.pending !== undefined) {
       const { revision, status } = seen.pending;
@@ -114,6 +119,16 @@ async function mend(session: Session, inputs: ReleaseObjectsInputs): Promise<Pro
   } finally {
     api.close();
   }
+}
+
+/** A backup or restore starts what it has stopped. The remaining entry makes the run wait for that before Helm's turn. */
+function duringWork(work: string | undefined, differences: Record<string, string>) {
+  if (work === undefined) return differences;
+  const others = Object.entries(differences).filter(([path]) => !path.endsWith(" spec.replicas"));
+  return {
+    ...Object.fromEntries(others),
+    busy: `${work} is running, and \`pulumi up\` waits for it`,
+  };
 }
 
 function unfinished({ revision, status }: Revision): Record<string, string> {
@@ -147,6 +162,8 @@ interface Found extends Records {
   readonly surveyed: readonly Surveyed[];
   /** The pods of the failed revision that are not ready, and why. */
   readonly unready: readonly string[];
+  /** The backup, restore or import that is running. */
+  readonly work: string | undefined;
 }
 
 interface Seen extends Found {
@@ -163,6 +180,8 @@ async function find(
   return {
     ...records,
     surveyed: deployed === undefined ? [] : await survey(api, deployed),
+    // After the survey: a backup takes its Lease before it stops anything.
+    work: await runningWork(api, { namespace, release }),
     unready: failed === undefined ? [] : await unreadyPods(getFrom(api), failed),
   };
 }

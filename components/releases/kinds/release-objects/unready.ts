@@ -41,4 +41,6 @@ function labelsOfPods({ kind, metadata, spec }: Released): string {
 const isUnready = (pod: Pod) =>
   pod.metadata.deletionTimestamp === undefined &&
   pod.status?.phase !== "Succeeded" &&
+  // A node's shutdown leaves these listed beside their successors.
+  !["Terminated", "NodeShutdown"].includes(pod.status?.reason ?? "") &&
   !isReady(pod);

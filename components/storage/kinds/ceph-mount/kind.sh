@@ -1,5 +1,5 @@
 . ../../../../provider/waiting.sh
-. ../../../kubernetes/live/containers.sh
+. ../../live/dead-mounts.sh
 
 # Which driver this host uses; the same test for all scripts. Not the kernel's beside an OSD: a host that runs out of
 # memory writes its cache back to the OSD, which needs memory for that. On arm64 there is no choice: Debian has no ceph-fuse.
@@ -25,16 +25,6 @@ here() {
 # client was evicted (blocklisted) still shows the filesystem but opens nothing.
 answers() { here rw && within 4 find "$mount" -mindepth 1 -maxdepth 1 -quit; }
 
-# IDs of containers, one per line, that hold a CephFS mount which the host itself no longer has. A pod keeps the mount
-# that was there when it started; only a restart of its container gives it another.
-lost_containers() {
-  grep -sE ' - (ceph|fuse\.ceph[^ ]*) ' /proc/1/mountinfo /proc/[0-9]*/mountinfo |
-    awk '{ split($1, at, "/") } at[3] == 1 { known[$3] = 1; next } !($3 in known) { print at[3] }' | sort -u |
-    while read -r pid; do
-      grep -soE 'kubepods.*[0-9a-f]{64}' "/proc/$pid/cgroup" | head -n 1 | tail -c 65
-    done | sort -u
-}
-
 read_mount() {
   choose_driver
   digest() { [ ! -f "$2" ] || fact "$2" "$(contents "$1" "$2" | sha256sum | cut -d" " -f1)"; }
@@ -43,10 +33,11 @@ read_mount() {
   digest 0600 "$table"
   digest 0644 "/etc/systemd/system/$unit"
   fact enabled "$(systemctl is-enabled "$unit" 2>/dev/null)"
+  digest 0644 "$WATCHDOG_SCRIPT"
+  digest 0644 "/etc/systemd/system/$WATCHDOG_UNIT"
+  fact watchdog "$(systemctl is-enabled "$WATCHDOG_UNIT" 2>/dev/null) $(systemctl is-active "$WATCHDOG_UNIT")"
   if answers; then fact mounted yes; fi
-  for id in $(lost_containers); do
-    cri inspect --output go-template --template "$POD_NAME" "$id" 2>/dev/null && echo
-  done | factf lost
+  lost_pods | factf lost
 }
 
 # Files travel as variables; the unit's text is that of the driver found. A mount that answers is kept unless `fresh` is
@@ -66,6 +57,10 @@ apply_mount() {
   fi
   printf '%s' "$unit_text" | put 0644 "/etc/systemd/system/$unit"
   umask 022
+  # It must not remount at the same time.
+  systemctl stop "$WATCHDOG_UNIT" 2>/dev/null || :
+  printf '%s' "$watchdog_script" | put 0644 "$WATCHDOG_SCRIPT"
+  printf '%s' "$watchdog_unit" | put 0644 "/etc/systemd/system/$WATCHDOG_UNIT"
   # Pods keep a mount that is only made writable. The kernel's driver wants the key again, which the table has.
   if here ro; then
     if [ "$driver" = kernel ]; then set -- --fstab "$table"; else set --; fi
@@ -82,7 +77,7 @@ apply_mount() {
   answers || within 10 umount --lazy --no-canonicalize "$mount" || true
   mkdir -p "$mount"
   systemctl daemon-reload
-  systemctl enable --quiet "$unit"
+  systemctl enable --quiet "$unit" "$WATCHDOG_UNIT"
   if [ "$fresh" = yes ] || ! answers || ! systemctl --quiet is-active "$unit"; then
     progress "mounting"
     systemctl restart "$unit"
@@ -101,9 +96,12 @@ apply_mount() {
     progress "restarting a container with a stale mount"
     cri stop --timeout 30 "$id" >/dev/null || true
   done
+  systemctl start "$WATCHDOG_UNIT"
 }
 
 remove_mount() {
+  systemctl disable --now --quiet "$WATCHDOG_UNIT" 2>/dev/null
+  rm -f "$WATCHDOG_SCRIPT" "/etc/systemd/system/$WATCHDOG_UNIT"
   systemctl disable --now --quiet "$unit" 2>/dev/null
   umount --lazy --no-canonicalize "$mount" 2>/dev/null
   rm -f "/etc/systemd/system/$unit" "$conf" "$keyring" "$table"

@@ -1,23 +1,23 @@
 import type { Answer, Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256, rows } from "../../../../provider/text";
+import { mountUnit } from "../../live/client-files";
 import { settled } from "../../live/settled";
-import { renderFiles, renderUnit, unitName } from "./render";
+import { renderWatchdog, watchdogScript, watchdogUnit } from "../../live/watchdog";
+import { renderFiles, renderUnit } from "./render";
 import type { CephMountInputs } from "./resource";
 
-/** A pod as "NAMESPACE/NAME", from the labels that the kubelet gives its containers. */
-const podName = [".namespace", ".name"]
-  .map((part) => `{{ index .status.labels "io.kubernetes.pod${part}" }}`)
-  .join("/");
-
-const script = shellScripts(__dirname, "kind.sh", { POD_NAME: podName });
+const script = shellScripts(__dirname, "kind.sh", {
+  WATCHDOG_SCRIPT: watchdogScript,
+  WATCHDOG_UNIT: watchdogUnit,
+});
 export const READ = script("read_mount");
 export const APPLY = script("apply_mount");
 const REMOVE = script("remove_mount");
 
 function names(inputs: CephMountInputs): Record<string, string> {
   const [conf = "", keyring = "", table = ""] = Object.keys(renderFiles(inputs));
-  return { conf, keyring, table, unit: unitName(inputs), mount: inputs.mountPoint };
+  return { conf, keyring, table, unit: mountUnit(inputs.filesystem), mount: inputs.mountPoint };
 }
 
 /** Files that are not as the inputs make them for this driver, by path. */
@@ -29,7 +29,7 @@ function wrongFor(
   const { table } = names(inputs);
   const wanted = {
     ...renderFiles(inputs),
-    [`/etc/systemd/system/${unitName(inputs)}`]: renderUnit(driver, inputs),
+    [`/etc/systemd/system/${mountUnit(inputs.filesystem)}`]: renderUnit(driver, inputs),
   };
   return Object.entries(wanted)
     .filter(([path]) => driver === "kernel" || path !== table)
@@ -56,6 +56,21 @@ export function podsWord(facts: Answer["facts"]): string {
     : `stale mount in ${lost.join(", ")}`;
 }
 
+function describeWatchdog(
+  { filesystem, mountPoint }: CephMountInputs,
+  facts: Answer["facts"],
+): string {
+  const { script, unit } = renderWatchdog(filesystem, mountPoint);
+  if (
+    facts[watchdogScript] !== sha256(script) ||
+    facts[`/etc/systemd/system/${watchdogUnit}`] !== sha256(unit)
+  )
+    return "missing or edited";
+  return facts["watchdog"] === "enabled active"
+    ? settled.mount.watchdog
+    : (facts["watchdog"] ?? "");
+}
+
 /** What a running mount cannot change. It learns of new monitors by itself. */
 const mountedWith: readonly (keyof CephMountInputs)[] = ["fsid", "client", "key"];
 
@@ -63,6 +78,7 @@ async function put(session: Session, inputs: CephMountInputs, fresh: boolean) {
   const [conf_text = "", keyring_text = "", table_text = ""] = Object.values(renderFiles(inputs));
   const kernel_text = renderUnit("kernel", inputs);
   const fuse_text = renderUnit("fuse", inputs);
+  const watchdog = renderWatchdog(inputs.filesystem, inputs.mountPoint);
   const vars = {
     ...names(inputs),
     fresh: fresh ? "yes" : "no",
@@ -71,6 +87,8 @@ async function put(session: Session, inputs: CephMountInputs, fresh: boolean) {
     table_text,
     kernel_text,
     fuse_text,
+    watchdog_script: watchdog.script,
+    watchdog_unit: watchdog.unit,
   };
   const { facts } = await session.run(
     inputs.access,
@@ -94,6 +112,7 @@ export const kind: Kind<CephMountInputs> = {
     pods: "update",
     enabled: "update",
     files: "update",
+    watchdog: "update",
   },
   check({ mountPoint }) {
     const good = /^(\/[A-Za-z0-9._-]+)+$/.test(mountPoint);
@@ -114,6 +133,7 @@ export const kind: Kind<CephMountInputs> = {
         enabled: facts["enabled"] === "enabled",
         mounted: facts["mounted"] === "yes",
         pods: podsWord(facts),
+        watchdog: describeWatchdog(declared, facts),
       },
       outputs: { driver: facts["driver"] },
     };

@@ -1,11 +1,7 @@
 import { bracketed } from "../../../../provider/text";
 import { meshInterfaces } from "../../../mesh/live/names";
-import { renderConfiguration, renderKeyring } from "../../live/client-files";
+import { noObjectCache, renderConfiguration, renderKeyring } from "../../live/client-files";
 import type { CephMountInputs } from "./resource";
-
-export function unitName({ filesystem }: Pick<CephMountInputs, "filesystem">): string {
-  return `croft-cephfs-${filesystem}.service`;
-}
 
 function folder({ filesystem }: CephMountInputs): string {
   return `/etc/croft/ceph/${filesystem}`;
@@ -51,7 +47,7 @@ export function renderUnit(driver: "kernel" | "fuse", inputs: CephMountInputs): 
           "Type=exec",
           clear,
           `ExecStart=/usr/bin/ceph-fuse -f --conf ${folder(inputs)}/ceph.conf --keyring ${folder(inputs)}/keyring` +
-            ` --id ${client} --client_fs ${filesystem} ${mountPoint} -o noatime`,
+            ` --id ${client} --client_fs ${filesystem} ${noObjectCache.argument} ${mountPoint} -o noatime`,
           `ExecStopPost=-/bin/umount --lazy --quiet ${mountPoint}`,
         ];
   return [

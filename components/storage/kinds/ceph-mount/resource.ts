@@ -22,12 +22,14 @@ export interface CephMountInputs {
   readonly enabled: boolean;
   /** "as declared": the unit, keyring and configuration on the host match these inputs. */
   readonly files: string;
+  /** "as declared": the watchdog's files match, and it is enabled and running. */
+  readonly watchdog: string;
 }
 
 /**
  * CephFS mounted on one host by a unit of its own: by ceph-fuse, which is restarted if it fails, beside an OSD or if the
- * kernel has no driver; else by the kernel. A running mount outlasts a change of the driver, until the next boot. Delete
- * unmounts it and removes the unit.
+ * kernel has no driver; else by the kernel. A running mount outlasts a change of the driver, until the next boot. A watchdog
+ * repairs dead mounts. Delete unmounts it and removes the units.
  */
 export class CephMount extends kindResource<CephMountInputs, keyof typeof settled.mount>(
   "croft:storage:CephMount",

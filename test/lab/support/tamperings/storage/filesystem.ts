@@ -21,6 +21,9 @@ const holder = {
   },
 };
 
+/** It would repair a dead mount before the preview could show it. */
+const stopWatchdog = "systemctl stop croft-mount-watchdog.service";
+
 /** The filesystem: its pools and daemons, its clients, its directories and its mounts. */
 export const filesystemTamperings: readonly Tampering[] = [
   {
@@ -183,9 +186,9 @@ export const filesystemTamperings: readonly Tampering[] = [
   },
   {
     title: "a mount whose client the servers have shut out",
-    host: "node1",
-    command: ceph("ceph tell mds.home:0 session evict client_metadata.hostname=node2"),
-    rows: [row(mount, "storage-home-node2", "mounted")],
+    host: "node2",
+    command: `${stopWatchdog} && ${ceph("ceph tell mds.home:0 session evict client_metadata.hostname=node2")}`,
+    rows: [row(mount, "storage-home-node2", "mounted", "watchdog")],
     inside: "CephFS",
   },
   {
@@ -195,8 +198,8 @@ export const filesystemTamperings: readonly Tampering[] = [
       "export KUBECONFIG=/etc/kubernetes/admin.conf; " +
       `kubectl run holder --image croft.internal/visits:0.1.1 --overrides '${JSON.stringify(holder)}' && ` +
       "kubectl wait pod holder --for=condition=Ready --timeout=60s && " +
-      "systemctl restart croft-cephfs-home.service && until findmnt /srv/home; do sleep 1; done",
-    rows: [row(mount, "storage-home-node3", "pods")],
+      `${stopWatchdog} && systemctl restart croft-cephfs-home.service && until findmnt /srv/home; do sleep 1; done`,
+    rows: [row(mount, "storage-home-node3", "pods", "watchdog")],
     inside: "CephFS",
     proof: {
       command:
@@ -204,6 +207,16 @@ export const filesystemTamperings: readonly Tampering[] = [
         "grep -c /srv/home /proc/$(pgrep -n visits)/mountinfo; kubectl delete pod holder --now >/dev/null",
       prints: "1",
     },
+  },
+  {
+    title: "a ceph-fuse that runs with its object cache",
+    host: "node2",
+    command: `unit=/etc/systemd/system/croft-cephfs-home.service
+      sed -i.kept 's/ --client_oc=false//' $unit && systemctl daemon-reload && systemctl restart croft-cephfs-home.service &&
+      mv $unit.kept $unit && systemctl daemon-reload && until findmnt /srv/home; do sleep 1; done && sleep 40`,
+    rows: [row("croft:storage:CephRemount", "storage-home", "withObjectCache[0]")],
+    alone: "its repair drains the host",
+    proof: { command: "pgrep -cf '^/usr/bin/ceph-fuse .*client_oc=false'", prints: "1" },
   },
   {
     title: "CephFS that will not be mounted at boot",

@@ -13,8 +13,8 @@ export function duration(seconds: number): string {
 
 /** "3.7 GiB" */
 export function size(bytes: number): string {
-  const units = Object.entries({ TiB: 2 ** 40, GiB: 2 ** 30 });
-  const [unit, length] = units.find(([, one]) => bytes >= one) ?? ["MiB", 2 ** 20];
+  const units = Object.entries({ TiB: 2 ** 40, GiB: 2 ** 30, MiB: 2 ** 20 });
+  const [unit, length] = units.find(([, one]) => bytes >= one) ?? ["KiB", 2 ** 10];
   return `${(bytes / length).toFixed(bytes < 10 * length ? 1 : 0)} ${unit}`;
 }
 

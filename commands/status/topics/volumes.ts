@@ -1,0 +1,116 @@
+import { planReleaseBackups } from "../../../components/backups/plan";
+import { allowAdvice, allows } from "../../../components/releases/allowances";
+import { planAwaitedFolders, writablePaths } from "../../../components/releases/host-folders";
+import { unmountedProbe, unmountedProblems } from "../../../components/releases/live/unmounted";
+import { hasVolumes, volumeHosts, volumesDirectory } from "../../../components/volumes/plan";
+import type { Host, Site } from "../../../inventory/site";
+import { rows } from "../../../provider/text";
+import { counted } from "../../units";
+import { releaseOfContainer } from "../cluster-objects";
+import { askedFor, type Attention, statusScript, type Survey, type Topic } from "../topic";
+import { describeSize, listVolumes, pathVolumes, type Volume } from "../volume-list";
+
+const CLAIMS = statusScript("report_claims");
+const PATHS = statusScript("report_paths");
+const MISPLACED = statusScript("report_misplaced");
+
+/** The host that lists the claims: the one with the notes of the releases' backups, which saves measuring their volumes. */
+function listingHost(site: Site): Host | undefined {
+  const present = hasVolumes(site)
+    ? volumeHosts(site).filter(({ state }) => state === "present")
+    : [];
+  return present.find((host) => host === planReleaseBackups(site)?.by.host) ?? present[0];
+}
+
+const awaitedOn = (site: Site, { name }: Host) =>
+  planAwaitedFolders(site).filter(({ host }) => host === name);
+
+/** Whether the applications' data are in their volumes, and whether a backup has these. */
+export const volumes: Topic = {
+  questions(site, host) {
+    const directory = volumesDirectory(site);
+    const releases = (site.backups?.releases ?? []).map(({ name }) => name).join(" ");
+    const paths = pathVolumes(site).filter((one) => one.host === host && !one.covered);
+    const all = [...(hasVolumes(site) ? [directory] : []), ...site.releases.flatMap(writablePaths)];
+    const awaited = awaitedOn(site, host);
+    return {
+      ...(host === listingHost(site) && {
+        claims: { text: CLAIMS, vars: { directory, releases } },
+      }),
+      ...(paths.length > 0 && {
+        paths: { text: PATHS, vars: { folders: paths.map(({ folder }) => folder).join("\n") } },
+      }),
+      ...(all.length > 0 &&
+        host.roles.includes("worker") && {
+          misplaced: { text: MISPLACED, vars: { folders: all.join("\n") } },
+        }),
+      ...(awaited.length > 0 && { unmounted: unmountedProbe(awaited) }),
+    };
+  },
+
+  judge(survey) {
+    const { site, heard } = survey;
+    const all = listVolumes(survey);
+    const used = all.filter((one) => one.used);
+    const isListed = hasVolumes(site)
+      ? askedFor(survey, "claims").some(({ answer }) => answer)
+      : heard.length > 0;
+    const covered = used.filter((one) => one.covered).length;
+    return {
+      summary: isListed
+        ? `${counted(used.length, "volume")} in use, ${covered} covered by backups`
+        : undefined,
+      attention: [
+        ...askedFor(survey, "unmounted").flatMap(({ host, answer }) =>
+          unmountedProblems(awaitedOn(site, host), answer?.stdout),
+        ),
+        ...misplacedData(survey),
+      ],
+      notes: [
+        ...used.flatMap((one) => uncovered(one, site)),
+        ...all.filter((one) => !one.used).map(unused),
+      ],
+    };
+  },
+};
+
+function misplacedData(survey: Survey): Attention[] {
+  const found = askedFor(survey, "misplaced").flatMap(({ facts }) => rows(facts["misplaced"]));
+  return found.flatMap((row) => {
+    const [namespace = "", pod = "", container = "", empty, mebibytes, folder] = row.split("\t");
+    const release = releaseOfContainer(survey.site, namespace, pod, container);
+    if (release && allows(release, "writes-outside-volumes")) return [];
+    const remedy = `These data are lost when the pod is replaced. Rescue them as "A volume at the wrong path" in docs/data-safety.md says.`;
+    return {
+      subject: `pod ${namespace}/${pod}`,
+      problem: `${container} has written ${mebibytes} MiB to ${folder}, which is not a volume, while its volume ${empty} is empty`,
+      advice: release
+        ? `${remedy} ${allowAdvice(release.name, "writes-outside-volumes")}.`
+        : remedy,
+    };
+  });
+}
+
+function uncovered({ name, isClaim, release, covered, bytes }: Volume, site: Site): Attention[] {
+  if (covered || (release && allows(release, "no-backup"))) return [];
+  const add =
+    isClaim && release
+      ? `Add \`${release.name}: {}\` to \`backups.releases\`.`
+      : `Add ${isClaim ? `${volumesDirectory(site)}/${name}` : name.slice(name.indexOf(":") + 1)} to \`backups.folders\`.`;
+  const remedy = site.backups ? add : "Add a `backups` section, as docs/backups.md describes.";
+  return [
+    {
+      subject: `volume ${name}`,
+      problem: `no backup covers it (${describeSize(bytes)})`,
+      advice: release ? `${remedy} ${allowAdvice(release.name, "no-backup")}.` : remedy,
+    },
+  ];
+}
+
+function unused({ name, bytes }: Volume): Attention {
+  return {
+    subject: `volume ${name}`,
+    problem: `nothing uses it any more (${describeSize(bytes)})`,
+    advice: `A volume with \`name: ${name.split("/")[1]}\` in that namespace gets its data back; \`volumes.erase\` deletes them.`,
+  };
+}

@@ -1,0 +1,127 @@
+import { releaseSeries } from "../../components/backups/live/places";
+import { planReleaseBackups } from "../../components/backups/plan";
+import { isWithin } from "../../components/releases/programs";
+import type { Release } from "../../components/releases/words";
+import { volumesDirectory } from "../../components/volumes/plan";
+import type { Host, Site } from "../../inventory/site";
+import { rows, words } from "../../provider/text";
+import { placeOfClaim, volumesOf } from "../release-volumes";
+import { size } from "../units";
+import { clusterObjects } from "./cluster-objects";
+import { askedFor, type Survey } from "./topic";
+
+/** A folder with the data of an application. */
+export interface Volume {
+  /** "NAMESPACE/NAME" of a claim, or the folder of a `path`. */
+  readonly name: string;
+  readonly isClaim: boolean;
+  /** Undefined if it is unused, or if the inventory does not tell whose it is. */
+  readonly release: Release | undefined;
+  readonly used: boolean;
+  /** Whether a backup is declared that has it. */
+  readonly covered: boolean;
+  /** Undefined if it was not measured in time. */
+  readonly bytes: number | undefined;
+}
+
+/** Bytes by folder, from the output of `folder_sizes`. */
+export function parseSizes(fact: string | undefined): Map<string, number> {
+  return new Map(rows(fact).map((row) => [row.slice(row.indexOf("\t") + 1), parseInt(row)]));
+}
+
+/** "1.5 GiB"; "size unknown" if one of them is. */
+export function describeSize(...all: readonly (number | undefined)[]): string {
+  return all.includes(undefined)
+    ? "size unknown"
+    : size(all.reduce<number>((sum, one) => sum + one!, 0));
+}
+
+/** The lines of a note on the sizes of a backup, as components/backups/live/sizes.sh writes them. */
+export function parseSizeNote(note: string | undefined) {
+  return rows(note)
+    .map(words)
+    .map(([part = "", bytes, expected]) => ({
+      part,
+      bytes: Number(bytes),
+      expected: Number(expected),
+    }));
+}
+
+/** The facts of the host that backs up releases; undefined if there is none, or if it has not answered. */
+export function releaseBackupFacts(survey: Survey) {
+  const by = planReleaseBackups(survey.site)?.by.host;
+  return askedFor(survey, "backup").find(({ host, answer }) => host === by && answer)?.facts;
+}
+
+function isInFolders({ backups }: Site, ...paths: readonly string[]): boolean {
+  return (backups?.folders ?? []).some(
+    (folder) => folder === "/" || paths.some((path) => isWithin(path, folder)),
+  );
+}
+
+/** The writable `path` volumes of all releases, each once, with the host that measures it. */
+export function pathVolumes(
+  site: Site,
+): { release: Release; host: Host; folder: string; covered: boolean }[] {
+  const all = site.releases.flatMap((release) => {
+    const declared = (release.programs ?? []).flatMap(({ volumes }) => volumes);
+    // Both lists are in the same order. The folder differs from the path on the host that shares it.
+    return volumesOf(site, release).flatMap(({ host, folder }, at) => {
+      const volume = declared[at]!;
+      if (!("path" in volume) || volume.readOnly || /^\/(dev|proc|run|sys|var\/run)\//.test(folder))
+        return [];
+      return { release, host, folder, covered: isInFolders(site, folder, volume.path) };
+    });
+  });
+  return [...new Map(all.map((one) => [`${one.host.name}:${one.folder}`, one])).values()];
+}
+
+/** All volumes that the hosts have reported. */
+export function listVolumes(survey: Survey): Volume[] {
+  const paths = pathVolumes(survey.site).map(({ release, host, folder, covered }) => {
+    const sizes = askedFor(survey, "paths").find((one) => one.host === host)?.facts["sizes"];
+    const bytes = parseSizes(sizes).get(folder);
+    return { name: `${host.name}:${folder}`, isClaim: false, release, used: true, covered, bytes };
+  });
+  return [...listClaims(survey), ...paths];
+}
+
+function listClaims(survey: Survey): Volume[] {
+  const { site } = survey;
+  const facts = askedFor(survey, "claims")[0]?.facts ?? {};
+  const sizes = parseSizes(facts["sizes"]);
+  const inCluster = clusterObjects(survey)
+    ?.filter(({ kind }) => kind === "PersistentVolumeClaim")
+    .map(({ namespace, metadata }) => `${namespace}/${metadata.name}`);
+  const backedUp = site.releases.filter(({ name }) =>
+    site.backups?.releases?.some((one) => one.name === name),
+  );
+  const notes = releaseBackupFacts(survey) ?? {};
+  const noteOf = ({ name }: Release) => parseSizeNote(notes[`sizes:${releaseSeries}${name}`]);
+  return rows(facts["claims"]).map((row) => {
+    const [name = "", state] = words(row);
+    const [namespace = "", claim = ""] = name.split("/");
+    const folder = `${volumesDirectory(site)}/${name}/data`;
+    const used = state === "used" && (inCluster?.includes(name) ?? true);
+    const near = site.releases.filter((one) => one.namespace === namespace);
+    const charts = near.filter(({ programs }) => programs === undefined);
+    // Only its backup knows the claims of a chart. Before the first one, all in its namespace count.
+    const isOf = (chart: Release) =>
+      noteOf(chart).length === 0 || noteOf(chart).some(({ part }) => part === name);
+    const owner =
+      near.find((one) => volumesOf(site, one).some((volume) => volume.claim === claim)) ??
+      charts.find((chart) => backedUp.includes(chart) && isOf(chart));
+    const release =
+      owner ?? charts.find((chart) => charts.length === 1 && !backedUp.includes(chart));
+    return {
+      name,
+      isClaim: true,
+      release: used ? release : undefined,
+      used,
+      covered:
+        (owner !== undefined && backedUp.includes(owner)) ||
+        isInFolders(site, folder, placeOfClaim(site, namespace, claim).folder),
+      bytes: sizes.get(folder) ?? backedUp.flatMap(noteOf).find(({ part }) => part === name)?.bytes,
+    };
+  });
+}

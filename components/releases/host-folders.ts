@@ -1,0 +1,53 @@
+import type { Site } from "../../inventory/site";
+import { sharedFilesOf } from "../shared-files";
+import { volumesDirectory } from "../volumes/plan";
+import { allows } from "./allowances";
+import { isWithin, type Program } from "./programs";
+import type { Release } from "./words";
+
+/**
+ * The folders of a container that may be on a disk or share of its node's /etc/fstab, so that its pod has to wait for that.
+ * Croft mounts the shared filesystems itself, and pods wait for these in another way. Volumes on NFS count nevertheless, so that
+ * no pod restarts when the only node begins to share its disk.
+ */
+export function awaitedFolders(site: Site, release: Release, { volumes }: Program): string[] {
+  if (allows(release, "unmounted-paths")) return [];
+  const shared = sharedFilesOf(site);
+  const folders = volumes.flatMap((volume) => {
+    if ("claim" in volume) return site.storage === undefined ? [volumesDirectory(site)] : [];
+    return shared.some(({ mountPoint }) => isWithin(volume.path, mountPoint)) ? [] : [volume.path];
+  });
+  return [...new Set(folders)];
+}
+
+/** A folder that a release waits for on a worker. */
+export interface AwaitedFolder {
+  readonly release: string;
+  readonly host: string;
+  readonly folder: string;
+}
+
+/** Of all releases. A pod that may run on any of several workers has its volumes on shared files, so it has none. */
+export function planAwaitedFolders(site: Site): AwaitedFolder[] {
+  return site.releases.flatMap((release) =>
+    (release.programs ?? []).flatMap((program) => {
+      const host = workerOf(site, release, program);
+      if (host === undefined) return [];
+      const folders = awaitedFolders(site, release, program);
+      return folders.map((folder) => ({ release: release.name, host, folder }));
+    }),
+  );
+}
+
+/** The name of the one worker that a container can run on; undefined if there are several. */
+export function workerOf(site: Site, { programs = [] }: Release, { pod }: Program) {
+  const workers = site.hosts.filter(({ roles }) => roles.includes("worker"));
+  const only = workers.length === 1 ? workers[0]!.name : undefined;
+  return programs.find(({ name }) => name === pod)?.host ?? only;
+}
+
+/** The `path` volumes that a release's containers can write to, each once. */
+export function writablePaths({ programs = [] }: Release): string[] {
+  const volumes = programs.flatMap((one) => one.volumes);
+  return [...new Set(volumes.flatMap((one) => ("path" in one && !one.readOnly ? one.path : [])))];
+}

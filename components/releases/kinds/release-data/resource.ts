@@ -1,0 +1,26 @@
+import type { HostAccess } from "../../../../provider/access";
+import { kindResource } from "../../../../provider/resource";
+import type { DataVolumes, SecretDigests } from "../../data-changes";
+import type { AwaitedFolder } from "../../host-folders";
+
+export interface ReleaseDataInputs {
+  readonly volumes: DataVolumes;
+  /** Secret, since the digest of a weak password gives it away. */
+  readonly secrets: SecretDigests;
+  /** Declared sizes of the claims, by "NAMESPACE/NAME", for advice. */
+  readonly sizes: Readonly<Record<string, string>>;
+  /** Claims whose data may be left behind. */
+  readonly abandoned: readonly string[];
+  /** Of all claims, and the hosts that have it. */
+  readonly directory: string;
+  readonly volumeHosts: readonly HostAccess[];
+  /** Folders that pods wait for, and the hosts that these name. */
+  readonly awaited: readonly AwaitedFolder[];
+  readonly workers: readonly HostAccess[];
+}
+
+/**
+ * Remembers which volumes and secrets the releases' containers have. It refuses a change that would leave a volume's data behind,
+ * and warns of a changed secret and of a disk that is not mounted. It changes nothing on any host.
+ */
+export class ReleaseData extends kindResource<ReleaseDataInputs>("croft:releases:ReleaseData") {}

@@ -1,0 +1,51 @@
+. ../../../../provider/waiting.sh
+. ../../../kubernetes/live/node.sh
+
+# Fact `cached`, if the unit's process is a ceph-fuse that has its object cache.
+read_remount() {
+  command_line=$(tr '\000' ' ' 2>/dev/null <"/proc/$(systemctl show -P MainPID "$unit")/cmdline")
+  case $command_line in
+    *" $NO_OBJECT_CACHE "*) ;;
+    *ceph-fuse*) fact cached yes ;;
+  esac
+}
+
+is_mounted() { within 5 findmnt --mountpoint "$mount" >/dev/null && within 5 find "$mount" -maxdepth 1 -mindepth 1 -quit; }
+
+# A backup or restore of a release on this host has the mount open. Holds their lock until the script ends.
+await_backups() {
+  [ -e "$RELEASES_LOCK" ] || return 0
+  progress "waiting for backups of releases"
+  exec 9<"$RELEASES_LOCK"
+  flock 9
+}
+
+remount() {
+  set -e
+  await_backups
+  progress "mounting $mount again"
+  within 60 sync -f "$mount" || :
+  systemctl restart "$unit"
+  await 120 "$mount to be mounted" is_mounted
+}
+
+count_unready() {
+  bounded get pods -A --field-selector status.phase!=Failed,status.phase!=Succeeded \
+    -o 'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}' | grep -vc True || :
+}
+
+read_unready() {
+  on_node
+  administer
+  fact unready "$(count_unready)"
+}
+
+has_recovered() { [ "$(count_unready)" -le "$unready" ]; }
+
+# So that the next drain does not evict what is still starting. A pod that stays broken must not block the other hosts.
+await_pods() {
+  on_node
+  administer
+  progress "waiting for the evicted pods"
+  await 180 "the evicted pods" has_recovered || :
+}

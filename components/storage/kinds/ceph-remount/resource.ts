@@ -1,0 +1,23 @@
+import type { HostAccess } from "../../../../provider/access";
+import { kindResource } from "../../../../provider/resource";
+
+export interface CephRemountInputs {
+  readonly filesystem: string;
+  readonly mountPoint: string;
+  /** The hosts that mount it, in the order of their turns. */
+  readonly hosts: readonly HostAccess[];
+  /** Names of those that are Kubernetes nodes. */
+  readonly nodes: readonly string[];
+  readonly controlPlanes: readonly HostAccess[];
+  /** Declared empty. A read names the hosts whose running ceph-fuse has its object cache. */
+  readonly withObjectCache: readonly string[];
+}
+
+/**
+ * Restarts each ceph-fuse that still runs with its object cache, one host at a time, with that host drained. CephMount writes
+ * the unit, but leaves a running mount alone because pods use it. Delete does nothing.
+ */
+export class CephRemount extends kindResource<CephRemountInputs, "withObjectCache">(
+  "croft:storage:CephRemount",
+  { withObjectCache: [] },
+) {}

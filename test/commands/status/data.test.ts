@@ -1,0 +1,210 @@
+/** What the status says about applications' data. That hosts answer like this is shown in test/lab/5-data-guards and its neighbours. */
+import { describe, expect, test } from "vitest";
+import { renderReport } from "../../../commands/status/render";
+import { siteOf, stackDocument } from "../../support/stacks";
+import { ago, type Answers, inDays, node, objects, problems, report, told } from "./answers";
+
+const MIB = 2 ** 20;
+const image = "mariadb:11.8";
+const folder = (claim: string) => `/srv/home/volumes/${claim}/data`;
+
+function siteWith(wiki: object = {}, backups: object = { releases: { wiki: {} } }, more = {}) {
+  return siteOf({
+    ...stackDocument("lab"),
+    backups: { to: "gate:/srv/backups", ...backups },
+    releases: { wiki: { image, volumes: { "/data": "1Gi" }, ...wiki }, ...more },
+  });
+}
+
+const claim = (name: string) => `PersistentVolumeClaim|${name.replace("/", "|")}|||||{}`;
+const notes = (facts = {}) => told({ since: ago(9000), newest: ago(60), ...facts });
+const healthy: Answers = {
+  cluster: objects(node("node3"), claim("wiki/wiki-data")),
+  claims: told({
+    claims: "wiki/wiki-data used",
+    sizes: `${30 * MIB}\t${folder("wiki/wiki-data")}\n`,
+  }),
+  backup: notes({ "sizes:release@wiki": `wiki/wiki-data ${30 * MIB} ${30 * MIB}\n` }),
+};
+const look = (node1: Answers = {}, site = siteWith()) => report({ all: healthy, node1 }, site);
+const noted = (...words: Parameters<typeof look>) =>
+  look(...words).notes.map(({ subject, problem }) => `${subject}: ${problem}`);
+
+test("a healthy site is quiet", () => {
+  const { attention, notes, layers } = look();
+  expect([attention, notes, layers["volumes"]]).toEqual([
+    [],
+    [],
+    { state: "ok", summary: "1 volume in use, 1 covered by backups" },
+  ]);
+});
+
+const killed = (days: number) => {
+  const lastState = {
+    terminated: { exitCode: 137, reason: "OOMKilled", finishedAt: inDays(-days) },
+  };
+  const status = {
+    phase: "Running",
+    conditions: [{ type: "Ready", status: "True" }],
+    containerStatuses: [{ name: "wiki", ready: true, restartCount: 4, state: {}, lastState }],
+  };
+  return {
+    cluster: objects(
+      node("node3"),
+      claim("wiki/wiki-data"),
+      `Pod|wiki|wiki-1|||node3||${JSON.stringify(status)}`,
+    ),
+  };
+};
+
+describe.each<[string, Answers, string]>([
+  [
+    "oom-kills",
+    killed(3),
+    "pod wiki/wiki-1: wiki was killed for lack of memory 3 days ago, and has restarted 4 times",
+  ],
+  [
+    "writes-outside-volumes",
+    { misplaced: told({ misplaced: "wiki\twiki-1\twiki\t/data\t42\t/var/lib/my sql\n" }) },
+    "pod wiki/wiki-1: wiki has written 42 MiB to /var/lib/my sql, which is not a volume, while its volume /data is empty",
+  ],
+  [
+    "shrinking-backups",
+    { backup: notes({ "sizes:release@wiki": `wiki/wiki-data ${MIB} ${30 * MIB}\n` }) },
+    "release wiki: the backup of wiki/wiki-data has shrunk from 30 MiB to 1.0 MiB",
+  ],
+])("%s", (allowance, answers, problem) => {
+  test("needs a person, with advice that names it", () => {
+    expect(problems(look(answers))).toEqual([problem]);
+    expect(look(answers).attention[0]?.advice).toContain(
+      `\`allow: [${allowance}]\` to releases.wiki`,
+    );
+  });
+  test("is quiet once it is allowed", () =>
+    expect(problems(look(answers, siteWith({ allow: [allowance] })))).toEqual([]));
+});
+
+test.each<[string, Answers]>([
+  ["release wiki: has no backup yet (30 MiB)", { backup: notes() }],
+  [
+    "release wiki: has no backup yet (30 MiB)",
+    { backup: notes({ "sizes:release@wiki": "", "cached:wiki": "yes" }) },
+  ],
+  [
+    "release wiki: its last backup is not clean: db was killed",
+    { backup: notes({ "cached:wiki": "yes", "problem:wiki": "db was killed\nRaise it.\n" }) },
+  ],
+  [
+    "node1: the backup has shrunk from 9.0 MiB to 2.0 MiB",
+    { backup: notes({ "cached:wiki": "yes", "sizes:host": `host ${2 * MIB} ${9 * MIB}\n` }) },
+  ],
+  [
+    "pod wiki/wiki-1: has a dead mount of the CephFS on node1",
+    { "dead mounts": told({ lost: "wiki/wiki-1\nwiki/wiki-1\n" }) },
+  ],
+])("%s", (problem, answers) => expect(problems(look(answers))).toEqual([problem]));
+
+test("an old kill for memory is forgotten", () => expect(problems(look(killed(8)))).toEqual([]));
+
+test("a disk that a pod waits for is named with its host", () => {
+  const site = siteWith({
+    host: "node1",
+    volumes: { "/data": "1Gi", "/films": { path: "/mnt/usb/films", readOnly: true } },
+  });
+  expect(
+    problems(look({ unmounted: told({}, { stdout: "/mnt/usb\t/mnt/usb/films\n" }) }, site)),
+  ).toEqual([
+    "wiki: its pod waits for /mnt/usb on node1, which holds /mnt/usb/films and is in /etc/fstab, but is not mounted",
+  ]);
+});
+
+describe("volumes that may be intended as they are", () => {
+  const uncovered = "volume wiki/wiki-data: no backup covers it (30 MiB)";
+
+  test("are listed below the layers, and need nobody", () =>
+    expect(renderReport(look({}, siteWith({}, {})))).toMatch(
+      /nothing needs you\n[^]*\n\n-- volume wiki\/wiki-data: no backup covers it \(30 MiB\)\n +Add `wiki: \{\}` to `backups.releases`/,
+    ));
+
+  test.each<[object, object, string[]]>([
+    [{}, { folders: ["/srv/home/films"] }, [uncovered]],
+    [{}, { folders: ["/srv/home"] }, []],
+    [{}, { folders: ["/"] }, []],
+    [{ allow: ["no-backup"] }, {}, []],
+  ])("a release with %o, and backups with %o", (wiki, backups, expected) =>
+    expect(noted({}, siteWith(wiki, backups))).toEqual(expected),
+  );
+
+  test("a release's backup does not cover its writable path", () => {
+    const volumes = {
+      "/data": "1Gi",
+      "/in": { path: "/mnt/in" },
+      "/films": { path: "/mnt/films", readOnly: true },
+    };
+    expect(noted({ paths: told({ sizes: "" }) }, siteWith({ host: "node1", volumes }))).toEqual([
+      "volume node1:/mnt/in: no backup covers it (size unknown)",
+    ]);
+  });
+
+  test("a folder is unused if its claim was released, or is not in the cluster", () => {
+    const claims = told({
+      claims: "old/a released\nlost/b used\nwiki/wiki-data used",
+      sizes: `${MIB}\t${folder("old/a")}\n2048\t${folder("lost/b")}\n`,
+    });
+    expect(noted({ claims })).toEqual([
+      "volume old/a: nothing uses it any more (1.0 MiB)",
+      "volume lost/b: nothing uses it any more (2.0 KiB)",
+    ]);
+  });
+
+  test("a chart's backup covers the claims that it has had", () => {
+    const site = siteWith(
+      {},
+      { releases: { wiki: {}, shop: {} } },
+      { shop: { chart: "charts/visits", namespace: "shop" } },
+    );
+    const answers = {
+      cluster: objects(node("node3"), claim("shop/own"), claim("shop/by-hand")),
+      claims: told({ claims: "shop/by-hand used\nshop/own used" }),
+      backup: notes({ "sizes:release@shop": "shop/own 1 1\n" }),
+    };
+    expect(noted(answers, site)).toEqual([
+      "volume shop/by-hand: no backup covers it (size unknown)",
+    ]);
+  });
+});
+
+describe("ARP", () => {
+  const lab = stackDocument("lab");
+  const kubernetes = {
+    ...(lab["kubernetes"] as object),
+    address: "10.77.0.9",
+    serviceAddresses: ["10.77.0.241"],
+  };
+  const site = siteOf({ ...lab, kubernetes });
+  const arp = (own: string, replies = "", neighbours = "") => ({
+    arp: told({ own, replies, neighbours }),
+  });
+  const withReplies = (replies: string, neighbours = "", silent: string[] = []) =>
+    problems(
+      report(
+        { all: arp("02:00:00:00:00:0a"), node1: arp("02:00:00:00:00:01", replies, neighbours) },
+        site,
+        silent,
+      ),
+    ).filter((one) => one.includes("ARP"));
+  const foreign = "10.77.0.9 02:00:00:00:00:0A\n10.77.0.9 02:00:00:00:00:FF\n";
+
+  test("a foreign device is named by its MAC", () =>
+    expect(withReplies(`${foreign}10.77.0.241 02:00:00:00:00:FE\n`)).toEqual([
+      "10.77.0.241: another device, 02:00:00:00:00:fe, answers ARP for this service address",
+      "10.77.0.9: another device, 02:00:00:00:00:ff, answers ARP for this virtual IP",
+    ]));
+
+  test("a host behind a Wi-Fi bridge, or one that has not answered, is not taken for one", () => {
+    expect(withReplies(foreign, "10.77.0.12 dev eth0 lladdr 02:00:00:00:00:ff REACHABLE")).toEqual(
+      [],
+    );
+    expect(withReplies(foreign, "", ["node2"])).toEqual([]);
+  });
+});
