@@ -1,8 +1,12 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Architecture } from "../../../inventory/site";
 import { taggedFor } from "../../../lab/mirror/image-fill";
+import { labImage } from "../../lab/support/images";
 import { eventually } from "../../lab/support/site";
 import { Guest } from "./guest";
+
+/** In a folder of the pod's user. */
+const saved = "/srv/home/visits/saved-at-reboot";
 
 /** The tests of a virtual machine as one more worker of the lab's cluster. */
 export function workerTests(architecture: Architecture): void {
@@ -13,8 +17,9 @@ export function workerTests(architecture: Architecture): void {
   });
 
   afterAll(async () => {
-    await guest?.site.run("kubectl", ["delete", "pod", "guest", "--ignore-not-found"]);
+    await guest?.site.run("kubectl", ["delete", "deployment", "guest", "--ignore-not-found"]);
     await guest?.remove();
+    await guest?.site.on("node1", `rm -f ${saved}`);
   });
 
   const kubectl = (words: string) => guest.site.on("workstation", `kubectl ${words}`);
@@ -22,7 +27,9 @@ export function workerTests(architecture: Architecture): void {
   /** The number of this visit, as the machine's pod tells it to another node. It counts on the CephFS. */
   function visit(): Promise<number> {
     return eventually("the page of the machine's pod", 1200, async () => {
-      const address = await kubectl("get pod guest -o jsonpath={.status.podIP}");
+      const address = await kubectl(
+        "get pods -l app=guest --field-selector status.phase=Running -o jsonpath={.items[*].status.podIP}",
+      );
       const fetch =
         address === "" ? "sleep 10" : `curl -sf -m 30 http://${address}:8080/ || sleep 10`;
       const [, number] = /visit <b>(\d+)</.exec(await guest.site.on("node1", fetch)) ?? [];
@@ -31,6 +38,10 @@ export function workerTests(architecture: Architecture): void {
   }
 
   test("it joins as a worker, and its pod answers through the pods' network", async () => {
+    // It limits how long logind lets the kubelet delay a shutdown.
+    await guest.machine.sh(
+      "apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -qy install --no-install-recommends unattended-upgrades",
+    );
     await guest.declareWorker();
     await guest.up();
     expect(
@@ -40,25 +51,46 @@ export function workerTests(architecture: Architecture): void {
     const released = await kubectl(
       "-n visits get deployment visits -o jsonpath={.spec.template.spec}",
     );
-    const template = JSON.parse(released) as { containers: { image: string }[] };
+    const template = JSON.parse(released) as { containers: { image: string }[]; volumes: object[] };
     const containers = template.containers.map((container) => ({
       ...container,
       image: taggedFor(container.image, architecture),
       // Emulated, an answer may take more than the second after which the kubelet would end it.
       livenessProbe: undefined,
     }));
-    // Its node may be away for longer than Kubernetes waits.
-    const tolerations = [{ operator: "Exists" }];
-    const spec = { ...template, containers, nodeName: guest.name, tolerations };
-    const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "guest" }, spec };
-    await kubectl(`create -f - <<'END'\n${JSON.stringify(pod)}\nEND`);
+    // Needs more time to save than unattended-upgrades would leave it.
+    const saver = {
+      name: "saver",
+      image: taggedFor(labImage("flannel"), architecture),
+      command: [
+        "sh",
+        "-c",
+        `trap 'sleep 40; echo saved >${saved}; exit' TERM; sleep infinity & wait`,
+      ],
+      volumeMounts: [{ name: "home", mountPath: "/srv/home" }],
+    };
+    const spec = {
+      ...template,
+      containers: [...containers, saver],
+      volumes: [...template.volumes, { name: "home", hostPath: { path: "/srv/home" } }],
+      nodeSelector: { "kubernetes.io/hostname": guest.name },
+      terminationGracePeriodSeconds: 120,
+    };
+    const metadata = { name: "guest", labels: { app: "guest" } };
+    const deployment = {
+      ...{ apiVersion: "apps/v1", kind: "Deployment", metadata },
+      spec: { selector: { matchLabels: metadata.labels }, template: { metadata, spec } },
+    };
+    await kubectl(`create -f - <<'END'\n${JSON.stringify(deployment)}\nEND`);
     expect(await visit()).toBeGreaterThan(0);
     expect(await guest.machine.sh("findmnt -no FSTYPE /srv/home")).toBe("ceph");
   });
 
-  test("after a restart, the pod counts on and the preview is empty", async () => {
+  test("a reboot lets the pod save; afterwards it counts on, and the preview is empty", async () => {
     const before = await visit();
+    await guest.site.on("node1", `rm -f ${saved}`);
     await guest.machine.reboot();
+    expect(await guest.site.on("node1", `cat ${saved}`)).toBe("saved\n");
     expect(await visit()).toBeGreaterThan(before);
     await guest.expectMesh();
     await guest.site.quiet(900);

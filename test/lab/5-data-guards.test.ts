@@ -1,0 +1,172 @@
+/** Edits of the inventory that would cost an application its data, and what preview, backup and status make of them. */
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { book, DataSite, type Inventory, shellRelease } from "./support/data-site";
+import { eventually } from "./support/site";
+import { statusOf } from "./support/status";
+
+let data: DataSite;
+let rows: string[];
+beforeAll(async () => {
+  data = await DataSite.raise();
+  rows = await data.rows("written before any edit");
+});
+afterAll(() => data.close("book", "wiki", "camera", "hungry"));
+
+async function preview() {
+  const { code, stdout, stderr } = await data.site.run("pulumi", ["preview", "--non-interactive"]);
+  return { code, said: stdout + stderr };
+}
+
+/** For one test. The next `up` takes it back. */
+const edit = (change: (document: Inventory) => void) => onTestFinished(data.edit(change));
+
+function renameDatabase(document: Inventory, volume: unknown = "1Gi"): void {
+  const { app, db } = book.programs;
+  document.setIn(["releases", "book", "programs"], {
+    app: { ...app, environment: { ...app.environment, DATABASE_HOST: "database" } },
+    database: { ...db, volumes: { "/var/lib/mysql": volume } },
+  });
+}
+
+test("a renamed container is refused, and keeps its rows with the name that the refusal gives", async () => {
+  edit(renameDatabase);
+  const advice = "`/var/lib/mysql: { size: 1Gi, name: db-var-lib-mysql }`";
+  expect(await preview()).toEqual({ code: 1, said: expect.stringContaining(advice) });
+  expect((await data.site.tryUp()).code).not.toBe(0);
+  expect(await data.kubectl("-n book get deployments -o name")).not.toContain("database");
+  data.edit((document) => renameDatabase(document, { size: "1Gi", name: "db-var-lib-mysql" }));
+  await data.site.up();
+  expect(await data.rows()).toEqual(rows);
+});
+
+test("a volume that is abandoned on purpose is listed, and keeps its last backup", async () => {
+  await data.must("backup", "--release", "book");
+  const undo = data.edit((document) => {
+    renameDatabase(document);
+    document.set("volumes", { abandon: ["book/db-var-lib-mysql"] });
+  });
+  await data.site.up();
+  expect(await data.rows()).toEqual([]);
+  expect(await data.must("backup", "--release", "book")).toMatch(
+    /last backup of book\/db-var-lib-mysql/,
+  );
+  expect((await statusOf(data.site)).notes).toContainEqual(
+    expect.objectContaining({
+      subject: "volume book/db-var-lib-mysql",
+      problem: expect.stringMatching(/^nothing uses it any more \(\d+ MiB\)$/),
+    }),
+  );
+  undo();
+  await data.site.up();
+  expect(await data.rows()).toEqual(rows);
+  await data.site.on("node1", "rm -rf /srv/home/volumes/book/database-var-lib-mysql");
+});
+
+test("a renamed secret is warned of, and the status then sees the error that visitors get", async () => {
+  edit((document) => {
+    const renamed = JSON.stringify(book).replaceAll(/(secret:|")database(?=[)"])/g, "$1password");
+    document.setIn(["releases", "book"], JSON.parse(renamed));
+  });
+  const { code, said } = await preview();
+  expect(code).toBe(0);
+  expect(said).toMatch(
+    /book\/db gets the secret book.password in place of book.database.*secret-changes/,
+  );
+  expect(said).not.toContain("book/app gets");
+  await data.site.up();
+  expect(await data.attention(/book.lab.internal/)).toEqual([expect.stringMatching(/^error 503/)]);
+});
+
+test("data beside an empty volume are reported, and the backup does not stop their pod", async () => {
+  edit((document) => {
+    const { environment, ...db } = book.programs.db;
+    const root = { MARIADB_RANDOM_ROOT_PASSWORD: environment.MARIADB_RANDOM_ROOT_PASSWORD };
+    document.setIn(["releases", "wiki"], {
+      ...db,
+      environment: root,
+      volumes: { "/var/lib/mariadb": "1Gi" },
+    });
+    document.setIn(["backups", "releases", "wiki"], {});
+  });
+  await data.site.up();
+  const misplaced =
+    /wiki has written \d\d MiB to \/var\/lib\/mysql, which is not a volume, while its volume \/var\/lib\/mariadb is empty/;
+  expect(await data.attention(/^pod wiki\//)).toEqual([expect.stringMatching(misplaced)]);
+  const container = () => data.kubectl("-n wiki get pods -o jsonpath={..containerID}");
+  const running = await container();
+  const { code, said } = await data.croft("backup", "--release", "wiki");
+  expect([code, said]).toEqual([1, expect.stringMatching(misplaced)]);
+  expect(said).toContain("copied without being stopped");
+  expect(await container()).toBe(running);
+
+  // The rescue of docs/data-safety.md.
+  await data.inPod(
+    "wiki",
+    "echo kept >/var/lib/mysql/marker; cp -a /var/lib/mysql/. /var/lib/mariadb/",
+  );
+  data.edit((document) =>
+    document.setIn(["releases", "wiki", "volumes"], {
+      "/var/lib/mysql": { size: "1Gi", name: "wiki-var-lib-mariadb" },
+    }),
+  );
+  await data.site.up();
+  expect(await data.inPod("wiki", "cat /var/lib/mysql/marker")).toBe("kept\n");
+  expect(await data.attention(/^pod wiki\//)).toEqual([]);
+});
+
+test("a pod waits for a disk that /etc/fstab lists, and preview and status say so", async () => {
+  const onNode = (text: string) => data.site.on("node2", text);
+  onTestFinished(async () => {
+    await onNode("umount -l /mnt/usb; sed -i '\\|/mnt/usb|d' /etc/fstab; rm -rf /mnt/usb");
+  });
+  await onNode("mkdir -p /mnt/usb; echo 'disk /mnt/usb tmpfs nofail 0 0' >>/etc/fstab");
+  const volumes = { "/data": { path: "/mnt/usb/recordings" } };
+  edit((document) =>
+    document.setIn(["releases", "camera"], {
+      ...shellRelease("echo film >/data/film"),
+      host: "node2",
+      user: 1234,
+      volumes,
+    }),
+  );
+  const waits = /its pod waits for \/mnt\/usb on node2.*unmounted-paths/;
+  expect((await preview()).said).toMatch(waits);
+  const up = data.site.up();
+  await eventually("the waiting pod", 300, async () => {
+    const { stdout } = await data.site.run("kubectl", [
+      "-n",
+      "camera",
+      "logs",
+      "deployment/camera",
+      "-c",
+      "wait--mounts",
+    ]);
+    return stdout.includes("waiting for the host") || undefined;
+  });
+  expect(await data.attention(/^camera$/)).toEqual([expect.stringMatching(waits)]);
+  expect(await onNode("ls -A /mnt/usb")).toBe("");
+  await onNode("mount /mnt/usb");
+  await up;
+  expect(await onNode("cat /mnt/usb/recordings/film")).toBe("film\n");
+  const { notes, problems } = await statusOf(data.site);
+  expect(problems.filter((one) => one.startsWith("camera"))).toEqual([]);
+  expect(notes).toContainEqual(
+    expect.objectContaining({
+      subject: "volume node2:/mnt/usb/recordings",
+      problem: expect.stringMatching(/^no backup covers it \(.*KiB\)$/),
+    }),
+  );
+});
+
+test("a container that is ready again after a kill for memory is reported", async () => {
+  const once = "[ -e /data/fed ] || { touch /data/fed; exec tail /dev/zero; }";
+  edit((document) => document.setIn(["releases", "hungry"], shellRelease(once)));
+  await data.site.up();
+  await expect
+    .poll(() => data.attention(/^pod hungry\//), { timeout: 90_000, interval: 3000 })
+    .toEqual([
+      expect.stringMatching(
+        /^hungry was killed for lack of memory .* Raise its `memory`, which is 64Mi/,
+      ),
+    ]);
+});
