@@ -6,6 +6,7 @@ import { preview } from "./floor/main";
 import { lab } from "./lab";
 import { mesh } from "./mesh";
 import { monitoring } from "./monitoring";
+import { mounts } from "./mounts";
 import { say } from "./page";
 import { ports } from "./ports";
 import { scale } from "./scale/main";
@@ -23,6 +24,7 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
   web: () => web(),
   ports: () => ports(),
   volumes: () => volumes(),
+  mounts: () => mounts(),
   applications: () => applications(),
   monitoring: () => monitoring(),
   scale: ({ words }) => scale(...words),
@@ -39,6 +41,7 @@ const usage = `npm run bench -- [NAME]: measures one thing and writes its part o
   web                     a page's name beside its pod, and a move of its address; on a lab that is up
   ports                   a release's address while its node is lost; on a lab that is up
   volumes                 from a claim to its volume, and writing to it; on a lab that is up
+  mounts                  options of ceph-fuse: what they read, and what writing costs; on a lab that is up
   applications            from an edited inventory to the page of a new release from an image; on a lab that is up
   monitoring              the monitoring host's programs beside many simulated hosts; needs no lab
   scale [HOSTS...]        previews of many simulated hosts
