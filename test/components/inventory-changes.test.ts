@@ -19,10 +19,10 @@ async function changeOf(stack: string, change: (document: Document) => void) {
 
 /** Without inputs that only say how hosts are reached, since many resources hold the accesses of all members. */
 function loud(changed: Record<string, string[]>): Record<string, string[]> {
-  const silent = ["access", "members", "peers", "nodes", "candidates"];
+  const silent = /^(access|members|peers|nodes|candidates|controlPlanes)$|^hosts\[\d+\]/;
   return Object.fromEntries(
     Object.entries(changed)
-      .map(([name, inputs]) => [name, inputs.filter((input) => !silent.includes(input))] as const)
+      .map(([name, inputs]) => [name, inputs.filter((input) => !silent.test(input))] as const)
       .filter(([, inputs]) => inputs.length > 0),
   );
 }

@@ -29,6 +29,7 @@ beforeEach(() => {
   ].map((file) => JSON.stringify({ ...file, path: file.path.slice(1) }));
   // As Borg 1.2.4 answers.
   const borg = `case $* in
+  info*) echo '{"archives":[{"comment":"","stats":{"nfiles":12,"original_size":3145728}}]}' ;;
   *--json-lines*nothing*) ;;
   *--json-lines*) printf '%s\\n' '${kept.join("' '")}' ;;
   *--json*) echo '${JSON.stringify({ archives })}' ;;
@@ -71,6 +72,7 @@ test("what will be overwritten is named, and nothing is done without a yes", asy
     "  1 file will be created, and 1 file overwritten:",
     `  ${folder}/b`,
     "  Files that the backup does not have stay.",
+    "  The backup has 12 files with 3.0 MiB.",
     "Nothing was changed.",
     "false",
   ]);
