@@ -1,16 +1,16 @@
 import { dirname, relative, resolve } from "node:path";
 import tseslint from "typescript-eslint";
 
-const words = ["components/words", "components/*/words"];
+const schemas = ["components/schema", "components/*/schema"];
 const site = ["inventory", "artifacts", "devices", "provider", "components"];
 
 /** What each folder may import besides itself. For a file, the first entry that contains it counts; without one, nothing is allowed. */
 const allowed = {
-  inventory: words,
-  artifacts: ["inventory", ...words],
+  inventory: schemas,
+  artifacts: ["inventory", ...schemas],
   devices: ["inventory"],
   // It reads the inventory as strictly as the program does.
-  "provider/address-book": ["provider", "inventory", "devices", "components/rules"],
+  "provider/address-book": ["provider", "inventory", "devices", "components/layers"],
   provider: ["inventory", "devices"],
   components: site,
   // It has the host keys of a new site confirmed.
@@ -24,31 +24,93 @@ const allowed = {
   test: ["*"],
 };
 
+/** The order inside components/. A folder or module may import only those before it. */
+const layers = [
+  ...["layer", "refuse", "artifact-faults", "api-endpoint", "metrics-ports"],
+  ...[
+    "maas",
+    "host",
+    "mesh",
+    "loadbalancer",
+    "dns",
+    "kubernetes",
+    "metrics-server",
+    "storage",
+    "nfs",
+  ],
+  ...[
+    "shared-files",
+    "volumes",
+    "service-addresses",
+    "releases",
+    "ports",
+    "web",
+    "monitoring",
+    "backups",
+    "scripts",
+  ],
+  ...["health", "power", "schema", "layers", "datacentre"],
+];
+
+/** Imports against that order that are intended, as paths below components/. */
+const laterLayers = {
+  // A host has one resource for the packages of all layers, because apt cannot run twice at a time. And `state: stopped` is an
+  // input of its Machine, which asks the layers above whether they can spare the host.
+  "host/managed-host": ["layers", "power/switching"],
+  "host/kinds/machine/kind": ["power/stopped-host"],
+  // Load balancers and DNS servers come before the cluster, but their configuration lists what runs on it.
+  "loadbalancer/plan": ["ports/exposed-ports", "storage/objects"],
+  "dns/plan": ["web/plan"],
+  // These steps start a backup first, or wait for one that is running.
+  "kubernetes/live/membership/leaving": ["backups/live/places"],
+  "kubernetes/live/upgrade/upgrading": ["backups/live/places"],
+  "storage/kinds/ceph-remount/kind": ["backups/live/places"],
+};
+
 /** The beginning of a path that a pattern matches. `*` is one name, and `$` excludes what lies below it. */
 const within = (path, pattern) =>
   new RegExp(`^${pattern.replaceAll("*", "[^/]+")}(?=/|$)`).exec(path)?.[0];
 
 const moduleAt = (file) => relative(import.meta.dirname, file).replace(/\.[jt]s$/, "");
 
-/** `no-restricted-imports` sees no `import()`, and cannot tell which folder "../commands" is. */
-const folders = {
-  create({ filename, report }) {
-    const from = moduleAt(filename);
-    const entry = Object.keys(allowed).find((pattern) => within(from, pattern));
-    const may = entry === undefined ? [] : [...new Set([within(from, entry), ...allowed[entry]])];
-    const check = ({ source }) => {
+/**
+ * A rule for relative imports. `no-restricted-imports` sees no `import()`, and cannot tell which folder "../commands" is.
+ * @param faultOf takes the importing and the imported module, and returns what is wrong, if anything
+ */
+const importRule = (faultOf) => ({
+  create: ({ filename, report }) => ({
+    "ImportDeclaration, ImportExpression, ExportNamedDeclaration, ExportAllDeclaration"({
+      source,
+    }) {
       if (!source?.value?.startsWith(".")) return;
-      const to = moduleAt(resolve(dirname(filename), source.value));
-      if (may.some((pattern) => within(to, pattern))) return;
-      const only = may.join(", ") || "nothing, until its folder has an entry there";
-      const message = `${from} may not import ${to}; eslint.config.mjs allows ${only}`;
-      report({ node: source, message });
-    };
-    return {
-      "ImportDeclaration, ImportExpression, ExportNamedDeclaration, ExportAllDeclaration": check,
-    };
-  },
-};
+      const message = faultOf(
+        moduleAt(filename),
+        moduleAt(resolve(dirname(filename), source.value)),
+      );
+      if (message !== undefined) report({ node: source, message });
+    },
+  }),
+});
+
+const folders = importRule((from, to) => {
+  const entry = Object.keys(allowed).find((pattern) => within(from, pattern));
+  const may = entry === undefined ? [] : [...new Set([within(from, entry), ...allowed[entry]])];
+  if (may.some((pattern) => within(to, pattern))) return undefined;
+  const only = may.join(", ") || "nothing, until its folder has an entry there";
+  return `${from} may not import ${to}; eslint.config.mjs allows ${only}`;
+});
+
+const layerOrder = importRule((...modules) => {
+  if (!modules.every((path) => within(path, "components"))) return undefined;
+  const [from, to] = modules.map((path) => path.slice("components/".length));
+  const [own, other] = [from, to].map((path) => path.split("/")[0]);
+  const unknown = [own, other].find((name) => !layers.includes(name));
+  if (unknown !== undefined)
+    return `components/${unknown} has no place in the order of layers; add it to eslint.config.mjs`;
+  if (layers.indexOf(other) <= layers.indexOf(own) || laterLayers[from]?.includes(to))
+    return undefined;
+  return `${from} may not import ${to}, because ${other} comes after ${own}; move what both need into ${own} or below`;
+});
 
 /** Modules of `files` may not import what matches; of several entries for one file the last one counts. */
 const forbid = (files, regex, message) => ({
@@ -64,9 +126,10 @@ export default tseslint.config(
     languageOptions: {
       parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname },
     },
-    plugins: { croft: { rules: { folders } } },
+    plugins: { croft: { rules: { folders, "layer-order": layerOrder } } },
     rules: {
       "croft/folders": "error",
+      "croft/layer-order": "error",
       "@typescript-eslint/no-floating-promises": "error",
       "@typescript-eslint/no-misused-promises": "error",
       "@typescript-eslint/consistent-type-imports": "error",
@@ -83,7 +146,11 @@ export default tseslint.config(
     "what the kinds of a layer share stands in live/ beside kinds/",
   ),
   forbid(
-    ["components/*/{plan,words,rules}.ts", "components/*/render*.ts", "components/shared-files.ts"],
+    [
+      "components/*/{plan,schema,prepare}.ts",
+      "components/*/{render,validate}*.ts",
+      "components/shared-files.ts",
+    ],
     "^@pulumi/|/kinds/",
     "plans and renders are pure: components wire resources",
   ),

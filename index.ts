@@ -4,7 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { loadArtifacts } from "./artifacts/load";
 import { outOfSupport } from "./artifacts/support";
 import { Datacentre } from "./components/datacentre";
-import { rules } from "./components/rules";
+import { layers } from "./components/layers";
 import { loadSite } from "./inventory/load";
 import { refuseEarlyEnd } from "./program/early-end";
 
@@ -16,7 +16,7 @@ const files = {
   inventory: config.get("inventory") || `stacks/${pulumi.getStack()}.yaml`,
   ...(overlay === undefined || overlay === "" ? {} : { overlay }),
 };
-const site = loadSite(rules, files, (line) => void pulumi.log.warn(line));
+const site = loadSite(layers, files, (line) => void pulumi.log.warn(line));
 
 const startedAt = new Date().toISOString();
 for (const text of outOfSupport(site, startedAt.slice(0, 10))) void pulumi.log.warn(text);

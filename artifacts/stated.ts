@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parse } from "yaml";
-import { defaults } from "../components/kubernetes/words";
+import { defaults } from "../components/kubernetes/schema";
 import { type ImageReference, parseImage } from "../inventory/image-reference";
 import { inventoryOf, stacksOf } from "../inventory/project";
 import type { Site } from "../inventory/site";

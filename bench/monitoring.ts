@@ -12,8 +12,8 @@ import {
 import { createServer, type Server } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { ports } from "../components/monitoring/plan";
-import { programsOf } from "../components/monitoring/programs";
+import { ports } from "../components/metrics-ports";
+import { daemonsOf } from "../components/monitoring/daemons";
 import { run } from "../lab/twin/run";
 import { eventually } from "../test/lab/support/site";
 import { host, smallSite } from "../test/support/site";
@@ -77,7 +77,7 @@ async function watch(folder: string, size: number): Promise<Load> {
   const programs: Record<string, ChildProcess> = {};
   const others: Server[] = [];
   try {
-    for (const { name, files } of programsOf(site, hosts[0]!))
+    for (const { name, files } of daemonsOf(site, hosts[0]!))
       programs[name] = start(name, files, folder, own);
     others.push(...(await simulate(hosts.slice(1).map(({ meshAddress }) => meshAddress))));
     await eventually(`answers of ${size} hosts`, 120, async () => {

@@ -46,7 +46,7 @@ keep_state() {
   printf '%s' "$last_up" | put 0600 "$NOTE"
 }
 
-open_anew() {
+open_on_fresh_host() {
   use_borg
   set -e
   command -v borg >/dev/null || { echo "Borg is missing; run \`apt install borgbackup\` there" >&2; exit 1; }
@@ -61,12 +61,12 @@ open_anew() {
 }
 
 list_states() {
-  open_anew
+  open_on_fresh_host
   borg list --lock-wait 600 --json --glob-archives "$SERIES*" "$repository"
 }
 
 fetch_state() {
-  open_anew
+  open_on_fresh_host
   borg extract --lock-wait 600 "$repository::$archive"
   for file in state.json "Pulumi.$stack.yaml" inventory.yaml; do factf "$file" <"$file"; done
 }

@@ -38,7 +38,7 @@ function lastOf<One extends Archive>(archives: readonly One[], at = ""): One | u
   return archives.filter(({ time }) => time.startsWith(at.replace("T", " "))).at(-1);
 }
 
-export const PATIENCE_SECONDS = longestBackupSeconds;
+export const TIMEOUT_SECONDS = longestBackupSeconds;
 
 /** What a backup holds, as one or two lines for a person who is about to restore it. */
 export async function describeArchive(
@@ -51,7 +51,7 @@ export async function describeArchive(
     vars: { repository, archive: archive.name },
   };
   const { stdout } = await session.run(accessOf(host), script, {
-    timeoutSeconds: PATIENCE_SECONDS,
+    timeoutSeconds: TIMEOUT_SECONDS,
   });
   const { stats, comment } = (JSON.parse(stdout) as ArchiveInfo).archives[0];
   return [

@@ -1,9 +1,9 @@
-import { sponsor, standings } from "../components/kubernetes/live/members";
+import { sponsor, standings } from "../components/kubernetes/live/membership/members";
 import { nodeConstants } from "../components/kubernetes/live/shell";
-import { stopScriptSeconds } from "../components/kubernetes/live/stopping";
+import { stopScriptSeconds } from "../components/kubernetes/live/pods/stopping";
 import { leaseConstants, renewSeconds } from "../components/releases/live/lease";
-import { isWithin } from "../components/releases/programs";
-import type { Release } from "../components/releases/words";
+import { isWithin } from "../components/releases/containers";
+import type { Release } from "../components/releases/schema";
 import { type SharedFiles, sharedFilesOf } from "../components/shared-files";
 import { planVolumes } from "../components/volumes/plan";
 import { type Host, isNode, type Site, withRole } from "../inventory/site";

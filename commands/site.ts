@@ -1,4 +1,4 @@
-import { rules } from "../components/rules";
+import { layers } from "../components/layers";
 import { loadSite, type SiteFiles } from "../inventory/load";
 import { inventoryOf, readInventory } from "../inventory/project";
 import type { Site } from "../inventory/site";
@@ -26,7 +26,7 @@ export function onSite<Args extends { readonly stack: string }>(
   work: (args: Args, context: CommandContext & SiteContext) => Promise<boolean>,
 ) {
   return async (args: Args, context: CommandContext): Promise<boolean> => {
-    const site = loadSite(rules, filesOf(args.stack, context));
+    const site = loadSite(layers, filesOf(args.stack, context));
     const pool = new Pool(context.env);
     const session = new HostSession(pool, new Probes(pool), {
       patient: true,

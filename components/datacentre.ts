@@ -1,17 +1,18 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../artifacts/resolve";
 import type { Site } from "../inventory/site";
-import { addressesArtifactFaults } from "./addresses/plan";
-import { ServiceAddresses } from "./addresses/service-addresses";
+import { addressesArtifactFaults } from "./service-addresses/plan";
+import { ServiceAddresses } from "./service-addresses/service-addresses";
 import { Backups } from "./backups/backups";
 import { passphraseFaults } from "./backups/plan";
 import { NameServers } from "./dns/name-servers";
-import { ManagedHost, type PowerPasswords } from "./host/managed-host";
+import { ManagedHost } from "./host/managed-host";
+import type { PowerPasswords } from "./power/switching";
 import { apiProvider } from "./kubernetes/api-provider";
 import { clusterArtifactFaults } from "./kubernetes/artifacts";
 import { KubernetesCluster } from "./kubernetes/kubernetes-cluster";
 import { LoadBalancer } from "./loadbalancer/load-balancer";
-import { MovingAddress } from "./loadbalancer/moving-address";
+import { VirtualIp } from "./loadbalancer/virtual-ip";
 import { pageUrl, proxyHosts } from "./loadbalancer/plan";
 import type { TincFiles } from "./mesh/live/tinc-facts";
 import { Mesh } from "./mesh/mesh";
@@ -21,7 +22,7 @@ import { NfsShare } from "./nfs/nfs-share";
 import { Ports } from "./ports/ports";
 import { refuse } from "./refuse";
 import { chartFaults, imageFaults } from "./releases/artifacts";
-import { passwordFaults, type StackSecret } from "./releases/passwords";
+import { secretValueFaults, type StackSecret } from "./releases/secret-values";
 import { Releases } from "./releases/releases";
 import { Scripts } from "./scripts/scripts";
 import { storageArtifactFaults } from "./storage/artifacts";
@@ -29,8 +30,8 @@ import { CephStorage } from "./storage/ceph-storage";
 import type { ObjectKeys } from "./storage/keys";
 import { objectsUrl } from "./storage/objects";
 import type { ClientFiles } from "./storage/render";
-import { MetricsServer } from "./usage/metrics-server";
-import { usageArtifactFaults } from "./usage/plan";
+import { MetricsServer } from "./metrics-server/metrics-server";
+import { metricsServerArtifactFaults } from "./metrics-server/plan";
 import { hasVolumes, volumesArtifactFaults } from "./volumes/plan";
 import { Volumes } from "./volumes/volumes";
 import { dnsVariableFaults, webArtifactFaults } from "./web/plan";
@@ -84,7 +85,7 @@ export interface DatacentreOutputs {
 /**
  * A whole site, from the bottom up. docs/architecture.md describes the layers.
  *
- * Creates: a ManagedHost per host; the Mesh; a LoadBalancer per balancer; the MovingAddress; the NameServers; the
+ * Creates: a ManagedHost per host; the Mesh; a LoadBalancer per balancer; the VirtualIp; the NameServers; the
  * KubernetesCluster; the CephStorage; the NfsShare; the cluster's provider; the Volumes; the Addresses; the Releases; the
  * Ports; the Web; the MetricsServer; the Monitoring; the Backups; the Scripts.
  */
@@ -100,10 +101,10 @@ export class Datacentre extends pulumi.ComponentResource {
       ...clusterArtifactFaults(site, artifacts),
       ...storageArtifactFaults(site, artifacts),
       ...addressesArtifactFaults(site, artifacts),
-      ...usageArtifactFaults(site, artifacts),
+      ...metricsServerArtifactFaults(site, artifacts),
       ...chartFaults(site, artifacts),
       ...imageFaults(site, artifacts),
-      ...passwordFaults(site, stackSecret),
+      ...secretValueFaults(site, stackSecret),
       ...volumesArtifactFaults(site, artifacts),
       ...webArtifactFaults(site, artifacts),
       ...dnsVariableFaults(site, Object.keys(dnsVariables)),
@@ -127,8 +128,7 @@ export class Datacentre extends pulumi.ComponentResource {
       balancers.push(new LoadBalancer(`balancer-${host}`, args, within));
     }
 
-    if (site.kubernetes?.address !== undefined)
-      new MovingAddress("address", { site, hosts }, within);
+    if (site.kubernetes?.address !== undefined) new VirtualIp("address", { site, hosts }, within);
 
     const dns = site.dns && new NameServers("dns", { site, hosts, mesh }, within);
     const nameServers = dns?.ready ?? [];

@@ -1,8 +1,8 @@
-import type { LayerChecks } from "../inventory/checks/contract";
+import type { LayerValidation } from "../inventory/validate/contract";
 import type { Host, Site } from "../inventory/site";
 
 /** What the inventory's reader and the preparation of hosts learn from a layer. All of it is pure. */
-export interface LayerRules extends LayerChecks {
+export interface Layer extends LayerValidation {
   readonly preparation?: PreparationOf;
 }
 
@@ -16,6 +16,11 @@ export interface Preparation {
   readonly modules?: readonly string[];
   /** Kernel parameters, as sysctl names them. */
   readonly parameters?: Readonly<Record<string, string>>;
+  /** Ports that the firewall of a host that faces the internet opens. */
+  readonly tcpPorts?: readonly number[];
+  readonly udpPorts?: readonly number[];
+  /** Network interfaces from which that firewall accepts everything. */
+  readonly trustedInterfaces?: readonly string[];
   /** Files by path, whole configurations too. They are written before the packages, which start their programs at once. */
   readonly files?: Readonly<Record<string, string>>;
 }

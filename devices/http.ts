@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from "node:crypto";
 
-const PATIENCE_SECONDS = 10;
+const TIMEOUT_SECONDS = 10;
 
 /** One request to a device of the local network. @throws Error that names the device, unless it answers with success */
 export async function ask(url: string, request: RequestInit = {}): Promise<Response> {
@@ -11,7 +11,7 @@ export async function ask(url: string, request: RequestInit = {}): Promise<Respo
 export async function send(
   url: string,
   request: RequestInit = {},
-  seconds = PATIENCE_SECONDS,
+  seconds = TIMEOUT_SECONDS,
 ): Promise<Response> {
   const signal = AbortSignal.timeout(seconds * 1000);
   try {

@@ -1,4 +1,4 @@
-import { sections } from "../components/words";
+import { sections } from "../components/schema";
 import { defaults } from "./defaults";
 import type { Draft, DraftHost } from "./draft";
 import { canonical } from "./network";

@@ -1,7 +1,7 @@
 import { defaults } from "./defaults";
 import type { Finding, Path } from "./fault";
 import { roles } from "./schema/host";
-import type { PowerWords } from "./schema/power";
+import type { PowerConfig } from "./schema/power";
 import { inventory as schema, type Inventory } from "./schema/inventory";
 import type { Architecture, Host, Role } from "./site";
 import { isMapping, ownValue, positionKey } from "./source";
@@ -48,7 +48,7 @@ export interface DraftHost {
   readonly behind?: string;
   readonly state: Host["state"];
   readonly facing: Host["facing"];
-  readonly power?: Loose<PowerWords>;
+  readonly power?: Loose<PowerConfig>;
   /** At the same positions as in the inventory; a refused one is undefined. */
   readonly disks: readonly (string | undefined)[];
   readonly packages: readonly string[];

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, type Stats, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { ChartPlace, LayerChecks } from "./checks/contract";
+import type { ChartPlace, LayerValidation } from "./validate/contract";
 import { InventoryError } from "./inventory-error";
 import { projectFolder } from "./project";
 import { readSite, type Texts } from "./read";
@@ -18,12 +18,12 @@ export interface SiteFiles {
 
 /**
  * Reads an inventory and looks for the charts it names. Faults name the files as they were given here.
- * @param layers the list in components/rules.ts
+ * @param layers the list in components/layers.ts
  * @param warn is given a line for each thing that is accepted but probably does not work
  * @throws InventoryError with all faults at once
  */
 export function loadSite(
-  layers: readonly LayerChecks[],
+  layers: readonly LayerValidation[],
   files: SiteFiles,
   warn?: (line: string) => void,
 ): Site {

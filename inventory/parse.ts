@@ -3,7 +3,7 @@ import type { Fault } from "./fault";
 import { codeOf } from "./one-line";
 import { type Position, positionKey, type Source, type SourceText } from "./source";
 import { syntaxFaults } from "./syntax-faults";
-import { noDirectives } from "./syntax-words";
+import { noDirectives } from "./syntax-messages";
 import { Walk } from "./walk";
 
 export interface Parsed {

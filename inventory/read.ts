@@ -1,6 +1,6 @@
 import { siteOf } from "./build";
-import { crossFindings } from "./checks/all";
-import type { ChartPlace, LayerChecks } from "./checks/contract";
+import { crossFindings } from "./validate/all";
+import type { ChartPlace, LayerValidation } from "./validate/contract";
 import { type Draft, draftOf } from "./draft";
 import { withFittingExamples } from "./examples";
 import { type Fault, type Finding, inReadingOrder, type Path, renderFault } from "./fault";
@@ -24,12 +24,12 @@ export interface Texts {
 
 /**
  * Turns the text of an inventory into a site; pure.
- * @param layers the list in components/rules.ts
+ * @param layers the list in components/layers.ts
  * @param warn is given a line for each thing that is accepted but probably does not work
  * @throws InventoryError with all faults at once, in reading order
  */
 export function readSite(
-  layers: readonly LayerChecks[],
+  layers: readonly LayerValidation[],
   texts: Texts,
   warn?: (line: string) => void,
 ): Site {
@@ -51,7 +51,7 @@ export interface Examination {
 }
 
 /** @throws InventoryError when a text cannot be read at all */
-export function examine(layers: readonly LayerChecks[], texts: Texts): Examination {
+export function examine(layers: readonly LayerValidation[], texts: Texts): Examination {
   const { source, faults: unreadable } = sourceOf(texts);
   const files = [texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];
   // A file that could not be parsed as a whole lacks things that are in it, and faults about those would mislead.

@@ -31,7 +31,7 @@ export type SectionFacts<All extends Sections> = {
 } & { readonly [Name in Optional<All>]?: Exclude<ReturnType<All[Name]["facts"]>, undefined> };
 
 /** The sections' schemas, by name. */
-export function sectionWords<All extends Sections>(sections: All) {
+export function sectionSchemas<All extends Sections>(sections: All) {
   const words = Object.entries(sections).map(([name, { words }]) => [name, words]);
   return Object.fromEntries(words) as { [Name in keyof All]: All[Name]["words"] };
 }

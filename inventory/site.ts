@@ -1,4 +1,4 @@
-import type { sections } from "../components/words";
+import type { sections } from "../components/schema";
 import type { architectures, facings, roles, states } from "./schema/host";
 import type { SectionFacts } from "./sections";
 

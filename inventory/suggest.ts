@@ -1,7 +1,7 @@
 import { shown } from "./one-line";
 
 /** Words that resemble a known one and mean something else: a 32-bit architecture, or the opposite of offline. */
-const ownWords = ["armel", "armhf", "armv6", "armv7", "online"];
+const knownSpellings = ["armel", "armhf", "armv6", "armv7", "online"];
 
 /** What `uname -m` and other tools call the same thing. */
 const synonyms = new Map([
@@ -12,7 +12,7 @@ const synonyms = new Map([
 
 /** The known word that was probably meant: at most two letters are wrong, and less than half of the word, or two are swapped. */
 export function suggest(word: string, known: readonly string[]): string | undefined {
-  if (ownWords.includes(word.toLowerCase())) return undefined;
+  if (knownSpellings.includes(word.toLowerCase())) return undefined;
   const same = synonyms.get(word.toLowerCase());
   if (same !== undefined && known.includes(same)) return same;
   // Of two that are as near, the one with the same letters: "amr64" is arm64.

@@ -1,6 +1,6 @@
 import { type Document, visit, type YAMLError } from "yaml";
 import { codeOf } from "./one-line";
-import { isQuote, noEntry, words } from "./syntax-words";
+import { isQuote, noEntry, words } from "./syntax-messages";
 
 /** An error in YAML syntax, in words for a person. */
 export interface SyntaxFault {

@@ -1,7 +1,7 @@
 import { UsageError } from "../commands/command-line";
 import { command } from "../inventory/suggest";
 import { parseCommandLine } from "./command-line";
-import { type Command, refuseWords } from "./commands/command";
+import { type Command, refuseArguments } from "./commands/command";
 import { down } from "./commands/down";
 import { env } from "./commands/env";
 import { fault } from "./commands/fault";
@@ -34,7 +34,7 @@ async function main(args: readonly string[]): Promise<number> {
   if (command === undefined) {
     throw new UsageError(`unknown command ${name}`);
   }
-  refuseWords(command, line);
+  refuseArguments(command, line);
   return command.run({ ...line, progress: stderrProgress() });
 }
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import type { Command } from "../commands/run";
 
-type Program = { readonly summary: string } & (
+type Subcommand = { readonly summary: string } & (
   | { readonly load: () => Promise<Command<unknown>> }
   | {
       /** Starts a program outside commands/, which reads its arguments from `process.argv`. */
@@ -11,7 +11,7 @@ type Program = { readonly summary: string } & (
     }
 );
 
-const PROGRAMS: Readonly<Record<string, Program>> = {
+const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   init: {
     summary: "write the files of a new site",
     load: async () => (await import("../commands/init/command.js")).initCommand,
@@ -67,7 +67,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   },
 };
 
-const rows = Object.entries(PROGRAMS).map(
+const rows = Object.entries(SUBCOMMANDS).map(
   ([name, { summary }]) => `  ${name.padEnd(12)}${summary}\n`,
 );
 const usage = `npx croft COMMAND [ARGUMENT...]
@@ -82,7 +82,7 @@ async function main([name = "--help", ...args]: readonly string[]): Promise<void
     process.stdout.write(usage);
     return;
   }
-  const program = Object.hasOwn(PROGRAMS, name) ? PROGRAMS[name] : undefined;
+  const program = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (program === undefined) {
     process.stderr.write(`croft: unknown command ${name}\n\n${usage}`);
     process.exitCode = 2;

@@ -78,10 +78,10 @@ export class AddressBook {
       // Imported only when needed: it takes 0.1 s, which a run without a read can save.
       const { loadSite } = await import("../inventory/load.js");
       // With fewer rules than the program has, a read would dial an address that the program is about to refuse.
-      const { rules } = await import("../components/rules.js");
+      const { layers } = await import("../components/layers.js");
       const overlay = this.overlay === undefined ? {} : { overlay: this.overlay };
       const inventory = inventoryOf(this.folder, stack);
-      const site = loadSite(rules, { inventory, project: this.folder, ...overlay });
+      const site = loadSite(layers, { inventory, project: this.folder, ...overlay });
       const atHome = site.hosts.filter(({ facing }) => facing === "home").map(({ name }) => name);
       return { book: new Map(site.hosts.map((host) => [host.name, accessOf(host)])), atHome, site };
     } catch {

@@ -7,7 +7,7 @@ import { parseHostKey } from "./ssh/host-key";
 /** The declared inputs, with the `kept` ones taken from the state. A new resource starts with the program's values. */
 export function keepingNotes(kind: AnyKind, olds: Properties, news: Properties): Properties {
   const offline = (news["access"] as HostAccess | undefined)?.offline === true;
-  const notes = Object.entries(kind.facets)
+  const notes = Object.entries(kind.onChange)
     .filter(([name, facet]) => facet === "kept" || (offline && name === kind.entries))
     .filter(([name]) => olds[name] !== undefined)
     .map(([name]) => [name, olds[name]]);
@@ -16,7 +16,7 @@ export function keepingNotes(kind: AnyKind, olds: Properties, news: Properties):
 
 /** Everything wrong with the inputs that can be found without contacting a host. */
 export function checkInputs(kind: AnyKind, inputs: Properties): InputFault[] {
-  const known = Object.keys(kind.facets);
+  const known = Object.keys(kind.onChange);
   const foreign = Object.keys(inputs)
     .filter((property) => !known.includes(property))
     .map((property) => ({ property, reason: `${kind.type} has no such input` }));

@@ -1,14 +1,14 @@
 import { differences, loud } from "./difference";
 import { topLevel } from "./grpc/detailed-diff";
 import type { DiffKind } from "./grpc/handlers";
-import type { Facet, Properties } from "./kind";
+import type { OnChange, Properties } from "./kind";
 import { sha256 } from "./text";
 
-type Facets = Readonly<Record<string, Facet>>;
+type OnChangeByInput = Readonly<Record<string, OnChange>>;
 
 interface Applied {
   readonly inputs: Properties;
-  /** Facets that are not in the state yet. */
+  /** OnChangeByInput that are not in the state yet. */
   readonly novel: ReadonlySet<string>;
   readonly digest: string;
 }
@@ -38,18 +38,18 @@ export class DriftOrigins {
    */
   remember(
     urn: string,
-    facets: Facets,
+    onChange: OnChangeByInput,
     inputs: Properties,
     live: Properties = {},
-    digest = appliedDigest(facets, inputs),
+    digest = appliedDigest(onChange, inputs),
   ): string {
-    const finished = digest === appliedDigest(facets, inputs);
+    const finished = digest === appliedDigest(onChange, inputs);
     const whole = finished ? { ...live, ...inputs } : inputs;
     const novel = new Set(Object.keys(whole).filter((facet) => inputs[facet] === undefined));
     const applied = {
       inputs: whole,
       novel,
-      digest: finished ? appliedDigest(facets, whole) : digest,
+      digest: finished ? appliedDigest(onChange, whole) : digest,
     };
     this.read.set(urn, applied);
     this.told.delete(urn);
@@ -60,8 +60,8 @@ export class DriftOrigins {
    * Whether this declaration is the one that was last applied, so that every difference from it is drift.
    * @returns false for a resource that was not read in this run: it is new
    */
-  isApplied(urn: string, facets: Facets, declared: Properties): boolean {
-    return this.read.get(urn)?.digest === appliedDigest(facets, declared);
+  isApplied(urn: string, onChange: OnChangeByInput, declared: Properties): boolean {
+    return this.read.get(urn)?.digest === appliedDigest(onChange, declared);
   }
 
   /**
@@ -71,15 +71,15 @@ export class DriftOrigins {
    */
   mayHaveMissed(
     urn: string,
-    facets: Facets,
+    onChange: OnChangeByInput,
     declared: Properties,
     diffs: ReadonlyMap<string, DiffKind>,
   ): boolean {
     const applied = this.read.get(urn);
     return (
       applied !== undefined &&
-      !isFinished(applied, facets) &&
-      differences(facets, applied.inputs, declared).size > 0 &&
+      !isFinished(applied, onChange) &&
+      differences(onChange, applied.inputs, declared).size > 0 &&
       diffs.size > 0 &&
       // What has to go is known only from the state.
       [...diffs.values()].every((kind) => kind === "add" || kind === "update")
@@ -94,7 +94,7 @@ export class DriftOrigins {
    */
   explain(
     urn: string,
-    facets: Facets,
+    onChange: OnChangeByInput,
     live: Properties,
     declared: Properties,
     paths: readonly string[],
@@ -104,29 +104,29 @@ export class DriftOrigins {
     const told = this.told.get(urn);
     this.told.set(urn, told ?? new Set());
     // The engine first asks about the state's inputs. What an unfinished run has left there may be nobody's wish.
-    if (told === undefined && !isFinished(applied, facets)) return [];
-    // The Diff right after a read lacks facets that are new in this version, which is no difference.
+    if (told === undefined && !isFinished(applied, onChange)) return [];
+    // The Diff right after a read lacks onChange that are new in this version, which is no difference.
     const meant = paths.filter((path) => {
       const facet = topLevel(path);
       return declared[facet] !== undefined || !applied.novel.has(facet);
     });
     if (meant.length === 0) return [];
-    const words = this.words(applied, facets, live, declared, meant);
+    const words = this.words(applied, onChange, live, declared, meant);
     this.told.set(urn, new Set([...(told ?? []), ...words]));
     return words.filter((one) => !told?.has(one));
   }
 
   private words(
     applied: Applied,
-    facets: Facets,
+    onChange: OnChangeByInput,
     live: Properties,
     declared: Properties,
     paths: readonly string[],
   ): string[] {
-    if (!isFinished(applied, facets))
+    if (!isFinished(applied, onChange))
       return [`left over from an unfinished run: ${paths.join(", ")}`];
-    const drifted = [...differences(facets, applied.inputs, live).keys()];
-    const redeclared = [...differences(facets, applied.inputs, declared).keys()];
+    const drifted = [...differences(onChange, applied.inputs, live).keys()];
+    const redeclared = [...differences(onChange, applied.inputs, declared).keys()];
     const among = (those: readonly string[]) =>
       paths.filter((path) => those.some((other) => related(path, other)));
     return [
@@ -136,13 +136,13 @@ export class DriftOrigins {
   }
 }
 
-function isFinished({ digest, inputs }: Applied, facets: Facets): boolean {
-  return digest === appliedDigest(facets, inputs);
+function isFinished({ digest, inputs }: Applied, onChange: OnChangeByInput): boolean {
+  return digest === appliedDigest(onChange, inputs);
 }
 
-/** Tells whether inputs are those that were applied. Covers all facets whose differences are shown, in any order of keys. */
-export function appliedDigest(facets: Facets, inputs: Properties): string {
-  const text = JSON.stringify(sorted(loud(facets, inputs)));
+/** Tells whether inputs are those that were applied. Covers all onChange whose differences are shown, in any order of keys. */
+export function appliedDigest(onChange: OnChangeByInput, inputs: Properties): string {
+  const text = JSON.stringify(sorted(loud(onChange, inputs)));
   return sha256(text).slice(0, 16);
 }
 

@@ -15,7 +15,7 @@ export type Properties = Record<string, unknown>;
  * - `kept`: silent, and a note from one read to the next. The program only provides the initial value; after that, the
  *   state's value counts. Not for secrets, since the value loses its secret mark.
  */
-export type Facet = "update" | "replace" | "silent" | "kept";
+export type OnChange = "update" | "replace" | "silent" | "kept";
 
 /** One invalid input, named by its property path; all of them are reported at once. */
 export interface InputFault {
@@ -102,7 +102,7 @@ export interface Kind<I extends object> {
   /** Type token, `croft:<module>:<Class>`. */
   readonly type: string;
   /** Every input and what a difference in it means. Check refuses an input that is not listed. */
-  readonly facets: { readonly [K in keyof Required<I>]: Facet };
+  readonly onChange: { readonly [K in keyof Required<I>]: OnChange };
   /** The input that says whether its host is on: the only one that can change while that is declared stopped. */
   readonly standing?: keyof I;
   /**

@@ -33,7 +33,7 @@ async function foundAlready(reader: Reader, { kind, declared }: Step): Promise<s
   if (kind.onlyChecks || containsUnknown(declared)) return undefined;
   const live = await kind.read(reader, declared);
   if (live === undefined) return undefined;
-  const changed = changedInputs(kind.facets, live.inputs, declared);
+  const changed = changedInputs(kind.onChange, live.inputs, declared);
   const id = kind.id(declared);
   return changed.length === 0
     ? `${id} already exists as declared: will be adopted unchanged`

@@ -64,7 +64,7 @@ export function croftHandlers(
     const { refusals, warnings, found } = await operations
       .read(call, now.declared, (session) => checkStep(session, now))
       .catch(unlessSaid<PreviewCheck>({ refusals: [], warnings: [] }));
-    if (!origins.isApplied(call.urn, kind.facets, declared)) requireNone(refusals, step);
+    if (!origins.isApplied(call.urn, kind.onChange, declared)) requireNone(refusals, step);
     for (const refusal of refusals)
       call.log("warning", `\`pulumi up\` will refuse this: ${refusal}`);
     for (const words of warnings) warn(call, words);
@@ -90,12 +90,12 @@ export function croftHandlers(
     async diff(call): Promise<DiffAnswer> {
       const { type, urn, news } = call;
       const kind = kindOf(type);
-      const { facets } = kind;
+      const { onChange } = kind;
       const compare = (live: Properties) =>
-        offline.possible(news, differences(facets, live, news), kind.standing);
+        offline.possible(news, differences(onChange, live, news), kind.standing);
       let live = call.oldInputs;
       let diffs = compare(live);
-      if (origins.mayHaveMissed(urn, facets, news, diffs) && !containsUnknown(news)) {
+      if (origins.mayHaveMissed(urn, onChange, news, diffs) && !containsUnknown(news)) {
         const found = await operations
           .read(call, news, (session) => kind.read(session, news))
           .catch(() => undefined);
@@ -103,7 +103,7 @@ export function croftHandlers(
         reread.set(urn, live);
         diffs = compare(live);
       }
-      for (const words of origins.explain(urn, facets, live, news, [...diffs.keys()].sort())) {
+      for (const words of origins.explain(urn, onChange, live, news, [...diffs.keys()].sort())) {
         call.log("info", words);
       }
       // Two objects of the same name cannot exist on a host at once, so the old one is deleted first.
@@ -126,7 +126,7 @@ export function croftHandlers(
         const outputs = await keepingPart(kind, session, inputs, () =>
           kind.create(session, inputs),
         );
-        const applied = appliedDigest(kind.facets, inputs);
+        const applied = appliedDigest(kind.onChange, inputs);
         return { id: kind.id(inputs), outputs: { ...outputs, applied }, refreshBeforeUpdate: true };
       });
     },
@@ -173,8 +173,8 @@ export function croftHandlers(
         }
         for (const words of live?.warnings ?? []) warn(call, words);
         const former = call.outputs["applied"] as string | undefined;
-        const { facets } = kind;
-        const applied = origins.remember(call.urn, facets, declared, live?.inputs, former);
+        const { onChange } = kind;
+        const applied = origins.remember(call.urn, onChange, declared, live?.inputs, former);
         if (live === undefined) {
           call.log("info", "missing on the machine");
           return undefined;
@@ -198,11 +198,11 @@ export function croftHandlers(
       return operations.change(call, "update", news, async (session) => {
         await admit(call, session, step);
         session.progress(kind.sentence("update", news));
-        const changed = changedInputs(kind.facets, live, news);
+        const changed = changedInputs(kind.onChange, live, news);
         const outputs = await keepingPart(kind, session, withFormer(kind, live, news), () =>
           kind.update(session, live, news, changed),
         );
-        const applied = appliedDigest(kind.facets, news);
+        const applied = appliedDigest(kind.onChange, news);
         return { outputs: { ...outputs, applied }, refreshBeforeUpdate: true };
       });
     },

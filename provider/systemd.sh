@@ -59,9 +59,9 @@ wake_unit() {
   systemctl kill --signal=CONT -- "$1" 2>/dev/null || :
 }
 
-# `last_words UNIT`: the last line of its log that names an error; without one, its last line. What systemd says about
+# `last_log_lines UNIT`: the last line of its log that names an error; without one, its last line. What systemd says about
 # the unit counts only if the unit itself has said nothing, and the lines of a stack trace never do.
-last_words() (
+last_log_lines() (
   for whose in "_SYSTEMD_UNIT=$1" "UNIT=$1"; do
     said=$(journalctl -q -n 100 --no-pager -o cat "$whose" | grep -vE '^[[:space:]]|^goroutine |[[:alnum:]][(].*[)]$') ||
       continue

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { loadSite } from "../../inventory/load";
 import { projectRoot, stackPaths, type StackPaths } from "../../lab/paths";
 import { run } from "../../lab/twin/run";
@@ -10,7 +10,7 @@ import { accessOf, type HostAccess } from "../../provider/access";
 import { machine, say, writePart } from "../page";
 import type { Cost } from "../timed";
 import { renderComparison } from "./report";
-import { facets, FOLDER, managedHost } from "./state";
+import { onChange, FOLDER, managedHost } from "./state";
 import { ansible, croft, ensurePythonTools, pyinfra, type Tool } from "./tools";
 
 const HOSTS = 3;
@@ -19,7 +19,7 @@ const ROUNDS = 3;
 /** `npm run bench -- compare [--stack STACK]`: Croft, Ansible and pyinfra side by side on a stack's lab hosts. */
 export async function compare(stack: string): Promise<void> {
   const paths = stackPaths(projectRoot(), stack);
-  const site = loadSite(rules, { inventory: `stacks/${stack}.yaml`, overlay: paths.overlay });
+  const site = loadSite(layers, { inventory: `stacks/${stack}.yaml`, overlay: paths.overlay });
   const accesses = site.hosts.slice(0, HOSTS).map(accessOf);
   const on = (access: HostAccess, text: string) => onHost(paths, access, text);
   say(`preparing ${accesses.map(({ host }) => host).join(", ")} and the tools`);
@@ -63,7 +63,7 @@ export async function compare(stack: string): Promise<void> {
         say(`round ${round}: ${tool.name} ${look.cost.wall.toFixed(1)} s`);
       }
     const rows = [...costs].map(([{ name, command }, list]) => ({ name, command, costs: list }));
-    const shape = { hosts: hosts.length, facets: facets(hosts[0]!), rows };
+    const shape = { hosts: hosts.length, onChange: onChange(hosts[0]!), rows };
     await writePart(
       "Croft, Ansible and pyinfra",
       renderComparison({ machine: machine(), ...shape }),

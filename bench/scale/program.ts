@@ -1,7 +1,7 @@
 // Must be first: it decides what the imports below load.
 import "../../program/start";
 import * as pulumi from "@pulumi/pulumi";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { loadSite } from "../../inventory/load";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
@@ -24,5 +24,5 @@ class SimulatedHost extends pulumi.ComponentResource {
   }
 }
 
-const site = loadSite(rules, { inventory: `stacks/${pulumi.getStack()}.yaml` });
+const site = loadSite(layers, { inventory: `stacks/${pulumi.getStack()}.yaml` });
 for (const host of site.hosts) new SimulatedHost(host, process.env["CROFT_BENCH_FILES"] ?? "");

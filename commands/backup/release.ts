@@ -1,7 +1,7 @@
 import { releasesProgram } from "../../components/backups/live/places";
 import { planReleaseBackups } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
-import { PATIENCE_SECONDS } from "../archives";
+import { TIMEOUT_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import { releaseNamed } from "../release-volumes";
 import type { SiteContext } from "../site";
@@ -22,7 +22,7 @@ export async function backUpRelease(
   const { stdout, facts } = await session.run(
     accessOf(plan.by.host),
     { text: BACK_UP, vars: { release } },
-    { timeoutSeconds: PATIENCE_SECONDS },
+    { timeoutSeconds: TIMEOUT_SECONDS },
   );
   if ("missing" in facts)
     throw new UsageError(`the backups of ${release} are not set up yet; run \`pulumi up\` first`);

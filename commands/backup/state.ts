@@ -1,6 +1,6 @@
 import { planBackups, stateKeeper } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
-import { archiveScript, PATIENCE_SECONDS } from "../archives";
+import { archiveScript, TIMEOUT_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import type { Stack } from "./stack";
@@ -25,7 +25,7 @@ export async function backUpState(
     ...{ daily: String(daily), weekly: String(weekly), monthly: String(monthly) },
   };
   // The secrets in it are encrypted.
-  const options = { stdin: state, plainStdin: true, timeoutSeconds: PATIENCE_SECONDS };
+  const options = { stdin: state, plainStdin: true, timeoutSeconds: TIMEOUT_SECONDS };
   await session.run(accessOf(host), { text: KEEP, vars }, options);
   say(`The state of ${name} is in the backups of ${host.name}.`);
   return true;

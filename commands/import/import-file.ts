@@ -3,7 +3,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, resolve } from "node:path";
 import { fullName } from "../../components/releases/secrets";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { rewrite } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";
 import { printable } from "../../inventory/one-line";
@@ -54,7 +54,7 @@ export function convert(
 ): { plan: ImportPlan; report: string[] } {
   const { stack, file, old } = args;
   const { inventory } = texts;
-  const site = readSite(rules, texts);
+  const site = readSite(layers, texts);
   const project = loadProject(file, look, args.envFile);
   const folder = basename(old?.folder ?? dirname(resolve(file)));
   const stem = slug(basename(file).replace(/(docker-|podman-)?\bcompose\b|\.ya?ml$/g, ""));
@@ -65,7 +65,7 @@ export function convert(
     );
   const faultsWith = (words: object) => {
     const text = withRelease(inventory.text, release, words);
-    return examine(rules, { ...texts, inventory: { ...inventory, text } }).faults;
+    return examine(layers, { ...texts, inventory: { ...inventory, text } }).faults;
   };
   const plan = planImport({
     release,

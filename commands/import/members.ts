@@ -1,4 +1,4 @@
-import { hostNetwork } from "../../components/releases/programs";
+import { hostNetwork } from "../../components/releases/containers";
 import { labelReason } from "../../inventory/schema/texts";
 import { type Project, refusal } from "./compose/load";
 import type { Service } from "./compose/service";

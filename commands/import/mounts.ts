@@ -1,12 +1,15 @@
 import { posix } from "node:path";
-import { programDefaults, type ProgramWords } from "../../components/releases/program-words";
-import { claimName, isWithin } from "../../components/releases/programs";
+import {
+  containerDefaults,
+  type ContainerConfig,
+} from "../../components/releases/container-schema";
+import { claimName, isWithin } from "../../components/releases/containers";
 import { sharedFilesOf } from "../../components/shared-files";
 import { type Site, withRole } from "../../inventory/site";
 import type { Project } from "./compose/load";
 import { isPath, isRelative, type Mount, sizeOf } from "./compose/service";
 import { isDockerSocket, type Member } from "./members";
-import type { Passwords } from "./passwords";
+import type { Passwords } from "./secrets";
 
 /** A volume whose data are on the old machine. */
 export interface Copy {
@@ -26,7 +29,9 @@ export interface MountsArgs {
 }
 
 type Words = {
-  readonly [Field in "volumes" | "files" | "tmpfs" | "devices"]: NonNullable<ProgramWords[Field]>;
+  readonly [Field in "volumes" | "files" | "tmpfs" | "devices"]: NonNullable<
+    ContainerConfig[Field]
+  >;
 };
 
 /** Compose knows no sizes, and Croft enforces none. */
@@ -61,7 +66,7 @@ export class Mounts {
     if (service.shm_size) words.tmpfs["/dev/shm"] = service.shm_size;
     for (const entry of service.tmpfs ?? [])
       words.tmpfs[tidy(entry.split(":")[0]!)] =
-        sizeOf(/size=([^,]+)/.exec(entry)?.[1]) ?? programDefaults.memory;
+        sizeOf(/size=([^,]+)/.exec(entry)?.[1]) ?? containerDefaults.memory;
     for (const { target, source = target } of service.devices ?? [])
       addDevice(source, target, words, member);
     for (const mount of service.volumes ?? []) this.add(mount, words, member);
@@ -80,7 +85,7 @@ export class Mounts {
     const here = source && isRelative(source) ? project.look(source) : undefined;
     if (!/^\/./.test(target)) without("its place in the container is no absolute path");
     else if (mount.type === "tmpfs" || remote === "tmpfs" || source === "/dev/shm")
-      words.tmpfs[target] = mount.tmpfs?.size ?? programDefaults.memory;
+      words.tmpfs[target] = mount.tmpfs?.size ?? containerDefaults.memory;
     else if (isDockerSocket(source)) without("the site has no Docker");
     else if (source === "/") without("name the folders that it needs, each as a `path`");
     else if (/^(nfs|cifs)/.test(remote))

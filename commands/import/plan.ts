@@ -1,14 +1,17 @@
-import type { Reach } from "../../components/ports/words";
-import { programDefaults, type ProgramWords } from "../../components/releases/program-words";
-import { hostNetwork } from "../../components/releases/programs";
-import type { Page } from "../../components/web/page";
+import type { Reach } from "../../components/releases/expose-schema";
+import {
+  containerDefaults,
+  type ContainerConfig,
+} from "../../components/releases/container-schema";
+import { hostNetwork } from "../../components/releases/containers";
+import type { Page } from "../../components/releases/page-schema";
 import { withRole } from "../../inventory/site";
 import { aliasesOf, environmentOf, withHosts } from "./environment";
 import { leftOutOf } from "./left-out";
 import { imageName, type Member, membersOf } from "./members";
 import { type Copy, isShared, Mounts, type MountsArgs } from "./mounts";
-import { planPage } from "./page";
-import { Passwords } from "./passwords";
+import { planPage } from "./web-app";
+import { Passwords } from "./secrets";
 import { keepsHostNetwork, refuseDoublePorts } from "./ports";
 import { imageOf, processOf, startsWithPassword } from "./process";
 import { namedPorts, planReach, type ReachArgs } from "./reach";
@@ -20,7 +23,7 @@ export interface ImportPlan {
   readonly release: string;
   readonly page: Page | undefined;
   readonly reach: Reach;
-  readonly programs: Readonly<Record<string, ProgramWords>>;
+  readonly programs: Readonly<Record<string, ContainerConfig>>;
   /** By name. Undefined is a value that the files do not have. */
   readonly passwords: ReadonlyMap<string, string | undefined>;
   readonly copies: readonly Copy[];
@@ -43,7 +46,7 @@ export function planImport(args: ImportArgs): ImportPlan {
   const reach = planReach(members, { ...args, page });
   const { passwords, environments } = variablesOf(members, args);
   const mounts = new Mounts(members, { ...args, passwords });
-  const programs: Record<string, ProgramWords> = {};
+  const programs: Record<string, ContainerConfig> = {};
   for (const member of members)
     programs[member.name] = {
       image: imageOf(member),
@@ -58,7 +61,7 @@ export function planImport(args: ImportArgs): ImportPlan {
     const replicas = pod.some((it) => startsWithPassword(it, passwords))
       ? 0
       : Number(member.service.deploy?.replicas || 1);
-    if (pod.length > 0 && replicas !== programDefaults.replicas) words.replicas = replicas;
+    if (pod.length > 0 && replicas !== containerDefaults.replicas) words.replicas = replicas;
     words.host = hostOf(
       member,
       pod.map(({ name }) => programs[name]!),
@@ -74,7 +77,7 @@ export function planImport(args: ImportArgs): ImportPlan {
   const general = [...project.notes];
   if (Object.values(programs).some(({ memory }) => memory === undefined))
     general.push(
-      `a program without \`memory\` is ended if it takes more than ${programDefaults.memory}`,
+      `a program without \`memory\` is ended if it takes more than ${containerDefaults.memory}`,
     );
   if (members.every((it) => namedPorts(it).length === 0 && !keepsHostNetwork(it.service)))
     general.push("no program has a port, so there is nothing to open in a browser");
@@ -138,7 +141,7 @@ function networkOf({ leader, service, note }: Member): string | undefined {
 /** The worker for a pod that needs what only one machine has. */
 function hostOf(
   { note }: Member,
-  pod: readonly ProgramWords[],
+  pod: readonly ContainerConfig[],
   { site }: ImportArgs,
 ): string | undefined {
   const workers = withRole(site, "worker");

@@ -23,7 +23,7 @@ const usualPorts = new Map(
 );
 
 /** "53/udp" or 80, as the inventory has it. */
-export const portWord = ({ target, udp }: Pick<Port, "target" | "udp">) =>
+export const describePort = ({ target, udp }: Pick<Port, "target" | "udp">) =>
   udp ? `${target}/udp` : target;
 
 /** The ports at which clients found a service. None if it keeps its host's network. */
@@ -48,10 +48,10 @@ export const releaseAt = (port: number, { releases }: Site) =>
 /** The line for a published port that somebody else has. */
 export function portFault({ key }: Member, port: Port, other: string, { fault }: Project): string {
   const number = port.published ?? port.target;
-  const instead = `${number + (number > 55535 ? -10000 : 10000)}:${portWord(port)}`;
+  const instead = `${number + (number > 55535 ? -10000 : 10000)}:${describePort(port)}`;
   return fault(
     ["services", key, "ports"],
-    `${portWord({ ...port, target: number })} is already published by ${other}; write another, like "${instead}"`,
+    `${describePort({ ...port, target: number })} is already published by ${other}; write another, like "${instead}"`,
   );
 }
 

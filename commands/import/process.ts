@@ -1,8 +1,8 @@
-import { longestStopSeconds } from "../../components/kubernetes/live/stopping";
+import { longestStopSeconds } from "../../components/kubernetes/live/pods/stopping";
 import { capabilityName } from "../../components/releases/capabilities";
-import type { ProgramWords } from "../../components/releases/program-words";
+import type { ContainerConfig } from "../../components/releases/container-schema";
 import type { Member } from "./members";
-import type { Passwords } from "./passwords";
+import type { Passwords } from "./secrets";
 
 /** A service's image, with a tag. */
 export function imageOf({ service, note }: Member): string {
@@ -23,7 +23,7 @@ export function startsWithPassword(
 }
 
 /** What runs in a service's container, as whom, and within which limits. */
-export function processOf(member: Member, passwords: Passwords): Omit<ProgramWords, "image"> {
+export function processOf(member: Member, passwords: Passwords): Omit<ContainerConfig, "image"> {
   const { service } = member;
   return {
     ...startOf(member, passwords),
@@ -42,7 +42,7 @@ export function processOf(member: Member, passwords: Passwords): Omit<ProgramWor
 function startOf(
   member: Member,
   passwords: Passwords,
-): Pick<ProgramWords, "entrypoint" | "command"> {
+): Pick<ContainerConfig, "entrypoint" | "command"> {
   const { entrypoint, command } = member.service;
   // Kubernetes takes an empty entrypoint for the image's.
   if (!startsWithPassword(member, passwords))
@@ -71,7 +71,7 @@ function stopTimeoutOf({ service, note }: Member): string | undefined {
   return timeout;
 }
 
-function userOf({ service: { user = "" }, note }: Member): ProgramWords["user"] {
+function userOf({ service: { user = "" }, note }: Member): ContainerConfig["user"] {
   const numbers = user.replace(/\broot\b/g, "0");
   if (/^\d+$/.test(numbers)) return Number(numbers);
   if (/^\d+:\d+$/.test(numbers)) return numbers;

@@ -1,13 +1,13 @@
 import { isWebPort } from "../../components/ports/exposed-ports";
-import type { Exposure, Reach } from "../../components/ports/words";
-import type { Page } from "../../components/web/page";
+import type { Exposure, Reach } from "../../components/releases/expose-schema";
+import type { Page } from "../../components/releases/page-schema";
 import { addressesIn } from "../../inventory/address-range";
 import type { Site } from "../../inventory/site";
 import { type Project, refusal } from "./compose/load";
 import type { Port } from "./compose/service";
 import type { Member } from "./members";
-import { routedPort } from "./page";
-import { keepsHostNetwork, portFault, portWord, publishedBy, releaseAt } from "./ports";
+import { routedPort } from "./web-app";
+import { keepsHostNetwork, portFault, describePort, publishedBy, releaseAt } from "./ports";
 import { routeOf } from "./routes";
 
 export interface ReachArgs {
@@ -63,7 +63,7 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
       : "`kubernetes.serviceAddresses` has none free";
     if (unfit.length > 0)
       note(
-        `without publishing ${unfit.map(portWord).join(", ")}: UDP and the site's own ports need an \`address\`, and ${why}`,
+        `without publishing ${unfit.map(describePort).join(", ")}: UDP and the site's own ports need an \`address\`, and ${why}`,
       );
     for (const one of ports.filter((it) => !unfit.includes(it))) {
       const port = one.published ?? unused(one.target);
@@ -89,7 +89,7 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
 export function namedPorts({ service }: Member): (string | number)[] {
   const named = [...publishedBy(service), ...(service.expose ?? [])].filter((it) => !isDhcp(it));
   const routed = routedPort(service);
-  return [...new Set([...(routed ? [routed] : []), ...named.map(portWord)])];
+  return [...new Set([...(routed ? [routed] : []), ...named.map(describePort)])];
 }
 
 /** What clients at home reached, and the page does not replace. */
@@ -101,7 +101,7 @@ function openPorts({ name, service, note }: Member, { page }: ReachArgs): Port[]
   const routed =
     target && !isOpen ? [{ target, published: undefined, udp: false, local: false }] : [];
   return [...own, ...routed].filter((port) => {
-    if (page?.service === name && portWord(port) === page.port) {
+    if (page?.service === name && describePort(port) === page.port) {
       if (port.published)
         note(`without publishing ${port.published} on the hosts: its page takes that place`);
       return false;
@@ -110,7 +110,7 @@ function openPorts({ name, service, note }: Member, { page }: ReachArgs): Port[]
       note("without 67/udp: DHCP needs the home's broadcasts, and so `network: host`");
     else if (port.local)
       note(
-        `without publishing ${portWord(port)} on the hosts: it was open only on the machine itself`,
+        `without publishing ${describePort(port)} on the hosts: it was open only on the machine itself`,
       );
     return !port.local && !isDhcp(port);
   });

@@ -36,9 +36,9 @@ export interface MaasContext extends Dialogue {
   readonly pause: (seconds: number) => Promise<void>;
 }
 
-const LOOK_SECONDS = 10;
+const POLL_SECONDS = 10;
 /** An installation takes six minutes on small machines, and erasing a large disk much longer. */
-const LOOKS = 360;
+const MAX_POLLS = 360;
 
 /** @returns whether everything asked for was done @throws UsageError */
 export async function maas(args: MaasArgs, context: MaasContext): Promise<boolean> {
@@ -179,12 +179,12 @@ async function becomes(
   { client, pause }: MaasContext,
 ): Promise<MaasMachine> {
   let status = "";
-  for (let look = 0; look < LOOKS; look += 1) {
+  for (let look = 0; look < MAX_POLLS; look += 1) {
     const found = (await client.machines()).find(({ system_id }) => system_id === id);
     status = found?.status_name ?? "gone";
     if (found?.status_name === wanted) return found;
     if (/fail|broken|gone/i.test(status)) break;
-    await pause(LOOK_SECONDS);
+    await pause(POLL_SECONDS);
   }
   throw new Error(`is ${status} in MaaS; look at its events there`);
 }

@@ -1,5 +1,5 @@
-import { maasSection } from "../../components/maas/words";
-import { rules } from "../../components/rules";
+import { maasSection } from "../../components/maas/schema";
+import { layers } from "../../components/layers";
 import type { MaasSite } from "../../devices/maas/remarks";
 import { InventoryError } from "../../inventory/inventory-error";
 import { examine, type Texts } from "../../inventory/read";
@@ -10,7 +10,7 @@ import type { Source } from "../../inventory/source";
  * @throws InventoryError with what is wrong in its section `maas`; Error if it has none
  */
 export function maasSiteOf(texts: Texts): MaasSite {
-  const { source, draft, faults } = examine(rules, texts);
+  const { source, draft, faults } = examine(layers, texts);
   const own = faults.filter(({ path }) => /^(site|maas)\b/.test(path));
   if (own.length > 0) throw new InventoryError(own);
   const facts = maasSection.facts(sectionOf(source));
@@ -24,7 +24,7 @@ function sectionOf({ value }: Source): Parameters<typeof maasSection.facts>[0] {
 
 /** An overlay that moves hosts takes them away from MaaS: those of a twin must not release the machines that it copies. */
 function lack({ inventory }: Texts): string {
-  return sectionOf(examine(rules, { inventory }).source) === undefined
+  return sectionOf(examine(layers, { inventory }).source) === undefined
     ? `${inventory.file} has no section \`maas\`; add it with the \`url\` of MaaS`
     : "CROFT_OVERLAY names other hosts than those that MaaS installs; unset it, or use another shell than the lab's";
 }

@@ -1,7 +1,7 @@
 # Taking a host out, and seeing that it is back.
 
-. ../../components/host/live/power.sh
-. ../../components/kubernetes/live/etcd.sh
+. ../../components/power/power.sh
+. ../../components/kubernetes/live/etcd/etcd.sh
 . ../../provider/waiting.sh
 
 # Its existence also says that the host has yet to go down, since a start empties /run.

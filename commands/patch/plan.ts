@@ -1,5 +1,5 @@
 import { serversAmong } from "../../components/dns/servers";
-import { addressHolders } from "../../components/loadbalancer/holders";
+import { virtualIpHosts } from "../../components/loadbalancer/virtual-ip-hosts";
 import { proxyHosts } from "../../components/loadbalancer/plan";
 import { sharedFilesOf } from "../../components/shared-files";
 import { planStorage } from "../../components/storage/plan";
@@ -73,7 +73,7 @@ export function vitalUnitsOf(site: Site, host: Host): string[] {
 }
 
 const holdersOf = ({ kubernetes, hosts }: Site) =>
-  kubernetes?.address ? addressHolders(hosts) : [];
+  kubernetes?.address ? virtualIpHosts(hosts) : [];
 
 const nameServersOf = ({ dns, hosts }: Site) => (dns ? serversAmong(hosts, dns.hosts) : []);
 

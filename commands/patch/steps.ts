@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { tellCluster } from "../../components/host/live/power";
+import { changeNode } from "../../components/power/switch";
 import { siteStopSeconds } from "../../components/kubernetes/plan";
 import { ceph } from "../../components/storage/live/commands";
 import { type Host, withRole } from "../../inventory/site";
@@ -22,7 +22,7 @@ export interface Steps {
   /** Notes on the host that its turn has begun, and what was ailing then. */
   begin(host: Host, ailing: readonly string[]): Promise<unknown>;
   end(host: Host): Promise<unknown>;
-  tellCluster(host: Host, what: "drain" | "admit"): Promise<unknown>;
+  changeNode(host: Host, what: "drain" | "admit"): Promise<unknown>;
   /** Whether Ceph is to leave the host's data where they are while it is away. */
   holdData(host: Host, hold: boolean): Promise<unknown>;
   /** @returns packaged configuration files that were not put in place, and reasons for a restart */
@@ -57,8 +57,8 @@ export function stepsOn(context: SiteContext, lock: Pick<Lock, "take" | "release
     download: (survey) => withApt(survey.host, "download_updates", { wanted: wantedOf(survey) }),
     begin: (host, ailing) => onHost(host, "write_note", { ailing: ailing.join("\n") }),
     end: (host) => onHost(host, "remove_note"),
-    tellCluster: ({ name }, what) =>
-      tellCluster(session, withRole(site, "control-plane").map(accessOf), what, name),
+    changeNode: ({ name }, what) =>
+      changeNode(session, withRole(site, "control-plane").map(accessOf), what, name),
     holdData({ name }, hold) {
       const prefix = hold ? "osd set-group" : "osd unset-group";
       const command = { prefix, flags: "noout", who: [name] };

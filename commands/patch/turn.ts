@@ -11,7 +11,7 @@ export interface TurnContext extends Pick<Dialogue, "say"> {
 }
 
 /** Also what a balancer needs to notice that a server is back. */
-const LOOK_SECONDS = 4;
+const POLL_SECONDS = 4;
 /** A wait says what it is for at most this often. */
 const TELL_SECONDS = 30;
 /** For pods that have moved. One may need another that can run only on the drained node, so the turn goes on after this. */
@@ -60,9 +60,9 @@ export async function finishTurn(
   const { steps, say } = context;
   await untilWhole(isLacking, context);
   await steps.lock();
-  if (isNode(host)) await steps.tellCluster(host, "admit");
+  if (isNode(host)) await steps.changeNode(host, "admit");
   if (host.disks.length > 0) await steps.holdData(host, false);
-  await steps.pause(LOOK_SECONDS);
+  await steps.pause(POLL_SECONDS);
   await untilWhole((flaw) => isLacking(flaw) || !ailing.includes(flaw.text), context);
   await steps.end(host);
   say(`${host.name}: back at work`);
@@ -71,9 +71,9 @@ export async function finishTurn(
 async function drain(host: Host, ailing: readonly string[], context: TurnContext): Promise<void> {
   const { steps } = context;
   try {
-    await steps.tellCluster(host, "drain");
+    await steps.changeNode(host, "drain");
   } catch (error) {
-    await steps.tellCluster(host, "admit");
+    await steps.changeNode(host, "admit");
     await steps.end(host);
     const why = (error as Error).message;
     throw new Error(`${host.name} cannot be drained, and takes pods again: ${why}`, {
@@ -88,7 +88,7 @@ async function restart(host: Host, { steps, waitMinutes }: TurnContext): Promise
   await steps.restart(host);
   const end = steps.seconds() + waitMinutes * 60;
   while (steps.seconds() < end) {
-    await steps.pause(LOOK_SECONDS);
+    await steps.pause(POLL_SECONDS);
     if (await steps.hasRestarted(host)) return;
   }
   throw new Error(`${host.name} has not come back within ${waitMinutes} min; look at its screen`);
@@ -125,6 +125,6 @@ async function outwait(
       told = steps.seconds();
       say(`  waiting: ${left.join("; ")}`);
     }
-    await steps.pause(LOOK_SECONDS);
+    await steps.pause(POLL_SECONDS);
   }
 }

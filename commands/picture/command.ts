@@ -1,5 +1,5 @@
 import { writeFileSync } from "node:fs";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { siteOf } from "../../inventory/build";
 import { InventoryError } from "../../inventory/inventory-error";
 import { inventoryOf, readInventory } from "../../inventory/project";
@@ -19,7 +19,7 @@ Draws the stack's site as SVG, from its inventory alone. The file is STACK.svg u
 
 /** The site, which may lack host keys: nobody is contacted. @throws InventoryError with all other faults */
 function drawable(inventory: SourceText): Site {
-  const { source, draft, faults } = examine(rules, { inventory });
+  const { source, draft, faults } = examine(layers, { inventory });
   const others = faults.filter(({ path }) => !/^hosts\..*\.hostKey$/.test(path));
   if (others.length > 0) throw new InventoryError(others);
   const hosts = draft.hosts.map((host) => ({ hostKey: "", ...host }));

@@ -1,4 +1,5 @@
-import { planFirewall } from "../../components/host/firewall";
+import { planHost } from "../../components/host/plan";
+import { layers } from "../../components/layers";
 import type { Host, Role, Site } from "../../inventory/site";
 
 /** Hosts that share a network. */
@@ -55,7 +56,7 @@ export function planPicture(site: Site): Picture {
 }
 
 function cardOf(site: Site, host: Host): Card {
-  const open = planFirewall(site, host)?.tcp;
+  const open = planHost(layers, site, host).firewall?.tcp;
   return {
     name: host.name,
     offline: host.state !== "present",

@@ -11,12 +11,12 @@ import type { SiteContext } from "../site";
 const flags = ["noout", "norebalance", "nobackfill", "norecover"];
 
 /** Monitors need a while after their hosts have started. */
-const PATIENCE_SECONDS = 600;
+const TIMEOUT_SECONDS = 600;
 
 /** Makes Ceph leave all data where they are, or no longer. `pulumi up` takes the flags away as well. */
 export async function holdData(hold: boolean, { site, session }: SiteContext): Promise<void> {
   const members = withRole(site, "storage").map(accessOf);
-  if (!hold) await until(session, members, PATIENCE_SECONDS, () => undefined);
+  if (!hold) await until(session, members, TIMEOUT_SECONDS, () => undefined);
   const prefix = hold ? "osd set" : "osd unset";
   const commands = flags.map((key) => ({ to: "mon", command: { prefix, key } }) as const);
   await ceph(session, members, commands);

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { tellCluster } from "../../components/host/live/power";
+import { changeNode } from "../../components/power/switch";
 import { passwordsOf } from "../../devices/passwords";
 import { switchOf } from "../../devices/switches";
 import { withRole } from "../../inventory/site";
@@ -57,7 +57,7 @@ export const powerCommand: Command<PowerArgs> = {
           ({ name }) => !away || name !== host.name,
         );
         const what = away ? "drain" : "admit";
-        return tellCluster(session, through.map(accessOf), what, host.name);
+        return changeNode(session, through.map(accessOf), what, host.name);
       },
       holdData: (hold) => holdData(hold, context),
       front: frontOf(context.site),

@@ -1,4 +1,4 @@
-import { cycle, DARK_SECONDS } from "../../components/host/live/power";
+import { cycle, DARK_SECONDS } from "../../components/power/switch";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import type { Standing } from "../../provider/ssh/standing";

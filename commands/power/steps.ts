@@ -1,11 +1,11 @@
 import {
-  LOOK_SECONDS,
-  LOOKS,
+  POLL_SECONDS,
+  MAX_POLLS,
   type SwitchedHost,
   settle,
   shutDown,
   switchOn,
-} from "../../components/host/live/power";
+} from "../../components/power/switch";
 import type { Switch } from "../../devices/switches";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
@@ -53,9 +53,9 @@ export async function perform(step: Step, context: PowerContext): Promise<boolea
       });
     case "await page":
       return attempt(context.front, context, async () => {
-        for (let look = 0; look < LOOKS; look += 1) {
+        for (let look = 0; look < MAX_POLLS; look += 1) {
           if (await context.isServed()) return "answers";
-          await context.pause(LOOK_SECONDS);
+          await context.pause(POLL_SECONDS);
         }
         throw new Error("does not answer yet; `pulumi preview` says why");
       });

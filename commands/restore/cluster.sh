@@ -1,5 +1,5 @@
 . ../../components/backups/live/borg.sh
-. ../../components/kubernetes/live/static-pods.sh
+. ../../components/kubernetes/live/node/static-pods.sh
 
 stop_control_plane() {
   on_node

@@ -4,7 +4,7 @@ import { nodeConstants } from "../../components/kubernetes/live/shell";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
-import { archivesOf, chosen, PATIENCE_SECONDS } from "../archives";
+import { archivesOf, chosen, TIMEOUT_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
@@ -36,7 +36,7 @@ export async function restoreCluster(
   await session.run(
     accessOf(host),
     { text: START, vars: { repository, archive: archive.name } },
-    { timeoutSeconds: PATIENCE_SECONDS },
+    { timeoutSeconds: TIMEOUT_SECONDS },
   );
   const restarted = await restartWatchers(context);
   say(`The cluster is back on ${host.name}. Run \`pulumi up\` now: the others join it again.`);

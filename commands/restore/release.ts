@@ -1,19 +1,13 @@
 import { backupConstants, releaseSeries } from "../../components/backups/live/places";
 import { type HostBackupPlan, releaseKeepers } from "../../components/backups/plan";
 import { nodeConstants } from "../../components/kubernetes/live/shell";
-import type { Release } from "../../components/releases/words";
+import type { Release } from "../../components/releases/schema";
 import { planVolumes } from "../../components/volumes/plan";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { rows } from "../../provider/text";
-import {
-  allArchivesOf,
-  type Archive,
-  chosen,
-  describeArchive,
-  PATIENCE_SECONDS,
-} from "../archives";
+import { allArchivesOf, type Archive, chosen, describeArchive, TIMEOUT_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import {
   awaitReady,
@@ -74,7 +68,7 @@ export async function restoreRelease(
   const { by, time, name: archive } = backup;
   const run = async (text: string, more = {}) => {
     const vars = { repository: by.repository, archive, ...more };
-    const options = { timeoutSeconds: PATIENCE_SECONDS };
+    const options = { timeoutSeconds: TIMEOUT_SECONDS };
     return rows((await session.run(accessOf(by.host), { text, vars }, options)).stdout);
   };
 

@@ -9,7 +9,7 @@ import {
   archivesOf,
   chosen,
   describeArchive,
-  PATIENCE_SECONDS,
+  TIMEOUT_SECONDS,
 } from "../archives";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
@@ -113,7 +113,7 @@ async function bringBack(
   // What stands above the last part of the path is not put into another folder.
   const above = path.split("/").length - 2;
   const vars = { repository, archive: archive.name, path };
-  const options = { timeoutSeconds: PATIENCE_SECONDS };
+  const options = { timeoutSeconds: TIMEOUT_SECONDS };
   const surveyed = await session.run(
     accessOf(host),
     {

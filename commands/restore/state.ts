@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { passphrase as passphraseFile } from "../../components/backups/live/places";
 import { planBackups, stateKeeper } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
-import { archiveScript, chosen, parseArchives, PATIENCE_SECONDS } from "../archives";
+import { archiveScript, chosen, parseArchives, TIMEOUT_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import type { RestoreArgs } from "./restore";
@@ -26,7 +26,7 @@ export async function restoreState(
     throw new UsageError(`${stack} has no backups: its inventory has no \`backups\` section`);
   const { host, repository } = plan;
   const run = (text: string, vars = {}) =>
-    session.run(accessOf(host), { text, vars }, { timeoutSeconds: PATIENCE_SECONDS });
+    session.run(accessOf(host), { text, vars }, { timeoutSeconds: TIMEOUT_SECONDS });
 
   const { facts } = await run(`[ -f ${passphraseFile} ] || fact anew yes`);
   if (facts["anew"] !== undefined && askSecretly === undefined)

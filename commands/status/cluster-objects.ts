@@ -1,12 +1,12 @@
-import type { Pod } from "../../components/kubernetes/live/pod";
-import type { Release } from "../../components/releases/words";
+import type { Pod } from "../../components/kubernetes/live/pods/pod";
+import type { Release } from "../../components/releases/schema";
 import type { Site } from "../../inventory/site";
 import { rows } from "../../provider/text";
 import { askedFor, type Survey } from "./topic";
 
 export type Item = ReturnType<typeof parseItem>;
 
-/** A node, pod or claim, from its line of `tell_cluster`. */
+/** A node, pod or claim, from its line of `report_cluster`. */
 function parseItem(row: string) {
   const [kind, namespace = "", name = "", created = "", deleted, node, cordoned, ...rest] =
     row.split("|");

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { loadSite } from "../../inventory/load";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
@@ -60,7 +60,7 @@ export async function showStatus({ json, watch }: StatusArgs, screen: Screen): P
 }
 
 async function look(stack: string, context: CommandContext): Promise<Report> {
-  const site = loadSite(rules, filesOf(stack, context));
+  const site = loadSite(layers, filesOf(stack, context));
   const told = await askHosts(site.hosts, (host) => planQuestions(site, host), context.env);
   return reportOf({ stack, site, now: new Date(), ...told });
 }

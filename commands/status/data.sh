@@ -21,7 +21,7 @@ folder_sizes() {
 # Fact `claims`: "NAMESPACE/NAME used" or "NAMESPACE/NAME released" for each folder in $directory. Fact `sizes`: of their data,
 # except of those whose backups of $releases say it already.
 report_claims() {
-  within "$PATIENCE" test -d "$directory" || return 0
+  within "$TIMEOUT" test -d "$directory" || return 0
   claims=$(for data in "$directory"/*/*/data; do
     claim=${data%/data}
     [ -d "$data" ] || continue
@@ -44,7 +44,7 @@ report_dead_mounts() { lost_pods | factf lost; }
 report_backups() {
   [ ! -f "$BACKUP_HOME/repository" ] || fact since "$(stat -c %Y "$BACKUP_HOME/repository")"
   if [ -f "$BACKUP_HOME/done" ]; then fact newest "$(stat -c %Y "$BACKUP_HOME/done")"; else report_paths; fi
-  if systemctl -q is-failed "$BACKUP_UNIT"; then fact failed "$(last_words "$BACKUP_UNIT")"; fi
+  if systemctl -q is-failed "$BACKUP_UNIT"; then fact failed "$(last_log_lines "$BACKUP_UNIT")"; fi
   for note in "$SIZES_FOLDER"/*; do [ ! -f "$note" ] || factf "sizes:${note##*/}" <"$note"; done
   for release in $releases; do
     [ ! -f "$PROBLEMS_FOLDER/$release" ] || factf "problem:$release" <"$PROBLEMS_FOLDER/$release"

@@ -33,11 +33,11 @@ const LISTS_DAYS = 35;
 
 /** For every host. */
 export const hostQuestions: Questions = {
-  machine: { text: statusScript("tell_machine") },
-  disks: { text: statusScript("tell_disks") },
-  smart: { text: statusScript("tell_smart") },
-  updates: { text: statusScript("tell_updates") },
-  restart: { text: statusScript("tell_restart") },
+  machine: { text: statusScript("report_machine") },
+  disks: { text: statusScript("report_disks") },
+  smart: { text: statusScript("report_smart") },
+  updates: { text: statusScript("report_updates") },
+  restart: { text: statusScript("report_restart") },
 };
 
 export function hostStatus({ name, state }: Host, { heard }: Survey): HostStatus {

@@ -16,7 +16,7 @@ import { backups } from "./topics/backups";
 import { certificates } from "./topics/certificates";
 import { cluster } from "./topics/cluster";
 import { mesh } from "./topics/mesh";
-import { pages } from "./topics/pages";
+import { pages } from "./topics/web-apps";
 import { storage } from "./topics/storage";
 import { volumes } from "./topics/volumes";
 

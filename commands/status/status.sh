@@ -1,14 +1,14 @@
 # What hosts tell of themselves and of their layers. Each function runs beside the others, so one that hangs hides only its
 # own facts.
 
-. ../../components/kubernetes/live/etcd.sh
-. ../../components/kubernetes/live/node-read.sh
+. ../../components/kubernetes/live/etcd/etcd.sh
+. ../../components/kubernetes/live/node/node-read.sh
 . ../../provider/systemd.sh
 . ../../provider/waiting.sh
 . ../updates.sh
 . ./data.sh
 
-tell_machine() {
+report_machine() {
   fact now "$(date +%s)"
   read -r up _ </proc/uptime
   fact uptime "$up"
@@ -28,13 +28,13 @@ tell_machine() {
 }
 
 # By type, since df takes a FUSE mount for a local one, and would wait for it.
-tell_disks() {
+report_disks() {
   set -- -B1 --output=used,avail,ipcent,target
   { df "$@" /; df "$@" -t ext2 -t ext3 -t ext4 -t xfs -t btrfs -t zfs -t f2fs -t vfat -t exfat -t ntfs3; } | factf disks
 }
 
 # Disks that sleep are left asleep. See smartctl(8), "Exit status", bit 3
-tell_smart() {
+report_smart() {
   command -v smartctl >/dev/null || return 0
   smartctl --scan | while read -r disk _; do
     smartctl -H -n standby "$disk" >/dev/null
@@ -42,7 +42,7 @@ tell_smart() {
   done | factf failing
 }
 
-tell_updates() {
+report_updates() {
   # apt may build its cache anew, which must not make the layers miss their time limits.
   read -r own _ </proc/self/stat
   renice -n 19 "$own" >/dev/null
@@ -51,11 +51,11 @@ tell_updates() {
   found=$(pending_updates) && fact updates "$found"
 }
 
-tell_restart() { fact restart "$(pending_restart)"; }
+report_restart() { fact restart "$(pending_restart)"; }
 
 # Fact `reached`: those of `$peers` that answer through one of `$interfaces`. A refusal at the discard port is an answer that
 # needs no ping, and leaves no line in a log.
-tell_mesh() {
+report_mesh() {
   for peer in $peers; do
     way=$(ip route get "$peer")
     for interface in $interfaces; do
@@ -65,28 +65,28 @@ tell_mesh() {
 }
 
 knock() {
-  case $(timeout "$PATIENCE" bash -c ': <"/dev/tcp/$0/9" && echo open' "$1" 2>&1) in
+  case $(timeout "$TIMEOUT" bash -c ': <"/dev/tcp/$0/9" && echo open' "$1" 2>&1) in
     *open | *refused) echo "$1" ;;
   esac
 }
 
 # Of pods, nothing but names and status leaves the host: their environment may have secrets.
-tell_cluster() {
+report_cluster() {
   on_node
   own_server
   fields='{.kind}|{.metadata.namespace}|{.metadata.name}|{.metadata.creationTimestamp}|{.metadata.deletionTimestamp}'
   fields="$fields|{.spec.nodeName}|{.spec.unschedulable}|{.status}"
-  found=$(timeout "$PATIENCE" kubectl --server "https://$server" get nodes,pods,pvc -A -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
+  found=$(timeout "$TIMEOUT" kubectl --server "https://$server" get nodes,pods,pvc -A -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
   fact objects "$found"
 }
 
-tell_etcd() {
+report_etcd() {
   on_node
-  patience=$PATIENCE
+  patience=$TIMEOUT
   fact health "$(ask_etcd "$local_etcd/health")"
 }
 
-tell_certificates() {
+report_certificates() {
   on_node
   {
     certificate kubelet "$KUBELET_CERTIFICATE"
@@ -100,15 +100,15 @@ tell_certificates() {
 
 # The look at `$folder` comes first, since it mounts one that is mounted on demand. Most that hang can be killed, and
 # would otherwise add up under --watch.
-tell_mount() {
-  space=$(within "$PATIENCE" timeout -s KILL "$PATIENCE" df -B1 --output=used,avail,ipcent,target "$folder/.") || return
+report_mount() {
+  space=$(within "$TIMEOUT" timeout -s KILL "$TIMEOUT" df -B1 --output=used,avail,ipcent,target "$folder/.") || return
   fact space "$space"
 }
 
 # `$route` is for curl's --connect-to. The request is a GET, since applications answer HEAD without their database, or not at
 # all. /dev/full ends it at the first byte of the body. Only these lines leave the host: others have cookies.
-tell_page() {
-  curl -q -skvN --globoff --noproxy '*' --max-time "$PATIENCE" --connect-to "$route" -o /dev/full -w '\n* code: %{http_code}\n' "$url" 2>&1 |
+report_web_app() {
+  curl -q -skvN --globoff --noproxy '*' --max-time "$TIMEOUT" --connect-to "$route" -o /dev/full -w '\n* code: %{http_code}\n' "$url" 2>&1 |
     sed -nE 's/^\* +(code|subject|start date|expire date): /\1:/p' |
     while IFS=: read -r name value; do fact "$name" "$value"; done
 }
@@ -128,4 +128,4 @@ report_arp() {
   fact neighbours "$(ip -4 neigh show)"
 }
 
-tell_body() { body=$(curl -q -sf --globoff --noproxy '*' --max-time "$PATIENCE" "$url") && fact body "$body"; }
+report_body() { body=$(curl -q -sf --globoff --noproxy '*' --max-time "$TIMEOUT" "$url") && fact body "$body"; }

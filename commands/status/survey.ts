@@ -2,14 +2,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { answerOf } from "../../provider/ssh/answer";
-import { probeProgram } from "../../provider/ssh/boot";
+import { probeCommand } from "../../provider/ssh/boot";
 import { isSilent, OfflineError, UnreachableError, unusable } from "../../provider/ssh/errors";
 import { Pool } from "../../provider/ssh/pool";
 import { renderProbes } from "../../provider/ssh/script";
-import { type Heard, PATIENCE_SECONDS, type Questions, type Survey, type Unheard } from "./topic";
+import { type Heard, TIMEOUT_SECONDS, type Questions, type Survey, type Unheard } from "./topic";
 
 /** A host sends what it has once no question has ended for this long. Those with a limit of their own end before. */
-const IDLE_SECONDS = PATIENCE_SECONDS + 2;
+const IDLE_SECONDS = TIMEOUT_SECONDS + 2;
 /** For a host that lets us in and then starts nothing, as with a dead system disk. */
 const LIMIT_SECONDS = 20;
 
@@ -22,7 +22,7 @@ export async function askHosts(
   questionsOf: (host: Host) => Questions,
   env: NodeJS.ProcessEnv,
 ): Promise<Pick<Survey, "heard" | "unheard">> {
-  const pool = new Pool(env, PATIENCE_SECONDS * 1000);
+  const pool = new Pool(env, TIMEOUT_SECONDS * 1000);
   try {
     const all = await Promise.all(
       hosts
@@ -41,7 +41,7 @@ export async function askHosts(
 async function ask(pool: Pool, host: Host, questions: Questions): Promise<Heard> {
   const access = accessOf(host);
   const scripts = Object.values(questions);
-  const program = probeProgram(renderProbes(scripts, IDLE_SECONDS), LIMIT_SECONDS - 2);
+  const program = probeCommand(renderProbes(scripts, IDLE_SECONDS), LIMIT_SECONDS - 2);
   await pool.connect(access, false);
   const before = Date.now() / 1000;
   const reply = await Promise.race([

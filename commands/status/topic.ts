@@ -5,13 +5,13 @@ import type { Answer, Script } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";
 
 /** How long anything may take to answer: a host, a page, a mount, the cluster, Ceph. All wait at the same time. */
-export const PATIENCE_SECONDS = 10;
+export const TIMEOUT_SECONDS = 10;
 
 /** The functions of status.sh. */
 export const statusScript = shellScripts(__dirname, "status.sh", {
   ...nodeConstants,
   ...backupConstants,
-  PATIENCE: PATIENCE_SECONDS,
+  TIMEOUT: TIMEOUT_SECONDS,
 });
 
 /** Scripts for one host, by a name that no other topic uses. */

@@ -1,7 +1,7 @@
 import { releaseSeries } from "../../components/backups/live/places";
 import { planReleaseBackups } from "../../components/backups/plan";
-import { isWithin } from "../../components/releases/programs";
-import type { Release } from "../../components/releases/words";
+import { isWithin } from "../../components/releases/containers";
+import type { Release } from "../../components/releases/schema";
 import { volumesDirectory } from "../../components/volumes/plan";
 import type { Host, Site } from "../../inventory/site";
 import { rows, words } from "../../provider/text";

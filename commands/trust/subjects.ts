@@ -1,4 +1,4 @@
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import type { DraftHost } from "../../inventory/draft";
 import { InventoryError } from "../../inventory/inventory-error";
 import { examine } from "../../inventory/read";
@@ -25,7 +25,7 @@ export interface Subject {
  */
 export function subjectsOf(inventory: SourceText): ReadonlyMap<string, Subject> {
   // Charts do not matter here, so they are not checked.
-  const { draft, faults } = examine(rules, { inventory });
+  const { draft, faults } = examine(layers, { inventory });
   const others = faults.filter(({ path }) => !/^hosts\..*\.hostKey$/.test(path));
   if (others.length > 0) throw new InventoryError(others);
   return new Map(draft.hosts.map((host) => [host.name, subjectOf(host)]));

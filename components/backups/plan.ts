@@ -1,4 +1,4 @@
-import { isWithin } from "../../inventory/checks/mounts";
+import { isWithin } from "../../inventory/validate/mounts";
 import { type Host, mountingHosts, type Site, withRole } from "../../inventory/site";
 import type { ComponentFault } from "../refuse";
 import type { Allowance } from "../releases/allowances";
@@ -6,7 +6,7 @@ import { writablePaths } from "../releases/host-folders";
 import { sharedFilesOf } from "../shared-files";
 import { planVolumes } from "../volumes/plan";
 import { alias, home } from "./live/places";
-import type { Backups, OwnFolder, ReleaseBackup, Target } from "./words";
+import type { Backups, OwnFolder, ReleaseBackup, Target } from "./schema";
 
 /** The backups of one host. */
 export interface HostBackupPlan {

@@ -1,12 +1,12 @@
 import { quote, shellScripts } from "../../provider/shell-file";
 import { nodeConstants } from "../kubernetes/live/shell";
-import { stopScriptSeconds } from "../kubernetes/live/stopping";
+import { stopScriptSeconds } from "../kubernetes/live/pods/stopping";
 import { allowAdvice } from "../releases/allowances";
 import { leaseConstants } from "../releases/live/lease";
 import { backupConstants, program, releasesProgram, resumeUnit } from "./live/places";
 import type { ReleaseBackupsPlan } from "./plan";
 import { backupProgram } from "./render";
-import type { Backups } from "./words";
+import type { Backups } from "./schema";
 
 /** What the host that backs up releases has besides, or in place of, the files of every host; by path. */
 export function renderReleaseFiles(

@@ -1,7 +1,7 @@
 import { stringify } from "yaml";
 import { shellFile, shellScripts } from "../../provider/shell-file";
 import type { Host } from "../../inventory/site";
-import type { Backups } from "./words";
+import type { Backups } from "./schema";
 import {
   alias,
   backupConstants,

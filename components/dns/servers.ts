@@ -1,7 +1,7 @@
 import type { DraftHost } from "../../inventory/draft";
 import { isPrivate, isPublic, parseAddress } from "../../inventory/network";
 import type { Site } from "../../inventory/site";
-import type { Forwarding } from "../kubernetes/corefile";
+import type { Forwarding } from "./forwarding";
 
 /** A host of a site or of a draft. */
 type Candidate = Pick<DraftHost, "name" | "roles" | "facing" | "address" | "ssh">;

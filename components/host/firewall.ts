@@ -1,6 +1,5 @@
 import type { Host, Site } from "../../inventory/site";
-import { planListeners } from "../loadbalancer/plan";
-import { interfaceOf } from "../mesh/plan";
+import type { Preparation } from "../layer";
 
 /** The pods' bridge and tunnels, by the names that flannel gives them. */
 const podInterfaces = ["cni0", "flannel.1", "flannel-v6.1"];
@@ -20,24 +19,23 @@ export interface FirewallPlan {
 }
 
 /**
- * Opens the ports of SSH, DHCP and the mesh's carriers, and those of pages and releases that it passes on. The cluster's
- * API and the object storage are reachable through the mesh only, whatever address they listen on.
+ * Opens the ports of SSH and DHCP, and those that the layers ask for.
  *
  * @returns undefined for a host that does not face the internet
  */
-export function planFirewall(site: Site, host: Host): FirewallPlan | undefined {
+export function planFirewall(
+  site: Site,
+  host: Host,
+  layers: readonly Preparation[],
+): FirewallPlan | undefined {
   if (host.facing !== "internet") return undefined;
-  const { carriers, network, port, tincPort } = site.mesh;
   const { podNetwork, serviceNetwork } = site.kubernetes ?? {};
-  const tinc = carriers.includes("tinc") ? [tincPort] : [];
-  const inMeshOnly = ["api", "objects"];
-  const exposed = planListeners(site, host).filter(({ traffic }) => !inMeshOnly.includes(traffic));
   const sorted = (ports: readonly number[]) => [...new Set(ports)].sort((a, b) => a - b);
   return {
-    inside: ["lo", ...carriers.map(interfaceOf), ...podInterfaces],
-    networks: [network, podNetwork, serviceNetwork].filter((it) => it !== undefined),
-    tcp: sorted([host.port, ...tinc, ...exposed.map((listener) => listener.port)]),
-    udp: sorted([...dhcp, ...tinc, ...(carriers.includes("wireguard") ? [port] : [])]),
+    inside: ["lo", ...layers.flatMap((it) => it.trustedInterfaces ?? []), ...podInterfaces],
+    networks: [site.mesh.network, podNetwork, serviceNetwork].filter((it) => it !== undefined),
+    tcp: sorted([host.port, ...layers.flatMap((it) => it.tcpPorts ?? [])]),
+    udp: sorted([...dhcp, ...layers.flatMap((it) => it.udpPorts ?? [])]),
   };
 }
 

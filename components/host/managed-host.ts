@@ -1,27 +1,22 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
-import { type Host, isNode, type Role, type Site, withRole } from "../../inventory/site";
+import type { Host, Site } from "../../inventory/site";
 import { accessOf, type HostAccess } from "../../provider/access";
 import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
 import { Packages } from "../../provider/kinds/packages/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
-import { rules } from "../rules";
+import { layers } from "../layers";
+import { type PowerPasswords, switchingOf } from "../power/switching";
 import { renderFirewall } from "./firewall";
 import { Firewall } from "./kinds/firewall/resource";
 import { Kernel } from "./kinds/kernel/resource";
-import { planStorage } from "../storage/plan";
-import { Machine, type Switching } from "./kinds/machine/resource";
+import { Machine } from "./kinds/machine/resource";
 import { NoSwap } from "./kinds/swap/resource";
 import { planHost } from "./plan";
 import { chronyOptions, renderHosts } from "./render";
 import { ownEnvironment } from "./unit-environment";
-
-/** One for all devices of a kind. */
-export type PowerPasswords = Readonly<
-  Partial<Record<"digital-loggers" | "ipmi", pulumi.Output<string>>>
->;
 
 export interface ManagedHostArgs {
   readonly site: Site;
@@ -55,7 +50,7 @@ export class ManagedHost extends pulumi.ComponentResource {
     this.access = accessOf(args.host);
     const { access } = this;
     const { site, host } = args;
-    const plan = planHost(rules, site, host);
+    const plan = planHost(layers, site, host);
 
     const machine = new Machine(
       name,
@@ -66,7 +61,7 @@ export class ManagedHost extends pulumi.ComponentResource {
         disks: host.disks,
         minimumMemoryMiB: plan.minimumMemoryMiB,
         power: host.state === "stopped" ? "off" : "on",
-        switching: switchingOf(args),
+        switching: switchingOf(site, host, args.passwords ?? {}),
       },
       { parent: this },
     );
@@ -115,26 +110,6 @@ export class ManagedHost extends pulumi.ComponentResource {
     this.ready = [machine, packages, names, time, ...firewall, ...kernel, ...noSwap];
     this.registerOutputs({});
   }
-}
-
-/** What the host is switched with. Its neighbours matter only when it is to leave them. */
-function switchingOf({ site, host, passwords = {} }: ManagedHostArgs): pulumi.Input<Switching> {
-  const { power: outlet, state } = host;
-  const all = (role: Role) => withRole(site, role).map(accessOf);
-  const stops = state === "stopped";
-  const password =
-    outlet !== undefined && (outlet.kind === "ipmi" || outlet.kind === "digital-loggers")
-      ? passwords[outlet.kind]
-      : undefined;
-  const plain = {
-    ...(outlet && { outlet }),
-    ...(stops && isNode(host) && { controlPlanes: all("control-plane") }),
-    ...(stops &&
-      planStorage(site)?.hosts.some(({ name }) => name === host.name) && {
-        storage: all("storage").filter((other) => other.host !== host.name),
-      }),
-  };
-  return password?.apply((secret) => ({ ...plain, password: secret })) ?? plain;
 }
 
 function anyVersion(packages: readonly string[]): Record<string, string> {

@@ -1,6 +1,6 @@
 import { type Host, isNode, type Site } from "../../inventory/site";
-import { apiMeshAddresses, apiName } from "../kubernetes/endpoint";
-import type { LayerRules } from "../layer";
+import { apiMeshAddresses, apiName } from "../api-endpoint";
+import type { Layer } from "../layer";
 import { type FirewallPlan, planFirewall } from "./firewall";
 
 export interface HostPlan {
@@ -29,9 +29,9 @@ export interface HostNames {
 }
 
 /** Everything about a host that the layers above rely on. @param host one of the site's */
-export function planHost(layers: readonly LayerRules[], site: Site, host: Host): HostPlan {
+export function planHost(layers: readonly Layer[], site: Site, host: Host): HostPlan {
   const shares = layers.map(({ preparation }) => preparation?.(site, host) ?? {});
-  const firewall = planFirewall(site, host);
+  const firewall = planFirewall(site, host, shares);
   return {
     packages: sorted(shares.flatMap(({ packages = [] }) => packages)),
     files: Object.assign({}, ...shares.map(({ files }) => files)),

@@ -1,7 +1,7 @@
 import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import type { Architecture, Host, Site } from "../../inventory/site";
 import type { Download } from "../../provider/kinds/artifact/resource";
-import { programFolder, programs } from "./live/programs";
+import { binaryFolder, programs } from "./live/node/binaries";
 import { layerArtifactFaults } from "../artifact-faults";
 import type { ComponentFault } from "../refuse";
 import { clusterHosts } from "./plan";
@@ -23,7 +23,7 @@ const imagesOf = ({ roles }: Host) =>
 
 /** Each version has its own folder, so a node can switch to it when its turn in the upgrade comes. */
 function programFiles(version: string) {
-  const folder = programFolder(version);
+  const folder = binaryFolder(version);
   return Object.fromEntries(
     programs.map((program) => [program, { path: `${folder}/${program}`, strip: -1 }]),
   );

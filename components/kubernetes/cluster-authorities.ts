@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
-import { renewalDays } from "./live/certificates";
-import type { Authorities } from "./live/files";
+import { renewalDays } from "./live/node/certificates";
+import type { Authorities } from "./live/node/files";
 
 const hoursOfYear = 8760;
 

@@ -1,4 +1,5 @@
 import { text } from "../../inventory/schema/texts";
+import { type Forwarding, forwardingLines, linesOf } from "../dns/forwarding";
 
 /** Without these plugins, the cluster has no DNS names, CoreDNS is never ready, or a change waits for its next start. */
 const needed = ["kubernetes", "health", "ready", "reload"];
@@ -18,23 +19,6 @@ export const corefile = text((value) => {
     ? undefined
     : `lacks the plugins ${missing.join(", ")}, which resolve services, report readiness and load changes; add a line for each`;
 });
-
-function linesOf(corefile: string): string[] {
-  return corefile.split("\n").map((line) => line.replace(/(^|\s)#.*$/, ""));
-}
-
-/** What CoreDNS passes on, and to whom. */
-export interface Forwarding {
-  readonly domains: readonly string[];
-  /** IP addresses. */
-  readonly servers: readonly string[];
-}
-
-/** A server block. */
-export function forwardingLines({ domains, servers }: Forwarding): string[] {
-  const zones = domains.map((domain) => `${domain}:53`);
-  return [`${zones.join(" ")} {`, "    cache 30", `    forward . ${servers.join(" ")}`, "}"];
-}
 
 /**
  * kubeadm's configuration and one more block. Other names go where they went before, so pods find them while these servers
@@ -67,20 +51,4 @@ export function renderCorefile(forwarding: Forwarding): string {
 
 ${forwardingLines(forwarding).join("\n")}
 `;
-}
-
-/** The servers that a Corefile asks for the names of a domain: those of its own block, or else of the root's. */
-export function forwardedTo(corefile: string, domain: string): string[] {
-  const asked = new Map<string, string[]>();
-  let zones: string[] = [];
-  let depth = 0;
-  for (const line of linesOf(corefile)) {
-    const words = (line.match(/[^\s{}]+/g) ?? []).map((it) => it.replace(/(?<!:):53$/, ""));
-    const [plugin, from, ...servers] = words;
-    if (depth === 0) zones = words;
-    else if (plugin === "forward" && (from === "." || from === domain))
-      for (const zone of zones) asked.set(zone, asked.get(zone) ?? servers);
-    depth += line.split("{").length - line.split("}").length;
-  }
-  return asked.get(domain) ?? asked.get(".") ?? [];
 }

@@ -16,7 +16,7 @@ import {
   apiName,
   otherApiUrls,
   type WorkstationApi,
-} from "./endpoint";
+} from "../api-endpoint";
 import { NodeRuntime } from "./node-runtime";
 import {
   clusterHosts,

@@ -10,9 +10,9 @@ import {
 } from "../../inventory/site";
 import { planForwarding } from "../dns/servers";
 import { interfaceOf, meshMtu } from "../mesh/plan";
-import { dataStopSeconds } from "./live/stopping";
+import { dataStopSeconds } from "./live/pods/stopping";
 import { renderCorefile } from "./corefile";
-import { apiBalancers, apiName } from "./endpoint";
+import { apiBalancers, apiName } from "../api-endpoint";
 
 /** One host of the cluster. */
 export interface NodePlan {

@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
 import { sha256 } from "../../provider/text";
-import { cniFile } from "./live/cni";
+import { cniFile } from "./live/network/cni";
 import type { ClusterPlan } from "./plan";
 
 const namespace = "kube-flannel";

@@ -1,4 +1,4 @@
-import { kubeconfigText } from "./live/kubeconfig";
+import { kubeconfigText } from "./live/api/kubeconfig";
 
 export interface KubeconfigFacts {
   /** Name of the cluster, its context and its user. */

@@ -1,7 +1,7 @@
 import { apiPort } from "../../inventory/api-port";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
-import { nearest } from "../kubernetes/endpoint";
+import { nearest } from "../api-endpoint";
 import { type ExposedPort, exposedPorts, frontsOf, isWebPort } from "../ports/exposed-ports";
 import { gatewayHosts, objectsPort } from "../storage/objects";
 

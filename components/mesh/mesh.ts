@@ -8,7 +8,7 @@ import type { TincFiles } from "./live/tinc-facts";
 import { interfaceOf, type MeshPair, type MeshPlan, planMesh } from "./plan";
 import { TincMesh } from "./tinc-mesh";
 import { WireguardMesh } from "./wireguard-mesh";
-import type { Carrier } from "./words";
+import type { Carrier } from "./schema";
 
 export interface MeshArgs {
   readonly site: Site;

@@ -1,7 +1,7 @@
 import { type Host, isNode, type RoamingPeer, type Site } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
 import { meshInterfaces } from "./live/names";
-import type { Carrier } from "./words";
+import type { Carrier } from "./schema";
 
 /**
  * Bytes that the mesh adds to a packet if its outer packet is IPv6, the larger of the two cases. WireGuard adds 40

@@ -8,7 +8,7 @@ import { Service } from "../../provider/kinds/service/resource";
 import { sha256, bracketed } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import { PackageSource } from "./kinds/package-source/resource";
-import { ports } from "./plan";
+import { ports } from "../metrics-ports";
 import { grafanaPassword, renderGrafana, renderGrafanaUnit } from "./render-grafana";
 
 export interface GrafanaArgs {

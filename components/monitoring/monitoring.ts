@@ -7,8 +7,8 @@ import type { KubernetesCluster } from "../kubernetes/kubernetes-cluster";
 import type { Mesh } from "../mesh/mesh";
 import { ClusterReader } from "./cluster-reader";
 import { Grafana } from "./grafana";
-import { inMesh, ports } from "./plan";
-import { programsOf } from "./programs";
+import { inMesh, ports } from "../metrics-ports";
+import { daemonsOf } from "./daemons";
 
 export interface MonitoringArgs {
   /** A site with a `monitoring` section. */
@@ -55,7 +55,7 @@ export class Monitoring extends pulumi.ComponentResource {
       new ClusterReader(`${name}-kubernetes`, { site, hosts, kubernetes }, { parent: this });
     for (const host of site.hosts) {
       const { access } = hosts[host.name]!;
-      for (const { name: program, unitText = "", dropIns, files } of programsOf(site, host)) {
+      for (const { name: program, unitText = "", dropIns, files } of daemonsOf(site, host)) {
         const paths = Object.keys(files);
         new Service(
           `${name}-${host.name}.${program}`,

@@ -1,25 +1,11 @@
 import { apiPort } from "../../inventory/api-port";
 import { type Host, isNode, type Power, type Site, withRole } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
+import { inMesh, ports } from "../metrics-ports";
 import { exposedPorts, frontsOf } from "../ports/exposed-ports";
 import type { ComponentFault } from "../refuse";
 import { planStorage } from "../storage/plan";
 import { pageHosts } from "../web/plan";
-
-/** Ports in the mesh, and Grafana's, which is open at home too. Except for the balancers' and those of Croft's readers, they are the programs' own defaults. */
-export const ports = {
-  prometheus: 9090,
-  alertmanager: 9093,
-  exporter: 9100,
-  balancer: 8405,
-  etcd: 2381,
-  ceph: 9283,
-  kubelet: 10250,
-  power: 9101,
-  pods: 9102,
-  grafana: 3000,
-  probe: 9115,
-};
 
 /** Programs of one kind, which Prometheus reads in the same way. */
 export interface Job {
@@ -122,11 +108,6 @@ function pageProbes(
     through: front.name,
     parameters: { module: "page", ...request(front) },
   }));
-}
-
-/** A host's mesh address with a port. */
-export function inMesh({ meshAddress }: Host, port: number): string {
-  return `${bracketed(meshAddress)}:${port}`;
 }
 
 /** @param known whether the stack's configuration has a password */

@@ -1,8 +1,8 @@
 import { apiPort } from "../../inventory/api-port";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { shellFile } from "../../provider/shell-file";
-import { inMesh, ports } from "./plan";
-import type { Program } from "./programs";
+import { inMesh, ports } from "../metrics-ports";
+import type { Daemon } from "./daemons";
 import { clusterIdentity } from "./render";
 
 const program = "/usr/local/lib/croft/pods.py";
@@ -29,7 +29,7 @@ const together = `[Unit]\nUpholds=${unit}\nPropagatesStopTo=${unit}\n`;
  * and Debian's Prometheus is built without discovery in Kubernetes. systemd keeps that program running as long as Prometheus
  * does, so it needs no resource of its own.
  */
-export function withPodsReader(site: Site, host: Host, prometheus: Program): Program {
+export function withPodsReader(site: Site, host: Host, prometheus: Daemon): Daemon {
   if (site.kubernetes === undefined) return prometheus;
   const servers = withRole(site, "control-plane").map((one) => inMesh(one, apiPort));
   const values = {

@@ -1,13 +1,13 @@
 import type { Host } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
-import type { Program } from "./programs";
+import type { Daemon } from "./daemons";
 
 /**
  * A unit that passes connections in the mesh on to the port at which a program tells its metrics to its own host only.
  * Its host needs socat.
  * @param whose "etcd"
  */
-export function relay({ meshAddress }: Host, whose: string, port: number): Program {
+export function relay({ meshAddress }: Host, whose: string, port: number): Daemon {
   const family = meshAddress.includes(":") ? 6 : 4;
   const unitText = `[Unit]
 Description=${whose}'s metrics for Prometheus

@@ -1,6 +1,6 @@
 import type { Host } from "../../inventory/site";
 import { type Dashboard, dashboards, type Panel } from "./dashboards";
-import { inMesh, ports } from "./plan";
+import { inMesh, ports } from "../metrics-ports";
 
 const source = { type: "prometheus", uid: "croft" };
 const folder = "/etc/grafana/croft";

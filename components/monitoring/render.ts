@@ -1,7 +1,8 @@
 import { stringify } from "yaml";
 import type { Host } from "../../inventory/site";
-import { inMesh, type Job, ports, type Probe } from "./plan";
-import type { Monitoring } from "./words";
+import type { Job, Probe } from "./plan";
+import { inMesh, ports } from "../metrics-ports";
+import type { Monitoring } from "./schema";
 
 /**
  * @param alerts path of the rules

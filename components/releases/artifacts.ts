@@ -8,7 +8,7 @@ import { command } from "../../inventory/suggest";
 import type { ComponentFault } from "../refuse";
 import { sharedFilesOf } from "../shared-files";
 import { awaitedFolders } from "./host-folders";
-import type { Program } from "./programs";
+import type { Container } from "./containers";
 import type { Surroundings } from "./render";
 
 /** Published charts whose file in the project is not the locked one. */
@@ -61,7 +61,7 @@ export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundin
 function digestOf(
   site: Site,
   sources: ArtifactSources,
-  { image, host }: Program,
+  { image, host }: Container,
 ): string | undefined {
   if (image.sha256 !== undefined) return image.sha256;
   const { architecture } = withRole(site, "worker").find(({ name }) => name === (host ?? name))!;

@@ -1,7 +1,7 @@
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { allowAdvice } from "./allowances";
 import { fullName, mentionsIn } from "./secrets";
-import type { Release } from "./words";
+import type { Release } from "./schema";
 
 /** A claim as "NAMESPACE/NAME", or a writable folder of a host. */
 export type Source = { readonly claim: string } | { readonly path: string };

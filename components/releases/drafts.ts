@@ -1,11 +1,11 @@
 import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
-import { namespaceOf } from "./words";
+import { namespaceOf } from "./schema";
 
 export type DraftRelease = NonNullable<NonNullable<Draft["inventory"]["releases"]>[string]>;
 
 /** A program as it is written, without what the schema refused. */
-export interface DraftProgram {
+export interface DraftContainer {
   readonly name: string;
   readonly release: string;
   readonly namespace: string;
@@ -15,21 +15,23 @@ export interface DraftProgram {
 }
 
 /** The programs of all releases from images, in the order of the file. */
-export function draftPrograms({ inventory, isRefused }: Draft): DraftProgram[] {
-  return Object.entries(inventory.releases ?? {}).flatMap(([release, all = {}]): DraftProgram[] => {
-    if (all.chart !== undefined) return [];
-    const path = ["releases", release];
-    const common = { release, namespace: namespaceOf(release, all) };
-    if (all.programs !== undefined)
-      return Object.entries(all.programs).map(([name, words = {}]) => ({
-        ...common,
-        name,
-        path: [...path, "programs", name],
-        words,
-      }));
-    const has = all.image !== undefined || isRefused([...path, "image"]);
-    return has ? [{ ...common, name: release, path, words: all }] : [];
-  });
+export function draftContainers({ inventory, isRefused }: Draft): DraftContainer[] {
+  return Object.entries(inventory.releases ?? {}).flatMap(
+    ([release, all = {}]): DraftContainer[] => {
+      if (all.chart !== undefined) return [];
+      const path = ["releases", release];
+      const common = { release, namespace: namespaceOf(release, all) };
+      if (all.programs !== undefined)
+        return Object.entries(all.programs).map(([name, words = {}]) => ({
+          ...common,
+          name,
+          path: [...path, "programs", name],
+          words,
+        }));
+      const has = all.image !== undefined || isRefused([...path, "image"]);
+      return has ? [{ ...common, name: release, path, words: all }] : [];
+    },
+  );
 }
 
 /** A finding if there is a reason. */

@@ -2,15 +2,15 @@ import type { Site } from "../../inventory/site";
 import { sharedFilesOf } from "../shared-files";
 import { volumesDirectory } from "../volumes/plan";
 import { allows } from "./allowances";
-import { isWithin, type Program } from "./programs";
-import type { Release } from "./words";
+import { isWithin, type Container } from "./containers";
+import type { Release } from "./schema";
 
 /**
  * The folders of a container that may be on a disk or share of its node's /etc/fstab, so that its pod has to wait for that.
  * Croft mounts the shared filesystems itself, and pods wait for these in another way. Volumes on NFS count nevertheless, so that
  * no pod restarts when the only node begins to share its disk.
  */
-export function awaitedFolders(site: Site, release: Release, { volumes }: Program): string[] {
+export function awaitedFolders(site: Site, release: Release, { volumes }: Container): string[] {
   if (allows(release, "unmounted-paths")) return [];
   const shared = sharedFilesOf(site);
   const folders = volumes.flatMap((volume) => {
@@ -40,7 +40,7 @@ export function planAwaitedFolders(site: Site): AwaitedFolder[] {
 }
 
 /** The name of the one worker that a container can run on; undefined if there are several. */
-export function workerOf(site: Site, { programs = [] }: Release, { pod }: Program) {
+export function workerOf(site: Site, { programs = [] }: Release, { pod }: Container) {
   const workers = site.hosts.filter(({ roles }) => roles.includes("worker"));
   const only = workers.length === 1 ? workers[0]!.name : undefined;
   return programs.find(({ name }) => name === pod)?.host ?? only;

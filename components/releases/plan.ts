@@ -1,6 +1,6 @@
-import { renderPrograms, renderSecret, type Surroundings } from "./render";
+import { renderContainers, renderSecret, type Surroundings } from "./render";
 import { secretsRelease } from "./secrets";
-import type { Release } from "./words";
+import type { Release } from "./schema";
 
 /** A release as Helm gets it. */
 export type ChartRelease = Omit<ReleasePlan, "after"> & Pick<Release, "published">;
@@ -31,7 +31,7 @@ export function withCharts(
   return releases.flatMap((release): ChartRelease[] => {
     const { name, namespace, chart, programs = [], secrets } = release;
     const own = { namespace, chart: ownChart, secretsOf: name };
-    if (chart === undefined) return [{ ...own, name, values: renderPrograms(programs, around) }];
+    if (chart === undefined) return [{ ...own, name, values: renderContainers(programs, around) }];
     if (secrets === undefined) return [{ ...release, chart }];
     const values = renderSecret(name, Object.keys(secrets));
     return [

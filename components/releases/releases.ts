@@ -6,14 +6,14 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { packageRoot } from "../../inventory/project";
 import type { Site } from "../../inventory/site";
-import { KubernetesApi } from "../kubernetes/live/api";
-import { credentialsOf } from "../kubernetes/live/kubeconfig";
+import { KubernetesApi } from "../kubernetes/live/api/api";
+import { credentialsOf } from "../kubernetes/live/api/kubeconfig";
 import { getFrom } from "./kinds/release-objects/record";
 import { ReleaseObjects } from "./kinds/release-objects/resource";
 import { surroundingsOf } from "./artifacts";
 import { chartDigest } from "./chart-digest";
 import { dataGuard } from "./data-guard";
-import { passwordsOf, type StackSecret, valuesWithPasswords } from "./passwords";
+import { passwordsOf, type StackSecret, valuesWithSecrets } from "./secret-values";
 import { planReleases, withCharts } from "./plan";
 import { mentionsIn } from "./secrets";
 import { helmSecondsOf, SlowImages } from "./slow-images";
@@ -67,7 +67,7 @@ export class Releases extends pulumi.ComponentResource {
     const guard = dataGuard(name, site, passwords, this);
     for (const plan of plans) {
       const timeout = helmSecondsOf(site.releases.find((one) => one.name === plan.name));
-      const values = valuesWithPasswords(plan, passwords);
+      const values = valuesWithSecrets(plan, passwords);
       const before = plan.after === undefined ? undefined : made.get(plan.after);
       const objects = new ReleaseObjects(
         `${name}-${plan.name}`,

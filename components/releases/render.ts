@@ -1,9 +1,9 @@
 import type { Host } from "../../inventory/site";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { isMapping } from "../../inventory/source";
-import { defaultStopSeconds } from "../kubernetes/live/stopping";
+import { defaultStopSeconds } from "../kubernetes/live/pods/stopping";
 import type { SharedFiles } from "../shared-files";
-import { isWithin, type Program, type ProgramVolume, shortHash } from "./programs";
+import { isWithin, type Container, type ContainerVolume, shortHash } from "./containers";
 import { mentionOf, mentionsIn } from "./secrets";
 
 /** What the programs' pods need to know of their site. */
@@ -13,15 +13,15 @@ export interface Surroundings {
   /** Full reference of an image with a shell that every node has. */
   readonly shell: string;
   /** Full reference, with its digest. */
-  readonly imageOf: (program: Program) => string;
+  readonly imageOf: (program: Container) => string;
   /** Folders of its node that must be mounted before it starts, if /etc/fstab lists their filesystems. */
-  readonly awaitedBy: (program: Program) => readonly string[];
+  readonly awaitedBy: (program: Container) => readonly string[];
 }
 
 type Values = Record<string, unknown>;
 
 /** The values of charts/programs, which name passwords and hold none. `texts` are the contents of Secrets, by name. */
-export function renderPrograms(programs: readonly Program[], around: Surroundings): Values {
+export function renderContainers(programs: readonly Container[], around: Surroundings): Values {
   const volumes = programs.flatMap(({ volumes }) => volumes);
   const leaders = programs.filter(({ name, pod }) => name === pod);
   return filled({
@@ -39,7 +39,7 @@ export function renderSecret(release: string, names: readonly string[]): Values 
   return { texts: { [`${release}-secrets`]: texts } };
 }
 
-function renderPod(leader: Program, all: readonly Program[], around: Surroundings): Values {
+function renderPod(leader: Container, all: readonly Container[], around: Surroundings): Values {
   const { replicas, host, hostNetwork } = leader;
   const members = all.filter(({ pod }) => pod === leader.name);
   const others = writtenClaims(all.filter((program) => !members.includes(program)));
@@ -75,13 +75,13 @@ function renderPod(leader: Program, all: readonly Program[], around: Surrounding
   });
 }
 
-function writtenClaims(programs: readonly Program[]): string[] {
+function writtenClaims(programs: readonly Container[]): string[] {
   const volumes = programs.flatMap(({ volumes }) => volumes);
   return [...new Set(volumes.flatMap((one) => ("claim" in one && !one.readOnly ? one.claim : [])))];
 }
 
 /** Fields of a container, besides `memory`, `ports` and `environment`, which the chart spells out. */
-function renderContainer(program: Program, around: Surroundings): Values {
+function renderContainer(program: Container, around: Surroundings): Values {
   const { name, memory, ports, user, devices } = program;
   const variables = Object.entries(program.environment);
   const plain = variables.filter((variable) => !isSecret(variable));
@@ -107,7 +107,7 @@ function renderContainer(program: Program, around: Surroundings): Values {
 }
 
 /** A command costs more than a connection, so it runs less often. It has as much time as Docker gives it. */
-function probeOf({ healthcheck, ports }: Program): Values | undefined {
+function probeOf({ healthcheck, ports }: Container): Values | undefined {
   if (healthcheck.length > 0)
     return { exec: { command: healthcheck.map(literally) }, periodSeconds: 10, timeoutSeconds: 30 };
   const port = ports.find(({ protocol }) => protocol === "TCP")?.port;
@@ -119,7 +119,7 @@ const isSecret = ([, value]: readonly [string, string]) => mentionsIn(value).len
 /** The kubelet would replace `$(NAME)`, and make one `$` of two. */
 const literally = (text: string) => text.replace(/\$(?=[$(])/g, "$$$$");
 
-function textsOf({ name, environment, files }: Program): Values {
+function textsOf({ name, environment, files }: Container): Values {
   return filled({
     [`${name}-environment`]: Object.fromEntries(Object.entries(environment).filter(isSecret)),
     [`${name}-files`]: Object.fromEntries(
@@ -149,18 +149,18 @@ const volumeName = (source: Values) => `volume-${shortHash(JSON.stringify(source
 const renderMount = ({ source, ...mount }: Mount) => filled({ name: volumeName(source), ...mount });
 
 /** A host path has no type: it may be a file, and containerd makes a missing folder only when the container starts. */
-function sourceOf(volume: ProgramVolume): Values {
+function sourceOf(volume: ContainerVolume): Values {
   return "claim" in volume
     ? { persistentVolumeClaim: { claimName: volume.claim } }
     : { hostPath: { path: volume.path } };
 }
 
-function sharing(volume: ProgramVolume, { shared }: Surroundings): SharedFiles | undefined {
+function sharing(volume: ContainerVolume, { shared }: Surroundings): SharedFiles | undefined {
   return shared.find(({ mountPoint }) => "path" in volume && isWithin(volume.path, mountPoint));
 }
 
 function mountsOf(
-  { name, volumes, files, tmpfs, devices }: Program,
+  { name, volumes, files, tmpfs, devices }: Container,
   around: Surroundings,
 ): Mount[] {
   return [
@@ -216,7 +216,7 @@ function renderMountWait(folders: readonly string[], { shell }: Surroundings): V
 }
 
 /** The container that runs charts/programs/prepare.sh; undefined if it has nothing to do. */
-function preparationOf(members: readonly Program[], around: Surroundings) {
+function preparationOf(members: readonly Container[], around: Surroundings) {
   const mounts = new Map<string, Mount>();
   const args: string[] = [];
   let cephfs: string | undefined;

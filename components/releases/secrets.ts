@@ -1,6 +1,6 @@
 import { createHmac } from "node:crypto";
 import { isMapping } from "../../inventory/source";
-import type { Release } from "./words";
+import type { Release } from "./schema";
 
 /** The stack's setting from which all generated passwords are derived. */
 export const seedSetting = "secretSeed";
@@ -19,7 +19,7 @@ export function mentionsIn(value: unknown): string[] {
 }
 
 /** @param passwords by the names that `mentionsIn` finds */
-export function withPasswords(text: string, passwords: Readonly<Record<string, string>>): string {
+export function withSecrets(text: string, passwords: Readonly<Record<string, string>>): string {
   return text.replace(mention, (_, name: string) => passwords[name]!);
 }
 

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
-import type { Get } from "../kubernetes/live/helm-records";
-import { isReady, type Pod } from "../kubernetes/live/pod";
-import { defaultStopSeconds } from "../kubernetes/live/stopping";
-import type { Release } from "./words";
+import type { Get } from "../kubernetes/live/api/helm-records";
+import { isReady, type Pod } from "../kubernetes/live/pods/pod";
+import { defaultStopSeconds } from "../kubernetes/live/pods/stopping";
+import type { Release } from "./schema";
 
 /** How long Helm waits for the pods of a release in one attempt: five minutes, and what its old pods may need more to stop. */
 export function helmSecondsOf(release: Pick<Release, "programs"> | undefined): number {

@@ -2,7 +2,7 @@ import { Command, type CommandArgs } from "@pulumi/command/local/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { Host } from "../../inventory/site";
 import type { Order } from "./plan";
-import type { OwnScript } from "./words";
+import type { OwnScript } from "./schema";
 
 export interface HostCommandArgs {
   readonly host: Host;

@@ -9,7 +9,7 @@ import { shellScripts } from "../../provider/shell-file";
 import { Pool } from "../../provider/ssh/pool";
 import { run } from "../../provider/ssh/run";
 import { sha256 } from "../../provider/text";
-import { rules } from "../rules";
+import { layers } from "../layers";
 import type { Order } from "./plan";
 import { removalFile } from "./render";
 
@@ -20,7 +20,7 @@ function hostOf(order: Order): Host | undefined {
   const { CROFT_OVERLAY: overlay, PULUMI_OPTION_CONFIG_FILE: settings } = process.env;
   const project = projectFolder(process.cwd());
   const inventory = inventoryOf(project, order.CROFT_STACK, settings || undefined);
-  return loadSite(rules, { inventory, project, ...(overlay && { overlay }) }).hosts.find(
+  return loadSite(layers, { inventory, project, ...(overlay && { overlay }) }).hosts.find(
     ({ name, hostKey }) => name === order.CROFT_HOST && hostKey === order.CROFT_HOST_KEY,
   );
 }

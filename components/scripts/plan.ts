@@ -1,5 +1,5 @@
 import type { Host, Site } from "../../inventory/site";
-import type { OwnScript } from "./words";
+import type { OwnScript } from "./schema";
 
 /** The scripts of one host, in the order in which they run. */
 export function planScripts({ scripts = [] }: Site, host: Host): OwnScript[] {

@@ -1,6 +1,6 @@
 import { onRemoval } from "../../provider/files/on-removal";
 import { shellScripts } from "../../provider/shell-file";
-import type { OwnScript } from "./words";
+import type { OwnScript } from "./schema";
 
 /**
  * Where a host keeps what undoes a script. It is one of the host's own files and runs when that is removed, because the

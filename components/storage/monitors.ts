@@ -1,7 +1,7 @@
-import { isClosedToCeph } from "../../inventory/checks/ports";
+import { isClosedToCeph } from "../../inventory/validate/ports";
 import type { DraftHost } from "../../inventory/draft";
 import { type Host, isNode } from "../../inventory/site";
-import { defaults } from "./words";
+import { defaults } from "./schema";
 
 type SomeHost = Host | DraftHost;
 

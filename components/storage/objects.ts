@@ -1,7 +1,7 @@
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
-import { nearest } from "../kubernetes/endpoint";
-import { addressHolders } from "../loadbalancer/holders";
+import { nearest } from "../api-endpoint";
+import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 
 /** Of the gateways and of the balancers in front of them. It is Ceph's own default. */
 export const objectsPort = 7480;
@@ -43,7 +43,7 @@ export function objectsUrl(site: Site): string | undefined {
     nearest(hosts.filter(({ facing }) => facing === "home"));
   const balancers = withRole(site, "load-balancer");
   const moving = site.kubernetes?.address;
-  const holders = addressHolders(site.hosts);
+  const holders = virtualIpHosts(site.hosts);
   const moves = moving !== undefined && holders.every((host) => balancers.includes(host));
   const address =
     (moves ? moving : undefined) ??

@@ -5,7 +5,7 @@ import { CephMount } from "./kinds/ceph-mount/resource";
 import { CephRemount } from "./kinds/ceph-remount/resource";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
-import type { Filesystem } from "./words";
+import type { Filesystem } from "./schema";
 
 export interface SharedFilesystemArgs {
   readonly filesystem: Filesystem;

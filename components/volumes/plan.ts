@@ -1,10 +1,9 @@
 import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
 import { type Host, isNode, type Site } from "../../inventory/site";
 import type { ComponentFault } from "../refuse";
-import { claimsVolumes } from "../releases/words";
 import { sharedFilesOf } from "../shared-files";
 import { ownFolder, ownSource } from "./live/own-disk";
-import { volumesDefaults } from "./words";
+import { volumesDefaults } from "./schema";
 
 export interface VolumesPlan {
   /** Name of the StorageClass. */
@@ -55,4 +54,9 @@ export function volumesArtifactFaults(site: Site, sources: ArtifactSources): Com
     sources,
     [...architectures].map((architecture) => ({ name: "local-path-provisioner", architecture })),
   );
+}
+
+/** Whether one of its programs has a volume with a size. What a chart claims is unknown. */
+export function claimsVolumes({ programs = [] }: Site["releases"][number]): boolean {
+  return programs.some(({ volumes }) => volumes.some((volume) => "claim" in volume));
 }

@@ -1,12 +1,10 @@
+import { provisionerName } from "../kubernetes/provisioner-name";
 import { shellFile } from "../../provider/shell-file";
 import { sharingLine } from "./live/own-disk";
 import type { VolumesPlan } from "./plan";
 
 /** The provisioner's objects. */
 export const provisioner = "croft-volumes";
-
-/** By this name claims and volumes find this provisioner, and not another one that somebody may have installed. */
-export const claimedAs = "croft.internal/volumes";
 
 /** Of every pod here. Without a request, each would reserve its whole limit. */
 const resources = { requests: { cpu: "10m", memory: "32Mi" }, limits: { memory: "128Mi" } };
@@ -81,7 +79,7 @@ export function renderProvisioner({ directory }: VolumesPlan, image: string) {
               "--config=/etc/config/config.json",
               `--configmap-name=${provisioner}`,
               `--namespace=${provisioner}`,
-              `--provisioner-name=${claimedAs}`,
+              `--provisioner-name=${provisionerName}`,
               "--service-account-name=default",
             ],
             // It reads the helper pod's template again when that has changed.
@@ -128,7 +126,7 @@ export function renderClass({ className }: VolumesPlan) {
       name: className,
       annotations: { "storageclass.kubernetes.io/is-default-class": "true" },
     },
-    provisioner: claimedAs,
+    provisioner: provisionerName,
     // A claim that is made again, by a release or a whole cluster that was built anew, finds its data by this path.
     parameters: { pathPattern: "{{ .PVC.Namespace }}/{{ .PVC.Name }}/data" },
     // Every node has the filesystem, so there is no pod to wait for. Helm waits for claims that no pod uses yet.

@@ -1,10 +1,10 @@
 import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
 import { networkOf, parseAddress } from "../../inventory/network";
 import { type Role, type Site, withRole } from "../../inventory/site";
-import { addressHolders } from "../loadbalancer/holders";
+import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import type { ComponentFault } from "../refuse";
 import { logins, providersManual } from "./dns-providers";
-import type { Acme, OutsidePage } from "./words";
+import type { Acme, OutsidePage } from "./schema";
 
 /** A release's page. */
 export interface PagePlan {
@@ -49,7 +49,7 @@ export function planWeb(site: Site): WebPlan | undefined {
   const front = [...balancers, ...withRole(site, "worker")][0]!;
   const { address } = site.kubernetes ?? {};
   const role = balancers.length > 0 ? "load-balancer" : "worker";
-  const holders = addressHolders(site.hosts);
+  const holders = virtualIpHosts(site.hosts);
   const moves = holders.length > 0 && holders.every(({ roles }) => roles.includes(role));
   return {
     front: (moves ? address : undefined) ?? front.address,

@@ -15,7 +15,7 @@ import { type Site, withRole } from "../../inventory/site";
 import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
 import { AcmeCertificates } from "./acme-certificates";
-import { PageAuthority } from "./page-authority";
+import { PageAuthority } from "./certificate-authority";
 import { planWeb, serviceFaults } from "./plan";
 import {
   certificateName,

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { send } from "../http";
 
 /** MaaS answers a change only when it has reached the machine's power controller, and is slow to list while it installs. */
-const PATIENCE_SECONDS = { list: 60, change: 240 };
+const TIMEOUT_SECONDS = { list: 60, change: 240 };
 
 /** A machine, as MaaS describes it. */
 export interface MaasMachine {
@@ -34,7 +34,7 @@ export class MaasClient {
   }
 
   async machines(): Promise<readonly MaasMachine[]> {
-    return (await (await this.ask("machines/", PATIENCE_SECONDS.list)).json()) as MaasMachine[];
+    return (await (await this.ask("machines/", TIMEOUT_SECONDS.list)).json()) as MaasMachine[];
   }
 
   /** Installs a machine that is ready. Returns when that has begun. @param userData for cloud-init */
@@ -58,7 +58,7 @@ export class MaasClient {
   private async act(path: string, fields: Record<string, string>): Promise<void> {
     const body = new FormData();
     for (const [name, value] of Object.entries(fields)) body.append(name, value);
-    await this.ask(`machines/${path}`, PATIENCE_SECONDS.change, { method: "POST", body });
+    await this.ask(`machines/${path}`, TIMEOUT_SECONDS.change, { method: "POST", body });
   }
 
   private async ask(path: string, seconds: number, request: RequestInit = {}): Promise<Response> {

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defaults } from "../defaults";
 import { quoted, shown } from "../one-line";
-import { labels, taint } from "./kubernetes-words";
+import { labels, taint } from "./kubernetes";
 import { power } from "./power";
 import { hostKey } from "./ssh-key";
 import { addressOrName, dnsLabel, ipAddress, port, sshAddress, text, word } from "./texts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { sections } from "../../components/words";
+import { sections } from "../../components/schema";
 import { defaults } from "../defaults";
-import { sectionWords } from "../sections";
+import { sectionSchemas } from "../sections";
 import { artifacts } from "./artifacts";
 import { host, hostClass, neighbour, peer } from "./host";
 import { addressOrName, dnsLabel, domainName, named } from "./texts";
@@ -34,7 +34,7 @@ export const inventory = z
         "Machines that all hosts know by name and that Croft does not manage, such as a NAS or a router. It never logs in to them.",
       )
       .meta({ examples: [{ nas: { address: "192.168.1.5" } }] }),
-    ...sectionWords(sections),
+    ...sectionSchemas(sections),
     artifacts: artifacts.optional(),
     timeServers: z
       .array(addressOrName)

@@ -71,4 +71,4 @@ export const power = z
     "What switches the machine on and off ([power.md](power.md)), and tells its watts to [monitoring](monitoring.md#watts).",
   );
 
-export type PowerWords = z.infer<typeof power>;
+export type PowerConfig = z.infer<typeof power>;

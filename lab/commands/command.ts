@@ -23,7 +23,7 @@ export interface Command {
 }
 
 /** @throws UsageError if there are words although the command's usage is only its name */
-export function refuseWords(
+export function refuseArguments(
   { usage }: Pick<Command, "usage">,
   { words, rest }: Pick<CommandInput, "words" | "rest">,
 ): void {

@@ -13,7 +13,7 @@ import { ensurePlugins } from "../plugins/install";
 import type { Progress } from "../progress";
 import { withFileLock } from "../toolchain/file-lock";
 import { requireGoFor } from "../toolchain/go-build";
-import { goProgram } from "../toolchain/go-programs";
+import { goBinary } from "../toolchain/go-binaries";
 import { ensureToolchain } from "../toolchain/toolchain";
 import { ensureWorkstation } from "../toolchain/workstation";
 import { raiseLimits } from "../twin/limits";
@@ -51,7 +51,7 @@ export async function raiseHosts(
     throw new Error("run the lab as root: it starts a Docker daemon and attaches disks");
   }
   // This program is always built, so every new cache needs Go.
-  await requireGoFor(goProgram("registry"), "amd64");
+  await requireGoFor(goBinary("registry"), "amd64");
   await ensureWorkstation(progress);
   const building = withForecast(progress);
   const bin = await ensureToolchain(building);

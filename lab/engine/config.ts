@@ -1,6 +1,6 @@
 import { parse, stringify } from "yaml";
 import { secretSettings } from "../../components/releases/secrets";
-import type { Release } from "../../components/releases/words";
+import type { Release } from "../../components/releases/schema";
 
 interface StackConfig {
   readonly config?: Record<string, unknown>;

@@ -59,7 +59,7 @@ export async function makeForeignImage(
   const look = ["-R", "stat /configured", disk];
   const { stdout } = await run("debugfs", look, { timeoutSeconds: 60, allowFailure: true });
   if (!ended || !stdout.includes("Inode:"))
-    throw new Error(`the machine's packages were not installed\n${qemu.lastWords()}`);
+    throw new Error(`the machine's packages were not installed\n${qemu.lastLogLines()}`);
   for (const log of ["qemu.log", "console.log"]) rmSync(join(folder, log));
 }
 

@@ -104,7 +104,7 @@ export class VirtualMachine {
       if (code === 0 && stdout.trim() !== before) return;
       await sleep(1000);
     }
-    const words = this.qemu.lastWords();
+    const words = this.qemu.lastLogLines();
     await this.qemu.kill();
     throw new Error(`${this.facts.name} did not start within ${BOOT_SECONDS} s\n${words}`);
   }

@@ -47,7 +47,7 @@ export class QemuProcess {
   }
 
   /** The last things that QEMU and the machine's console have said. */
-  lastWords(): string {
+  lastLogLines(): string {
     return ["qemu.log", "console.log"]
       .map((name) => join(this.hardware.folder, name))
       .filter((file) => existsSync(file))

@@ -18,8 +18,8 @@ import type { Upstream } from "../../artifacts/upstream";
 import { chartFile, type PublishedChart } from "../../inventory/published-chart";
 import { cacheFolder, projectRoot } from "../paths";
 import type { Progress } from "../progress";
-import { ensureGoProgram, goProgramKey } from "../toolchain/go-build";
-import { goProgram } from "../toolchain/go-programs";
+import { ensureGoBinary, goBinaryKey } from "../toolchain/go-build";
+import { goBinary } from "../toolchain/go-binaries";
 import { sha256OfFile, sha256OfTexts } from "../toolchain/hash";
 import { cephadmProgram, cephRecipe } from "./images/ceph";
 import { stableTar } from "./tar";
@@ -56,13 +56,13 @@ function planFile(row: ArtifactRow, progress: Progress): Plan {
       make: async (file) => writeFileSync(file, await cephadmProgram(row.version, progress)),
     };
   }
-  const program = goProgram(row.name, row.version);
+  const program = goBinary(row.name, row.version);
   const inside = archiveFolders[row.name] ?? "";
   return {
-    key: sha256OfTexts(row.kind, inside, goProgramKey(program, row.architecture)),
+    key: sha256OfTexts(row.kind, inside, goBinaryKey(program, row.architecture)),
     origin: `built from ${program.origin}`,
     async make(file) {
-      const entry = await ensureGoProgram(program, row.architecture, progress);
+      const entry = await ensureGoBinary(program, row.architecture, progress);
       if (row.kind === "binary") return copyFileSync(join(entry.folder, program.name), file);
       const tree = `${file}.tree`;
       rmSync(tree, { recursive: true, force: true });

@@ -9,8 +9,8 @@ import type { Architecture, Site } from "../../inventory/site";
 import { cacheFolder } from "../paths";
 import type { Progress } from "../progress";
 import { withFileLock } from "../toolchain/file-lock";
-import { ensureGoProgram } from "../toolchain/go-build";
-import { goProgram } from "../toolchain/go-programs";
+import { ensureGoBinary } from "../toolchain/go-build";
+import { goBinary } from "../toolchain/go-binaries";
 import { cacheLock } from "../toolchain/toolchain";
 import { fillChart, fillFile } from "./files";
 import { fillImage } from "./image-fill";
@@ -33,11 +33,11 @@ export function isWanted({ name }: ArtifactRow, kubernetes: Site["kubernetes"]):
 }
 
 /** The mirror's registry server, and the tool that writes to it. */
-export async function ensureRegistryPrograms(
+export async function ensureRegistryBinaries(
   progress: Progress,
 ): Promise<{ registry: string; crane: string }> {
   const path = async (name: string) =>
-    join((await ensureGoProgram(goProgram(name), architecture, progress)).folder, name);
+    join((await ensureGoBinary(goBinary(name), architecture, progress)).folder, name);
   return { registry: await path("registry"), crane: await path("crane") };
 }
 
@@ -108,7 +108,7 @@ function fill(
     let writer: RegistryWriter | undefined;
     const open = async (): Promise<RegistryWriter> => {
       if (writer === undefined) {
-        const { registry, crane } = await ensureRegistryPrograms(progress);
+        const { registry, crane } = await ensureRegistryBinaries(progress);
         writer = await RegistryWriter.open(registry, crane);
       }
       return writer;

@@ -5,7 +5,7 @@ import type { Progress } from "../progress";
 import { isLocked, withFileLock } from "../toolchain/file-lock";
 import { cacheLock } from "../toolchain/toolchain";
 import { httpFolder } from "./files";
-import { ensureRegistryPrograms } from "./fill";
+import { ensureRegistryBinaries } from "./fill";
 import { ensureDaemon, stopDaemon } from "./process";
 import { FILLING, registryDaemon } from "./registry";
 
@@ -28,7 +28,7 @@ export async function serveMirror(
   const folder = join(runFolder(), address);
   mkdirSync(folder, { recursive: true });
   mkdirSync(httpFolder(), { recursive: true });
-  const { registry } = await withFileLock(cacheLock(), () => ensureRegistryPrograms(progress));
+  const { registry } = await withFileLock(cacheLock(), () => ensureRegistryBinaries(progress));
   await ensureDaemon({
     command: process.execPath,
     args: [join(__dirname, "static-server-main.js"), httpFolder(), address, String(httpPort)],

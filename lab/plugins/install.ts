@@ -49,12 +49,12 @@ export async function ensurePlugins(
       progress(`plugin ${name} ${version}: installing the lab's own edition`);
     }
     // Even if it is already installed, since the checkout may have moved.
-    installEdition(pulumiHome, name, version);
+    installStandIn(pulumiHome, name, version);
   }
 }
 
 /** Installs an edition's launcher where the engine looks for the plugin. */
-export function installEdition(pulumiHome: string, name: string, version: string): void {
+export function installStandIn(pulumiHome: string, name: string, version: string): void {
   const folder = pluginFolder(pulumiHome, name, version);
   const launcher = join(folder, `pulumi-resource-${name}`);
   const main = join(packageRoot(), "dist", "lab", "plugins", name, "main.js");

@@ -5,7 +5,7 @@ import { cacheFolder, packageRoot } from "../paths";
 import type { Progress } from "../progress";
 import { run } from "../twin/run";
 import { cacheEntry, knownEntry, type CacheEntry } from "./cache-entry";
-import type { GoProgram } from "./go-programs";
+import type { GoBinary } from "./go-binaries";
 import { sha256OfTexts } from "./hash";
 import { substitutesOf, withSubstitutes } from "./substitutes";
 
@@ -16,7 +16,7 @@ const scarceBytes = 6e9;
 const buildSeconds = 1800;
 
 /** All arguments of `go build`. @param output file, or folder with a trailing slash */
-export function goBuildArguments(program: GoProgram, output: string): string[] {
+export function goBuildArguments(program: GoBinary, output: string): string[] {
   const stamps = Object.entries(program.stamps).map(([name, value]) => `-X ${name}=${value}`);
   const link = ["-s", "-w", ...stamps, ...(program.cgo ? ['-extldflags "-static"'] : [])];
   return [
@@ -37,7 +37,7 @@ export function goBuildArguments(program: GoProgram, output: string): string[] {
 }
 
 /** The workstation's C compiler is for its own processor. */
-const builtFor = (program: GoProgram, architecture: Architecture): GoProgram =>
+const builtFor = (program: GoBinary, architecture: Architecture): GoBinary =>
   architecture === "amd64" ? program : { ...program, cgo: false };
 
 /** Sources that determine the result: the module files, and the code of our own programs. */
@@ -65,20 +65,20 @@ async function trimWhenScarce(progress: Progress): Promise<void> {
 }
 
 /** Hash of everything a program is built from. Does not build it. */
-export function goProgramKey(program: GoProgram, architecture: Architecture): string {
+export function goBinaryKey(program: GoBinary, architecture: Architecture): string {
   const shape = JSON.stringify(goBuildArguments(builtFor(program, architecture), ""));
   return sha256OfTexts(architecture, shape, ...sourceTexts(join(packageRoot(), program.module)));
 }
 
-const entryName = (program: GoProgram, architecture: Architecture): string =>
+const entryName = (program: GoBinary, architecture: Architecture): string =>
   `${program.name}-${program.version}-${architecture}`;
 
 /** The files of a Go program from the cache, if they are intact and built from the current sources. */
-export function knownGoProgram(
-  program: GoProgram,
+export function knownGoBinary(
+  program: GoBinary,
   architecture: Architecture,
 ): Promise<CacheEntry | undefined> {
-  return knownEntry(entryName(program, architecture), goProgramKey(program, architecture));
+  return knownEntry(entryName(program, architecture), goBinaryKey(program, architecture));
 }
 
 const goEnvironment = (): NodeJS.ProcessEnv => ({
@@ -92,7 +92,7 @@ const goEnvironment = (): NodeJS.ProcessEnv => ({
 });
 
 /** @throws Error if Go is missing or older than the program's go.mod requires */
-async function requireGo({ name, module }: GoProgram): Promise<void> {
+async function requireGo({ name, module }: GoBinary): Promise<void> {
   const cwd = join(packageRoot(), module);
   try {
     // The cheapest command that reads go.mod, and so compares the versions.
@@ -106,8 +106,8 @@ async function requireGo({ name, module }: GoProgram): Promise<void> {
 }
 
 /** Does nothing if the program is in the cache. @throws Error if Go is missing or older than its go.mod requires */
-export async function requireGoFor(program: GoProgram, architecture: Architecture): Promise<void> {
-  if ((await knownGoProgram(program, architecture)) === undefined) await requireGo(program);
+export async function requireGoFor(program: GoBinary, architecture: Architecture): Promise<void> {
+  if ((await knownGoBinary(program, architecture)) === undefined) await requireGo(program);
 }
 
 /**
@@ -115,13 +115,13 @@ export async function requireGoFor(program: GoProgram, architecture: Architectur
  *
  * @throws Error with the end of the compiler's output, or if Go is missing or older than go.mod requires
  */
-export async function ensureGoProgram(
-  program: GoProgram,
+export async function ensureGoBinary(
+  program: GoBinary,
   architecture: Architecture,
   progress: Progress,
 ): Promise<CacheEntry> {
   const folder = join(packageRoot(), program.module);
-  const key = goProgramKey(program, architecture);
+  const key = goBinaryKey(program, architecture);
   return cacheEntry(entryName(program, architecture), key, async (fresh) => {
     await requireGo(program);
     await trimWhenScarce(progress);

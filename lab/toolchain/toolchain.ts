@@ -6,8 +6,8 @@ import type { Progress } from "../progress";
 import { run } from "../twin/run";
 import { cacheEntry, knownEntry, type CacheEntry } from "./cache-entry";
 import { withFileLock } from "./file-lock";
-import { ensureGoProgram, knownGoProgram } from "./go-build";
-import { goProgram } from "./go-programs";
+import { ensureGoBinary, knownGoBinary } from "./go-build";
+import { goBinary } from "./go-binaries";
 import { sha256OfFile, sha256OfTexts } from "./hash";
 import { languageHostLauncher } from "./language-host";
 import { tools, type Tool } from "./releases";
@@ -54,7 +54,7 @@ async function fromRelease(tool: Tool, upstream: Upstream, progress: Progress): 
 async function fromModules(tool: Tool, progress: Progress): Promise<Files> {
   const files: Files = {};
   for (const name of tool.programs)
-    Object.assign(files, paths(await ensureGoProgram(goProgram(name), architecture, progress)));
+    Object.assign(files, paths(await ensureGoBinary(goBinary(name), architecture, progress)));
   return launched(files);
 }
 
@@ -71,7 +71,7 @@ async function fromCache(tool: Tool): Promise<Files | undefined> {
   if (released !== undefined) return paths(released);
   const files: Files = {};
   for (const name of tool.programs) {
-    const entry = await knownGoProgram(goProgram(name), architecture);
+    const entry = await knownGoBinary(goBinary(name), architecture);
     if (entry === undefined) return undefined;
     Object.assign(files, paths(entry));
   }

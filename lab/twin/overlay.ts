@@ -1,5 +1,5 @@
 import { stringify } from "yaml";
-import { twinMovingAddress, type TwinPlan } from "./plan";
+import { twinVirtualIp, type TwinPlan } from "./plan";
 import type { TwinServices } from "./service-addresses";
 
 /** Where the stack's artifacts come from in the lab. */
@@ -40,7 +40,7 @@ export function renderOverlay(
   };
   const kubernetes = movingAddress && {
     ...services.kubernetes,
-    address: twinMovingAddress(movingAddress, plan.network),
+    address: twinVirtualIp(movingAddress, plan.network),
   };
   return (
     `# Written by the lab for its twin of stack ${plan.stack}; every "up" rewrites it.\n` +

@@ -106,7 +106,7 @@ export function planTwin(
 }
 
 /** The inventory's moving address if it lies in the twin's network, or else .100, which no host gets by itself. */
-export function twinMovingAddress(address: string, network: TwinNetwork): string {
+export function twinVirtualIp(address: string, network: TwinNetwork): string {
   const prefix = prefixOf(network);
   return ownAddress(address, prefix) ?? `${prefix}100`;
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { HostAccess } from "../access";
 import type { Answer, Script } from "../kind";
 import { answerOf } from "../ssh/answer";
-import { probeProgram } from "../ssh/boot";
+import { probeCommand } from "../ssh/boot";
 import { RemoteError, UnreachableError, unusable } from "../ssh/errors";
 import type { Pool } from "../ssh/pool";
 import { renderProbes } from "../ssh/script";
@@ -62,7 +62,7 @@ function cutOff(access: HostAccess, refusal: string, outcome: string): RemoteErr
 
 async function confirm(pool: Pool, access: HostAccess, id: string): Promise<Answer> {
   const script = renderProbes([{ text: CONFIRM, vars: { guard_id: id } }]);
-  const { files, stderr, ended } = await pool.afresh(access, probeProgram(script, CONFIRM_SECONDS));
+  const { files, stderr, ended } = await pool.afresh(access, probeCommand(script, CONFIRM_SECONDS));
   const answer = files && answerOf(files, 0);
   if (answer !== undefined) return answer;
   throw unusable(access, stderr.trim(), ended);

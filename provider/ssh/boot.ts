@@ -2,7 +2,7 @@ import { FOLLOW } from "./unit";
 import { quote } from "../shell-file";
 
 /** A command for a host, and the first bytes for its stdin. */
-export interface Program {
+export interface RemoteCommand {
   /** The command line: constant except for numbers, since process lists show it. */
   command(user: string): string;
   readonly input: Buffer;
@@ -49,7 +49,7 @@ function shell(text: string): string {
 }
 
 /** A script that only reads. */
-export function probeProgram(script: string, timeoutSeconds: number): Program {
+export function probeCommand(script: string, timeoutSeconds: number): RemoteCommand {
   return {
     command: (user) => `${elevate(user)}timeout -k 10 ${timeoutSeconds} ${shell(ATTACHED)}`,
     input: Buffer.concat([Buffer.from(ATTACHED), framed(script, Buffer.alloc(0))]),
@@ -69,7 +69,7 @@ export interface Work {
  * @param turn "again" after a lost connection: follows work that is running, and starts work that never arrived or that
  * a reboot has ended, since every change can be started again from any point
  */
-export function changeProgram(work: Work, turn: "new" | "again"): Program {
+export function changeCommand(work: Work, turn: "new" | "again"): RemoteCommand {
   const { id, script, data, timeoutSeconds } = work;
   return {
     command: (user) => `${elevate(user)}${shell(CHANGE)} croft ${timeoutSeconds}`,

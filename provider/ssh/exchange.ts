@@ -1,10 +1,10 @@
 import type { Client, ClientChannel } from "ssh2";
 import { FrameReader } from "./frame-reader";
-import type { Program } from "./boot";
+import type { RemoteCommand } from "./boot";
 import { CALL_MILLISECONDS } from "./unit";
 
 export interface Exchange {
-  readonly program: Program;
+  readonly program: RemoteCommand;
   readonly user: string;
   readonly signal?: AbortSignal | undefined;
   /** Only for changes, which also get a regular sign of life. */

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Client } from "ssh2";
 import type { HostAccess } from "../access";
 import { trace } from "../trace";
-import type { Program } from "./boot";
+import type { RemoteCommand } from "./boot";
 import { type Credentials, findCredentials } from "./credentials";
 import { dial, isAway, isStarting } from "./dial";
 import { type Failure, OfflineError, UnreachableError } from "./errors";
@@ -17,7 +17,7 @@ const SESSION_MILLISECONDS = 5_000;
 /** Concurrent handshakes: they share one thread, and hundreds at once would exceed each other's time limit. */
 const HANDSHAKES = 32;
 /** How long a change waits for a host that is still starting. */
-const PATIENCE_MILLISECONDS = 15_000;
+const TIMEOUT_MILLISECONDS = 15_000;
 /** How long a change waits for a host that was connected before, since work continues there. Less than SILENT_SECONDS. */
 const RETURN_MILLISECONDS = 90_000;
 /** How many connections are tried if each turns out to be dead before it takes the request. */
@@ -121,7 +121,7 @@ export class Pool {
    * One round trip over a connection opened only for it, which proves that a new one can be opened.
    * @throws UnreachableError
    */
-  async afresh(access: HostAccess, program: Program): Promise<Reply> {
+  async afresh(access: HostAccess, program: RemoteCommand): Promise<Reply> {
     this.credentials ??= findCredentials(this.env);
     const client = await dial(access, this.credentials, await this.through(access, true));
     try {
@@ -201,7 +201,7 @@ export class Pool {
 
   private async dial(access: HostAccess, line: Line, patient: boolean): Promise<Client> {
     const credentials = (this.credentials ??= findCredentials(this.env));
-    const deadline = Date.now() + (line.known ? RETURN_MILLISECONDS : PATIENCE_MILLISECONDS);
+    const deadline = Date.now() + (line.known ? RETURN_MILLISECONDS : TIMEOUT_MILLISECONDS);
     for (;;) {
       try {
         // Before taking a slot for the handshake, since the jump host's own handshake needs one.

@@ -4,7 +4,7 @@ import { DECIDED } from "../guard/shell";
 import type { Answer, Script } from "../kind";
 import { trace } from "../trace";
 import { answerOf, cpuSecondsOf } from "./answer";
-import { probeProgram } from "./boot";
+import { probeCommand } from "./boot";
 import { RemoteError, unusable } from "./errors";
 import type { Pool } from "./pool";
 import { renderProbes } from "./script";
@@ -83,7 +83,7 @@ export class Probes {
     }
     const list = [...scripts.values()].map(({ script }) => script);
     const reply = await this.pool.exchange(access, {
-      program: probeProgram(
+      program: probeCommand(
         DECIDED + renderProbes(list, IDLE_SECONDS),
         IDLE_SECONDS * (list.length + 1),
       ),

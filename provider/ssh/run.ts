@@ -1,7 +1,7 @@
 import type { HostAccess } from "../access";
 import type { Answer, RunOptions, Script } from "../kind";
 import { answerOf } from "./answer";
-import { changeProgram, NOTHING_TO_FOLLOW, type Work } from "./boot";
+import { changeCommand, NOTHING_TO_FOLLOW, type Work } from "./boot";
 import { RemoteError, UnreachableError } from "./errors";
 import type { Reply } from "./exchange";
 import { mask, secretPieces } from "./mask";
@@ -75,7 +75,7 @@ async function follow(
       throw new RemoteError(access.host, -1, left);
     }
     const asked = pool.exchange(access, {
-      program: changeProgram(work, begun ? "again" : "new"),
+      program: changeCommand(work, begun ? "again" : "new"),
       signal,
       onProgress: (text) => context.progress(text),
       scripts: 1,

@@ -1,4 +1,4 @@
-/** With a stand-in for kubectl, which prints what the real one makes of the template. test/lab/5-moving-in.test.ts has a cluster. */
+/** With a stand-in for kubectl, which prints what the real one makes of the template. test/lab/5-compose-migration.test.ts has a cluster. */
 import { expect, test } from "vitest";
 import { whileStill } from "../../commands/release-volumes";
 import { accessOf } from "../../provider/access";

@@ -13,7 +13,7 @@ import { join, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { loadSite, type SiteFiles } from "../../inventory/load";
@@ -35,7 +35,7 @@ afterAll(() => rmSync(project, { recursive: true }));
 
 function errorOf(files: SiteFiles): InventoryError {
   try {
-    loadSite(rules, files);
+    loadSite(layers, files);
   } catch (error) {
     if (error instanceof InventoryError) return error;
     throw error;
@@ -44,7 +44,7 @@ function errorOf(files: SiteFiles): InventoryError {
 }
 
 test("files and charts are found relative to the project's folder", () => {
-  expect(loadSite(rules, { inventory: "site.yaml", project }).name).toBe("home");
+  expect(loadSite(layers, { inventory: "site.yaml", project }).name).toBe("home");
 });
 
 test("charts must exist", () => {
@@ -124,7 +124,7 @@ test.each(stacks)("stacks/%s has no faults once an overlay adds the host keys", 
   ]);
   writeFileSync(overlay, stringify({ hosts: Object.fromEntries(keys) }));
   expect(
-    loadSite(rules, { inventory, overlay, project: root }).hosts.map(({ name }) => name),
+    loadSite(layers, { inventory, overlay, project: root }).hosts.map(({ name }) => name),
   ).toEqual([...names].sort());
 });
 

@@ -1,7 +1,7 @@
 /** Generated mistakes: every slip at every place of the project's own inventories is refused at its place. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { type Path, pathText } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { readSite } from "../../inventory/read";
@@ -12,7 +12,7 @@ import { type Mutation, mutated, mutationsOf, stackText } from "./support/mutati
 /** An inventory's faults, with their places. */
 function faults(text: string) {
   try {
-    readSite(rules, { inventory: { file: "site.yaml", text } });
+    readSite(layers, { inventory: { file: "site.yaml", text } });
     return [];
   } catch (error) {
     if (!(error instanceof InventoryError)) throw error;

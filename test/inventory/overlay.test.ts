@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { readSite } from "../../inventory/read";
 import { accessOf } from "../../provider/access";
 import { base, edited, faultsOf, hostKey } from "./support/base";
@@ -10,7 +10,7 @@ function over(text: string) {
 }
 
 test("mappings are merged, lists and scalars replaced", () => {
-  const site = readSite(rules, {
+  const site = readSite(layers, {
     inventory: { file: "site.yaml", text: base },
     ...over(`hosts:
   den: { address: 10.77.0.12, disks: [/dev/disk/by-id/twin] }
@@ -34,7 +34,7 @@ test("from outside, only SSH goes another way", () => {
   const inventory = { file: "site.yaml", text: base };
   const away = "hosts: { gw: { ssh: home.example.org, port: 2222 }, nas: { jump: gw } }";
   const [gw, nas] = ["gw", "nas"].map((name) =>
-    readSite(rules, { inventory, ...over(away) }).hosts.find((host) => host.name === name)!,
+    readSite(layers, { inventory, ...over(away) }).hosts.find((host) => host.name === name)!,
   );
   expect(gw?.address).toBe("192.168.1.10");
   expect(accessOf(gw!)).toMatchObject({ address: "home.example.org", port: 2222 });
@@ -46,7 +46,7 @@ test("a host that an overlay has elsewhere is not reached in its former way", ()
     ["address: 192.168.1.10\n", "address: nas.lan\n    ssh: nas.example.org\n"],
   ]);
   const moved = over("hosts: { gw: { address: 10.77.0.10 } }");
-  const [, , gw] = readSite(rules, { inventory: { file: "site.yaml", text }, ...moved }).hosts;
+  const [, , gw] = readSite(layers, { inventory: { file: "site.yaml", text }, ...moved }).hosts;
   expect(accessOf(gw!).address).toBe("10.77.0.10");
 });
 
@@ -59,7 +59,7 @@ test("a host that an overlay has elsewhere has no outlet, and no MaaS", () => {
     ],
   ])}maas: { url: http://192.0.2.2/MAAS }\n`;
   const read = (overlay: string) =>
-    readSite(rules, { inventory: { file: "site.yaml", text }, ...over(overlay) });
+    readSite(layers, { inventory: { file: "site.yaml", text }, ...over(overlay) });
   const from = (site: ReturnType<typeof read>) => [
     site.hosts.find(({ name }) => name === "gw")?.power?.kind,
     site.maas?.url,
@@ -80,7 +80,7 @@ test("an overlay may add what the inventory lacks", () => {
 test("an overlay may contradict a class, the inventory may not", () => {
   const overlay = over("hosts: { gw: { architecture: arm64 } }");
   expect(faultsOf(base, overlay)).toEqual([]);
-  const site = readSite(rules, { inventory: { file: "site.yaml", text: base }, ...overlay });
+  const site = readSite(layers, { inventory: { file: "site.yaml", text: base }, ...overlay });
   expect(site.hosts.map(({ name, architecture }) => [name, architecture])).toEqual([
     ["attic", "amd64"],
     ["den", "amd64"],
@@ -90,7 +90,7 @@ test("an overlay may contradict a class, the inventory may not", () => {
 });
 
 test("hosts that only the overlay has are ignored", () => {
-  const site = readSite(rules, {
+  const site = readSite(layers, {
     inventory: { file: "site.yaml", text: base },
     ...over("hosts: { tower: { address: 10.77.0.99 } }"),
   });
@@ -149,7 +149,7 @@ test.each([
 test("a host called constructor that only the overlay has is ignored", () => {
   const overlay = over("hosts:\n  constructor: { address: 10.77.0.9 }\n");
   expect(faultsOf(base, overlay)).toEqual([]);
-  const { hosts } = readSite(rules, { inventory: { file: "site.yaml", text: base }, ...overlay });
+  const { hosts } = readSite(layers, { inventory: { file: "site.yaml", text: base }, ...overlay });
   expect(hosts.map(({ name }) => name)).toEqual(["attic", "den", "gw", "nas"]);
 });
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { contains, overlap, parseNetwork } from "../../inventory/network";
@@ -11,7 +11,7 @@ import { base } from "./support/base";
 type Data = Record<string, unknown>;
 
 function read(text: string) {
-  return readSite(rules, { inventory: { file: "site.yaml", text } });
+  return readSite(layers, { inventory: { file: "site.yaml", text } });
 }
 
 /** Result of reading a text: a site or faults. Any other error fails the property. */

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { readSite } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { base, type Edit, edited, hostKey, least } from "./support/base";
 
 function siteOf(text: string): Site {
-  return readSite(rules, { inventory: { file: "site.yaml", text } });
+  return readSite(layers, { inventory: { file: "site.yaml", text } });
 }
 
 function siteWith(...edits: Edit[]): Site {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { UsageError } from "../../commands/command-line";
 import { parseCommandLine } from "../../lab/command-line";
-import { refuseWords } from "../../lab/commands/command";
+import { refuseArguments } from "../../lab/commands/command";
 import { down } from "../../lab/commands/down";
 import { shell } from "../../lab/commands/shell";
 
@@ -44,10 +44,10 @@ test.each([["down", "home"], ["down"]])(
 );
 
 test("a command that takes no words refuses them, also those after --", () => {
-  expect(() => refuseWords(down, { words: ["home"], rest: [] })).toThrow(UsageError);
-  expect(() => refuseWords(down, { words: [], rest: ["home"] })).toThrow(
+  expect(() => refuseArguments(down, { words: ["home"], rest: [] })).toThrow(UsageError);
+  expect(() => refuseArguments(down, { words: [], rest: ["home"] })).toThrow(
     'down takes no words, but got "home"',
   );
-  refuseWords(down, { words: [], rest: [] });
-  refuseWords(shell, { words: ["node1"], rest: ["ls"] });
+  refuseArguments(down, { words: [], rest: [] });
+  refuseArguments(shell, { words: ["node1"], rest: ["ls"] });
 });

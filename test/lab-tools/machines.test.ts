@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { loadSite } from "../../inventory/load";
 import { stackPaths } from "../../lab/paths";
 import { Docker } from "../../lab/twin/docker";
@@ -95,7 +95,7 @@ test(
 
     await maas("deploy");
     const pinned = () => {
-      const { hosts } = loadSite(rules, {
+      const { hosts } = loadSite(layers, {
         inventory: "stacks/maas.yaml",
         overlay: paths.overlay,
         project: folder,

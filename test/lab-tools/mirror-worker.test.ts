@@ -5,8 +5,8 @@ import { versionsOf } from "../../artifacts/stated";
 import { clusterArtifactFaults } from "../../components/kubernetes/artifacts";
 import { workerRows } from "../../lab/mirror/fill";
 import { taggedFor } from "../../lab/mirror/image-fill";
-import { goProgramKey } from "../../lab/toolchain/go-build";
-import { goProgram } from "../../lab/toolchain/go-programs";
+import { goBinaryKey } from "../../lab/toolchain/go-build";
+import { goBinary } from "../../lab/toolchain/go-binaries";
 import { everyArtifact } from "../support/artifacts";
 import { host, smallSite } from "../support/site";
 
@@ -31,8 +31,8 @@ test("an image for arm64 does not take the tag of the lab's hosts", () => {
 });
 
 test("flannel is built with C for amd64 only", () => {
-  const flannel = goProgram("flanneld");
+  const flannel = goBinary("flanneld");
   const pure = { ...flannel, cgo: false };
-  expect(goProgramKey(flannel, "arm64")).toBe(goProgramKey(pure, "arm64"));
-  expect(goProgramKey(flannel, "amd64")).not.toBe(goProgramKey(pure, "amd64"));
+  expect(goBinaryKey(flannel, "arm64")).toBe(goBinaryKey(pure, "arm64"));
+  expect(goBinaryKey(flannel, "amd64")).not.toBe(goBinaryKey(pure, "amd64"));
 });

@@ -14,7 +14,7 @@ import { ensureDaemon, runningPid, stopDaemon, type Daemon } from "../../lab/mir
 import { renderRegistryConfig } from "../../lab/mirror/registry";
 import { createStaticServer } from "../../lab/mirror/static-server";
 import { stableTar } from "../../lab/mirror/tar";
-import { goProgram } from "../../lab/toolchain/go-programs";
+import { goBinary } from "../../lab/toolchain/go-binaries";
 import { cacheLock } from "../../lab/toolchain/toolchain";
 import { withFileLock } from "../../lab/toolchain/file-lock";
 import { sha256OfFile } from "../../lab/toolchain/hash";
@@ -32,13 +32,13 @@ describe("catalogue rows", () => {
       .map((r) => [r.name, r.version]),
   )("image %s has a recipe, and its programs can be built", (name, version) => {
     const programs = Object.keys(imageRecipes[name]?.programs ?? {});
-    expect(programs.map((p) => goProgram(p, version).name)).toEqual(programs);
+    expect(programs.map((p) => goBinary(p, version).name)).toEqual(programs);
     expect(programs.length).toBeGreaterThan(0);
   });
   test.each(
     rows.filter((r) => r.kind !== "image" && r.name !== "cephadm").map((r) => [r.name, r.version]),
   )("file %s has a Go program of the same name", (name, version) =>
-    expect(goProgram(name, version).name).toBe(name),
+    expect(goBinary(name, version).name).toBe(name),
   );
 });
 

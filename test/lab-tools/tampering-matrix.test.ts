@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { loadKinds } from "../../provider/kinds/registry";
 import { meshInventory } from "../lab/support/mesh-site";
-import { stillFacets } from "../lab/support/still-facets";
+import { inputsWithoutDrift } from "../lab/support/inputs-without-drift";
 import { facetsOf, rounds, row, type Tampering } from "../lab/support/tampering";
 import { allTamperings, tamperings } from "../lab/support/tamperings";
 import { tincTamperings } from "../lab/support/tamperings/tinc";
@@ -14,17 +14,17 @@ import { type Document, documentOf, labWithWorker, recordingOf } from "../suppor
 
 const tried = new Set(allTamperings.flatMap(facetsOf).map(({ kind, facet }) => `${kind} ${facet}`));
 const still = new Set(
-  Object.entries(stillFacets).flatMap(([kind, facets]) =>
-    Object.keys(facets).map((facet) => `${kind} ${facet}`),
+  Object.entries(inputsWithoutDrift).flatMap(([kind, onChange]) =>
+    Object.keys(onChange).map((facet) => `${kind} ${facet}`),
   ),
 );
-const facets = async () =>
-  [...(await loadKinds()).values()].flatMap(({ type, facets }) =>
-    Object.keys(facets).map((facet) => `${type} ${facet}`),
+const onChange = async () =>
+  [...(await loadKinds()).values()].flatMap(({ type, onChange }) =>
+    Object.keys(onChange).map((facet) => `${type} ${facet}`),
   );
 
 test("every facet of every kind has a case, or a reason to have none", async () => {
-  const without = (await facets()).filter((facet) => !tried.has(facet) && !still.has(facet));
+  const without = (await onChange()).filter((facet) => !tried.has(facet) && !still.has(facet));
   expect(without).toEqual([]);
 });
 
@@ -33,7 +33,7 @@ test("no facet has both a case and a reason to have none", () => {
 });
 
 test("no case and no reason is about an unknown facet", async () => {
-  const known = new Set(await facets());
+  const known = new Set(await onChange());
   const ours = [...tried, ...still].filter((facet) => facet.startsWith("croft:"));
   expect(ours.filter((facet) => !known.has(facet))).toEqual([]);
 });
@@ -56,8 +56,8 @@ test.each<[string, () => Document, readonly Tampering[]]>([
 });
 
 test("every facet whose differences are never shown has a reason to have no case", async () => {
-  const silent = [...(await loadKinds()).values()].flatMap(({ type, facets }) =>
-    Object.entries(facets).flatMap(([name, facet]) =>
+  const silent = [...(await loadKinds()).values()].flatMap(({ type, onChange }) =>
+    Object.entries(onChange).flatMap(([name, facet]) =>
       facet === "silent" || facet === "kept" ? [`${type} ${name}`] : [],
     ),
   );

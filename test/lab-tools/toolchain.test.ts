@@ -13,14 +13,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { cacheEntry, knownEntry } from "../../lab/toolchain/cache-entry";
 import { isLocked, withFileLock } from "../../lab/toolchain/file-lock";
-import { goBuildArguments, goProgramKey, requireGoFor } from "../../lab/toolchain/go-build";
-import { goProgram, type GoProgram } from "../../lab/toolchain/go-programs";
+import { goBuildArguments, goBinaryKey, requireGoFor } from "../../lab/toolchain/go-build";
+import { goBinary, type GoBinary } from "../../lab/toolchain/go-binaries";
 import { languageHostLauncher } from "../../lab/toolchain/language-host";
 import { tools } from "../../lab/toolchain/releases";
 import { missingPackages } from "../../lab/toolchain/workstation";
 import { projectRoot } from "../../lab/paths";
 import { clusterImagesOf } from "../../artifacts/versions";
-import { defaults } from "../../components/kubernetes/words";
+import { defaults } from "../../components/kubernetes/schema";
 
 let folder: string;
 const cacheBefore = process.env["CROFT_CACHE"];
@@ -35,7 +35,7 @@ afterEach(() => {
 });
 
 describe("building a tool", () => {
-  const program: GoProgram = {
+  const program: GoBinary = {
     name: "tool",
     version: "1.2.3",
     module: "somewhere",
@@ -71,13 +71,13 @@ describe("building a tool", () => {
     vi.stubEnv("GOTOOLCHAIN", "local");
     await expect(required()).rejects.toThrow("building tool needs Go 1.999.0 or newer");
     vi.unstubAllEnvs();
-    await cacheEntry("tool-1.2.3-amd64", goProgramKey(here, "amd64"), () => Promise.resolve());
+    await cacheEntry("tool-1.2.3-amd64", goBinaryKey(here, "amd64"), () => Promise.resolve());
     await required();
   });
   test.each(tools.flatMap((tool) => tool.programs))(
     "the module folder of %s pins the catalogue's version",
     (name) => {
-      const { module, origin } = goProgram(name);
+      const { module, origin } = goBinary(name);
       const [path = "", version = ""] = origin.split("@");
       const text = readFileSync(join(projectRoot(), module, "go.mod"), "utf8");
       expect(text).toContain(`${path} ${version}`);
@@ -101,7 +101,7 @@ test.each(
       .map((module) => [name, module.slice(folder.length + 1)] as const),
   ),
 )("the module folder of %s %s pins that version", (name, version) => {
-  const { module, origin } = goProgram(name, version);
+  const { module, origin } = goBinary(name, version);
   const [path, pinned] = origin.split("@");
   expect(pinned).toBe(`v${version}`);
   expect(readFileSync(join(projectRoot(), module, "go.mod"), "utf8")).toContain(
@@ -110,17 +110,17 @@ test.each(
 });
 
 test("Kubernetes reports its version", () =>
-  expect(Object.values(goProgram("kubelet", "1.36.2").stamps)).toContain("v1.36.2"));
+  expect(Object.values(goBinary("kubelet", "1.36.2").stamps)).toContain("v1.36.2"));
 
 // Broken by: a later version in a table of images that nobody has pinned. No lab could be raised with it.
 test("the lab can build all that a site on any of its Kubernetes versions needs", () => {
   for (const version of ["1.36.2", "1.36.8", "1.37.3"]) {
     const { etcdImage, corednsImage } = clusterImagesOf(version)!;
-    expect(goProgram("kubelet", version).version).toBe(version);
-    expect(goProgram("etcd", etcdImage).version).toBe(etcdImage.replace(/-0$/, ""));
-    expect(goProgram("coredns", corednsImage).version).toBe(corednsImage);
+    expect(goBinary("kubelet", version).version).toBe(version);
+    expect(goBinary("etcd", etcdImage).version).toBe(etcdImage.replace(/-0$/, ""));
+    expect(goBinary("coredns", corednsImage).version).toBe(corednsImage);
   }
-  expect(goProgram("containerd", defaults.containerd).version).toBe("2.2.0");
+  expect(goBinary("containerd", defaults.containerd).version).toBe("2.2.0");
 });
 
 test("what the other host programs depend on has one version in all, so that it is compiled once", () => {
@@ -140,7 +140,7 @@ test("what the other host programs depend on has one version in all, so that it 
 });
 
 test("a version of Kubernetes that no module folder pins is refused", () =>
-  expect(() => goProgram("kubelet", "1.30.0")).toThrow(
+  expect(() => goBinary("kubelet", "1.30.0")).toThrow(
     "the lab cannot build kubernetes 1.30.0, only 1.36.2, 1.36.8, 1.37.3; " +
       "to add this version, pin it in lab/toolchain/modules/kubernetes-1.30.0",
   ));

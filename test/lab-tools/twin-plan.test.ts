@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { loadSite } from "../../inventory/load";
 import { inventoryOf } from "../../inventory/project";
 import { grantable } from "../../lab/twin/capabilities";
@@ -174,7 +174,7 @@ test.each(["lab", "pi", "optiplex"])("%s is a valid site with its own overlay", 
     overlay,
     renderOverlay(plan, keys, "amd64", movingAddress(text), undefined, services),
   );
-  const site = loadSite(rules, { inventory, overlay });
+  const site = loadSite(layers, { inventory, overlay });
   expect(site.hosts.map((h) => [h.name, h.address, h.architecture, h.user])).toEqual(
     plan.hosts.map((h) => [h.name, h.address, "amd64", "root"]),
   );

@@ -1,7 +1,7 @@
 /**
  * Somebody changes machines by hand. For every case, a plain preview shows exactly its resource and field and says that
  * the machine has drifted, one `up` executes the preview's steps, and the next preview is empty. Cases that cannot hide
- * each other share a round. Facets without a case are listed in support/still-facets, with the reason.
+ * each other share a round. OnChangeByInput without a case are listed in support/still-facets, with the reason.
  *
  * CROFT_CASE='a regular expression' runs the cases whose title it matches. CROFT_LAB_STACK=NAME uses another stack's
  * hosts, with the cases whose resources that site has. CROFT_SEED and CROFT_DRIFTS, both numbers, choose other random
@@ -51,7 +51,7 @@ const drifts = Number(process.env["CROFT_DRIFTS"] ?? 200);
 const together = 20;
 
 test.skipIf(wanted !== undefined)(
-  `${drifts} random drifts of single facets are shown, and nothing else; seed ${seed}`,
+  `${drifts} random drifts of single onChange are shown, and nothing else; seed ${seed}`,
   async () => {
     const random = new Random(seed);
     for (let left = drifts; left > 0;) {

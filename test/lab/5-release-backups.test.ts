@@ -1,4 +1,4 @@
-/** A release's own backups on CephFS, kept on another host. A real database is in 5-moving-in.test.ts. Not proved: NFS, charts. */
+/** A release's own backups on CephFS, kept on another host. A real database is in 5-compose-migration.test.ts. Not proved: NFS, charts. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";

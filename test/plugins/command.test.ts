@@ -7,7 +7,7 @@ import { packageVersion } from "../../lab/plugins/package-version";
 import { ASSET_SIGNATURE, SIGNATURE_KEY, UNKNOWN } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
 import { canServe, requireServer, Sshd } from "../provider/support/sshd";
-import { EditionClient } from "./support/client";
+import { StandInClient } from "./support/client";
 
 const [LOCAL, REMOTE, COPY] = [
   "command:local:Command",
@@ -15,11 +15,11 @@ const [LOCAL, REMOTE, COPY] = [
   "command:remote:CopyToRemote",
 ];
 
-let command: EditionClient;
+let command: StandInClient;
 let folder: string;
 
 beforeAll(async () => {
-  command = await EditionClient.start(COMMAND);
+  command = await StandInClient.start(COMMAND);
   folder = mkdtempSync(join(tmpdir(), "croft-command-"));
 });
 

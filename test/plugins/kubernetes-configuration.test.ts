@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { kubernetesEdition } from "../../lab/plugins/kubernetes/provider";
+import { kubernetesStandIn } from "../../lab/plugins/kubernetes/provider";
 import { UNKNOWN } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
-import { EditionClient } from "./support/client";
+import { StandInClient } from "./support/client";
 
 // Which changes of the provider's configuration replace it, and with it every object it has created.
 
-let client: EditionClient;
+let client: StandInClient;
 
 beforeAll(async () => {
-  client = await EditionClient.start(kubernetesEdition());
+  client = await StandInClient.start(kubernetesStandIn());
 });
 
 afterAll(() => client.stop());

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, expect, test } from "vitest";
-import { installEdition } from "../../lab/plugins/install";
+import { installStandIn } from "../../lab/plugins/install";
 
 const folder = mkdtempSync(join(tmpdir(), "croft-launcher-"));
 const compiled = existsSync(
@@ -15,7 +15,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Starts a plugin as a grandchild of this process. Its parent prints the plugin's PID and port. */
 async function start(): Promise<{ parent: ChildProcess; plugin: number }> {
-  installEdition(folder, "tls", "5.6.1");
+  installStandIn(folder, "tls", "5.6.1");
   const launcher = join(folder, "plugins", "resource-tls-v5.6.1", "pulumi-resource-tls");
   const script = `const child = require("node:child_process").spawn(${JSON.stringify(launcher)}, { stdio: ["ignore", "pipe", "inherit"], detached: true });
     child.stdout.once("data", (port) => console.log(child.pid + " " + port));`;

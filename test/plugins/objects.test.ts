@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { kubernetesEdition } from "../../lab/plugins/kubernetes/provider";
+import { kubernetesStandIn } from "../../lab/plugins/kubernetes/provider";
 import { SECRET_SIGNATURE, SIGNATURE_KEY } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
-import { EditionClient } from "./support/client";
+import { StandInClient } from "./support/client";
 import { CONTROL_PLANE_IS_HERE, ControlPlane } from "./support/control-plane";
 
 const [MAP, SECRET, NAMESPACE, DEPLOYMENT] = [
@@ -15,11 +15,11 @@ const DEFINITION = "kubernetes:apiextensions.k8s.io/v1:CustomResourceDefinition"
 
 describe.skipIf(!CONTROL_PLANE_IS_HERE)("objects on a control plane", () => {
   let plane: ControlPlane;
-  let client: EditionClient;
+  let client: StandInClient;
 
   beforeAll(async () => {
     plane = await ControlPlane.start();
-    client = await EditionClient.start(kubernetesEdition());
+    client = await StandInClient.start(kubernetesStandIn());
     await client.configure({ kubeconfig: plane.kubeconfig() });
   });
 

@@ -3,11 +3,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { kubernetesEdition } from "../../lab/plugins/kubernetes/provider";
+import { kubernetesStandIn } from "../../lab/plugins/kubernetes/provider";
 import { UNKNOWN } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
 import { freePorts } from "../support/free-ports";
-import { EditionClient } from "./support/client";
+import { StandInClient } from "./support/client";
 import { CONTROL_PLANE_IS_HERE, ControlPlane, HELM_BINARY } from "./support/control-plane";
 
 // Not proved here: waiting for pods, which needs nodes. The lab's tests do that.
@@ -33,7 +33,7 @@ spec:
 
 describe.skipIf(!CONTROL_PLANE_IS_HERE)("a Helm release", () => {
   let plane: ControlPlane;
-  let client: EditionClient;
+  let client: StandInClient;
   let folder: string;
   let chart: string;
   let inputs: Properties;
@@ -41,7 +41,7 @@ describe.skipIf(!CONTROL_PLANE_IS_HERE)("a Helm release", () => {
   beforeAll(async () => {
     process.env["HELM"] = HELM_BINARY;
     plane = await ControlPlane.start();
-    client = await EditionClient.start(kubernetesEdition());
+    client = await StandInClient.start(kubernetesStandIn());
     await client.configure({ kubeconfig: plane.kubeconfig() });
     folder = mkdtempSync(join(tmpdir(), "croft-release-"));
     chart = join(folder, "hello");
@@ -250,7 +250,7 @@ describe.skipIf(!CONTROL_PLANE_IS_HERE)("a Helm release", () => {
 
   test("an unreachable cluster: a read fails, keeps the last known state, or counts the release as deleted", async () => {
     const [port] = await freePorts(1);
-    const lost = await EditionClient.start(kubernetesEdition());
+    const lost = await StandInClient.start(kubernetesStandIn());
     const kubeconfig = plane.kubeconfig().replace(`:${plane.port}`, `:${port}`);
     const outputs = { ...inputs, status: { status: "deployed", revision: 1 } };
     await lost.configure({ kubeconfig });

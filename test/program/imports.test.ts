@@ -42,8 +42,8 @@ test("no circle of imports joins inventory, components, artifacts or other folde
 });
 
 test("words that import the type Site would close one", () => {
-  const spoilt = new Map(imports).set("components/maas/words.ts", ["inventory/site.ts"]);
+  const spoilt = new Map(imports).set("components/maas/schema.ts", ["inventory/site.ts"]);
   expect(circles(spoilt)).toContain(
-    "inventory/site.ts > components/words.ts > components/maas/words.ts > inventory/site.ts",
+    "inventory/site.ts > components/schema.ts > components/maas/schema.ts > inventory/site.ts",
   );
 });

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { changedInputs, differences } from "../../provider/difference";
 import { UNKNOWN } from "../../provider/grpc/sentinels";
-import type { Facet, Properties } from "../../provider/kind";
+import type { OnChange, Properties } from "../../provider/kind";
 
-const facets: Record<string, Facet> = {
+const onChange: Record<string, OnChange> = {
   access: "silent",
   set: "replace",
   packages: "update",
@@ -34,8 +34,8 @@ test.each<[string, Properties, [string, string][]]>([
   ["an unknown access", { access: UNKNOWN }, []],
 ])("a difference in %s", (_, change, expected) => {
   const declared = { ...live, ...change };
-  expect([...differences(facets, live, declared)]).toEqual(expected);
-  expect(changedInputs(facets, live, declared)).toEqual(
+  expect([...differences(onChange, live, declared)]).toEqual(expected);
+  expect(changedInputs(onChange, live, declared)).toEqual(
     expected.map(([path]) => path.split(/[.[]/)[0]),
   );
 });

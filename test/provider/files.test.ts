@@ -37,7 +37,9 @@ describe.runIf(canServe)("Files on a real host", () => {
     set = { access: sshd.access(), set: "test", files };
   });
   const live = async () => (await kind.read(session, set))?.inputs;
-  const shown = async () => [...differences(kind.facets, { ...(await live()) }, { ...set }).keys()];
+  const shown = async () => [
+    ...differences(kind.onChange, { ...(await live()) }, { ...set }).keys(),
+  ];
   const path = (name: string, ...facet: string[]) =>
     [`files[${JSON.stringify(at(name))}]`, ...facet].join(".");
 

@@ -80,7 +80,7 @@ describe("parts under the provider", () => {
   const world = new World();
   const kind = {
     ...world.kind,
-    facets: { hosts: "update" },
+    onChange: { hosts: "update" },
     check: () => [],
     delete: async () => {
       throw new OfflineError(["b"]);

@@ -19,7 +19,7 @@ test("every resource class has a kind with the same type", async () => {
 
 test("in every kind, another access is no difference", async () => {
   const loud = [...(await loadKinds()).values()].filter(
-    ({ facets }) => (facets["access"] ?? "silent") !== "silent",
+    ({ onChange }) => (onChange["access"] ?? "silent") !== "silent",
   );
   expect(loud.map(({ type }) => type)).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import type { Script } from "../../provider/kind";
 import { answerOf, cpuSecondsOf, parseFacts } from "../../provider/ssh/answer";
 import { FrameReader } from "../../provider/ssh/frame-reader";
-import { changeProgram, type Program, probeProgram } from "../../provider/ssh/boot";
+import { changeCommand, type RemoteCommand, probeCommand } from "../../provider/ssh/boot";
 import { quote } from "../../provider/shell-file";
 import { renderProbes, renderRun } from "../../provider/ssh/script";
 
@@ -15,14 +15,14 @@ import { renderProbes, renderRun } from "../../provider/ssh/script";
 
 /** Runs a rendered script as a host does, without a network. */
 function converse(script: string): Buffer {
-  return speak(probeProgram(script, 20), "here\ndone\n");
+  return speak(probeCommand(script, 20), "here\ndone\n");
 }
 
-function change(script: string, data = "", turn: "new" | "again" = "new"): Program {
-  return changeProgram({ id: "t-1", script, data: Buffer.from(data), timeoutSeconds: 20 }, turn);
+function change(script: string, data = "", turn: "new" | "again" = "new"): RemoteCommand {
+  return changeCommand({ id: "t-1", script, data: Buffer.from(data), timeoutSeconds: 20 }, turn);
 }
 
-function speak(program: Program, words: string): Buffer {
+function speak(program: RemoteCommand, words: string): Buffer {
   const input = Buffer.concat([program.input, Buffer.from(words)]);
   return execFileSync("sh", ["-c", program.command("root")], { input });
 }
@@ -100,7 +100,7 @@ test("NUL bytes leave a trace", () => {
 
 // Broken by: writing answers to a full /run, which loses them, so that the read seems to have hung.
 test.runIf(process.getuid?.() === 0)("a host whose /run is full can be read", () => {
-  const { command, input } = probeProgram(renderProbes([{ text: "fact a 1" }]), 20);
+  const { command, input } = probeCommand(renderProbes([{ text: "fact a 1" }]), 20);
   const full = `mount -t tmpfs -o size=4k none /run && echo >/run/log && ${command("root")}`;
   const { stdout } = spawnSync("unshare", ["--mount", "sh", "-c", full], {
     input: Buffer.concat([input, Buffer.from("done\n")]),
@@ -122,7 +122,7 @@ test("scripts of one read run in parallel", () => {
 
 /** The answers to scripts that have two seconds for each. */
 function limited(...texts: readonly string[]) {
-  const { command, input } = probeProgram(
+  const { command, input } = probeCommand(
     renderProbes(
       texts.map((text) => ({ text })),
       2,
@@ -207,7 +207,7 @@ test("variables must have plain names and no NUL bytes", () => {
 });
 
 test("other users work through sudo, without a password prompt", () => {
-  const probe = probeProgram("", 5);
+  const probe = probeCommand("", 5);
   expect(probe.command("pi")).toMatch(/^sudo -n timeout -k 10 5 sh -c '/);
   expect(probe.command("root")).toMatch(/^timeout -k 10 5 sh -c '/);
   expect(change("").command("pi")).toMatch(/^sudo -n sh -c '/);
@@ -215,7 +215,7 @@ test("other users work through sudo, without a password prompt", () => {
 
 // Broken by: quotes inside quotes, or a second line. login.test.ts asks the shells that this machine has.
 test("every login shell reads the command line alike", () => {
-  for (const { command } of [probeProgram("it's", 5), change("it's")])
+  for (const { command } of [probeCommand("it's", 5), change("it's")])
     expect(command("root")).toMatch(/^[\w -]+'[\w -]+"\$\([\w -]+\)"'[\w ]*$/);
 });
 

@@ -68,8 +68,8 @@ test("what was missing when a run failed, and is there by now, is no difference"
 // Broken by: using the program's value, which is empty, instead of what the last read has kept.
 test("what a read keeps for the next one survives Check, and is never a difference", async () => {
   const world = new World();
-  const facets = { ...world.kind.facets, note: "kept" } as const;
-  const kind = { ...world.kind, facets };
+  const onChange = { ...world.kind.onChange, note: "kept" } as const;
+  const kind = { ...world.kind, onChange };
   const provider = croftHandlers(new Map([[kind.type, kind]])) as Required<ProviderHandlers>;
   const [first, noted] = [
     { ...inputs, note: {} },
@@ -87,7 +87,7 @@ test("what a read keeps for the next one survives Check, and is never a differen
   expect(await checked({ ...noted, size: 9 }, first)).toEqual({ inputs: noted, failures: [] });
   const compared = { ...world.call(), olds: {}, oldInputs: noted, news: first, ignoreChanges: [] };
   expect([...(await provider.diff(compared)).diffs]).toEqual([]);
-  expect(appliedDigest(facets, noted)).toBe(appliedDigest(facets, first));
+  expect(appliedDigest(onChange, noted)).toBe(appliedDigest(onChange, first));
 });
 
 // Broken by: comparing an input that the kind no longer has, or including it in the digest of what was applied.
@@ -95,7 +95,9 @@ test("a silent input of a former version is never a difference", async () => {
   const world = new World();
   const former = { ...inputs, patience: 9 };
   expect(await world.diff(former, inputs)).toEqual([]);
-  expect(appliedDigest(world.kind.facets, former)).toBe(appliedDigest(world.kind.facets, inputs));
+  expect(appliedDigest(world.kind.onChange, former)).toBe(
+    appliedDigest(world.kind.onChange, inputs),
+  );
   world.live = { size: 2 };
   const read = await world.provider.read({ ...world.call(), inputs: former, outputs: {} });
   expect(read?.inputs).toEqual({ ...former, size: 2 });
@@ -133,7 +135,7 @@ test("Read returns live inputs and outputs, and nothing for a missing object", a
   expect(await world.provider.read(call)).toEqual({
     id: "id of n",
     inputs: { ...inputs, size: 9 },
-    outputs: { serial: 7, applied: appliedDigest(world.kind.facets, inputs) },
+    outputs: { serial: 7, applied: appliedDigest(world.kind.onChange, inputs) },
     refreshBeforeUpdate: true,
   });
 });
@@ -184,7 +186,7 @@ test("Create reports what it does, and asks for refreshes from now on", async ()
   const world = new World();
   expect(await world.provider.create({ ...world.call(), inputs, preview: false })).toEqual({
     id: "id of n",
-    outputs: { serial: 7, applied: appliedDigest(world.kind.facets, inputs) },
+    outputs: { serial: 7, applied: appliedDigest(world.kind.onChange, inputs) },
     refreshBeforeUpdate: true,
   });
   expect(world.said).toEqual(["create n"]);

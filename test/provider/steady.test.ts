@@ -46,7 +46,7 @@ test.each([
   const journalctl = `for last; do :; done; case $last in ${said} ;; esac`;
   const host = new StandInHost({ journalctl });
   const { stdout } = await host.run(access, {
-    text: scriptFrom("provider/systemd.sh", "last_words kubelet.service"),
+    text: scriptFrom("provider/systemd.sh", "last_log_lines kubelet.service"),
   });
   expect(stdout.trim()).toBe(expected);
 });

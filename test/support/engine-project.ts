@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { parse } from "yaml";
 import { croftPlugin, layScratchProject } from "../../lab/engine/scratch-project";
 import { cacheFolder, projectRoot } from "../../lab/paths";
-import { installEdition } from "../../lab/plugins/install";
+import { installStandIn } from "../../lab/plugins/install";
 import { packageVersion } from "../../lab/plugins/package-version";
 import { afterFile } from "./cleanup";
 
@@ -185,7 +185,7 @@ export function editionProject(
     quiet: ["same", "refresh"],
   });
   for (const name of ["tls", "command", "kubernetes"]) {
-    installEdition(project.home, name, packageVersion(`@pulumi/${name}`));
+    installStandIn(project.home, name, packageVersion(`@pulumi/${name}`));
   }
   return project;
 }

@@ -16,5 +16,5 @@ export function scriptFrom(file: string, command: string): string {
 
 /** The same on a node of the cluster, with all that its repairs use. */
 export function onNode(command: string): string {
-  return scriptFrom("components/kubernetes/live/repairing.sh", `on_node\n${command}`);
+  return scriptFrom("components/kubernetes/live/node/repairing.sh", `on_node\n${command}`);
 }

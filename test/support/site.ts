@@ -1,4 +1,4 @@
-import type { Carrier } from "../../components/mesh/words";
+import type { Carrier } from "../../components/mesh/schema";
 import type { Host, Role, Site } from "../../inventory/site";
 
 /** A host in which every field has a different value. */

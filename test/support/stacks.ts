@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { parse, stringify } from "yaml";
 import { Datacentre } from "../../components/datacentre";
-import { rules } from "../../components/rules";
+import { layers } from "../../components/layers";
 import { readSite } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { everyArtifact } from "./artifacts";
@@ -28,7 +28,7 @@ export function documentOf(text: string): Document {
 
 /** The site of an inventory that was changed as data. */
 export function siteOf(document: Document): Site {
-  return readSite(rules, { inventory: { file: "stacks/test.yaml", text: stringify(document) } });
+  return readSite(layers, { inventory: { file: "stacks/test.yaml", text: stringify(document) } });
 }
 
 /** What the program registers and outputs for an inventory. */

@@ -1,9 +1,9 @@
 import { leastFreeGibibytes } from "../../../components/kubernetes/render-kubeadm";
-import { isWithin } from "../../../components/releases/programs";
+import { isWithin } from "../../../components/releases/containers";
 import { isNode } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { Pool } from "../../../provider/ssh/pool";
-import { PATIENCE_SECONDS } from "../../archives";
+import { TIMEOUT_SECONDS } from "../../archives";
 import { UsageError } from "../../command-line";
 import { type Place, whileLeased, whileStill } from "../../release-volumes";
 import { agreed, type CommandContext, type Dialogue } from "../../run";
@@ -86,7 +86,7 @@ async function lookAtTarget(place: Place, source: Source, { session }: SiteConte
   const { facts } = await session.run(
     accessOf(host),
     { text: dataScript("look_at_target"), vars },
-    { timeoutSeconds: PATIENCE_SECONDS },
+    { timeoutSeconds: TIMEOUT_SECONDS },
   );
   return {
     identity: facts["identity"],

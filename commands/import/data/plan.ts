@@ -1,6 +1,6 @@
 import { posix } from "node:path";
-import { isWithin } from "../../../components/releases/programs";
-import type { Release } from "../../../components/releases/words";
+import { isWithin } from "../../../components/releases/containers";
+import type { Release } from "../../../components/releases/schema";
 import { hasVolumes } from "../../../components/volumes/plan";
 import type { Site } from "../../../inventory/site";
 import { didYouMean } from "../../../inventory/suggest";

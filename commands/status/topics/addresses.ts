@@ -1,4 +1,4 @@
-import { sharedAddressesOf } from "../../../components/addresses/plan";
+import { sharedAddressesOf } from "../../../components/service-addresses/plan";
 import { rows, words } from "../../../provider/text";
 import { counted } from "../../units";
 import { askedFor, statusScript, type Survey, type Topic, unknown } from "../topic";

@@ -1,7 +1,7 @@
-import { inMesh, ports } from "../../../components/monitoring/plan";
+import { inMesh, ports } from "../../../components/metrics-ports";
 import { askedFor, repairAdvice, statusScript, type Topic, unknown } from "../topic";
 
-const text = statusScript("tell_body");
+const text = statusScript("report_body");
 
 /** @see Alertmanager's API v2, gettableAlert */
 interface Alert {

@@ -1,11 +1,14 @@
-import { certificateEnds, renewalDays } from "../../../components/kubernetes/live/certificates";
+import {
+  certificateEnds,
+  renewalDays,
+} from "../../../components/kubernetes/live/node/certificates";
 import { pageHosts } from "../../../components/web/plan";
 import { isNode } from "../../../inventory/site";
 import { askedFor, statusScript, type Survey, type Topic, unknown } from "../topic";
 import { DAY_SECONDS, duration } from "../../units";
-import { pageQuestion } from "./pages";
+import { pageQuestion } from "./web-apps";
 
-const questions = { certificates: { text: statusScript("tell_certificates") } };
+const questions = { certificates: { text: statusScript("report_certificates") } };
 const RENEWAL_SECONDS = renewalDays * DAY_SECONDS;
 
 interface Certificate {

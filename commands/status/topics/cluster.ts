@@ -1,4 +1,4 @@
-import { isReady, troubleOf } from "../../../components/kubernetes/live/pod";
+import { isReady, troubleOf } from "../../../components/kubernetes/live/pods/pod";
 import { allowAdvice, allows } from "../../../components/releases/allowances";
 import { isNode, withRole } from "../../../inventory/site";
 import { words } from "../../../provider/text";
@@ -16,8 +16,8 @@ import {
 import { counted, DAY_SECONDS, duration } from "../../units";
 
 const questions = {
-  cluster: { text: statusScript("tell_cluster") },
-  etcd: { text: statusScript("tell_etcd") },
+  cluster: { text: statusScript("report_cluster") },
+  etcd: { text: statusScript("report_etcd") },
 };
 
 /** A pod may take this long to become ready. */

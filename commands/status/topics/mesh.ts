@@ -3,7 +3,7 @@ import { rows } from "../../../provider/text";
 import { askedFor, namesOf, repairAdvice, statusScript, type Topic, unknown } from "../topic";
 import { counted } from "../../units";
 
-const text = statusScript("tell_mesh");
+const text = statusScript("report_mesh");
 
 /** Whether packets get from each host to each other, by whatever carrier or relay. */
 export const mesh: Topic = {

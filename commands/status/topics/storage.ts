@@ -8,7 +8,7 @@ import {
   askedFor,
   type Attention,
   namesOf,
-  PATIENCE_SECONDS,
+  TIMEOUT_SECONDS,
   repairAdvice,
   statusScript,
   type Survey,
@@ -18,9 +18,9 @@ import {
 } from "../topic";
 import { counted, percent, size } from "../../units";
 
-const MOUNT = statusScript("tell_mount");
+const MOUNT = statusScript("report_mount");
 const DEAD_MOUNTS = statusScript("report_dead_mounts");
-const CEPH = `timeout ${PATIENCE_SECONDS} ${STATUS}`;
+const CEPH = `timeout ${TIMEOUT_SECONDS} ${STATUS}`;
 
 /** Of `ceph status --format json`. */
 interface CephStatus {

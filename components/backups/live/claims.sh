@@ -1,7 +1,7 @@
 # What a release's backup and its restore share, on a control plane. Each of $claims has its files in
 # $directory/$namespace/CLAIM/data.
 
-. ../../kubernetes/live/node.sh
+. ../../kubernetes/live/node/node.sh
 . ../../../provider/waiting.sh
 . ./borg.sh
 

@@ -1,5 +1,5 @@
 import type { HostAccess } from "../../../provider/access";
-import type { Facet } from "../../../provider/kind";
+import type { OnChange } from "../../../provider/kind";
 
 /** The inputs of every node of a cluster, control plane or worker. */
 export interface NodeInputs {
@@ -45,7 +45,7 @@ export interface NodeInputs {
 }
 
 /** What a difference in each of them means. */
-export const nodeFacets = {
+export const nodeOnChange = {
   access: "silent",
   node: "replace",
   cluster: "replace",
@@ -66,7 +66,7 @@ export const nodeFacets = {
   schedulable: "update",
   certificates: "update",
   programs: "update",
-} as const satisfies Readonly<Record<keyof NodeInputs, Facet>>;
+} as const satisfies Readonly<Record<keyof NodeInputs, OnChange>>;
 
 /** What the read of a healthy node returns: the declared values of inputs that the program does not choose. */
 export const settled = {

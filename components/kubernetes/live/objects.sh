@@ -1,11 +1,11 @@
 # Objects of the cluster, through the API of a control plane.
 
-. ./containers.sh
-. ./node.sh
+. ./pods/containers.sh
+. ./node/node.sh
 
 look_at_node() {
   on_node
-  administer
+  use_admin_kubeconfig
   scratch
   kubectl get node "$node" -o json 2>"$tmp/why" && exit 0
   grep -q NotFound "$tmp/why" && exit 0
@@ -16,7 +16,7 @@ look_at_node() {
 # Arguments come one per line: no label or taint contains a newline.
 settle_node() {
   on_node
-  administer
+  use_admin_kubeconfig
   each() { set --; while IFS= read -r line; do [ -z "$line" ] || set -- "$@" "$line"; done; [ $# = 0 ] || "$verb" "$@"; }
   label() { kubectl label node "$node" --overwrite "$@" >/dev/null; }
   taint() { kubectl taint node "$node" --overwrite "$@" >/dev/null; }
@@ -44,7 +44,7 @@ END
 # The API's timestamps sort as text.
 look_at_pods() {
   on_node
-  administer
+  use_admin_kubeconfig
   [ -n "$(member)" ] || exit 0
   ready='{.status.conditions[?(@.type=="ContainersReady")]'
   default='{.metadata.annotations.storageclass\.kubernetes\.io/is-default-class}'
@@ -76,7 +76,7 @@ look_at_pods() {
 # needs. If one does not come back, other resources report it.
 restart_outlived() {
   on_node
-  administer
+  use_admin_kubeconfig
   printf '%s\n' "$pods" | while read -r namespace pod workload; do
     progress "restarting $pod, which is older than its service account"
     kubectl -n "$namespace" delete pod "$pod" --ignore-not-found --wait=false >/dev/null </dev/null
@@ -87,7 +87,7 @@ restart_outlived() {
 
 look_at_addons() {
   on_node
-  administer
+  use_admin_kubeconfig
   [ -n "$(member)" ] || exit 0
   scratch
   if found=$(bounded -n kube-system get --ignore-not-found -o json $ADDON_OBJECTS 2>"$tmp/why"); then
@@ -112,7 +112,7 @@ make_addons() {
 # deletion ends the object's pods, so no other refusal justifies one. Objects come one per line, "NAME JSON".
 replace_objects() {
   on_node
-  administer
+  use_admin_kubeconfig
   scratch
   while read -r name object; do
     progress "restoring $name"
@@ -125,13 +125,13 @@ replace_objects() {
 
 drop_corefile() {
   on_node
-  administer
+  use_admin_kubeconfig
   kubectl -n kube-system delete --ignore-not-found $COREFILE_MAP
 }
 
 keep_objects() {
   on_node
-  administer
+  use_admin_kubeconfig
   kubectl apply --server-side --force-conflicts --field-manager=croft -f - >/dev/null
 }
 
@@ -139,7 +139,7 @@ keep_objects() {
 # own authority: the file that `kubeadm init` creates for this is on one control plane only, which may be gone.
 bind_administrators() {
   on_node
-  administer
+  use_admin_kubeconfig
   receive_files
   scratch
   umask 077
@@ -155,14 +155,14 @@ bind_administrators() {
 
 look_at_resolver() {
   on_node
-  administer
+  use_admin_kubeconfig
   case $(bounded -n kube-system get configmap kubelet-config -o yaml) in *"$RESOLVER_LINE"*) fact named yes ;; esac
 }
 
 # Without the version, since several workers may join at once.
 forget_resolver() {
   on_node
-  administer
+  use_admin_kubeconfig
   kubectl -n kube-system get configmap kubelet-config -o yaml |
     sed -e '/^ *resolvConf: /d' -e '/^  resourceVersion: /d' | kubectl replace -f - >/dev/null
 }

@@ -1,10 +1,10 @@
 import { apiPort } from "../../../inventory/api-port";
 import { shellScripts } from "../../../provider/shell-file";
-import { kubeletCertificate } from "./certificates";
-import { cniFile, subnetFile } from "./cni";
-import { kubeconfigs } from "./kubeconfig-files";
-import { kubeletFiles, manifests, rootsFolders, rootsPlaces } from "./node-files";
-import { programFolders, programs } from "./programs";
+import { kubeletCertificate } from "./node/certificates";
+import { cniFile, subnetFile } from "./network/cni";
+import { kubeconfigs } from "./node/kubeconfig-files";
+import { kubeletFiles, manifests, rootsFolders, rootsPlaces } from "./node/node-files";
+import { binaryFolders, programs } from "./node/binaries";
 
 /** Constants of the shell functions in this folder, for every script that includes some. */
 export const nodeConstants = {
@@ -15,11 +15,11 @@ export const nodeConstants = {
   KUBELET_FILES: kubeletFiles,
   MANIFESTS: manifests,
   PROGRAMS: programs,
-  PROGRAM_FOLDERS: programFolders,
+  PROGRAM_FOLDERS: binaryFolders,
   ROOTS_FOLDERS: rootsFolders,
   ROOTS_PLACES: rootsPlaces,
   SUBNET_FILE: subnetFile,
 };
 
 /** For a single line that calls functions of node.sh. */
-export const nodeScript = shellScripts(__dirname, "node.sh", nodeConstants);
+export const nodeScript = shellScripts(__dirname, "node/node.sh", nodeConstants);

@@ -1,7 +1,7 @@
 # Stops and starts $release in $namespace, on a control plane. $holder is "command" for a person's command, and another
 # word for what runs by itself.
 
-. ../../kubernetes/live/node.sh
+. ../../kubernetes/live/node/node.sh
 . ../../../provider/waiting.sh
 
 # Prints "KIND/NAME REPLICAS SELECTOR" for each of its workloads, then " REPLICAS HOLDER" from the note on one that is held.

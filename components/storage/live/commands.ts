@@ -2,7 +2,7 @@ import type { RunOptions, Session } from "../../../provider/kind";
 import { forgetLooks, type Look, lookAtCluster, type Members } from "./look";
 import { EXECUTE } from "./session";
 import type { ClusterFacts } from "./facts";
-import { type Needed, standstill } from "./standstill";
+import { type Needed, standstill } from "./stopped-daemons";
 
 /** One Ceph command, in the form of Ceph's own command descriptions. */
 export interface CephCommand {

@@ -90,7 +90,10 @@ export function weightBySize(bytes: number): number {
 }
 
 /** "size" if the weight matches the size, else the weight itself; Ceph's own rounding is no difference. */
-export function weightWord({ size, crushWeight }: Pick<OsdFacts, "size" | "crushWeight">): string {
+export function describeWeight({
+  size,
+  crushWeight,
+}: Pick<OsdFacts, "size" | "crushWeight">): string {
   const near = Math.abs(crushWeight - weightBySize(size)) <= 0.0001 + crushWeight * 0.001;
   return near ? "size" : String(crushWeight);
 }

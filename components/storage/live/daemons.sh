@@ -34,7 +34,7 @@ read_daemons() {
     said=$(journalctl -q -n 60 --no-pager -o cat -u "$unit" | grep Corruption: | tail -n 1)
     case $state in
       active | inactive) ;;
-      *) [ -n "$said" ] || said=$(last_words "$unit") ;;
+      *) [ -n "$said" ] || said=$(last_log_lines "$unit") ;;
     esac
     printf '%s\n' "$state ${folder##*/} $said" | sed -E 's/ (debug )?[0-9-]+T[^ ]+ [0-9a-f]+ +-?[0-9]+ / /'
   done | factf daemons

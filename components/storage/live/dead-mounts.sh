@@ -1,6 +1,6 @@
 # Containers that have outlived the CephFS mount of their host.
 
-. ../../kubernetes/live/containers.sh
+. ../../kubernetes/live/pods/containers.sh
 
 # IDs of containers, one per line, that hold a CephFS mount which the host itself no longer has. A pod keeps the mount
 # that was there when it started; only a restart of its container gives it another.

@@ -12,7 +12,7 @@ const warningPercent = 75;
 export const isFull = ({ health }: ClusterFacts) =>
   health.status === "HEALTH_ERR" && "OSD_FULL" in health.checks;
 
-function sizeWord(bytes: number): string {
+function describeSize(bytes: number): string {
   const [unit, power] =
     bytes >= 2 ** 40 ? ["TiB", 40] : bytes >= 2 ** 30 ? ["GiB", 30] : ["MiB", 20];
   return `${(bytes / 2 ** power).toFixed(1)} ${unit}`;
@@ -40,7 +40,7 @@ function contents({ pools, usage }: ClusterFacts): string[] {
   return [...sums]
     .filter(([, bytes]) => bytes > whole / 100)
     .sort(([, a], [, b]) => b - a)
-    .map(([what, bytes]) => `${what} holds ${sizeWord(bytes)}`);
+    .map(([what, bytes]) => `${what} holds ${describeSize(bytes)}`);
 }
 
 /** Which disks are short of space, what takes it, and what can be done. */

@@ -2,8 +2,8 @@ import { chmodSync, copyFileSync, linkSync, mkdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Architecture } from "../../../inventory/site";
 import type { Progress } from "../../progress";
-import { ensureGoProgram, goProgramKey } from "../../toolchain/go-build";
-import { goProgram } from "../../toolchain/go-programs";
+import { ensureGoBinary, goBinaryKey } from "../../toolchain/go-build";
+import { goBinary } from "../../toolchain/go-binaries";
 import { sha256OfTexts } from "../../toolchain/hash";
 import { stableTar } from "../tar";
 import { ensureForeignRootfs, foreignRootfsKey } from "./foreign-rootfs";
@@ -14,7 +14,7 @@ import { ensureNetworkRootfs, rootfsArguments } from "./rootfs";
 /** Hash of everything an image's bytes depend on; computed without building anything. */
 export function imageKey(recipe: ImageRecipe, version: string, architecture: Architecture): string {
   const programs = Object.keys(recipe.programs).map((n) =>
-    goProgramKey(goProgram(n, version), architecture),
+    goBinaryKey(goBinary(n, version), architecture),
   );
   const tools = architecture === "amd64" ? rootfsArguments("") : [foreignRootfsKey(architecture)];
   const base = recipe.networkTools === true ? tools : [];
@@ -23,7 +23,7 @@ export function imageKey(recipe: ImageRecipe, version: string, architecture: Arc
 
 /** Where an image came from, for the lock file. */
 export function imageOrigin(recipe: ImageRecipe, version: string): string {
-  const origins = Object.keys(recipe.programs).map((name) => goProgram(name, version).origin);
+  const origins = Object.keys(recipe.programs).map((name) => goBinary(name, version).origin);
   return `built from ${origins.join(", ")}${recipe.networkTools === true ? " on Debian 12" : ""}`;
 }
 
@@ -43,7 +43,7 @@ export async function buildImage(
   const tree = join(work, "tree");
   mkdirSync(tree, { recursive: true });
   for (const [name, place] of Object.entries(recipe.programs)) {
-    const { folder } = await ensureGoProgram(goProgram(name, version), architecture, progress);
+    const { folder } = await ensureGoBinary(goBinary(name, version), architecture, progress);
     const target = join(tree, place);
     mkdirSync(dirname(target), { recursive: true });
     copyFileSync(join(folder, name), target);

@@ -1,7 +1,7 @@
 import type { OperationCall } from "../../../provider/grpc/handlers";
 import { UNKNOWN } from "../../../provider/grpc/sentinels";
 import type { Properties } from "../../../provider/grpc/wire";
-import type { EditionResource } from "../edition";
+import type { StandInResource } from "../stand-in";
 import { connect, type Connection } from "./connection";
 import { differences, faults, newId, withDefaults } from "./inputs";
 import { runLocally, type Place } from "./local-run";
@@ -52,7 +52,7 @@ export const LOCAL_COMMAND = commandResource(LOCAL);
 export const REMOTE_COMMAND = commandResource(REMOTE);
 
 /** Read returns the state unchanged: a command leaves nothing that it could be compared with. */
-function commandResource(site: Site): EditionResource {
+function commandResource(site: Site): StandInResource {
   const words = [...WORDS, ...site.words];
 
   async function execute(

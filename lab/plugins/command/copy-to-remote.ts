@@ -4,7 +4,7 @@ import type { Client, SFTPWrapper } from "ssh2";
 import type { OperationCall } from "../../../provider/grpc/handlers";
 import { ASSET_SIGNATURE, isUnknown, SIGNATURE_KEY } from "../../../provider/grpc/sentinels";
 import type { Properties } from "../../../provider/grpc/wire";
-import type { EditionResource } from "../edition";
+import type { StandInResource } from "../stand-in";
 import { connect, type Connection } from "./connection";
 import { differences, faults, newId, withDefaults } from "./inputs";
 
@@ -18,7 +18,7 @@ interface Asset {
 }
 
 /** `command:remote:CopyToRemote` for a single file or text. Folders and archives are not supported. */
-export const COPY_TO_REMOTE: EditionResource = {
+export const COPY_TO_REMOTE: StandInResource = {
   check({ news }) {
     const failures = faults(news, WORDS, ["connection", "source", "remotePath"]);
     const source = news["source"];

@@ -1,5 +1,5 @@
 import { serve } from "../../../provider/grpc/serve";
-import { editionHandlers } from "../edition";
+import { standInHandlers } from "../stand-in";
 import { COMMAND } from "./provider";
 
-void serve(editionHandlers(COMMAND));
+void serve(standInHandlers(COMMAND));

@@ -1,19 +1,19 @@
 import type { InvokeAnswer, InvokeCall } from "../../../provider/grpc/handlers";
-import type { Edition, EditionResource } from "../edition";
+import type { StandIn, StandInResource } from "../stand-in";
 import { packageVersion } from "../package-version";
 import { LOCAL_COMMAND, REMOTE_COMMAND } from "./command-resource";
 import { COPY_TO_REMOTE } from "./copy-to-remote";
 import { runLocally, type Place } from "./local-run";
 import { runOf, type CommandInputs } from "./run";
 
-const RESOURCES: Readonly<Record<string, EditionResource>> = {
+const RESOURCES: Readonly<Record<string, StandInResource>> = {
   "command:local:Command": LOCAL_COMMAND,
   "command:remote:Command": REMOTE_COMMAND,
   "command:remote:CopyToRemote": COPY_TO_REMOTE,
 };
 
 /** Commands and copies of single files. Asset globs, archives and the deprecated CopyFile are not supported. */
-export const COMMAND: Edition = {
+export const COMMAND: StandIn = {
   name: "command",
   version: packageVersion("@pulumi/command"),
   resource: (type) => RESOURCES[type],

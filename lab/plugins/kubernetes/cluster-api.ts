@@ -1,7 +1,7 @@
 import { Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
 import { setTimeout as pause } from "node:timers/promises";
-import { type Answer, exchange } from "../../../components/kubernetes/live/exchange";
+import { type Answer, exchange } from "../../../components/kubernetes/live/api/exchange";
 import type { Credentials } from "./kubeconfig";
 
 /** The cluster did not answer, or is not ready. */

@@ -1,5 +1,5 @@
 import { serve } from "../../../provider/grpc/serve";
-import { editionHandlers } from "../edition";
-import { kubernetesEdition } from "./provider";
+import { standInHandlers } from "../stand-in";
+import { kubernetesStandIn } from "./provider";
 
-void serve(editionHandlers(kubernetesEdition()));
+void serve(standInHandlers(kubernetesStandIn()));

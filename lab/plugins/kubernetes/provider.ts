@@ -1,4 +1,4 @@
-import type { Edition, EditionResource } from "../edition";
+import type { StandIn, StandInResource } from "../stand-in";
 import { packageVersion } from "../package-version";
 import { Cluster } from "./cluster";
 import { diffConfig } from "./diff-config";
@@ -11,11 +11,11 @@ import { settingsFaults, settingsOf } from "./settings";
  * `kubernetes`: Helm releases and plain objects of every kind. Charts and YAML as components, patches and rendering to a
  * directory are not supported.
  */
-export function kubernetesEdition(): Edition {
+export function kubernetesStandIn(): StandIn {
   let configured = new Cluster(settingsOf({}));
   const cluster = (): Cluster => configured;
   const release = new ReleaseResource(cluster);
-  const resource = (type: string): EditionResource | undefined => {
+  const resource = (type: string): StandInResource | undefined => {
     if (type === "kubernetes:helm.sh/v3:Release") {
       return release;
     }

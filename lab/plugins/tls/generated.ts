@@ -1,7 +1,7 @@
 import { detailedDiff } from "../../../provider/grpc/detailed-diff";
 import { containsUnknown, UNKNOWN } from "../../../provider/grpc/sentinels";
 import type { Properties } from "../../../provider/grpc/wire";
-import type { EditionResource } from "../edition";
+import type { StandInResource } from "../stand-in";
 import { inputFaults, withDefaults, type InputRules } from "./inputs";
 
 /** Something that is computed once from its inputs and then exists only in the state. */
@@ -22,7 +22,7 @@ export interface Generated {
 }
 
 /** The resource around it. Changes replace it, except in-place inputs; Read returns the state; Delete does nothing. */
-export function generatedResource(generated: Generated): EditionResource {
+export function generatedResource(generated: Generated): StandInResource {
   const { rules, defaults, computed, renewal } = generated;
   const filled = (inputs: Properties): Properties => withDefaults(inputs, defaults);
   const inPlace = renewal?.inPlace ?? [];

@@ -1,7 +1,7 @@
 // Must be first: the X.509 library that the other modules import does not load without it.
 import "./reflect";
 import type { InvokeAnswer, InvokeCall } from "../../../provider/grpc/handlers";
-import type { Edition, EditionResource } from "../edition";
+import type { StandIn, StandInResource } from "../stand-in";
 import { packageVersion } from "../package-version";
 import { CERT_REQUEST } from "./cert-request";
 import { generatedResource } from "./generated";
@@ -10,7 +10,7 @@ import { LOCALLY_SIGNED_CERT } from "./locally-signed-cert";
 import { PRIVATE_KEY, publicKeyId, publicKeyOutputs } from "./private-key";
 import { SELF_SIGNED_CERT } from "./self-signed-cert";
 
-const RESOURCES: Readonly<Record<string, EditionResource>> = {
+const RESOURCES: Readonly<Record<string, StandInResource>> = {
   "tls:index/privateKey:PrivateKey": generatedResource(PRIVATE_KEY),
   "tls:index/selfSignedCert:SelfSignedCert": generatedResource(SELF_SIGNED_CERT),
   "tls:index/certRequest:CertRequest": generatedResource(CERT_REQUEST),
@@ -18,7 +18,7 @@ const RESOURCES: Readonly<Record<string, EditionResource>> = {
 };
 
 /** All resources of @pulumi/tls and getPublicKey. Not getCertificate, OpenSSH keys as input, or write-only keys. */
-export const TLS: Edition = {
+export const TLS: StandIn = {
   name: "tls",
   version: packageVersion("@pulumi/tls"),
   resource: (type) => RESOURCES[type],

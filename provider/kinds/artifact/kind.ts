@@ -13,7 +13,7 @@ const TIMEOUT_SECONDS = 1800;
 
 export const kind: Kind<ArtifactInputs> = {
   type: "croft:host:Artifact",
-  facets: { access: "silent", set: "replace", version: "update", downloads: "update" },
+  onChange: { access: "silent", set: "replace", version: "update", downloads: "update" },
 
   check({ set, version, downloads }) {
     const faults: InputFault[] = [];

@@ -22,7 +22,7 @@ function put(session: Session, inputs: AuthorizedKeyInputs, line: string): Promi
 
 export const kind: Kind<AuthorizedKeyInputs> = {
   type: "croft:host:AuthorizedKey",
-  facets: { access: "silent", purpose: "replace", key: "update", options: "update" },
+  onChange: { access: "silent", purpose: "replace", key: "update", options: "update" },
   id: ({ access, purpose }) => `${access.host}:${purpose}`,
   sentence: (verb, { access, purpose }) =>
     `${verb} root's authorized key ${purpose} on ${access.host}`,

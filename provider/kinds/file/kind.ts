@@ -5,7 +5,7 @@ import type { FileInputs } from "./resource";
 
 export const kind: Kind<FileInputs> = {
   type: "croft:host:File",
-  facets: {
+  onChange: {
     access: "silent",
     path: "replace",
     content: "update",

@@ -6,7 +6,7 @@ import type { FilesInputs } from "./resource";
 
 export const kind: Kind<FilesInputs> = {
   type: "croft:host:Files",
-  facets: { access: "silent", set: "replace", files: "update" },
+  onChange: { access: "silent", set: "replace", files: "update" },
   entries: "files",
 
   check: ({ files }) =>

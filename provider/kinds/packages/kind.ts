@@ -14,7 +14,7 @@ const TIMEOUT_SECONDS = 1200;
 
 export const kind: Kind<PackagesInputs> = {
   type: "croft:host:Packages",
-  facets: { access: "silent", set: "replace", packages: "update", hold: "update" },
+  onChange: { access: "silent", set: "replace", packages: "update", hold: "update" },
 
   check({ packages }) {
     const faults: InputFault[] = [];

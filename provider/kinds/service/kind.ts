@@ -15,7 +15,7 @@ type Action = "restart" | "reload" | "keep";
 
 export const kind: Kind<ServiceInputs> = {
   type: "croft:host:Service",
-  facets: {
+  onChange: {
     access: "silent",
     unit: "replace",
     unitText: "update",

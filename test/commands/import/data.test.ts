@@ -1,13 +1,13 @@
 /**
  * Two real SSH servers, each with a /srv of its own, OpenSSH's client and rsync. The cluster is a stand-in, which notes what it
- * is asked; test/lab/5-moving-in.test.ts has a real one.
+ * is asked; test/lab/5-compose-migration.test.ts has a real one.
  */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { type DataArgs, importData } from "../../../commands/import/data/data";
 import { parseSource, planTarget } from "../../../commands/import/data/plan";
-import { programOf } from "../../../components/releases/programs";
+import { containerOf } from "../../../components/releases/containers";
 import type { Session } from "../../../provider/kind";
 import { HostSession } from "../../../provider/ssh/host-session";
 import { Pool } from "../../../provider/ssh/pool";
@@ -18,8 +18,8 @@ import { nodes, smallSite } from "../../support/site";
 
 const image = "mariadb:11.8";
 const programs = [
-  programOf("app", { image, volumes: { "/config": "1Gi", "/all": { path: "/srv/croft" } } }),
-  programOf("db", { image, volumes: { "/config": "1Gi", "/var/lib/mysql": "1Gi" } }),
+  containerOf("app", { image, volumes: { "/config": "1Gi", "/all": { path: "/srv/croft" } } }),
+  containerOf("db", { image, volumes: { "/config": "1Gi", "/var/lib/mysql": "1Gi" } }),
 ];
 const releases = [{ name: "wiki", namespace: "w", values: {}, programs }, ...smallSite().releases];
 const site = smallSite({ hosts: nodes("solo"), releases });

@@ -8,7 +8,7 @@ import { parseMachine, parseInit } from "../../../commands/init/command";
 import { projectFiles, siteFiles } from "../../../commands/init/files";
 import { completed, lookAt } from "../../../commands/init/survey";
 import { writeSite } from "../../../commands/init/write";
-import { rules } from "../../../components/rules";
+import { layers } from "../../../components/layers";
 import { readSite } from "../../../inventory/read";
 import type { Site } from "../../../inventory/site";
 import { Pool } from "../../../provider/ssh/pool";
@@ -24,7 +24,7 @@ const disk = "/dev/disk/by-id/ata-one";
 function siteFrom(...texts: string[]): Site {
   const inventory = siteFiles("home", texts.map(parseMachine), "schema.json")["stacks/home.yaml"]!;
   const keys = texts.map((text, i) => [text.split("=")[0], { hostKey: hostKey("ABCDEFGH"[i]!) }]);
-  return readSite(rules, {
+  return readSite(layers, {
     inventory: { file: "home.yaml", text: inventory },
     overlay: { file: "keys.yaml", text: JSON.stringify({ hosts: Object.fromEntries(keys) }) },
   });

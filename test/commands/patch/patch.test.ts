@@ -33,7 +33,7 @@ function world(site = lab) {
     download: async () => undefined,
     begin: async ({ name }, ailing) => notes.set(name, ailing),
     end: async ({ name }) => notes.delete(name),
-    tellCluster: (one, what) => did(what, one),
+    changeNode: (one, what) => did(what, one),
     holdData: (one, hold) => did(hold ? "hold" : "release", one),
     install: (survey) => did("install", survey.host).then(() => ({ kept: [], restart: [] })),
     restart: (one) => did("restart", one),
@@ -141,11 +141,11 @@ test("a pod that a turn has broken stops this run and the next", async () => {
 
 test("a node that cannot be drained is left as it was", async () => {
   const { log, notes, run } = world();
-  const tellCluster: Steps["tellCluster"] = async (_, what) => {
+  const changeNode: Steps["changeNode"] = async (_, what) => {
     log.push(what);
     if (what === "drain") throw new Error("disruption budget");
   };
-  expect(await run(["--yes"], { tellCluster })).toBe(false);
+  expect(await run(["--yes"], { changeNode })).toBe(false);
   expect([log, notes.size]).toEqual([["drain", "admit"], 0]);
 });
 

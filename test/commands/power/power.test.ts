@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { parsePower } from "../../../commands/power/command";
 import { power } from "../../../commands/power/power";
-import { POWER_OFF } from "../../../components/host/live/power";
+import { POWER_OFF } from "../../../components/power/switch";
 import type { Switch } from "../../../devices/switches";
 import type { Host } from "../../../inventory/site";
 import type { HostAccess } from "../../../provider/access";

@@ -11,7 +11,7 @@ import { restore } from "../../../commands/restore/restore";
 import { program, releasesProgram } from "../../../components/backups/live/places";
 import { planReleaseBackups } from "../../../components/backups/plan";
 import { renderReleaseFiles } from "../../../components/backups/render-releases";
-import { volumesDefaults } from "../../../components/volumes/words";
+import { volumesDefaults } from "../../../components/volumes/schema";
 import { StandInHost } from "../../components/kubernetes/stand-in-host";
 import { access } from "../../provider/support/world";
 import { nodes, smallSite } from "../../support/site";

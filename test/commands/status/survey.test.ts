@@ -56,7 +56,10 @@ describe.runIf(canServe)("a survey", { timeout: 60_000 }, () => {
       }),
     );
     const away: Host = { ...here, name: "away", user: "away", port, state: "offline" };
-    const mount = { text: standingIn("df", "exec sleep 100", "tell_mount"), vars: { folder: "/" } };
+    const mount = {
+      text: standingIn("df", "exec sleep 100", "report_mount"),
+      vars: { folder: "/" },
+    };
     const { heard, unheard } = await ask(
       { mount, hung: { text: "sleep 100" }, quick: { text: "fact a b" } },
       { ...here, name: "mute", port },
@@ -77,7 +80,7 @@ describe.runIf(canServe)("a survey", { timeout: 60_000 }, () => {
     const port = await portOf(
       createHttps({ cert, key }, (_, answer) => answer.writeHead(503, { "set-cookie": "a" }).end()),
     );
-    const facts = await factsOf(statusScript("tell_page"), {
+    const facts = await factsOf(statusScript("report_web_app"), {
       url: "https://wiki.home.internal/",
       route: `::127.0.0.1:${port}`,
     });
@@ -88,7 +91,7 @@ describe.runIf(canServe)("a survey", { timeout: 60_000 }, () => {
 
   test("tells a failing disk from one that sleeps", async () => {
     const smartctl = `case $* in --scan) printf '/dev/sd%s -d scsi\\n' a b c ;; *sda) exit 2 ;; *sdb) exit 24 ;; esac`;
-    expect(await factsOf(standingIn("smartctl", smartctl, "tell_smart"))).toEqual({
+    expect(await factsOf(standingIn("smartctl", smartctl, "report_smart"))).toEqual({
       failing: "/dev/sdb\n",
     });
   });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parseTrust } from "../../../commands/trust/command";
 import { trust } from "../../../commands/trust/trust";
-import { rules } from "../../../components/rules";
+import { layers } from "../../../components/layers";
 import { loadSite } from "../../../inventory/load";
 import { canServe, requireServer, Sshd } from "../../provider/support/sshd";
 
@@ -94,7 +94,7 @@ ${more.inner ? `    hostKey: ${more.inner}\n` : ""}${more.extra ?? ""}mesh: { ki
       ].join("\n"),
     );
     expect(written).toBe(inventory({ gate: gate.hostKey, inner: inner.hostKey }));
-    expect(loadSite(rules, { inventory: "home.yaml", project }).hosts).toHaveLength(2);
+    expect(loadSite(layers, { inventory: "home.yaml", project }).hosts).toHaveLength(2);
   });
 
   test("an unchanged pinned key causes no question and no change", async () => {

@@ -10,11 +10,11 @@ import {
   renderSsh,
   renderUnit,
 } from "../../../components/backups/render";
-import type { Backups } from "../../../components/backups/words";
+import type { Backups } from "../../../components/backups/schema";
 import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
-import { programOf } from "../../../components/releases/programs";
-import { rules } from "../../../components/rules";
+import { containerOf } from "../../../components/releases/containers";
+import { layers } from "../../../components/layers";
 import type { Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";
@@ -42,8 +42,8 @@ test("each host has a repository of its own, which the keeper reaches as a folde
 test("releases are backed up by a control plane that is present, and nothing runs in a stopped program", () => {
   const [, , node1, node2] = site.hosts;
   const programs = [
-    programOf("db", { image: "db:1", volumes: { "/data": "1Gi" } }),
-    programOf("cache", { image: "cache:1", replicas: 0 }),
+    containerOf("db", { image: "db:1", volumes: { "/data": "1Gi" } }),
+    containerOf("cache", { image: "cache:1", replicas: 0 }),
   ];
   const plan = planReleaseBackups(
     smallSite({
@@ -131,7 +131,7 @@ test("somebody else's server gets a key of each host", async () => {
   expect(JSON.stringify(files)).toContain("backups ssh-ed25519 BBBB");
   // Broken by: an input that is left out. The provider requires all of them.
   const backup = recording.one("croft:backups:HostBackup", "backups-gate1");
-  expect(Object.keys(backup.inputs).sort()).toEqual(Object.keys(kind.facets).sort());
+  expect(Object.keys(backup.inputs).sort()).toEqual(Object.keys(kind.onChange).sort());
 });
 
 test("a provider's own names of repositories stay as they are", () => {
@@ -227,6 +227,6 @@ test("without a passphrase, nothing is changed", async () => {
 
 test("a site without the section has nothing of it", () => {
   const [host] = smallSite().hosts;
-  expect(planHost(rules, smallSite(), host!).packages).not.toContain("borgmatic");
-  expect(planHost(rules, site, host!).packages).toContain("borgmatic");
+  expect(planHost(layers, smallSite(), host!).packages).not.toContain("borgmatic");
+  expect(planHost(layers, site, host!).packages).toContain("borgmatic");
 });

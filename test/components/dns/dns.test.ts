@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { planDns } from "../../../components/dns/plan";
 import { renderDnsmasq, renderDnsUnit } from "../../../components/dns/render";
-import { forwardedTo } from "../../../components/kubernetes/corefile";
+import { forwardedTo } from "../../../components/dns/forwarding";
 import { planCluster } from "../../../components/kubernetes/plan";
 import type { Host, Site } from "../../../inventory/site";
 import { ancestors, difference } from "../../support/graph";

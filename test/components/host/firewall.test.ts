@@ -3,8 +3,10 @@
  */
 import { expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";
-import { planFirewall, renderFirewall } from "../../../components/host/firewall";
-import { apiForWorkstation } from "../../../components/kubernetes/endpoint";
+import { renderFirewall } from "../../../components/host/firewall";
+import { planHost } from "../../../components/host/plan";
+import { layers } from "../../../components/layers";
+import { apiForWorkstation } from "../../../components/api-endpoint";
 import type { Host, Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";
@@ -21,10 +23,11 @@ const exposing = (...names: readonly string[]) => {
   return { ...site, hosts };
 };
 const planOf = (site: ReturnType<typeof exposing>, name: string) =>
-  planFirewall(
+  planHost(
+    layers,
     site,
     site.hosts.find((host) => host.name === name)!,
-  );
+  ).firewall;
 
 test("a host that faces home has no firewall", () =>
   expect(planOf(exposing("gate1"), "node1")).toBeUndefined());

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { ManagedHost } from "../../../components/host/managed-host";
 import { planHost } from "../../../components/host/plan";
 import { renderChrony, renderHosts } from "../../../components/host/render";
-import { rules } from "../../../components/rules";
+import { layers } from "../../../components/layers";
 import type { Host, Role, Site } from "../../../inventory/site";
 import { golden } from "../../support/golden";
 import { record } from "../../support/record";
@@ -19,7 +19,7 @@ test("a host gets the packages of its roles, of the mesh's carriers, and for wha
   const everywhere = ["ca-certificates", "chrony", "curl", "wireguard-go", "wireguard-tools"];
   const ofNode = ["conntrack", "dbus", "ebtables", "ethtool", "iptables", "kmod", "runc", "socat"];
   const ofStorage = ["catatonit", "crun", "lvm2", "podman", "python3-rados"];
-  const packagesOf = (of: Host, on = site) => planHost(rules, on, of).packages;
+  const packagesOf = (of: Host, on = site) => planHost(layers, on, of).packages;
   const lab = siteOf(stackDocument("lab"));
   const [, labNode] = lab.hosts;
   expect(packagesOf(gate1!)).toEqual([...everywhere, "haproxy", "socat"].sort());
@@ -35,14 +35,14 @@ test("a host gets the packages of its roles, of the mesh's carriers, and for wha
 // Broken by: writing the exclusion after podman has been unpacked.
 test("podman's own CNI configuration is excluded on storage hosts, and only there", () => {
   const exclusion = "/etc/dpkg/dpkg.cfg.d/50-croft-podman";
-  const files = (...roles: Role[]) => planHost(rules, site, host("h", 1, roles)).files;
+  const files = (...roles: Role[]) => planHost(layers, site, host("h", 1, roles)).files;
   expect(files("worker", "storage")[exclusion]).toContain("path-exclude=/etc/cni/net.d/");
   expect(files("worker")[exclusion]).toBeUndefined();
 });
 
 // Broken by: a syntax error, with which needrestart ends; or a pattern that the name of a unit does not match.
 test("needrestart leaves Croft's own work alone, the mesh, haproxy and Ceph's daemons", () => {
-  const { files } = planHost(rules, site, host("h", 1, ["load-balancer", "storage"]));
+  const { files } = planHost(layers, site, host("h", 1, ["load-balancer", "storage"]));
   const settings = Object.entries(files).filter(([path]) => path.startsWith("/etc/needrestart/"));
   // As needrestart 3.6 does it: the first pattern in order decides, and without any the unit is restarted.
   const program = `our %nrconf = (override_rc => { qr(^dbus) => 0 }); for (@ARGV) { eval $_; die $@ if $@; }
@@ -62,11 +62,11 @@ test.each([
   [["control-plane", "worker"], 2212],
   [["control-plane", "worker", "storage"], 3236],
 ] as const)("the roles %j need %i MiB", (roles, memory) =>
-  expect(planHost(rules, site, host("h", 1, roles)).minimumMemoryMiB).toBe(memory),
+  expect(planHost(layers, site, host("h", 1, roles)).minimumMemoryMiB).toBe(memory),
 );
 
 test("/etc/hosts of node1", () =>
-  expect(renderHosts(planHost(rules, site, node1!).names)).toBe(golden("host/node1.hosts")));
+  expect(renderHosts(planHost(layers, site, node1!).names)).toBe(golden("host/node1.hosts")));
 
 // Broken by: forwarding on cluster nodes only, so that any other relay drops the packets; or preparing only one host.
 test("every host that could be the mesh's relay forwards the mesh's IP version, and no other host does", () => {
@@ -74,7 +74,7 @@ test("every host that could be the mesh's relay forwards the mesh's IP version, 
   const hidden: Host = { ...host("nas", 31, ["storage"]), behind: "home" };
   const parameters = (of: Host, behind = [hidden], network = "10.9.8.0/24") => {
     const hosts = [gate1!, { ...gate2!, state: "offline" as const }, ...behind];
-    return planHost(rules, smallSite({ hosts, mesh: { ...site.mesh, network } }), of).parameters;
+    return planHost(layers, smallSite({ hosts, mesh: { ...site.mesh, network } }), of).parameters;
   };
   expect(parameters(gate1!)).toEqual({ "net.ipv4.ip_forward": "1" });
   expect(parameters(gate2!)).toEqual({ "net.ipv4.ip_forward": "1" });
@@ -89,7 +89,7 @@ test("every host that could be the mesh's relay forwards the mesh's IP version, 
 // Broken by: omitting these, which kubeadm's preflight checks require, or setting them where pods have no IPv6.
 test("a node enables and forwards IPv6 only if its pods use it", () => {
   const forwarding = (of: Site) =>
-    Object.keys(planHost(rules, of, node1!).parameters).filter((name) => name.includes("ipv6"));
+    Object.keys(planHost(layers, of, node1!).parameters).filter((name) => name.includes("ipv6"));
   const kubernetes = { ...site.kubernetes!, podNetwork: "fd40::/56", serviceNetwork: "fd41::/112" };
   expect(forwarding(site)).toEqual([]);
   expect(forwarding(smallSite({ kubernetes }))).toEqual([
@@ -102,7 +102,7 @@ test("a node enables and forwards IPv6 only if its pods use it", () => {
 
 /** Addresses of the API in a host's own /etc/hosts, in order. */
 const api = (of: Site, on: Host) =>
-  planHost(rules, of, on).names.flatMap(({ address, names }) =>
+  planHost(layers, of, on).names.flatMap(({ address, names }) =>
     names.includes("api.small.internal") ? [address] : [],
   );
 
@@ -142,7 +142,7 @@ test("without a balancer, a control plane tries its own API first, then the othe
 test("without a cluster, there is no name for its API", () => {
   const { kubernetes, ...without } = site;
   expect(kubernetes).not.toBe(undefined);
-  expect(planHost(rules, without, gate1!).names.flatMap((line) => line.names)).toEqual([
+  expect(planHost(layers, without, gate1!).names.flatMap((line) => line.names)).toEqual([
     "gate1",
     "gate2",
     "node1",
@@ -187,7 +187,7 @@ test("all resources of an offline host are marked offline", async () => {
 
 test("hosts know each other and the neighbours by short names, and with a domain by full ones first", () => {
   const neighbours = [{ name: "nas", address: "192.0.2.5" }];
-  const lines = (of: Site) => renderHosts(planHost(rules, of, of.hosts[0]!).names).split("\n");
+  const lines = (of: Site) => renderHosts(planHost(layers, of, of.hosts[0]!).names).split("\n");
   expect(lines(smallSite({ neighbours }))).toEqual(
     expect.arrayContaining(["10.9.8.21\tnode1", "192.0.2.5\tnas"]),
   );

@@ -1,7 +1,7 @@
 /** What Linux is told so that a machine wakes, with a stand-in for ethtool. No real card has woken one. */
 import { expect, test } from "vitest";
-import { POWER_OFF, shutDown } from "../../../components/host/live/power";
-import { hostRules } from "../../../components/host/rules";
+import { POWER_OFF, shutDown } from "../../../components/power/switch";
+import { prepareHost } from "../../../components/host/prepare";
 import { ALLOW_WAKING } from "../../../components/host/wake-on-lan";
 import { wakeOnLan } from "../../../devices/switches";
 import { host, smallSite } from "../../support/site";
@@ -60,8 +60,8 @@ test.each<[string, Record<string, string>, string, string]>([
 test("only a host that is woken this way gets ethtool, and a unit that runs at boot", () => {
   const plain = host("media", 1, []);
   const power = { kind: "wake-on-lan", address: "192.0.2.255", mac } as const;
-  expect(JSON.stringify(hostRules.preparation!(smallSite(), plain))).not.toContain("ethtool");
-  const { packages, files } = hostRules.preparation!(smallSite(), { ...plain, power });
+  expect(JSON.stringify(prepareHost(smallSite(), plain))).not.toContain("ethtool");
+  const { packages, files } = prepareHost(smallSite(), { ...plain, power });
   const script = "/usr/local/lib/croft/wake-on-lan.sh";
   expect(packages).toContain("ethtool");
   expect(files).toMatchObject({

@@ -1,7 +1,7 @@
 /** When a node counts as working. */
 import { expect, test } from "vitest";
-import { liveNode } from "../../../components/kubernetes/live/node-read";
-import { awaitNode } from "../../../components/kubernetes/live/repairing";
+import { liveNode } from "../../../components/kubernetes/live/node/node-read";
+import { awaitNode } from "../../../components/kubernetes/live/node/repairing";
 import { golden } from "../../support/golden";
 import { FakeSession } from "./fake-session";
 import { nodeInputs } from "./node-inputs";

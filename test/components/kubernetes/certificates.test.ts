@@ -16,8 +16,8 @@ import {
   certificateStanding,
   dueCertificates,
   firstEnd,
-} from "../../../components/kubernetes/live/certificates";
-import { renderBootstrap } from "../../../components/kubernetes/live/kubeconfig-files";
+} from "../../../components/kubernetes/live/node/certificates";
+import { renderBootstrap } from "../../../components/kubernetes/live/node/kubeconfig-files";
 import { sha256 } from "../../../provider/text";
 import { golden } from "../../support/golden";
 import { onNode } from "../../support/scripts";
@@ -256,7 +256,7 @@ test("the kubelet's bootstrap kubeconfig has the API's name, the declared author
 test("a directory in place of a kubeconfig is moved out of the way of the new one", async () => {
   const made = "echo new >/etc/kubernetes/scheduler.conf";
   const host = new StandInHost({}, { "etc/scheduler.conf/kept": "" });
-  const text = onNode(`renew() { ${made}; }\nmake_anew "$etc/scheduler.conf" renew`);
+  const text = onNode(`renew() { ${made}; }\nregenerate "$etc/scheduler.conf" renew`);
   await host.run(access("a"), { text });
   expect(host.text("etc/scheduler.conf")).toBe("new\n");
   expect(host.text("etc/scheduler.conf.off/kept")).toBe("");

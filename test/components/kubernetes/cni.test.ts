@@ -1,6 +1,6 @@
 /** The pods' network on a node. The scripts run in the real shell, on stand-in files and programs. */
 import { expect, test } from "vitest";
-import { cniFile, flannelSubnets } from "../../../components/kubernetes/live/cni";
+import { cniFile, flannelSubnets } from "../../../components/kubernetes/live/network/cni";
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";

@@ -1,7 +1,7 @@
 /** CoreDNS's copies on several hosts. That the scheduler obeys the rule is tested in the lab. */
 import { expect, test } from "vitest";
 import { kind } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
-import { hostsOfDns, spreadOver } from "../../../components/kubernetes/live/dns";
+import { hostsOfDns, spreadOver } from "../../../components/kubernetes/live/addons/dns";
 import { inputs, member, serving } from "./cluster-inputs";
 import { FakeSession } from "./fake-session";
 import { type Addon, complete, deployment, list, nameOf, noteOf } from "./kubeadm-addons";

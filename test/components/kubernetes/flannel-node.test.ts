@@ -1,6 +1,9 @@
 /** How a node announces the route to its pods. That others use it is shown on hosts. */
 import { expect, test } from "vitest";
-import { announcementOf, misleading } from "../../../components/kubernetes/live/flannel-node";
+import {
+  announcementOf,
+  misleading,
+} from "../../../components/kubernetes/live/network/flannel-node";
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";

@@ -1,6 +1,6 @@
 /** kubeadm's addons as an API returns them. None of this is recorded: what a real API returns is tested in the lab. */
-import { objects } from "../../../components/kubernetes/live/addon-objects";
-import { noteAddons } from "../../../components/kubernetes/live/addons";
+import { objects } from "../../../components/kubernetes/live/addons/addon-objects";
+import { noteAddons } from "../../../components/kubernetes/live/addons/addons";
 import { access, FakeSession } from "./fake-session";
 
 export interface Addon {

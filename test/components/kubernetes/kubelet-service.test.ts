@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { kind } from "../../../components/kubernetes/kinds/worker/kind";
-import { awaitNode, restartKubelet } from "../../../components/kubernetes/live/repairing";
+import { awaitNode, restartKubelet } from "../../../components/kubernetes/live/node/repairing";
 import { sha256 } from "../../../provider/text";
 import { nodeInputs } from "./node-inputs";
 import { StandInHost } from "./stand-in-host";

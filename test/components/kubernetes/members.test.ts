@@ -3,9 +3,13 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { kind as controlPlane } from "../../../components/kubernetes/kinds/control-plane/kind";
 import { foreignMember } from "../../../components/kubernetes/live/inputs";
-import { joinCluster, joinFaults, joinLines } from "../../../components/kubernetes/live/joining";
-import { leaveCluster } from "../../../components/kubernetes/live/leaving";
-import { sponsor } from "../../../components/kubernetes/live/members";
+import {
+  joinCluster,
+  joinFaults,
+  joinLines,
+} from "../../../components/kubernetes/live/membership/joining";
+import { leaveCluster } from "../../../components/kubernetes/live/membership/leaving";
+import { sponsor } from "../../../components/kubernetes/live/membership/members";
 import { OfflineError } from "../../../provider/ssh/errors";
 import { sha256 } from "../../../provider/text";
 import { golden } from "../../support/golden";

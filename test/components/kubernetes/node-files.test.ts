@@ -7,7 +7,7 @@ import {
   kubeletStanding,
   staticPods,
   permissionsStanding,
-} from "../../../components/kubernetes/live/node-files";
+} from "../../../components/kubernetes/live/node/node-files";
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { controlPlaneInputs } from "./node-inputs";

@@ -6,13 +6,13 @@ import { expect, test } from "vitest";
 import { kind as controlPlane } from "../../../components/kubernetes/kinds/control-plane/kind";
 import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
 import {
-  programFolder,
+  binaryFolder,
   programs,
-  programStanding,
-} from "../../../components/kubernetes/live/programs";
-import { upgradeControlPlane } from "../../../components/kubernetes/live/upgrading";
-import { Turns } from "../../../components/kubernetes/live/turns";
-import { minorSteps, upgradeFaults } from "../../../components/kubernetes/live/upgrade-rules";
+  binaryStanding,
+} from "../../../components/kubernetes/live/node/binaries";
+import { upgradeControlPlane } from "../../../components/kubernetes/live/upgrade/upgrading";
+import { Turns } from "../../../components/kubernetes/live/upgrade/turns";
+import { minorSteps, upgradeFaults } from "../../../components/kubernetes/live/upgrade/validate";
 import { golden } from "../../support/golden";
 import { access, begun, FakeSession } from "./fake-session";
 import { controlPlaneInputs, member, nodeInputs, others, running } from "./node-inputs";
@@ -109,7 +109,7 @@ test("servers of the kubelet's version are no difference", async () => {
   expect(live.version).toBe("v1.36.2");
 });
 
-const links = (version: string) => programs.map((p) => `${programFolder(version)}/${p}`).join("\n");
+const links = (version: string) => programs.map((p) => `${binaryFolder(version)}/${p}`).join("\n");
 
 test.each([
   [links("v1.36.2"), "in place"],
@@ -117,7 +117,7 @@ test.each([
   [links("v1.36.2").replace(/^.*$/m, ""), "not v1.36.2: kubeadm"],
   ["", "not v1.36.2: kubeadm, kubectl, kubelet"],
 ])("commands that link to %j are %s", (found, standing) =>
-  expect(programStanding(found, "v1.36.2")).toBe(standing),
+  expect(binaryStanding(found, "v1.36.2")).toBe(standing),
 );
 
 /** The step of each script, by what it calls. */

@@ -1,9 +1,9 @@
 import { expect, test, vi } from "vitest";
 import { ManagedHost } from "../../../components/host/managed-host";
 import { planHost } from "../../../components/host/plan";
-import type * as Rules from "../../../components/rules";
-import { rules } from "../../../components/rules";
-import type * as Words from "../../../components/words";
+import type * as Layers from "../../../components/layers";
+import { layers } from "../../../components/layers";
+import type * as Schema from "../../../components/schema";
 import { inventoryJsonSchema } from "../../../inventory/json-schema";
 import { readSite } from "../../../inventory/read";
 import { renderReference } from "../../../inventory/reference";
@@ -14,22 +14,23 @@ import { stackDocument } from "../../support/stacks";
 import { Banner } from "./banner/banner";
 
 // What docs/architecture.md says under "Adding a layer": a folder, and a line in each list.
-vi.mock("../../../components/words", async (original) => {
-  const { sections } = await original<typeof Words>();
-  const { bannerSection } = await import("./banner/words.js");
+vi.mock("../../../components/schema", async (original) => {
+  const { sections } = await original<typeof Schema>();
+  const { bannerSection } = await import("./banner/schema.js");
   return { sections: { ...sections, banner: bannerSection } };
 });
-vi.mock("../../../components/rules", async (original) => {
-  const { rules } = await original<typeof Rules>();
-  const { bannerRules } = await import("./banner/rules.js");
-  return { rules: [...rules, bannerRules] };
+vi.mock("../../../components/layers", async (original) => {
+  const { layers } = await original<typeof Layers>();
+  const { bannerValidation } = await import("./banner/validate.js");
+  const { prepareBanner } = await import("./banner/prepare.js");
+  return { layers: [...layers, { ...bannerValidation, preparation: prepareBanner }] };
 });
 
-const siteOf = (text: string) => readSite(rules, { inventory: { file: "site.yaml", text } });
+const siteOf = (text: string) => readSite(layers, { inventory: { file: "site.yaml", text } });
 
 const withBanner = (text: string) => `${base}\nbanner:\n  text: ${text}\n`;
 
-test("the reader knows a new layer's words", () => {
+test("the reader knows a new layer's fields", () => {
   expect(siteOf(withBanner("Welcome home."))).toMatchObject({ banner: { text: "Welcome home." } });
   expect(siteOf(base)).not.toHaveProperty("banner");
 });
@@ -54,7 +55,7 @@ test("its ports are taken", () => {
 
 test("hosts are prepared for it, and the docs get its fields", () => {
   const site = siteOf(withBanner("Welcome home."));
-  expect(planHost(rules, site, site.hosts[0]!).files).toMatchObject({
+  expect(planHost(layers, site, site.hosts[0]!).files).toMatchObject({
     "/etc/issue.net": "Welcome home.\n",
   });
   expect(renderReference(inventoryJsonSchema())).toContain("What everyone reads before a login.");

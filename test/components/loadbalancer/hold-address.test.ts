@@ -1,10 +1,10 @@
 /** Which interface gets the address that moves. The routes are as iproute2 6.1 prints them. */
 import { expect, test } from "vitest";
-import { renderHolder } from "../../../components/loadbalancer/render-holder";
+import { renderKeepalived } from "../../../components/loadbalancer/render-keepalived";
 import { access } from "../../provider/support/world";
 import { StandInHost } from "../kubernetes/stand-in-host";
 
-const { files } = renderHolder("192.168.1.5");
+const { files } = renderKeepalived("192.168.1.5");
 const script = files["/usr/local/lib/croft/address/hold-address.sh"]!;
 const wifi = "192.168.1.0/24 dev wlan0 proto kernel src 192.168.1.22 metric 600";
 const cable = "192.168.1.0/24 dev eth0 proto kernel src 192.168.1.21 metric 100";

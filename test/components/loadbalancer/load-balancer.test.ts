@@ -2,11 +2,11 @@
 import { expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
-import { apiForPeople } from "../../../components/kubernetes/endpoint";
-import { addressHolders } from "../../../components/loadbalancer/holders";
+import { apiForPeople } from "../../../components/api-endpoint";
+import { virtualIpHosts } from "../../../components/loadbalancer/virtual-ip-hosts";
 import { pageUrl, planListeners } from "../../../components/loadbalancer/plan";
 import { ipv6DropIn, renderBalancer } from "../../../components/loadbalancer/render";
-import { rules } from "../../../components/rules";
+import { layers } from "../../../components/layers";
 import type { Host } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { golden } from "../../support/golden";
@@ -62,7 +62,7 @@ test("an ingress controller gets both ports", () => {
 
 // Broken by: an address that only one host can have, or that is on the internet.
 test("the address that moves is on the balancers at home, or else on the control planes", () => {
-  const names = (hosts: readonly Host[]) => addressHolders(hosts).map(({ name }) => name);
+  const names = (hosts: readonly Host[]) => virtualIpHosts(hosts).map(({ name }) => name);
   const [gate1, gate2, node1, node2] = site.hosts as [Host, Host, Host, Host];
   expect(names(site.hosts)).toEqual(["gate1", "gate2"]);
   expect(names([gate1, node1, node2])).toEqual(["node1", "node2"]);
@@ -84,8 +84,8 @@ test("people reach the API at the address that moves, by the name in its certifi
   );
   const holders = resources.filter((r) => r.parent === "croft:loadbalancer:MovingAddress address");
   expect(holders.map((r) => r.name)).toEqual(["address-gate1", "address-gate2"]);
-  expect(planHost(rules, moving, moving.hosts[0]!).packages).toContain("keepalived");
-  expect(planHost(rules, moving, moving.hosts[2]!).packages).not.toContain("keepalived");
+  expect(planHost(layers, moving, moving.hosts[0]!).packages).toContain("keepalived");
+  expect(planHost(layers, moving, moving.hosts[2]!).packages).not.toContain("keepalived");
 });
 
 test("without a cluster and exposed releases there are no listeners", () => {

@@ -114,7 +114,7 @@ const tincPeerOnFolder: typeof tincPeer = {
 /** Has to drain before its mesh peer is removed, and cannot while the file "stuck" exists. */
 const member: Kind<{ readonly access: object; readonly node: string }> = {
   type: "croft:test:Member",
-  facets: { access: "silent", node: "replace" },
+  onChange: { access: "silent", node: "replace" },
   id: ({ node }) => node,
   sentence: (verb, { node }) => `${verb} ${node}`,
   read: async (_, inputs) => ({ inputs }),

@@ -3,7 +3,7 @@ import { ComponentResource } from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { ManagedHost } from "../../../components/host/managed-host";
 import { Mesh } from "../../../components/mesh/mesh";
-import type { Carrier } from "../../../components/mesh/words";
+import type { Carrier } from "../../../components/mesh/schema";
 import type { Host, Site } from "../../../inventory/site";
 import { ancestors, difference } from "../../support/graph";
 import { type Recording, record } from "../../support/record";

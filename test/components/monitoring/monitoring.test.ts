@@ -9,10 +9,10 @@ import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
 import { planJobs, planProbes } from "../../../components/monitoring/plan";
-import { programsOf } from "../../../components/monitoring/programs";
+import { daemonsOf } from "../../../components/monitoring/daemons";
 import { renderAlertmanager, renderPrometheus } from "../../../components/monitoring/render";
-import type { Monitoring } from "../../../components/monitoring/words";
-import { rules } from "../../../components/rules";
+import type { Monitoring } from "../../../components/monitoring/schema";
+import { layers } from "../../../components/layers";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
@@ -51,11 +51,11 @@ test("Ceph is measured through the hosts of its managers, which answer in the me
   const { targets } = planJobs(stored).find(({ name }) => name === "ceph")!;
   expect(targets).toEqual({ a: "10.9.8.41:9283", b: "10.9.8.42:9283" });
   const relays = stored.hosts.map((one) =>
-    programsOf(stored, one).filter(({ name }) => name === "croft-ceph-metrics"),
+    daemonsOf(stored, one).filter(({ name }) => name === "croft-ceph-metrics"),
   );
   expect(relays.map(({ length }) => length)).toEqual([1, 1, 0, 0]);
   expect(relays[0]![0]!.unitText).toContain("TCP4-LISTEN:9283,bind=10.9.8.41,");
-  expect(planHost(rules, stored, hosts[0]!).packages).toContain("socat");
+  expect(planHost(layers, stored, hosts[0]!).packages).toContain("socat");
 });
 
 test("a neighbour that tells metrics is measured like a host", () => {
@@ -132,7 +132,7 @@ test("no program listens outside the mesh, from its first start on", () => {
   const addresses = (name: string) =>
     Object.entries(
       planHost(
-        rules,
+        layers,
         site,
         site.hosts.find((one) => one.name === name)!,
       ).files,
@@ -146,7 +146,7 @@ test("no program listens outside the mesh, from its first start on", () => {
     "/etc/default/prometheus-blackbox-exporter 10.9.8.31:9115",
     "/etc/default/prometheus-alertmanager 10.9.8.31:9093",
   ]);
-  expect(planHost(rules, site, node1!).packages).toContain("prometheus-node-exporter");
+  expect(planHost(layers, site, node1!).packages).toContain("prometheus-node-exporter");
   expect(renderBalancer([], "10.9.8.11:8405")).toContain("bind 10.9.8.11:8405 transparent\n");
 });
 
@@ -155,10 +155,10 @@ test("without a `monitoring` section, the role changes nothing", () => {
   const { hosts } = site;
   const before = smallSite({ hosts });
   const plain = smallSite({ hosts: [...smallSite().hosts, { ...watch, roles: [] }] });
-  const files = (of: typeof site, n: number) => planHost(rules, of, of.hosts[n]!).files;
+  const files = (of: typeof site, n: number) => planHost(layers, of, of.hosts[n]!).files;
   expect(files(before, 4)).toEqual(files(plain, 4));
-  expect(planHost(rules, before, watch).packages).toEqual(
-    planHost(rules, plain, plain.hosts[4]!).packages,
+  expect(planHost(layers, before, watch).packages).toEqual(
+    planHost(layers, plain, plain.hosts[4]!).packages,
   );
 });
 

@@ -14,7 +14,7 @@ import {
   renderServerDropIn,
   unitOf,
 } from "../../../components/nfs/render";
-import { rules } from "../../../components/rules";
+import { layers } from "../../../components/layers";
 import { planVolumes } from "../../../components/volumes/plan";
 import { ancestors } from "../../support/graph";
 import { host, nodes, smallSite } from "../../support/site";
@@ -42,7 +42,9 @@ test("a stale line in /etc/exports does not stop the server", () =>
 test("monitoring counts the directory's disk once", () => {
   const watched = smallSite({ nfs, monitoring: { keep: "90d", grafana: false } });
   const { server, mountPoint } = planNfs(watched)!;
-  const options = planHost(rules, watched, server!).files["/etc/default/prometheus-node-exporter"]!;
+  const options = planHost(layers, watched, server!).files[
+    "/etc/default/prometheus-node-exporter"
+  ]!;
   const excluded = new RegExp(/mount-points-exclude=(\S+)/.exec(options)![1]!);
   const mounts = ["/", mountPoint, `${mountPoint}2`];
   expect(mounts.filter((path) => excluded.test(path))).toEqual([mountPoint]);
@@ -81,7 +83,7 @@ test("clients mount it over the mesh when it is used, and the server directly", 
 test("each host gets its package, and the server the list of clients before it starts", () => {
   const planOf = (name: string) =>
     planHost(
-      rules,
+      layers,
       site,
       site.hosts.find((one) => one.name === name)!,
     );
@@ -124,7 +126,7 @@ test("hosts at home mount a NAS at its own address, with any version of NFS", ()
     /^What=192\.168\.1\.5:\/volume1\/home\nWhere=\/srv\/home\nType=nfs$/m,
   );
   expect(
-    hosts.map((one) => planHost(rules, home, one).packages.filter((name) => /nfs/.test(name))),
+    hosts.map((one) => planHost(layers, home, one).packages.filter((name) => /nfs/.test(name))),
   ).toEqual([[], ["nfs-common"], ["nfs-common"]]);
 });
 

@@ -1,16 +1,15 @@
 /** Where ports and addresses are, and the graph. That packets arrive is shown in test/lab/5-ports.test.ts. */
 import { expect, test } from "vitest";
-import { planAddresses } from "../../../components/addresses/plan";
-import { renderPools } from "../../../components/addresses/render";
+import { planAddresses } from "../../../components/service-addresses/plan";
+import { renderPools } from "../../../components/service-addresses/render";
 import { Datacentre } from "../../../components/datacentre";
-import { planFirewall } from "../../../components/host/firewall";
 import { planHost } from "../../../components/host/plan";
 import { pageUrl, planListeners, proxyHosts } from "../../../components/loadbalancer/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
 import { entranceFaults, planEntrances } from "../../../components/ports/plan";
 import { Ports } from "../../../components/ports/ports";
-import { deadEndFindings } from "../../../components/ports/program-checks";
-import { rules } from "../../../components/rules";
+import { deadEndFindings } from "../../../components/ports/validate-containers";
+import { layers } from "../../../components/layers";
 import { draftOf } from "../../../inventory/draft";
 import type { Site } from "../../../inventory/site";
 import { twinServices } from "../../../lab/twin/service-addresses";
@@ -50,7 +49,7 @@ test.each([{ node, vps }, { vps: { ...node, facing: "internet" } }])(
   "a firewall opens only what is for the internet (%#)",
   (hosts) => {
     const site = siteOf(hosts as Record<string, Part>, { expose });
-    expect(planFirewall(site, site.hosts.at(-1)!)?.tcp).toEqual([22, 25, 80]);
+    expect(planHost(layers, site, site.hosts.at(-1)!).firewall?.tcp).toEqual([22, 25, 80]);
   },
 );
 
@@ -64,7 +63,7 @@ test("a single machine has its page, and its haproxy never calls itself", () => 
   const site = siteOf({ node }, { expose });
   const host = site.hosts[0]!;
   expect(pageUrl(site)).toBe("http://192.168.1.10/");
-  expect(planHost(rules, site, host).packages).toContain("haproxy");
+  expect(planHost(layers, site, host).packages).toContain("haproxy");
   expect(
     renderBalancer(planListeners(site, host)).match(/reject if \{ dst 10.66.0.10 \}/g),
   ).toHaveLength(3);

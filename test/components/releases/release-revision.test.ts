@@ -3,7 +3,7 @@ import {
   addedValues,
   descriptionOf,
 } from "../../../components/releases/kinds/release-objects/revision";
-import type { StoredRelease } from "../../../components/kubernetes/live/helm-records";
+import type { StoredRelease } from "../../../components/kubernetes/live/api/helm-records";
 
 const declared = { greeting: "hello", global: { chartDigest: "ab" }, tags: ["a"] };
 

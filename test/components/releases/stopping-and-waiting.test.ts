@@ -6,7 +6,7 @@ import { surroundingsOf } from "../../../components/releases/artifacts";
 import { planAwaitedFolders } from "../../../components/releases/host-folders";
 import { awaitWork, runningWork } from "../../../components/releases/kinds/release-objects/busy";
 import { unmountedProbe } from "../../../components/releases/live/unmounted";
-import { renderPrograms } from "../../../components/releases/render";
+import { renderContainers } from "../../../components/releases/render";
 import { helmSecondsOf } from "../../../components/releases/slow-images";
 import { everyArtifact } from "../../support/artifacts";
 import { scriptFrom } from "../../support/scripts";
@@ -19,7 +19,7 @@ const siteWith = (wiki: object) => siteOf({ ...stackDocument("lab"), releases: {
 
 function podOf(wiki: object) {
   const site = siteWith(wiki);
-  const values = renderPrograms(
+  const values = renderContainers(
     site.releases[0]!.programs!,
     surroundingsOf(site, everyArtifact(site)),
   );
@@ -55,7 +55,7 @@ describe("the stop timeout", () => {
       kubectl: `case $* in *" drain "*) echo "$*" >"$host/drain" ;; *) printf '30\\n600\\n\\n' ;; esac`,
     });
     await host.run(access("a"), {
-      text: scriptFrom("components/host/live/power.sh", "move_pods"),
+      text: scriptFrom("components/power/power.sh", "move_pods"),
       vars: { node: "a" },
     });
     expect(host.text("drain")).toContain("--timeout=720s");
@@ -66,7 +66,7 @@ describe("the stop timeout", () => {
       case $* in *" ps "*) echo 600 5 unknown ;; *" inspect "*) echo "$id" ;; *" stop "*) shift 5; echo "$*" >>"$host/stops" ;; esac`;
     const host = new StandInHost({ crictl, systemctl: ":", sync: ":" });
     await host.run(access("a"), {
-      text: scriptFrom("components/host/live/power.sh", "end_writers"),
+      text: scriptFrom("components/power/power.sh", "end_writers"),
     });
     expect(host.text("stops")!.trim().split("\n").sort()).toEqual([
       "--timeout 60 5",

@@ -18,13 +18,13 @@ const PROGRAM = `
 require("./dist/program/start");
 const { Files } = require("./dist/provider/kinds/files/resource");
 const { accessOf } = require("./dist/provider/access");
-const { rules } = require("./dist/components/rules");
-const { scriptsRules } = require("./dist/components/scripts/rules");
+const { layers } = require("./dist/components/layers");
+const { prepareScripts } = require("./dist/components/scripts/prepare");
 const { Scripts } = require("./dist/components/scripts/scripts");
-const site = require("./dist/inventory/load").loadSite(rules, { inventory: "stacks/t.yaml" });
+const site = require("./dist/inventory/load").loadSite(layers, { inventory: "stacks/t.yaml" });
 const hosts = {};
 for (const host of site.hosts) {
-  const files = { "/var/lib/other": "", ...scriptsRules.preparation(site, host).files };
+  const files = { "/var/lib/other": "", ...prepareScripts(site, host).files };
   hosts[host.name] = { ready: [new Files(host.name, { access: accessOf(host), set: "host", files })] };
 }
 if (site.scripts) new Scripts("scripts", { site, hosts, standsOn: [] });

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import {
   type Known,
-  adminFilesWord,
+  describeAdminFiles,
 } from "../../../components/storage/kinds/ceph-host/admin-files";
 import { kind } from "../../../components/storage/kinds/ceph-host/kind";
 import type { CephHostInputs } from "../../../components/storage/kinds/ceph-host/resource";
@@ -36,7 +36,7 @@ const known = { key, text: conf, hostAddresses: ["10.66.0.11", "10.66.0.12", "10
 const good = { conf, key, rights: "" };
 const word = (more: Record<string, string>, by: Known = known) => {
   const answer = { code: 0, stdout: "", stderr: "", facts: { ...good, ...more } };
-  return adminFilesWord(inputs, answer, by);
+  return describeAdminFiles(inputs, answer, by);
 };
 
 /** As a person writes it. */
@@ -71,8 +71,8 @@ test.each([
 
 test("missing files are reported, but not on a host that should have none", () => {
   const bare = { code: 0, stdout: "", stderr: "", facts: {} };
-  expect(adminFilesWord(inputs, bare, known)).toBe("no ceph.conf; no admin key");
-  expect(adminFilesWord({ ...inputs, labels: [] }, bare, known)).toBe("in place");
+  expect(describeAdminFiles(inputs, bare, known)).toBe("no ceph.conf; no admin key");
+  expect(describeAdminFiles({ ...inputs, labels: [] }, bare, known)).toBe("in place");
 });
 
 // Broken by: comparing texts. After a monitor is added or removed, the files of the other hosts change a little later.

@@ -1,17 +1,17 @@
 /** The CRUSH map: weights and locations of OSDs, and the failure domains of rules. */
 import { expect, test } from "vitest";
 import { moveCommands } from "../../../components/storage/kinds/ceph-osd/kind";
-import { domainOf, weightBySize, weightWord } from "../../../components/storage/live/crush";
+import { domainOf, weightBySize, describeWeight } from "../../../components/storage/live/crush";
 import type { ClusterFacts } from "../../../components/storage/live/facts";
 import { spreadOverHosts } from "../../../components/storage/live/pools";
 import { after, documents, facts, tampered } from "./golden-cluster";
 
 // Broken by: comparing Ceph's rounded weight for equality, which would always be a difference.
 test("a weight that follows from the size is no difference, others are", () => {
-  expect(facts.osds.map(weightWord)).toEqual(["size", "size", "size"]);
-  expect(weightWord({ ...facts.osds[0]!, crushWeight: 0.5 })).toBe("0.5");
+  expect(facts.osds.map(describeWeight)).toEqual(["size", "size", "size"]);
+  expect(describeWeight({ ...facts.osds[0]!, crushWeight: 0.5 })).toBe("0.5");
   expect(weightBySize(4 * 2 ** 40)).toBe(4);
-  expect(weightWord({ size: 4_000_787_030_016, crushWeight: 3.638671875 })).toBe("size");
+  expect(describeWeight({ size: 4_000_787_030_016, crushWeight: 3.638671875 })).toBe("size");
 });
 
 // Broken by: going by a rule's name, or taking a device class for another domain.

@@ -1,8 +1,8 @@
-/** Where the monitors are, and which of them may lead. test/lab/7-towers shows what that is good for. */
+/** Where the monitors are, and which of them may lead. test/lab/7-two-storage-hosts shows what that is good for. */
 import { expect, test } from "vitest";
 import { electionCommands } from "../../../components/storage/kinds/ceph-service/election";
 import { planStorage } from "../../../components/storage/plan";
-import type { Storage } from "../../../components/storage/words";
+import type { Storage } from "../../../components/storage/schema";
 import type { Host } from "../../../inventory/site";
 import { host as anyHost, smallSite } from "../../support/site";
 

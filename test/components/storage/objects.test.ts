@@ -1,9 +1,8 @@
-/** Object storage: where its gateways are, and its pools. That Ceph accepts the commands is shown in test/lab/5-objects. */
+/** Object storage: where its gateways are, and its pools. That Ceph accepts the commands is shown in test/lab/5-object-storage. */
 import { expect, test } from "vitest";
-import { planFirewall } from "../../../components/host/firewall";
 import { planHost } from "../../../components/host/plan";
 import { planListeners } from "../../../components/loadbalancer/plan";
-import { rules } from "../../../components/rules";
+import { layers } from "../../../components/layers";
 import {
   kind as store,
   storeCommands,
@@ -36,7 +35,7 @@ const [gate1, gate2] = small.hosts as [Host, Host];
 
 test("two storage hosts have a gateway, with memory for it, behind every balancer", () => {
   expect(gatewayHosts(small).map(({ name }) => name)).toEqual(["nas1", "nas2"]);
-  const memory = stores.map((one) => planHost(rules, small, one).minimumMemoryMiB);
+  const memory = stores.map((one) => planHost(layers, small, one).minimumMemoryMiB);
   expect(memory[0]! - memory[2]!).toBe(128);
   expect(planListeners(small, gate1).find(({ name }) => name === "objects")).toEqual({
     name: "objects",
@@ -61,7 +60,7 @@ test("a balancer with a gateway of its own leaves the port to that", () => {
 
 test("the firewall of a host that faces the internet keeps the port closed", () => {
   const away = { ...gate1, facing: "internet" as const };
-  expect(planFirewall(siteWith([away, ...stores]), away)!.tcp).not.toContain(7480);
+  expect(planHost(layers, siteWith([away, ...stores]), away).firewall!.tcp).not.toContain(7480);
 });
 
 test.each<[string, Site, string]>([

@@ -5,12 +5,12 @@ import { renderSettings } from "../../../components/storage/kinds/ceph-cluster/b
 import {
   configCommands,
   managerPoolCommands,
-  managerPoolWord,
+  describeManagerPool,
   rulingConfig,
   splitOption,
 } from "../../../components/storage/kinds/ceph-cluster/settings";
 import { labelCommands } from "../../../components/storage/kinds/ceph-host/kind";
-import { filesWord, podsWord } from "../../../components/storage/kinds/ceph-mount/kind";
+import { describeFiles, describePods } from "../../../components/storage/kinds/ceph-mount/kind";
 import { renderFiles, renderUnit } from "../../../components/storage/kinds/ceph-mount/render";
 import { renderGrant } from "../../../components/storage/live/client-files";
 import { setPool } from "../../../components/storage/live/pools";
@@ -56,9 +56,9 @@ test("the managers' pool follows the defaults", () => {
     { prefix: "osd pool set", pool: ".mgr", var: "size", val: "2" },
   ]);
   expect(managerPoolCommands(config, [])).toEqual([]);
-  expect(managerPoolWord(config, [pool])).toBe("3 copies, at least 1");
-  expect(managerPoolWord(config, [{ ...pool, size: 2 }])).toBe("with the default copies");
-  expect(managerPoolWord(config, [])).toBe("with the default copies");
+  expect(describeManagerPool(config, [pool])).toBe("3 copies, at least 1");
+  expect(describeManagerPool(config, [{ ...pool, size: 2 }])).toBe("with the default copies");
+  expect(describeManagerPool(config, [])).toBe("with the default copies");
 });
 
 test("the initial settings are the global ones", () => {
@@ -121,9 +121,9 @@ test("edited files of a mount are named, with either driver", () => {
     ...(Object.fromEntries(hashes) as Record<string, string>),
     [unit]: sha(renderUnit("kernel", mount)),
   };
-  expect(filesWord(mount, good)).toBe("as declared");
-  expect(filesWord(mount, { ...good, driver: "fuse" })).toBe("made for the driver kernel");
-  expect(filesWord({ ...mount, key: "other" }, good)).toBe(
+  expect(describeFiles(mount, good)).toBe("as declared");
+  expect(describeFiles(mount, { ...good, driver: "fuse" })).toBe("made for the driver kernel");
+  expect(describeFiles({ ...mount, key: "other" }, good)).toBe(
     "edited: /etc/croft/ceph/home/keyring, /etc/croft/ceph/home/fstab",
   );
   // ceph-fuse reads no table, so one that is there does not matter.
@@ -134,8 +134,8 @@ test("edited files of a mount are named, with either driver", () => {
     [unit]: sha(renderUnit("fuse", mount)),
     [table]: "other",
   };
-  expect(filesWord(mount, fuse)).toBe("as declared");
-  expect(filesWord(mount, { ...fuse, driver: "kernel" })).toBe("made for the driver fuse");
+  expect(describeFiles(mount, fuse)).toBe("as declared");
+  expect(describeFiles(mount, { ...fuse, driver: "kernel" })).toBe("made for the driver fuse");
 });
 
 // Broken by: omitting the confirmation that Ceph requires for a pool with a single copy.
@@ -152,7 +152,7 @@ test("only a single copy needs a confirmation", () => {
 // Broken by: restoring the mount and reporting success. Pods on the old mount hang until somebody restarts them.
 test("pods with a stale mount are named once, and only if the filesystem is mounted", () => {
   const lost = "web/b\nweb/a\nweb/b\n";
-  expect(podsWord({ mounted: "yes", lost })).toBe("stale mount in web/a, web/b");
-  expect(podsWord({ mounted: "yes", lost: "" })).toBe("on this mount");
-  expect(podsWord({ lost })).toBe("on this mount");
+  expect(describePods({ mounted: "yes", lost })).toBe("stale mount in web/a, web/b");
+  expect(describePods({ mounted: "yes", lost: "" })).toBe("on this mount");
+  expect(describePods({ lost })).toBe("on this mount");
 });

@@ -9,7 +9,7 @@ import {
   enableUnits,
   enabling,
   readUnits,
-  unitsWord,
+  describeUnits,
 } from "../../../components/storage/kinds/ceph-host/units";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
@@ -47,7 +47,8 @@ for unit in "$@"; do case $unit in ${told.join(" ")} *) echo enabled ;; esac; do
   return new StandInHost({ systemctl }, more);
 };
 
-const word = async (host: StandInHost) => unitsWord(await host.probe(access("a"), readUnits("F")));
+const word = async (host: StandInHost) =>
+  describeUnits(await host.probe(access("a"), readUnits("F")));
 
 const redeployed = ({ ran }: FakeSession) =>
   ran

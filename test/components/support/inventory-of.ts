@@ -1,5 +1,5 @@
 import { stringify } from "yaml";
-import { rules } from "../../../components/rules";
+import { layers } from "../../../components/layers";
 import { readSite } from "../../../inventory/read";
 import type { Role, Site } from "../../../inventory/site";
 import { hostKey } from "../../support/stacks";
@@ -61,5 +61,5 @@ export function inventoryOf(
     }),
     ...more,
   };
-  return readSite(rules, { inventory: { file: "site.yaml", text: stringify(document) } });
+  return readSite(layers, { inventory: { file: "site.yaml", text: stringify(document) } });
 }

@@ -16,7 +16,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { planHost } from "../../../components/host/plan";
-import { rules } from "../../../components/rules";
+import { layers } from "../../../components/layers";
 import { GivenUpNode } from "../../../components/volumes/kinds/given-up-node/resource";
 import { planVolumes, volumesArtifactFaults } from "../../../components/volumes/plan";
 import {
@@ -62,7 +62,7 @@ test("the provisioner's image must be locked on a site with volumes", () => {
 test("nothing is created below the mount point of a node without its mount", () => {
   const fileOf = (name: string) =>
     planHost(
-      rules,
+      layers,
       site,
       site.hosts.find((host) => host.name === name)!,
     ).files["/etc/tmpfiles.d/croft-volumes.conf"];

@@ -6,11 +6,11 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
-import { rules } from "../../../components/rules";
+import { layers } from "../../../components/layers";
 import { observeCertificate } from "../../../components/web/kinds/certificate/observe";
 import { planWeb } from "../../../components/web/plan";
 import { renderCertifier, renderVisits } from "../../../components/web/render-acme";
-import { webSection } from "../../../components/web/words";
+import { webSection } from "../../../components/web/schema";
 import { everyArtifact } from "../../support/artifacts";
 import { certifiedFor } from "../../support/certificate";
 import { ancestors } from "../../support/graph";
@@ -44,14 +44,14 @@ const lasting = (begin: number, end: number) =>
 test("every control plane has what gets them, and no other host", () => {
   const of = (name: string) =>
     planHost(
-      rules,
+      layers,
       certified,
       certified.hosts.find((h) => h.name === name)!,
     );
   expect(of("node2").packages).toContain("lego");
   expect(of("node2").files["/usr/local/lib/croft/web/settings"]).toContain("address='10.9.8.22'\n");
   expect(of("gate1").packages).not.toContain("lego");
-  expect(planHost(rules, site, site.hosts[2]!).packages).not.toContain("lego");
+  expect(planHost(layers, site, site.hosts[2]!).packages).not.toContain("lego");
 });
 
 test("without an email address, the account has the domain's", () =>

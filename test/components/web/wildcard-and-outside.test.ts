@@ -1,4 +1,4 @@
-/** The wildcard certificate, and programs outside the cluster. test/lab/5-wildcard.test.ts has the real lego and Traefik. */
+/** The wildcard certificate, and programs outside the cluster. test/lab/5-wildcard-certificate.test.ts has the real lego and Traefik. */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,7 +16,7 @@ import {
 import { renderTraefik } from "../../../components/web/render";
 import { renderCertifier, renderVariables } from "../../../components/web/render-acme";
 import { renderOutside } from "../../../components/web/render-outside";
-import { webSection } from "../../../components/web/words";
+import { webSection } from "../../../components/web/schema";
 import type { Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";

@@ -1,4 +1,4 @@
-import { rules } from "../../../components/rules";
+import { layers } from "../../../components/layers";
 import { renderFault } from "../../../inventory/fault";
 import { InventoryError } from "../../../inventory/inventory-error";
 import { readSite, type Texts } from "../../../inventory/read";
@@ -109,7 +109,7 @@ export function edited(edits: readonly Edit[], text = base): string {
 /** The faults of an inventory as text; empty if it has none. */
 export function faultsOf(text: string, more: Omit<Texts, "inventory"> = {}): string[] {
   try {
-    readSite(rules, { inventory: { file: "site.yaml", text }, ...more });
+    readSite(layers, { inventory: { file: "site.yaml", text }, ...more });
     return [];
   } catch (error) {
     if (!(error instanceof InventoryError)) throw error;

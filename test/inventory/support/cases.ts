@@ -1,5 +1,5 @@
-import { rules } from "../../../components/rules";
-import type { ChartPlace } from "../../../inventory/checks/contract";
+import { layers } from "../../../components/layers";
+import type { ChartPlace } from "../../../inventory/validate/contract";
 import type { Fault } from "../../../inventory/fault";
 import { InventoryError } from "../../../inventory/inventory-error";
 import { examine, readSite } from "../../../inventory/read";
@@ -46,7 +46,7 @@ export function warningsOf(text: string, overlay?: string): string[] {
   const lines: string[] = [];
   const over = overlay && { overlay: { file: "overlay.yaml", text: overlay } };
   try {
-    readSite(rules, { inventory: { file: "site.yaml", text }, ...over }, (line) =>
+    readSite(layers, { inventory: { file: "site.yaml", text }, ...over }, (line) =>
       lines.push(line),
     );
   } catch (error) {
@@ -58,7 +58,7 @@ export function warningsOf(text: string, overlay?: string): string[] {
 /** Faults and warnings of a text. */
 export function answerTo(text: string): readonly Fault[] {
   try {
-    const { faults, warnings } = examine(rules, {
+    const { faults, warnings } = examine(layers, {
       inventory: { file: "site.yaml", text },
       chartAt,
     });

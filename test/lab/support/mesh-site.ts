@@ -3,7 +3,7 @@ import { LabSite } from "./site";
 const stack = "mesh";
 
 /** The section `mesh` without its network: what differs between the steps of a migration. */
-export interface MeshWords {
+export interface MeshConfig {
   readonly kind: "wireguard" | "tinc" | "both";
   readonly prefer?: "wireguard" | "tinc";
 }
@@ -14,7 +14,7 @@ export class MeshSite {
 
   private constructor(readonly site: LabSite) {}
 
-  static async make(words: MeshWords): Promise<MeshSite> {
+  static async make(words: MeshConfig): Promise<MeshSite> {
     LabSite.declare(stack, meshInventory(words));
     return new MeshSite(await LabSite.bare(stack));
   }
@@ -25,7 +25,7 @@ export class MeshSite {
   }
 
   /** Declares another mesh without applying it. */
-  declare(words: MeshWords): void {
+  declare(words: MeshConfig): void {
     LabSite.declare(stack, meshInventory(words));
   }
 
@@ -78,7 +78,7 @@ const addresses: Readonly<Record<string, string>> = {
 };
 
 /** The site's inventory. */
-export function meshInventory({ kind, prefer }: MeshWords): string {
+export function meshInventory({ kind, prefer }: MeshConfig): string {
   const hosts = Object.entries(addresses).map(
     ([name, mesh], n) => `  ${name}: { class: box, address: 10.77.9.1${n}, mesh: ${mesh} }`,
   );

@@ -50,7 +50,7 @@ export function gone(kind: string, name: string): Row {
   return { kind, name, fields: [], op: "create" };
 }
 
-/** The facets that a case makes drift: the properties with which its paths begin. */
+/** The onChange that a case makes drift: the properties with which its paths begin. */
 export function facetsOf({ rows }: Tampering): { kind: string; facet: string }[] {
   return rows.flatMap(({ kind, fields }) =>
     fields.map((path) => ({ kind, facet: topLevel(path) })),

@@ -3,19 +3,19 @@ import { ResourceProviderClient } from "@pulumi/pulumi/proto/provider_grpc_pb";
 import * as proto from "@pulumi/pulumi/proto/provider_pb";
 import { listen, type Serving } from "../../../provider/grpc/serve";
 import { fromStruct, toStruct, type Properties } from "../../../provider/grpc/wire";
-import { editionHandlers, type Edition } from "../../../lab/plugins/edition";
+import { standInHandlers, type StandIn } from "../../../lab/plugins/stand-in";
 
 /** Drives an edition over gRPC as the engine does. */
-export class EditionClient {
+export class StandInClient {
   private constructor(
     private readonly serving: Serving,
     private readonly client: ResourceProviderClient,
   ) {}
 
-  static async start(edition: Edition): Promise<EditionClient> {
-    const serving = await listen(editionHandlers(edition));
+  static async start(edition: StandIn): Promise<StandInClient> {
+    const serving = await listen(standInHandlers(edition));
     const address = `127.0.0.1:${serving.port}`;
-    return new EditionClient(
+    return new StandInClient(
       serving,
       new ResourceProviderClient(address, credentials.createInsecure()),
     );

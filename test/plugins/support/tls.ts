@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll } from "vitest";
 import { TLS } from "../../../lab/plugins/tls/provider";
-import { EditionClient } from "./client";
+import { StandInClient } from "./client";
 
 export const KEY = "tls:index/privateKey:PrivateKey";
 export const SELF = "tls:index/selfSignedCert:SelfSignedCert";
@@ -13,13 +13,13 @@ export const LOCAL = "tls:index/locallySignedCert:LocallySignedCert";
 
 /** The tls edition, served while a file's tests run, and a folder for files that OpenSSL and OpenSSH read. */
 export class TlsBench {
-  tls!: EditionClient;
+  tls!: StandInClient;
   private folder = "";
 
   constructor() {
     beforeAll(async () => {
       process.removeAllListeners("warning");
-      this.tls = await EditionClient.start(TLS);
+      this.tls = await StandInClient.start(TLS);
       this.folder = mkdtempSync(join(tmpdir(), "croft-tls-"));
     });
     afterAll(async () => {

@@ -23,7 +23,7 @@ export class World {
 
   readonly kind: AnyKind = {
     type: "croft:test:Thing",
-    facets: { access: "silent", name: "replace", size: "update" },
+    onChange: { access: "silent", name: "replace", size: "update" },
     check: ({ size }) => (size === 13 ? [{ property: "size", reason: "13 is no size" }] : []),
     id: ({ name }) => `id of ${String(name)}`,
     sentence: (verb, { name }) => `${verb} ${String(name)}`,

@@ -16,7 +16,7 @@ read_backup() {
     fact since "$(stat -c %Y "$HOME/repository")"
     fact now "$(date +%s)"
     if systemctl -q is-failed "$BACKUP_UNIT"; then
-      fact failed "$(last_words "$BACKUP_UNIT")"
+      fact failed "$(last_log_lines "$BACKUP_UNIT")"
       attempt=$(systemctl show -P InvocationID "$BACKUP_UNIT")
       if journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$attempt" | grep -q 'is newer than repository'; then fact older yes; fi
     fi

@@ -40,7 +40,7 @@ const OLD_SECONDS = 2 * 24 * 60 * 60;
 
 export const kind: Kind<HostBackupInputs> = {
   type: "croft:backups:HostBackup",
-  facets: {
+  onChange: {
     access: "silent",
     repository: "update",
     keeper: "silent",

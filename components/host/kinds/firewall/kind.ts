@@ -5,7 +5,7 @@ import { APPLY, file, READ, REMOVE, renderFile, unit, unitText } from "./shell";
 
 export const kind: Kind<FirewallInputs> = {
   type: "croft:host:Firewall",
-  facets: { access: "silent", rules: "update", atBoot: "update" },
+  onChange: { access: "silent", rules: "update", atBoot: "update" },
 
   id: ({ access }) => access.host,
 

@@ -12,7 +12,7 @@ const REMOVE = script("remove_settings");
 
 export const kind: Kind<KernelInputs> = {
   type: "croft:host:Kernel",
-  facets: {
+  onChange: {
     access: "silent",
     set: "replace",
     modules: "update",

@@ -40,17 +40,17 @@ const MACHINES: Record<string, string> = { x86_64: "amd64", aarch64: "arm64" };
 
 /** Parses the answer to READ; a missing fact counts as absent. */
 export function machineFacts({ facts, stdout }: Answer): MachineFacts {
-  const kernelWord = MACHINES[facts["machine"] ?? ""] ?? facts["machine"] ?? "unknown";
-  const packagesWord = facts["packages"] || "no";
+  const kernelArchitecture = MACHINES[facts["machine"] ?? ""] ?? facts["machine"] ?? "unknown";
+  const packagesArchitecture = facts["packages"] || "no";
   const running = facts["hostname"] ?? "";
   const disks = rows(stdout).map(wordAndRest);
   const atBoot = (facts["boot_hostname"] ?? "").trim();
   return {
     hostname: running === atBoot ? running : `${running} (${atBoot || "none"} from the next boot)`,
     architecture:
-      kernelWord === packagesWord
-        ? kernelWord
-        : `${kernelWord} kernel with ${packagesWord} packages`,
+      kernelArchitecture === packagesArchitecture
+        ? kernelArchitecture
+        : `${kernelArchitecture} kernel with ${packagesArchitecture} packages`,
     kernel: facts["kernel"] ?? "",
     memoryMiB: Math.floor(Number(facts["memory"] ?? 0) / 1024),
     disks: disks.map(([disk]) => disk),

@@ -8,12 +8,12 @@ import {
 } from "./facts";
 import type { MachineInputs } from "./resource";
 import { KEEP_HOSTS_FILE, NAME, READ } from "./shell";
-import { awake, powerOf, start, stop, stopFaults } from "./switching";
+import { awake, powerOf, start, stop, stopFaults } from "../../../power/stopped-host";
 import { START_AT_BOOT } from "./ssh-server";
 
 export const kind: Kind<MachineInputs> = {
   type: "croft:host:Machine",
-  facets: {
+  onChange: {
     access: "silent",
     hostname: "update",
     architecture: "update",

@@ -15,7 +15,7 @@ async function apply(session: Session, { access }: SwapInputs): Promise<void> {
 
 export const kind: Kind<SwapInputs> = {
   type: "croft:host:NoSwap",
-  facets: { access: "silent", areas: "update", units: "update" },
+  onChange: { access: "silent", areas: "update", units: "update" },
 
   id: ({ access }) => `${access.host}:swap`,
 

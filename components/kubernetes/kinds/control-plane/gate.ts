@@ -1,9 +1,9 @@
 import type { HostAccess } from "../../../../provider/access";
 import type { Session } from "../../../../provider/kind";
-import { pauseFault } from "../../live/etcd";
+import { pauseFault } from "../../live/etcd/etcd";
 import { settled } from "../../live/inputs";
-import { dropLostMembers } from "../../live/lost-members";
-import { endedOn } from "../../live/node-read";
+import { dropLostMembers } from "../../live/etcd/lost-members";
+import { endedOn } from "../../live/node/node-read";
 import { poll } from "../../../../provider/poll";
 import { liveControlPlane, lookAt } from "./reading";
 import { rejoinEtcd } from "./rejoining";
@@ -32,7 +32,7 @@ export function mended(session: Session, inputs: ControlPlaneInputs): Promise<bo
   const begin = Date.now();
   return waiting(session, inputs, async () => {
     if (Date.now() - begin < restartSeconds * 1000) return false;
-    if (await isStandstill(session, inputs)) return true;
+    if (await isOutage(session, inputs)) return true;
     await rejoinEtcd(session, inputs);
     return false;
   });
@@ -63,7 +63,7 @@ async function waiting(
 const etcdRuns = { text: `if ss -Hltn 'sport = :2380' | grep -q .; then fact runs yes; fi` };
 
 /** Whether this host's etcd runs, but too few of the others for a quorum. */
-export async function isStandstill(
+export async function isOutage(
   session: Session,
   { access, peers }: ControlPlaneInputs,
 ): Promise<boolean> {

@@ -1,6 +1,6 @@
-. ../../live/membership.sh
-. ../../live/node-read.sh
-. ../../live/static-pods.sh
+. ../../live/membership/membership.sh
+. ../../live/node/node-read.sh
+. ../../live/node/static-pods.sh
 
 read_control_plane() {
   read_node
@@ -56,7 +56,7 @@ remake_kubeconfigs() {
   own_server
   for name in $names; do
     progress "recreating $name"
-    make_anew "$etc/$name" kubeadm_step init phase kubeconfig "${name%.conf}" --config $ORDER_FILE
+    regenerate "$etc/$name" kubeadm_step init phase kubeconfig "${name%.conf}" --config $ORDER_FILE
     case $name in admin.conf) ;; *) restart_pod "kube-${name%.conf}" ;; esac
   done
   rm -f $ORDER_FILE
@@ -68,7 +68,7 @@ reconfigure_servers() {
   on_node
   touch "$own/reconfiguring"
   receive_files
-  make_anew "$etc/pki/apiserver.crt $etc/pki/apiserver.key" kubeadm_step init phase certs apiserver --config "$own/kubeadm.yaml"
+  regenerate "$etc/pki/apiserver.crt $etc/pki/apiserver.key" kubeadm_step init phase certs apiserver --config "$own/kubeadm.yaml"
   kubeadm_step init phase control-plane all --config "$own/kubeadm.yaml"
   cp "$etc"/manifests/kube-*.yaml "$own/manifests/"
   kubeadm_step init phase upload-config all --config "$own/kubeadm.yaml"
@@ -137,7 +137,7 @@ renew_certificates() {
   step certs renew all
   if [ "$kubelet" = yes ]; then
     progress "renewing the kubelet's certificate"
-    make_anew "$etc/kubelet.conf" step init phase kubeconfig kubelet
+    regenerate "$etc/kubelet.conf" step init phase kubeconfig kubelet
     rm -f $KUBELET_CERTIFICATE
     systemctl restart kubelet.service
     await 60 "the kubelet to use its new certificate" test -s $KUBELET_CERTIFICATE
@@ -165,7 +165,7 @@ read_given_up() {
 
 forget_member() {
   on_node
-  administer
+  use_admin_kubeconfig
   drop_member
   new_token
 }
@@ -198,6 +198,6 @@ rejoin_etcd() {
 # etcd refuses this until the learner has caught up, and is asked again.
 promote_learner() {
   on_node
-  administer
+  use_admin_kubeconfig
   ask_etcd "$local_etcd/v3/cluster/member/promote" "{\"ID\":\"$id\"}" >/dev/null || :
 }

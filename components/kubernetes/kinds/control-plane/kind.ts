@@ -1,18 +1,18 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { nodeFacets } from "../../live/inputs";
-import { joinCluster, joinFaults } from "../../live/joining";
-import { leaveCluster } from "../../live/leaving";
-import { nodeOutputs, nodeWarnings } from "../../live/node-read";
+import { nodeOnChange } from "../../live/inputs";
+import { joinCluster, joinFaults } from "../../live/membership/joining";
+import { leaveCluster } from "../../live/membership/leaving";
+import { nodeOutputs, nodeWarnings } from "../../live/node/node-read";
 import {
   closeFiles,
   recordMember,
   restartKubelet,
   restoreKubeletFiles,
   restoreNetwork,
-} from "../../live/repairing";
-import { settleNode } from "../../live/settling";
-import { minorSteps, upgradeFaults } from "../../live/upgrade-rules";
-import { linkPrograms, upgradeControlPlane } from "../../live/upgrading";
+} from "../../live/node/repairing";
+import { settleNode } from "../../live/membership/settling";
+import { minorSteps, upgradeFaults } from "../../live/upgrade/validate";
+import { linkBinaries, upgradeControlPlane } from "../../live/upgrade/upgrading";
 import { Slots } from "../../../../provider/ssh/slots";
 import { gate, mayPause, mended } from "./gate";
 import { liveControlPlane, lookAt, serverOf } from "./reading";
@@ -25,8 +25,8 @@ const departures = new Slots(1);
 
 export const kind: Kind<ControlPlaneInputs> = {
   type: "croft:kubernetes:ControlPlane",
-  facets: {
-    ...nodeFacets,
+  onChange: {
+    ...nodeOnChange,
     configuration: "update",
     authorities: "update",
     manifests: "update",
@@ -77,7 +77,7 @@ export const kind: Kind<ControlPlaneInputs> = {
     if (changed.includes("network")) await restoreNetwork(session, news, serverOf(news));
     if (changed.includes("kubeconfigs")) await restoreKubeconfigs(session, news);
     if (changed.includes("version")) await upgrade(session, news);
-    else if (changed.includes("programs")) await linkPrograms(session, news);
+    else if (changed.includes("programs")) await linkBinaries(session, news);
     if (changed.includes("configuration")) {
       await mended(session, news);
       await reconfigure(session, news);

@@ -2,11 +2,11 @@ import { apiPort } from "../../../../inventory/api-port";
 import type { Answer, Reader } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256, bracketed } from "../../../../provider/text";
-import { parseMembers } from "../../live/etcd";
-import { authorityFiles } from "../../live/files";
+import { parseMembers } from "../../live/etcd/etcd";
+import { authorityFiles } from "../../live/node/files";
 import { settledControlPlane } from "../../live/inputs";
-import { memberFact } from "../../live/members";
-import { liveNode } from "../../live/node-read";
+import { memberFact } from "../../live/membership/members";
+import { liveNode } from "../../live/node/node-read";
 import { nodeConstants } from "../../live/shell";
 import type { ControlPlaneInputs } from "./resource";
 

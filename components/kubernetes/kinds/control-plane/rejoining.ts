@@ -1,10 +1,10 @@
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { bracketed } from "../../../../provider/text";
-import { departureFault } from "../../live/etcd";
-import { joinFile, joinFiles, joinLines, withToken } from "../../live/joining";
-import { etcdMembers } from "../../live/leaving";
-import { sponsor } from "../../live/members";
+import { departureFault } from "../../live/etcd/etcd";
+import { joinFile, joinFiles, joinLines, withToken } from "../../live/membership/joining";
+import { etcdMembers } from "../../live/membership/leaving";
+import { sponsor } from "../../live/membership/members";
 import { nodeConstants } from "../../live/shell";
 import type { ControlPlaneInputs } from "./resource";
 

@@ -1,9 +1,9 @@
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { dueCertificates } from "../../live/certificates";
-import { orderFile, orderLines } from "../../live/files";
-import { staticPods } from "../../live/node-files";
-import { endsOf } from "../../live/node-read";
+import { dueCertificates } from "../../live/node/certificates";
+import { orderFile, orderLines } from "../../live/node/files";
+import { staticPods } from "../../live/node/node-files";
+import { endsOf } from "../../live/node/node-read";
 import { nodeConstants } from "../../live/shell";
 import { mayPause } from "./gate";
 import { lookAt, serverCertificates } from "./reading";

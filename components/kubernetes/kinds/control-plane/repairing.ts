@@ -1,11 +1,17 @@
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { joinConfiguration } from "../../live/addon-objects";
-import { noteAddons } from "../../live/addons";
-import { fileLines, kubeadmFile, orderFile, orderLines, sentAuthorities } from "../../live/files";
-import { kubeconfigFaults, kubeletConf } from "../../live/kubeconfig-files";
-import { staticPods } from "../../live/node-files";
-import { restoreKubeletConf } from "../../live/repairing";
+import { joinConfiguration } from "../../live/addons/addon-objects";
+import { noteAddons } from "../../live/addons/addons";
+import {
+  fileLines,
+  kubeadmFile,
+  orderFile,
+  orderLines,
+  sentAuthorities,
+} from "../../live/node/files";
+import { kubeconfigFaults, kubeletConf } from "../../live/node/kubeconfig-files";
+import { staticPods } from "../../live/node/node-files";
+import { restoreKubeletConf } from "../../live/node/repairing";
 import { nodeConstants } from "../../live/shell";
 import { lookAt, serverOf } from "./reading";
 import type { ControlPlaneInputs } from "./resource";

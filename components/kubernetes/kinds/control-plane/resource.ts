@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { Authorities } from "../../live/files";
+import type { Authorities } from "../../live/node/files";
 import { type NodeInputs, settledControlPlane } from "../../live/inputs";
 import { kindResource } from "../../../../provider/resource";
 

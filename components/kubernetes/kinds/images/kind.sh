@@ -1,5 +1,5 @@
 . ../../../../provider/systemd.sh
-. ../../live/static-pods.sh
+. ../../live/node/static-pods.sh
 
 use_store() {
   export PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
@@ -45,7 +45,7 @@ read_images() {
     # The row of its service shows one that was stopped.
     if [ "$(systemctl is-active containerd.service)" != inactive ]; then
       fact damage "$(damage)"
-      fact said "$(last_words containerd.service)"
+      fact said "$(last_log_lines containerd.service)"
     fi
     exit 0
   fi
@@ -71,7 +71,7 @@ strays() {
 }
 
 # containerd does not pull again what it still lists, so its metadata are deleted and all containers end.
-start_anew() {
+reset_containerd() {
   progress "containerd has lost its data: restarting all containers of this host"
   own_server
   come_back=$(state etcd)
@@ -109,7 +109,7 @@ pull_images() {
   use_store
   on_node
   kubelet=no
-  if [ "$anew" = yes ]; then start_anew
+  if [ "$anew" = yes ]; then reset_containerd
   elif lost || [ -n "$(strays)" ]; then
     fact lost yes
     exit 0

@@ -2,7 +2,7 @@ import type { Answer, InputFault, Kind, Live, Session } from "../../../../provid
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows } from "../../../../provider/text";
 import { nodeConstants } from "../../live/shell";
-import { Turns } from "../../live/turns";
+import { Turns } from "../../live/upgrade/turns";
 import type { ImagesInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh", nodeConstants);
@@ -15,7 +15,7 @@ const turns = new Turns();
 
 export const kind: Kind<ImagesInputs> = {
   type: "croft:kubernetes:Images",
-  facets: { access: "silent", images: "update" },
+  onChange: { access: "silent", images: "update" },
 
   check({ images }) {
     const faults: InputFault[] = [];

@@ -1,5 +1,5 @@
 import { parse, stringify } from "yaml";
-import { isFields } from "../../live/fields";
+import { isFields } from "../../live/api/fields";
 
 /**
  * The live objects: the declared text if the API finds no difference, and no entry for a missing object. An object that

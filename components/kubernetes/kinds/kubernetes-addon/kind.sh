@@ -1,10 +1,10 @@
-. ../../live/node.sh
+. ../../live/node/node.sh
 
 # A comparison makes many requests, and an API without etcd lets each of them hang: `bounded` limits all of them
 # together.
 compare_addon() {
   on_node
-  administer
+  use_admin_kubeconfig
   [ -n "$(member)" ] || exit $NO_MEMBER
   scratch
   code=0
@@ -21,7 +21,7 @@ compare_addon() {
 # In a namespace that is being deleted nothing can be created, and what is there goes with it.
 apply_addon() {
   on_node
-  administer
+  use_admin_kubeconfig
   scratch
   cat >"$tmp/objects"
   kubectl get namespaces --field-selector status.phase=Terminating -o name | while read -r name; do
@@ -34,7 +34,7 @@ apply_addon() {
 
 remove_addon() {
   on_node
-  administer
+  use_admin_kubeconfig
   scratch
   cat >"$tmp/objects"
   kubectl delete --ignore-not-found --wait=false -f "$tmp/objects" >/dev/null

@@ -2,9 +2,9 @@ import { parse } from "yaml";
 import type { Answer, Kind, Live } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers } from "../../../../provider/silence";
-import { fieldsOf } from "../../live/fields";
-import { sponsor, standings } from "../../live/members";
-import { outlivedPods, restartOutlived } from "../../live/outlived";
+import { fieldsOf } from "../../live/api/fields";
+import { sponsor, standings } from "../../live/membership/members";
+import { outlivedPods, restartOutlived } from "../../live/pods/outlived";
 import { nodeConstants } from "../../live/shell";
 import { liveObjects } from "./difference";
 import type { AddonInputs } from "./resource";
@@ -25,7 +25,7 @@ const remove = { text: script("remove_addon") };
 
 export const kind: Kind<AddonInputs> = {
   type: "croft:kubernetes:Addon",
-  facets: {
+  onChange: {
     cluster: "replace",
     addon: "replace",
     members: "silent",

@@ -1,4 +1,4 @@
-. ../../live/membership.sh
+. ../../live/membership/membership.sh
 
 # `kubeadm init` fixed what a cluster is: the networks are read from the saved copies of kubeadm's manifests, the
 # authority from its digest in the join record. A manifest that somebody edited on one control plane is drift of that

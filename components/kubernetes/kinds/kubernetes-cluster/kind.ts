@@ -1,11 +1,11 @@
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256 } from "../../../../provider/text";
-import { addonsStanding, dropCorefile, noteAddons, restoreAddons } from "../../live/addons";
-import { etcdStanding, restoreEtcd } from "../../live/etcd-standing";
-import { fileLines, kubeadmFile, sentAuthorities } from "../../live/files";
-import { memberFact, strangerFaults } from "../../live/members";
-import { rivalClasses, unreadyPods } from "../../live/pods";
+import { addonsStanding, dropCorefile, noteAddons, restoreAddons } from "../../live/addons/addons";
+import { etcdStanding, restoreEtcd } from "../../live/etcd/etcd-standing";
+import { fileLines, kubeadmFile, sentAuthorities } from "../../live/node/files";
+import { memberFact, strangerFaults } from "../../live/membership/members";
+import { rivalClasses, unreadyPods } from "../../live/pods/pods";
 import { nodeConstants } from "../../live/shell";
 import type { Candidate, ClusterInputs } from "./resource";
 
@@ -18,7 +18,7 @@ const lasting = ["cluster", "authority", "podNetwork", "serviceNetwork"] as cons
 
 export const kind: Kind<ClusterInputs> = {
   type: "croft:kubernetes:Cluster",
-  facets: {
+  onChange: {
     cluster: "update",
     candidates: "silent",
     // Each member upgrades by itself.

@@ -1,5 +1,5 @@
 import type { HostAccess } from "../../../../provider/access";
-import type { Authorities } from "../../live/files";
+import type { Authorities } from "../../live/node/files";
 import { settledCluster } from "../../live/inputs";
 import { kindResource } from "../../../../provider/resource";
 

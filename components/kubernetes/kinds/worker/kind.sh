@@ -1,5 +1,5 @@
 . ../../../../provider/waiting.sh
-. ../../live/membership.sh
+. ../../live/membership/membership.sh
 
 make_token() {
   on_node

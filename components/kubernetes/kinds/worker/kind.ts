@@ -1,9 +1,9 @@
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
-import { nodeFacets } from "../../live/inputs";
-import { joinCluster, joinFaults } from "../../live/joining";
-import { leaveCluster } from "../../live/leaving";
-import { memberFact, sponsor } from "../../live/members";
-import { liveNode, nodeOutputs, nodeWarnings, READ_NODE } from "../../live/node-read";
+import { nodeOnChange } from "../../live/inputs";
+import { joinCluster, joinFaults } from "../../live/membership/joining";
+import { leaveCluster } from "../../live/membership/leaving";
+import { memberFact, sponsor } from "../../live/membership/members";
+import { liveNode, nodeOutputs, nodeWarnings, READ_NODE } from "../../live/node/node-read";
 import {
   awaitNode,
   closeFiles,
@@ -12,16 +12,16 @@ import {
   restoreKubeletConf,
   restoreKubeletFiles,
   restoreNetwork,
-} from "../../live/repairing";
-import { settleNode } from "../../live/settling";
-import { minorSteps, upgradeFaults } from "../../live/upgrade-rules";
-import { linkPrograms, upgradeWorker } from "../../live/upgrading";
+} from "../../live/node/repairing";
+import { settleNode } from "../../live/membership/settling";
+import { minorSteps, upgradeFaults } from "../../live/upgrade/validate";
+import { linkBinaries, upgradeWorker } from "../../live/upgrade/upgrading";
 import { renewCertificate } from "./renewing";
 import type { WorkerInputs } from "./resource";
 
 export const kind: Kind<WorkerInputs> = {
   type: "croft:kubernetes:Worker",
-  facets: nodeFacets,
+  onChange: nodeOnChange,
 
   id: ({ cluster, node }) => `${cluster}/${node}`,
 
@@ -60,7 +60,7 @@ export const kind: Kind<WorkerInputs> = {
     if (changed.includes("network")) await restoreNetwork(session, news, news.endpoint);
     if (changed.includes("kubeconfigs")) await restoreKubeletConf(session, news);
     if (changed.includes("version")) await upgradeWorker(session, news);
-    else if (changed.includes("programs")) await linkPrograms(session, news);
+    else if (changed.includes("programs")) await linkBinaries(session, news);
     if (changed.includes("unit") || changed.includes("membership"))
       await restartKubelet(session, news);
     // A recreated node object has other pod networks.

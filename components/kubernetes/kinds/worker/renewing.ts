@@ -1,10 +1,10 @@
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { fileLines } from "../../live/files";
+import { fileLines } from "../../live/node/files";
 import type { NodeInputs } from "../../live/inputs";
-import { withToken } from "../../live/joining";
-import { renderBootstrap } from "../../live/kubeconfig-files";
-import { sponsor } from "../../live/members";
+import { withToken } from "../../live/membership/joining";
+import { renderBootstrap } from "../../live/node/kubeconfig-files";
+import { sponsor } from "../../live/membership/members";
 import { nodeConstants } from "../../live/shell";
 
 const bootstrap = "/etc/kubernetes/bootstrap-kubelet.conf";

@@ -21,7 +21,7 @@ async function apply(
 
 export const kind: Kind<HaproxyConfigurationInputs> = {
   type: "croft:loadbalancer:Configuration",
-  facets: {
+  onChange: {
     access: "silent",
     text: "update",
     servers: "silent",

@@ -16,7 +16,7 @@ async function apply(session: Session, inputs: HaproxyServerInputs, mode: "chang
 
 export const kind: Kind<HaproxyServerInputs> = {
   type: "croft:loadbalancer:Server",
-  facets: {
+  onChange: {
     access: "silent",
     backend: "replace",
     server: "replace",

@@ -7,7 +7,7 @@ import type { MeshHandoverInputs, MeshMemberAccess } from "./resource";
 
 export const kind: Kind<MeshHandoverInputs> = {
   type: "croft:mesh:MeshHandover",
-  facets: { carriers: "update", members: "silent", unproven: "silent" },
+  onChange: { carriers: "update", members: "silent", unproven: "silent" },
 
   id: () => "mesh",
 

@@ -18,7 +18,7 @@ const REMOVE = script("remove_interface");
 
 export const kind: Kind<MeshInterfaceInputs> = {
   type: "croft:mesh:MeshInterface",
-  facets: {
+  onChange: {
     access: "silent",
     interface: "replace",
     address: "update",

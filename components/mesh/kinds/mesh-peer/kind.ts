@@ -36,7 +36,7 @@ async function apply(
 
 export const kind: Kind<MeshPeerInputs> = {
   type: "croft:mesh:MeshPeer",
-  facets: { interface: "replace", peer: "replace", hosts: "update" },
+  onChange: { interface: "replace", peer: "replace", hosts: "update" },
 
   id: ({ interface: name, peer }) => `${name}:${peer}`,
 

@@ -29,7 +29,7 @@ const REMOVE = script("remove_routes");
 
 export const kind: Kind<MeshRoutesInputs> = {
   type: "croft:mesh:MeshRoutes",
-  facets: {
+  onChange: {
     access: "silent",
     network: "replace",
     source: "update",

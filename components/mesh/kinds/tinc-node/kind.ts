@@ -12,7 +12,7 @@ const REMOVE = script("remove_node");
 
 export const kind: Kind<TincNodeInputs> = {
   type: "croft:mesh:TincNode",
-  facets: {
+  onChange: {
     access: "silent",
     network: "replace",
     interface: "replace",

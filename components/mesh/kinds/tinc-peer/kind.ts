@@ -11,7 +11,7 @@ const REMOVE = script("remove_peer");
 
 export const kind: Kind<TincPeerInputs> = {
   type: "croft:mesh:TincPeer",
-  facets: { network: "replace", interface: "silent", peer: "replace", hosts: "update" },
+  onChange: { network: "replace", interface: "silent", peer: "replace", hosts: "update" },
 
   id: ({ network, peer }) => `${network}:${peer}`,
 

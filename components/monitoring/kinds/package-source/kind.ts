@@ -26,7 +26,7 @@ const apply = (session: Session, inputs: PackageSourceInputs) =>
 
 export const kind: Kind<PackageSourceInputs> = {
   type: "croft:monitoring:PackageSource",
-  facets: {
+  onChange: {
     access: "silent",
     name: "replace",
     url: "update",

@@ -31,7 +31,7 @@ async function prove(session: Session, inputs: NasExportInputs): Promise<void> {
 
 export const kind: Kind<NasExportInputs> = {
   type: "croft:nfs:NasExport",
-  facets: { access: "silent", nas: "silent", remote: "update", mountPoint: "silent" },
+  onChange: { access: "silent", nas: "silent", remote: "update", mountPoint: "silent" },
   onlyChecks: true,
   id: ({ access }) => access.host,
   sentence: (verb, { access, remote }) =>

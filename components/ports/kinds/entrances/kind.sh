@@ -1,9 +1,9 @@
-. ../../../kubernetes/live/node.sh
+. ../../../kubernetes/live/node/node.sh
 
 # Without a cluster there are no Services.
 list_services() {
   on_node
-  administer
+  use_admin_kubeconfig
   [ -n "$(member)" ] || { fact outside yes; exit 0; }
   services=$(bounded -n "$namespace" get services -o json)
   fact services "$services"
@@ -12,21 +12,21 @@ list_services() {
 # Replaced and not applied, which would keep ports that somebody has added. The API ignores the status in both.
 write_service() {
   on_node
-  administer
+  use_admin_kubeconfig
   printf '%s' "$service" | kubectl -n "$namespace" "$verb" -f - >/dev/null
   [ -z "$status" ] || kubectl -n "$namespace" patch service "$name" --subresource status --type merge -p "$status" >/dev/null
 }
 
 remove_service() {
   on_node
-  administer
+  use_admin_kubeconfig
   kubectl -n "$namespace" delete service "$name" --ignore-not-found >/dev/null
 }
 
 # Fact `holders`: "NAMESPACE/SERVICE ADDRESS" of each Service that is not this release's.
 list_holders() {
   on_node
-  administer
+  use_admin_kubeconfig
   bounded get services -A -l "$OWNER_LABEL!=$release" \
     -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.status.loadBalancer.ingress[0].ip}{"\n"}{end}' | factf holders
 }

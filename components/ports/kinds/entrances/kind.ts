@@ -4,7 +4,7 @@ import { poll } from "../../../../provider/poll";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers, SilentError } from "../../../../provider/silence";
 import { rows } from "../../../../provider/text";
-import { sponsor } from "../../../kubernetes/live/members";
+import { sponsor } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import type { EntrancesInputs } from "./resource";
 import {
@@ -27,7 +27,7 @@ const addressSeconds = 600;
 
 export const kind: Kind<EntrancesInputs> = {
   type: "croft:ports:Entrances",
-  facets: {
+  onChange: {
     members: "silent",
     release: "replace",
     namespace: "replace",

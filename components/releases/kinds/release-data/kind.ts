@@ -16,7 +16,7 @@ const FILLED = shellScripts(__dirname, "kind.sh")("read_filled");
 
 export const kind: Kind<ReleaseDataInputs> = {
   type: "croft:releases:ReleaseData",
-  facets: {
+  onChange: {
     volumes: "update",
     secrets: "update",
     awaited: "update",

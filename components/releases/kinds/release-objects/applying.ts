@@ -1,4 +1,4 @@
-import { type KubernetesApi, RefusedError } from "../../../kubernetes/live/api";
+import { type KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
 import type { Released } from "./manifest";
 
 /**

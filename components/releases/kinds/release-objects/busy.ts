@@ -1,6 +1,6 @@
 import type { Session } from "../../../../provider/kind";
 import { poll } from "../../../../provider/poll";
-import type { KubernetesApi } from "../../../kubernetes/live/api";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { leaseLabel } from "../../live/lease";
 import type { ReleaseObjectsInputs } from "./resource";
 

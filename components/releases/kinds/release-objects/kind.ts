@@ -1,9 +1,9 @@
 import type { Kind, Properties, Session } from "../../../../provider/kind";
 import { poll } from "../../../../provider/poll";
 import { firstThenOthers } from "../../../../provider/silence";
-import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api";
-import { isUninstalled, type Revision } from "../../../kubernetes/live/helm-records";
-import { credentialsOf } from "../../../kubernetes/live/kubeconfig";
+import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
+import { isUninstalled, type Revision } from "../../../kubernetes/live/api/helm-records";
+import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
 import { awaitWork, runningWork } from "./busy";
 import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";
@@ -22,7 +22,7 @@ const paceSeconds = 2;
 
 export const kind: Kind<ReleaseObjectsInputs> = {
   type: "croft:releases:ReleaseObjects",
-  facets: {
+  onChange: {
     cluster: "replace",
     release: "replace",
     namespace: "replace",

@@ -1,5 +1,5 @@
 import { parseAllDocuments, type Tags } from "yaml";
-import { type Fields, fieldsOf, isFields, without } from "../../../kubernetes/live/fields";
+import { type Fields, fieldsOf, isFields, without } from "../../../kubernetes/live/api/fields";
 
 /** An object as it was released, to be sent to the API. */
 export interface Released {

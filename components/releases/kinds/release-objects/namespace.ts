@@ -1,5 +1,5 @@
 import type { Session } from "../../../../provider/kind";
-import type { KubernetesApi } from "../../../kubernetes/live/api";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { poll } from "../../../../provider/poll";
 
 interface Namespace {

@@ -1,6 +1,6 @@
 import type { Session } from "../../../../provider/kind";
-import type { KubernetesApi } from "../../../kubernetes/live/api";
-import { isReady, type Pod } from "../../../kubernetes/live/pod";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import { isReady, type Pod } from "../../../kubernetes/live/pods/pod";
 import { poll } from "../../../../provider/poll";
 
 interface AccountPod extends Pod {

@@ -1,4 +1,4 @@
-import type { KubernetesApi } from "../../../kubernetes/live/api";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import {
   type Get,
   isUnfinished,
@@ -7,7 +7,7 @@ import {
   type Revision,
   storedRelease,
   type StoredRelease,
-} from "../../../kubernetes/live/helm-records";
+} from "../../../kubernetes/live/api/helm-records";
 
 /** Reads Helm's records through this API. */
 export const getFrom =

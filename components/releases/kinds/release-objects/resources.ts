@@ -1,5 +1,5 @@
-import type { KubernetesApi } from "../../../kubernetes/live/api";
-import { without } from "../../../kubernetes/live/fields";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import { without } from "../../../kubernetes/live/api/fields";
 import type { Released } from "./manifest";
 
 interface Discovered {

@@ -1,6 +1,6 @@
 import { propertyPath } from "../../../../provider/grpc/detailed-diff";
-import { isFields } from "../../../kubernetes/live/fields";
-import type { StoredRelease } from "../../../kubernetes/live/helm-records";
+import { isFields } from "../../../kubernetes/live/api/fields";
+import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 
 /** First word of the description, in Helm's history, of every revision that Croft makes. */
 const mark = "Croft";

@@ -1,8 +1,8 @@
-import type { KubernetesApi, RefusedError } from "../../../kubernetes/live/api";
+import type { KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
 import { applyReleased, quotable } from "./applying";
-import { isFields } from "../../../kubernetes/live/fields";
-import type { StoredRelease } from "../../../kubernetes/live/helm-records";
-import { differingFields } from "../../../kubernetes/live/object-differences";
+import { isFields } from "../../../kubernetes/live/api/fields";
+import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { differingFields } from "../../../kubernetes/live/addons/object-differences";
 import { type Released, releasedObjects } from "./manifest";
 import { outlivedPods } from "./outlived";
 import { type Place, Resources, within } from "./resources";

@@ -1,6 +1,6 @@
-import { fieldsOf } from "../../../kubernetes/live/fields";
-import type { Get, StoredRelease } from "../../../kubernetes/live/helm-records";
-import { isReady, type Pod, troubleOf } from "../../../kubernetes/live/pod";
+import { fieldsOf } from "../../../kubernetes/live/api/fields";
+import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { isReady, type Pod, troubleOf } from "../../../kubernetes/live/pods/pod";
 import { type Released, releasedObjects } from "./manifest";
 
 /** How many pods are reported: the others mostly have the same problem. */

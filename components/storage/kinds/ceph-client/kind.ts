@@ -10,7 +10,7 @@ const put = (session: Session, { members, client, key, caps }: CephClientInputs)
 
 export const kind: Kind<CephClientInputs> = {
   type: "croft:storage:CephClient",
-  facets: { members: "silent", client: "replace", key: "update", caps: "update" },
+  onChange: { members: "silent", client: "replace", key: "update", caps: "update" },
   check({ caps }) {
     const bad = Object.entries(caps).filter(([, may]) => /["\n]/.test(may));
     return bad.map(([d]) => ({

@@ -6,16 +6,16 @@ import { lookOrSilence } from "../../live/look";
 import { bootstrap } from "./bootstrap";
 import { erase } from "./erase";
 import type { CephClusterInputs } from "./resource";
-import { served, servingWord } from "./serving";
+import { served, describeServing } from "./serving";
 import {
   configCommands,
   flagCommands,
   keyCommands,
   maintenanceFlags,
   managerPoolCommands,
-  managerPoolWord,
+  describeManagerPool,
   orchestratorCommands,
-  orchestratorWord,
+  describeOrchestrator,
   rulingConfig,
 } from "./settings";
 import { upgrade, upgradeRefusals } from "./upgrade";
@@ -25,7 +25,7 @@ const differs = "[differs]";
 
 export const kind: Kind<CephClusterInputs> = {
   type: "croft:storage:CephCluster",
-  facets: {
+  onChange: {
     name: "update",
     members: "silent",
     fsid: "update",
@@ -65,9 +65,9 @@ export const kind: Kind<CephClusterInputs> = {
         version: Object.keys(facts.versions).sort().join(", "),
         config: rulingConfig(declared.config, facts.config),
         flags: maintenanceFlags(facts.flags),
-        serving: servingWord(facts),
-        orchestrator: orchestratorWord(facts.orchestrator),
-        managerPool: managerPoolWord(declared.config, facts.pools),
+        serving: describeServing(facts),
+        orchestrator: describeOrchestrator(facts.orchestrator),
+        managerPool: describeManagerPool(declared.config, facts.pools),
         sshPrivateKey: facts.identity === identity ? declared.sshPrivateKey : differs,
         sshPublicKey: bare(facts.publicKey ?? "(none)"),
       },
@@ -112,9 +112,9 @@ export const kind: Kind<CephClusterInputs> = {
       ...orchestratorCommands(facts.orchestrator),
       ...(keys ? keyCommands(news) : []),
     ]);
-    if (orchestratorWord(facts.orchestrator) !== news.orchestrator)
+    if (describeOrchestrator(facts.orchestrator) !== news.orchestrator)
       await until(session, news.members, 120, (now) =>
-        now.orchestrated && orchestratorWord(now.orchestrator) === news.orchestrator
+        now.orchestrated && describeOrchestrator(now.orchestrator) === news.orchestrator
           ? undefined
           : "waiting for the orchestrator",
       );

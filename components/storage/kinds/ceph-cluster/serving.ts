@@ -9,7 +9,7 @@ import { wake } from "../../live/wake";
 import type { CephClusterInputs } from "./resource";
 
 /** What serves a cluster whose monitors answer. Without a manager, the orchestrator takes no commands. */
-export const servingWord = ({ orchestrated }: ClusterFacts) =>
+export const describeServing = ({ orchestrated }: ClusterFacts) =>
   orchestrated ? settled.cluster.serving : "monitors without a manager";
 
 const script = shellScripts(__dirname, "kind.sh");

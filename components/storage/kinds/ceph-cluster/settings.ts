@@ -91,7 +91,7 @@ export function rulingConfig(
 }
 
 /** "cephadm" if it is set up as Croft does it; else what differs, in words. */
-export function orchestratorWord(facts: OrchestratorFacts): string {
+export function describeOrchestrator(facts: OrchestratorFacts): string {
   const { backend, enabled, paused, user, ownConfiguration } = facts;
   return [
     backend === "" ? "none" : backend,
@@ -105,7 +105,7 @@ export function orchestratorWord(facts: OrchestratorFacts): string {
 /** A manager restarts when its list of modules changes, and takes some seconds to serve a new one. */
 const patient = { to: "mgr", retrySeconds: 60 } as const;
 
-/** Sets the orchestrator up as `orchestratorWord` expects it. */
+/** Sets the orchestrator up as `describeOrchestrator` expects it. */
 export function orchestratorCommands(facts: OrchestratorFacts): CephCommand[] {
   const { backend, enabled, paused, user, ownConfiguration } = facts;
   return [
@@ -146,7 +146,7 @@ export function managerPoolCommands(
 }
 
 /** "with the default copies", or how many it has. Before the first OSD there is no such pool. */
-export function managerPoolWord(
+export function describeManagerPool(
   config: Readonly<Record<string, string>>,
   pools: readonly PoolFacts[],
 ): string {

@@ -38,7 +38,7 @@ async function put(session: Session, inputs: CephDirectoryInputs): Promise<void>
 
 export const kind: Kind<CephDirectoryInputs> = {
   type: "croft:storage:CephDirectory",
-  facets: {
+  onChange: {
     members: "silent",
     mountPoint: "silent",
     path: "replace",

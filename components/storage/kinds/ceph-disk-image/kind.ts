@@ -17,7 +17,7 @@ function unlessSilent(error: unknown): undefined {
 
 export const kind: Kind<CephDiskImageInputs> = {
   type: "croft:storage:CephDiskImage",
-  facets: {
+  onChange: {
     members: "silent",
     disk: "replace",
     sizeGiB: "update",

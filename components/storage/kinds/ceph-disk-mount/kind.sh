@@ -29,7 +29,7 @@ read_disk() {
     fact mounted yes
     within 10 env LC_ALL=C dumpe2fs -h "$device" | grep -E '^Block (count|size):' | factf blocks
   elif systemctl show -p ActiveState "$unit" | grep -qE 'activating|failed'; then
-    fact said "$(last_words "$unit")"
+    fact said "$(last_log_lines "$unit")"
   fi
 }
 

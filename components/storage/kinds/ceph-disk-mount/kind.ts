@@ -65,7 +65,7 @@ async function put(session: Session, inputs: Inputs, olds?: Inputs): Promise<voi
 
 export const kind: Kind<Inputs> = {
   type: "croft:storage:CephDiskMount",
-  facets: {
+  onChange: {
     access: "silent",
     members: "silent",
     others: "silent",

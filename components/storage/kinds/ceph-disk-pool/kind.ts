@@ -18,7 +18,7 @@ async function apply(session: Session, inputs: CephDiskPoolInputs): Promise<void
 
 export const kind: Kind<CephDiskPoolInputs> = {
   type: "croft:storage:CephDiskPool",
-  facets: {
+  onChange: {
     members: "silent",
     pools: "update",
     failureDomains: "update",

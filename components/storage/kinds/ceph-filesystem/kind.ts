@@ -106,7 +106,7 @@ async function apply(session: Session, inputs: CephFilesystemInputs): Promise<vo
 
 export const kind: Kind<CephFilesystemInputs> = {
   type: "croft:storage:CephFilesystem",
-  facets: {
+  onChange: {
     members: "silent",
     filesystem: "replace",
     pools: "update",

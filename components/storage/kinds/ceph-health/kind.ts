@@ -52,7 +52,7 @@ async function opened(session: Session, { members }: CephHealthInputs): Promise<
 
 export const kind: Kind<CephHealthInputs> = {
   type: "croft:storage:CephHealth",
-  facets: { members: "silent", gate: "replace", status: "update" },
+  onChange: { members: "silent", gate: "replace", status: "update" },
   id: ({ gate }) => gate,
   sentence: (_verb, { gate }) => `wait until Ceph serves ${gate}`,
   async read(reader, declared) {

@@ -37,7 +37,7 @@ export async function knownInSilence(
 }
 
 /** What is wrong with the configuration and the key on a host with the label "_admin", or "in place". */
-export function adminFilesWord(
+export function describeAdminFiles(
   { labels, fsid }: CephHostInputs,
   { facts }: Answer,
   known: Known,

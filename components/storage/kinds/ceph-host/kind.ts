@@ -6,7 +6,7 @@ import type { ClusterFacts } from "../../live/facts";
 import { lookOrSilence, noManager } from "../../live/look";
 import { settled } from "../../live/settled";
 import {
-  adminFilesWord,
+  describeAdminFiles,
   giveAdminFiles,
   knownInSilence,
   knownOf,
@@ -15,7 +15,7 @@ import {
 import { clearFormerDaemons } from "./former-daemons";
 import { leave } from "./leave";
 import type { CephHostInputs } from "./resource";
-import { enableUnits, readUnits, unitsWord } from "./units";
+import { enableUnits, readUnits, describeUnits } from "./units";
 
 const option = "osd_memory_target";
 
@@ -76,7 +76,7 @@ async function labelled(session: Session, { access, labels }: CephHostInputs): P
 
 export const kind: Kind<CephHostInputs> = {
   type: "croft:storage:CephHost",
-  facets: {
+  onChange: {
     access: "silent",
     members: "silent",
     fsid: "silent",
@@ -98,8 +98,8 @@ export const kind: Kind<CephHostInputs> = {
     ]);
     if (seen instanceof SilentError) {
       const known = await knownInSilence(reader, declared);
-      const adminFiles = adminFilesWord(declared, files, known);
-      const units = unitsWord(enabled);
+      const adminFiles = describeAdminFiles(declared, files, known);
+      const units = describeUnits(enabled);
       if (adminFiles === settled.host.adminFiles && units === settled.host.units) throw seen;
       // This may be why the cluster does not answer: no host has a key, knows the monitors, or started them at boot.
       return { inputs: { ...declared, adminFiles, units } };
@@ -112,9 +112,9 @@ export const kind: Kind<CephHostInputs> = {
     const { address, labels, maintenance } = host;
     const [own] = Object.values(ownTargets(seen.facts, declared.access.host));
     const memory = own ?? Number(seen.facts.config[`${who(declared)}/${option}`] ?? 0);
-    const adminFiles = adminFilesWord(declared, files, knownOf(seen));
+    const adminFiles = describeAdminFiles(declared, files, knownOf(seen));
     // Entering maintenance disables the units, and leaving it enables them again.
-    const units = maintenance ? settled.host.units : unitsWord(enabled);
+    const units = maintenance ? settled.host.units : describeUnits(enabled);
     return {
       inputs: {
         ...declared,

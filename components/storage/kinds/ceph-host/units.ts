@@ -86,6 +86,6 @@ function serves(daemon: string, { osds, quorum }: ClusterFacts): boolean {
 }
 
 /** What keeps Ceph's units from starting at the next boot, or "enabled". */
-export function unitsWord({ facts }: Answer): string {
+export function describeUnits({ facts }: Answer): string {
   return rows(facts["units"]).join(", ") || settled.host.units;
 }

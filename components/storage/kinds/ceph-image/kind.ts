@@ -20,7 +20,7 @@ function pull(session: Session, { access, reference, digest }: CephImageInputs):
 
 export const kind: Kind<CephImageInputs> = {
   type: "croft:storage:CephImage",
-  facets: { access: "silent", reference: "update", digest: "update", user: "update" },
+  onChange: { access: "silent", reference: "update", digest: "update", user: "update" },
   id: ({ access }) => `${access.host}:ceph`,
   sentence: (verb, { access, reference }) => `${verb} image ${reference} on ${access.host}`,
   async read(reader, declared) {

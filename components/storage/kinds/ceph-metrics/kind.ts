@@ -60,7 +60,7 @@ async function serve(session: Session, inputs: CephMetricsInputs): Promise<void>
 
 export const kind: Kind<CephMetricsInputs> = {
   type: "croft:storage:CephMetrics",
-  facets: { members: "silent", served: "update" },
+  onChange: { members: "silent", served: "update" },
   id: () => "prometheus",
   sentence: (verb) => `${verb} the metrics of Ceph's managers`,
   async read(reader, declared) {

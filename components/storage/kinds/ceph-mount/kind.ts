@@ -38,7 +38,7 @@ function wrongFor(
 }
 
 /** "as declared"; "made for the driver kernel", if the host should use the other one; or the names of edited files. */
-export function filesWord(inputs: CephMountInputs, facts: Answer["facts"]): string {
+export function describeFiles(inputs: CephMountInputs, facts: Answer["facts"]): string {
   const [own, other] =
     facts["driver"] === "kernel" ? (["kernel", "fuse"] as const) : (["fuse", "kernel"] as const);
   const wrong = wrongFor(own, inputs, facts);
@@ -49,7 +49,7 @@ export function filesWord(inputs: CephMountInputs, facts: Answer["facts"]): stri
 }
 
 /** Pods that hold a mount which is gone. Not reported while the host's own mount does not answer. */
-export function podsWord(facts: Answer["facts"]): string {
+export function describePods(facts: Answer["facts"]): string {
   const lost = [...new Set(rows(facts["lost"]))].sort();
   return facts["mounted"] !== "yes" || lost.length === 0
     ? settled.mount.pods
@@ -100,7 +100,7 @@ async function put(session: Session, inputs: CephMountInputs, fresh: boolean) {
 
 export const kind: Kind<CephMountInputs> = {
   type: "croft:storage:CephMount",
-  facets: {
+  onChange: {
     access: "silent",
     fsid: "update",
     filesystem: "replace",
@@ -129,10 +129,10 @@ export const kind: Kind<CephMountInputs> = {
     return {
       inputs: {
         ...declared,
-        files: filesWord(declared, facts),
+        files: describeFiles(declared, facts),
         enabled: facts["enabled"] === "enabled",
         mounted: facts["mounted"] === "yes",
-        pods: podsWord(facts),
+        pods: describePods(facts),
         watchdog: describeWatchdog(declared, facts),
       },
       outputs: { driver: facts["driver"] },

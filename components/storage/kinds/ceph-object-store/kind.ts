@@ -16,7 +16,7 @@ async function apply(session: Session, inputs: CephObjectStoreInputs): Promise<v
 
 export const kind: Kind<CephObjectStoreInputs> = {
   type: "croft:storage:CephObjectStore",
-  facets: {
+  onChange: {
     members: "silent",
     store: "replace",
     pools: "update",

@@ -97,7 +97,7 @@ const put = (session: Session, inputs: CephObjectUserInputs) => {
 
 export const kind: Kind<CephObjectUserInputs> = {
   type: "croft:storage:CephObjectUser",
-  facets: {
+  onChange: {
     members: "silent",
     user: "replace",
     accessKey: "update",

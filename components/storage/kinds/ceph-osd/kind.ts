@@ -4,13 +4,13 @@ import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silence";
 import { OfflineError } from "../../../../provider/ssh/errors";
 import { answering, ceph, type CephCommand, lookAgain, until } from "../../live/commands";
-import { ROOT, weightBySize, weightWord } from "../../live/crush";
+import { ROOT, weightBySize, describeWeight } from "../../live/crush";
 import { keyStanding, restoreKey } from "../../live/daemon-key";
 import { diskRefusal, failure } from "../../live/disk";
 import type { ClusterFacts, OsdFacts } from "../../live/facts";
 import { oneAtATime } from "../../live/health-gate";
 import { look, lookOrSilence } from "../../live/look";
-import type { Needed } from "../../live/standstill";
+import type { Needed } from "../../live/stopped-daemons";
 import { addCommands } from "./add";
 import { leave } from "./leave";
 import { clearLeftovers } from "./leftovers";
@@ -71,7 +71,7 @@ export function moveCommands(
 
 export const kind: Kind<CephOsdInputs> = {
   type: "croft:storage:CephOsd",
-  facets: {
+  onChange: {
     access: "silent",
     members: "silent",
     fsid: "silent",
@@ -103,7 +103,7 @@ export const kind: Kind<CephOsdInputs> = {
     const { id, uuid, in: placed, reweight, location } = osd;
     // The daemon of a failed disk may run until it next needs the disk.
     const up = osd.up && failure(disk, declared.disk) === undefined;
-    const weight = weightWord(osd);
+    const weight = describeWeight(osd);
     const key = keyStanding(seen.facts, `osd.${id}`);
     return {
       inputs: { ...declared, uuid, up, in: placed, reweight, weight, location, key },
@@ -176,7 +176,7 @@ export const kind: Kind<CephOsdInputs> = {
         to: "mon",
         command: { prefix: "osd reweight", id: osd.id, weight: news.reweight },
       });
-    if (differs("weight", weightWord(osd) !== news.weight))
+    if (differs("weight", describeWeight(osd) !== news.weight))
       commands.push({
         to: "mon",
         command: {

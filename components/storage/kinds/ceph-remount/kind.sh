@@ -1,5 +1,5 @@
 . ../../../../provider/waiting.sh
-. ../../../kubernetes/live/node.sh
+. ../../../kubernetes/live/node/node.sh
 
 # Fact `cached`, if the unit's process is a ceph-fuse that has its object cache.
 read_remount() {
@@ -36,7 +36,7 @@ count_unready() {
 
 read_unready() {
   on_node
-  administer
+  use_admin_kubeconfig
   fact unready "$(count_unready)"
 }
 
@@ -45,7 +45,7 @@ has_recovered() { [ "$(count_unready)" -le "$unready" ]; }
 # So that the next drain does not evict what is still starting. A pod that stays broken must not block the other hosts.
 await_pods() {
   on_node
-  administer
+  use_admin_kubeconfig
   progress "waiting for the evicted pods"
   await 180 "the evicted pods" has_recovered || :
 }

@@ -2,8 +2,8 @@ import type { HostAccess } from "../../../../provider/access";
 import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { backupConstants, longestBackupSeconds } from "../../../backups/live/places";
-import { tellCluster } from "../../../host/live/power";
-import { sponsor } from "../../../kubernetes/live/members";
+import { changeNode } from "../../../power/switch";
+import { sponsor } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import { mountUnit, noObjectCache } from "../../live/client-files";
 import type { CephRemountInputs } from "./resource";
@@ -21,7 +21,7 @@ const AWAIT_PODS = script("await_pods");
 
 export const kind: Kind<CephRemountInputs> = {
   type: "croft:storage:CephRemount",
-  facets: {
+  onChange: {
     filesystem: "silent",
     mountPoint: "silent",
     hosts: "silent",
@@ -86,9 +86,9 @@ async function whileDrained(
   const through = await sponsor(session, controlPlanes);
   const { unready = "0" } = (await session.probe(through, { text: UNREADY })).facts;
   try {
-    await tellCluster(session, controlPlanes, "drain", node);
+    await changeNode(session, controlPlanes, "drain", node);
   } catch (error) {
-    await tellCluster(session, controlPlanes, "admit", node);
+    await changeNode(session, controlPlanes, "admit", node);
     throw new Error(
       `${node} cannot be drained; move that pod, or reboot ${node}, which gives it the new mount too, and run ` +
         `\`pulumi up\` again: ${(error as Error).message}`,
@@ -96,6 +96,6 @@ async function whileDrained(
     );
   }
   await work();
-  await tellCluster(session, controlPlanes, "admit", node);
+  await changeNode(session, controlPlanes, "admit", node);
   await session.run(through, { text: AWAIT_PODS, vars: { unready } });
 }

@@ -3,7 +3,7 @@ import { SilentError } from "../../../../provider/silence";
 import { answering, ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { look, noManager } from "../../live/look";
-import { type Needed, standstill } from "../../live/standstill";
+import { type Needed, standstill } from "../../live/stopped-daemons";
 import { electionCommands, neverLeading } from "./election";
 import { livingOn } from "./living";
 import type { CephServiceInputs } from "./resource";
@@ -99,7 +99,7 @@ function apply({ specification }: CephServiceInputs): CephCommand {
 
 export const kind: Kind<CephServiceInputs> = {
   type: "croft:storage:CephService",
-  facets: {
+  onChange: {
     members: "silent",
     service: "replace",
     specification: "update",

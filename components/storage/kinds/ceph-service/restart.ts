@@ -5,7 +5,7 @@ import { answering, ceph, type CephCommand, lookAgain } from "../../live/command
 import { configurationEntries, monitorsIn } from "../../live/configuration-text";
 import { keyStanding, restoreKey } from "../../live/daemon-key";
 import type { ClusterFacts } from "../../live/facts";
-import { hasDamagedStore } from "../../live/standstill";
+import { hasDamagedStore } from "../../live/stopped-daemons";
 import { wake } from "../../live/wake";
 import type { CephServiceInputs } from "./resource";
 

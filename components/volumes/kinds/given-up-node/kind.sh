@@ -1,8 +1,8 @@
-. ../../../kubernetes/live/node.sh
+. ../../../kubernetes/live/node/node.sh
 
 look_at_node() {
   on_node
-  administer
+  use_admin_kubeconfig
   [ -n "$(member)" ] || exit 1
   object=$(bounded get node "$node" --ignore-not-found -o json) || exit 1
   fact node "$object"
@@ -10,7 +10,7 @@ look_at_node() {
 
 taint_node() {
   on_node
-  administer
+  use_admin_kubeconfig
   # A node that has left the cluster needs no taint.
   [ -z "$(kubectl get node "$node" --ignore-not-found -o name)" ] ||
     kubectl taint --overwrite node "$node" "$key=nodeshutdown:NoExecute" >/dev/null
@@ -18,7 +18,7 @@ taint_node() {
 
 untaint_node() {
   on_node
-  administer
+  use_admin_kubeconfig
   # It may be gone already: the node has left, or it has its declared taints again.
   case " $(kubectl get node "$node" --ignore-not-found -o 'jsonpath={.spec.taints[*].key}') " in
     *" $key "*) kubectl taint node "$node" "$key:NoExecute-" >/dev/null ;;

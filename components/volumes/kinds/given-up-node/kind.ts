@@ -1,8 +1,8 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers, SilentError } from "../../../../provider/silence";
-import { sponsor } from "../../../kubernetes/live/members";
-import { parseNode } from "../../../kubernetes/live/node-object";
+import { sponsor } from "../../../kubernetes/live/membership/members";
+import { parseNode } from "../../../kubernetes/live/node/node-object";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import type { GivenUpNodeInputs } from "./resource";
 
@@ -20,7 +20,7 @@ async function run(session: Session, { members, node }: GivenUpNodeInputs, text:
 
 export const kind: Kind<GivenUpNodeInputs> = {
   type: "croft:volumes:GivenUpNode",
-  facets: { members: "silent", node: "replace" },
+  onChange: { members: "silent", node: "replace" },
   id: ({ node }) => node,
   sentence: (verb, { node }) =>
     verb === "delete" ? `let pods run on ${node} again` : `let the pods of ${node} start elsewhere`,

@@ -1,4 +1,4 @@
-. ../../../kubernetes/live/node.sh
+. ../../../kubernetes/live/node/node.sh
 
 # Fact `kept`: "NAMESPACE/NAME/data" for each volume with data on the host's own disk.
 read_own_disk() {
@@ -10,7 +10,7 @@ read_own_disk() {
 # Fact `volumes`, with lines "PHASE PROVISIONER NAMESPACE/NAME PATH".
 read_claims() {
   on_node
-  administer
+  use_admin_kubeconfig
   [ -n "$(member)" ] || exit 1
   made_by='{.metadata.annotations.pv\.kubernetes\.io/provisioned-by}'
   line="{.status.phase} $made_by {.spec.claimRef.namespace}/{.spec.claimRef.name} {.spec.hostPath.path}"

@@ -5,7 +5,7 @@ import { firstThenOthers } from "../../../../provider/silence";
 import { rows } from "../../../../provider/text";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import { ownFolder, ownSource, sharingLine } from "../../live/own-disk";
-import { claimedAs } from "../../render";
+import { provisionerName } from "../../../kubernetes/provisioner-name";
 import type { VolumesPlaceInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh", nodeConstants);
@@ -40,13 +40,13 @@ async function boundVolumes(reader: Reader, members: readonly HostAccess[]) {
   const facts = said.find(({ code }) => code === 0)?.facts;
   return rows(facts?.["volumes"])
     .map((row) => row.split(" "))
-    .filter(([phase, madeBy]) => phase === "Bound" && madeBy === claimedAs)
+    .filter(([phase, madeBy]) => phase === "Bound" && madeBy === provisionerName)
     .map(([, , claim = "", path = ""]) => ({ claim, path }));
 }
 
 export const kind: Kind<VolumesPlaceInputs> = {
   type: "croft:volumes:VolumesPlace",
-  facets: { nodes: "silent", members: "silent", source: "update", directory: "update" },
+  onChange: { nodes: "silent", members: "silent", source: "update", directory: "update" },
   onlyChecks: true,
   id: () => "volumes",
   sentence: (verb, { source }) =>

@@ -1,9 +1,9 @@
-. ../../../kubernetes/live/node.sh
+. ../../../kubernetes/live/node/node.sh
 
 # The same for all certificates, so that it runs once.
 list_certificates() {
   on_node
-  administer
+  use_admin_kubeconfig
   [ -n "$(member)" ] || exit 1
   list=$(bounded get secrets --all-namespaces -l "$LABEL" -o "jsonpath=$LIST") || exit 1
   fact list "$list"
@@ -11,13 +11,13 @@ list_certificates() {
 
 get_certificate() {
   on_node
-  administer
+  use_admin_kubeconfig
   progress "asking for a certificate"
   sh "$FOLDER/certificates.sh" "$place" "$hostname"
 }
 
 remove_certificate() {
   on_node
-  administer
+  use_admin_kubeconfig
   kubectl delete secret --namespace "${place%/*}" "${place#*/}" --ignore-not-found >/dev/null
 }

@@ -1,7 +1,7 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers, SilentError } from "../../../../provider/silence";
-import { sponsor } from "../../../kubernetes/live/members";
+import { sponsor } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import { certificateLabel, certificateList, certifierFolder } from "../../live/certificates";
 import { observeCertificate } from "./observe";
@@ -32,7 +32,7 @@ async function get(session: Session, { members, secret, hostname }: CertificateI
 
 export const kind: Kind<CertificateInputs> = {
   type: "croft:web:Certificate",
-  facets: {
+  onChange: {
     members: "silent",
     secret: "replace",
     hostname: "update",

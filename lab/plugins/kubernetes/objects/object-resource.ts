@@ -16,7 +16,7 @@ import type {
 import { InitFailedError } from "../../../../provider/grpc/init-failed-error";
 import { containsUnknown } from "../../../../provider/grpc/sentinels";
 import type { Properties } from "../../../../provider/grpc/wire";
-import type { EditionResource } from "../../edition";
+import type { StandInResource } from "../../stand-in";
 import type { Cluster } from "../cluster";
 import { ApiError, UnreachableError } from "../cluster-api";
 import { withoutIgnored } from "../ignored";
@@ -38,13 +38,13 @@ import { checkpoint, importedInputs, namespaceOf, sealed, without } from "./obje
 import type { ObjectKind } from "./tokens";
 
 /** Any object of the cluster, managed by server-side apply. */
-export class ObjectResource implements EditionResource {
+export class ObjectResource implements StandInResource {
   constructor(
     private readonly kind: ObjectKind,
     private readonly cluster: () => Cluster,
   ) {}
 
-  check(call: CheckCall): ReturnType<EditionResource["check"]> {
+  check(call: CheckCall): ReturnType<StandInResource["check"]> {
     return checkObject(call, this.kind, this.cluster().settings.namespace);
   }
 

@@ -60,7 +60,7 @@ export async function checkRelease(
   defaultNamespace: string,
 ): Promise<CheckAnswer> {
   const { news, olds } = call;
-  const failures = unknownWords(news);
+  const failures = unknownFields(news);
   const inputs: Properties = { ...ZERO };
   for (const word of [...Object.keys(ZERO), ...OPTIONAL]) {
     if (news[word] !== undefined && news[word] !== null) {
@@ -99,7 +99,7 @@ export function withZeros(properties: Properties): Properties {
   return { ...ZERO, ...properties };
 }
 
-function unknownWords(news: Properties): CheckFailure[] {
+function unknownFields(news: Properties): CheckFailure[] {
   return Object.entries(news).flatMap(([property, value]) => {
     if (DROPPED.has(property) || property.startsWith("__")) {
       return [];

@@ -11,9 +11,9 @@ import type {
 import { InitFailedError } from "../../../../provider/grpc/init-failed-error";
 import { secret } from "../../../../provider/grpc/sentinels";
 import type { Properties } from "../../../../provider/grpc/wire";
-import type { StoredRelease } from "../../../../components/kubernetes/live/helm-records";
+import type { StoredRelease } from "../../../../components/kubernetes/live/api/helm-records";
 import { unreadyPods } from "../../../../components/releases/kinds/release-objects/unready";
-import type { EditionResource } from "../../edition";
+import type { StandInResource } from "../../stand-in";
 import { UnreachableError } from "../cluster-api";
 import type { Cluster } from "../cluster";
 import { withoutIgnored } from "../ignored";
@@ -43,10 +43,10 @@ import { getFrom, newestRelease } from "./stored-release";
 const READY_MILLISECONDS = 60_000;
 
 /** `kubernetes:helm.sh/v3:Release`, through the helm binary. Reads come directly from Helm's own records. */
-export class ReleaseResource implements EditionResource {
+export class ReleaseResource implements StandInResource {
   constructor(private readonly cluster: () => Cluster) {}
 
-  check: EditionResource["check"] = (call) => checkRelease(call, this.cluster().namespace());
+  check: StandInResource["check"] = (call) => checkRelease(call, this.cluster().namespace());
 
   /** Compares the live version and values, which Read has put into the outputs, with those declared now or before. */
   diff({ olds, oldInputs, news, ignoreChanges }: DiffCall): DiffAnswer {
@@ -101,7 +101,7 @@ export class ReleaseResource implements EditionResource {
     };
   }
 
-  async update(call: Parameters<EditionResource["update"]>[0]): Promise<{ outputs: Properties }> {
+  async update(call: Parameters<StandInResource["update"]>[0]): Promise<{ outputs: Properties }> {
     const inputs = call.news as unknown as ReleaseInputs;
     if (call.preview) {
       return { outputs: preview(call.news) };
@@ -111,7 +111,7 @@ export class ReleaseResource implements EditionResource {
     return { outputs };
   }
 
-  async delete(call: Parameters<EditionResource["delete"]>[0]): Promise<void> {
+  async delete(call: Parameters<StandInResource["delete"]>[0]): Promise<void> {
     const inputs = withZeros({ ...call.outputs, ...call.inputs }) as unknown as ReleaseInputs;
     try {
       await this.cluster()

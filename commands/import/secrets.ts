@@ -1,0 +1,87 @@
+import { privateKey } from "../../components/releases/validate-secrets";
+import { mentionOf } from "../../components/releases/secrets";
+import { gapsIn, withoutGaps } from "./compose/variables";
+import { slug } from "./members";
+
+const secretName =
+  /password|passwd|passphrase|secret|credential|(?<!by|com|proxy-)pass(-|$)|(token|key|pwd)(-|$)|(^|-)(pw|psk|salt|pepper|claim|webhook|dsn)(-|$)|-(auth|keys)$/;
+/** A setting about passwords. */
+const aboutOne =
+  /^file-|public-key|-(file|path|dir|length|enabled?|required|type|ttl|timeout|user|username|name|host|port)$/;
+const inUrl = /(?<=:\/\/[^\s:/@]*:)[^\s/]+(?=@)/g;
+
+function isPassword(name: string, value: string): boolean {
+  const plain =
+    /^(|true|false|yes|no|on|off|none|0|1|\/(run|etc|config|certs?|ssl|data)\/[\w./-]+)$/i;
+  return secretName.test(slug(name)) && !aboutOne.test(slug(name)) && !plain.test(value);
+}
+
+/** Whether a text has one like `password: x`, `?token=x` or `--requirepass x`. A shell's variable is none. */
+function assignsPassword(text: string): boolean {
+  const assignments = text.matchAll(
+    /(?<![\w.-])([\w.-]+)(?=["']?(?:[ \t]*[=:>,]+\s*|[ \t]+)["']?([^\s"']+))/g,
+  );
+  return (
+    privateKey.test(text) ||
+    /\$(2[aby]|apr1|argon2\w+|[567])\$/.test(text) ||
+    [...assignments].some(
+      ([, name = "", value = ""]) => !/^(--|\$[({a-z])/i.test(value) && isPassword(name, value),
+    )
+  );
+}
+
+/** The passwords of one file. They are known by the names of their variables, and then wherever else they stand. */
+export class Passwords {
+  /** Those that the release names. Undefined is a value that its owner has to set. */
+  readonly taken = new Map<string, string | undefined>();
+  /** Names of variables, by value. */
+  private readonly known = new Map<string, string>();
+  private readonly anyKnown: RegExp;
+
+  /** @param names of programs and images. A password like "postgres" is none where it means one of these, or a user */
+  constructor(variables: readonly (readonly [string, string])[], names: readonly string[]) {
+    const users = variables.filter(
+      ([name]) => /(user|name|db|database)$/i.test(name) && !secretName.test(slug(name)),
+    );
+    const open = [...names, ...users.map(([, value]) => value)];
+    for (const [name, value] of variables)
+      if (isPassword(name, value) && value.length > 3 && !open.includes(value))
+        this.known.set(value, name);
+    const any = [...this.known.keys()]
+      .sort((one, other) => other.length - one.length)
+      .map((value) => value.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
+    this.anyKnown = new RegExp(`(?<=^|[^\\w.-]|-p)(?:${any.join("|") || "(?!)"})(?![\\w.-])`, "g");
+  }
+
+  /** Keeps a password, each value once. @returns what stands for it */
+  take(wanted: string, value: string | undefined): string {
+    const gaps = gapsIn(value ?? "");
+    const own = gaps.length > 0 ? undefined : value;
+    const isOneGap = gaps.length === 1 && withoutGaps(value!) === "";
+    const stem = slug(isOneGap ? gaps[0]! : wanted).replace(/^(?![a-z])/, "secret-");
+    let name = [...this.taken].find(([, it]) => own !== undefined && it === own)?.[0] ?? stem;
+    for (let n = 2; this.taken.has(name) && this.taken.get(name) !== own; n += 1)
+      name = `${stem}-${n}`;
+    this.taken.set(name, own);
+    return mentionOf(name);
+  }
+
+  /** A variable's value as the inventory may have it. */
+  hide(name: string, value: string): string {
+    if (isPassword(name, value) || assignsPassword(value.replace(inUrl, "")))
+      return this.take(name, value);
+    const parts = new RegExp(`${inUrl.source}|${this.anyKnown.source}`, "g");
+    return withoutGaps(
+      value.replace(parts, (it) => this.take(this.known.get(it) ?? `${name}-password`, it)),
+    );
+  }
+
+  /** Whether a file's text or a command line has a password. */
+  showIn(text: string): boolean {
+    const shortOption = /\b((mysql|mariadb).* -p|(redis|valkey)-cli.* -a )["']?[^\s$"']/;
+    return (
+      assignsPassword(text) ||
+      [inUrl, this.anyKnown, shortOption].some((it) => text.search(it) >= 0)
+    );
+  }
+}

@@ -1,0 +1,52 @@
+import type { Draft } from "../../inventory/draft";
+import type { Finding, Path } from "../../inventory/fault";
+import { shown } from "../../inventory/one-line";
+import { ownValue } from "../../inventory/source";
+import { didYouMean, suggest } from "../../inventory/suggest";
+import { draftContainers, found } from "../releases/drafts";
+
+/** Each of `backups.releases` exists, with volumes and with the programs that it names. What a chart has is unknown. */
+export function releaseFindings(draft: Draft): Finding[] {
+  const { inventory, isRefused } = draft;
+  const { releases = {}, backups } = inventory;
+  return Object.entries(backups?.releases ?? {}).flatMap(([name, words]) => {
+    const path = ["backups", "releases", name];
+    if (isRefused(["releases"]) || isRefused(["releases", name])) return [];
+    const release = ownValue(releases, name);
+    if (release === undefined) return unknown(path, "there is no release", Object.keys(releases));
+    if (release.chart !== undefined)
+      return found(
+        path,
+        !("volumes" in inventory || isRefused(["volumes"]) || mayClaim(draft)) &&
+          "has no volumes to back up, since there is no `volumes` section; remove this",
+      );
+    const programs = draftContainers(draft).filter((one) => one.release === name);
+    if (programs.length === 0) return [];
+    if (!mayClaim(draft, programs))
+      return found(
+        path,
+        "has no volume with a size, and a `path` is backed up by `folders`; remove this",
+      );
+    const names = programs.map((one) => one.name);
+    return Object.keys(words?.before ?? {})
+      .filter((one) => !names.includes(one) && !isRefused(["releases", name, "programs", one]))
+      .flatMap((one) => unknown([...path, "before", one], `${name} has no program`, names));
+  });
+}
+
+function unknown(path: Path, what: string, known: readonly string[]): Finding[] {
+  const name = String(path.at(-1));
+  const only = known.length === 0 ? "" : `, only ${known.map(shown).join(", ")}`;
+  const rest = suggest(name, known) ? `; ${didYouMean(name, known)}` : `${only}; remove this`;
+  return [{ path, reason: `${what} ${shown(name)}${rest}` }];
+}
+
+/** What the schema has refused may be a volume with a size. */
+function mayClaim(draft: Draft, programs = draftContainers(draft)): boolean {
+  return programs.some(({ path, words: { volumes } }) => {
+    if (volumes === undefined)
+      return draft.isRefused(path) || draft.isRefused([...path, "volumes"]);
+    const all = Object.values(volumes);
+    return all.length === 0 || all.some((one) => typeof one !== "object" || !one.path);
+  });
+}

@@ -1,0 +1,134 @@
+import type { LayerValidation } from "../../inventory/validate/contract";
+import { isWithin } from "../../inventory/validate/mounts";
+import type { Draft } from "../../inventory/draft";
+import type { Finding } from "../../inventory/fault";
+import { shown } from "../../inventory/one-line";
+import { ownValue } from "../../inventory/source";
+import { didYouMean, suggest } from "../../inventory/suggest";
+import { releaseFindings } from "./validate-releases";
+import { defaults, folderOf, isUrl, type OwnFolder } from "./schema";
+
+function backupsFindings(draft: Draft): Finding[] {
+  const { backups } = draft.inventory;
+  if (backups === undefined) return [];
+  const { to, repositories } = backups;
+  if (repositories !== undefined) return repositoriesFindings(draft);
+  if (to === undefined) {
+    if (["to", "repositories"].some((field) => draft.isRefused(["backups", field]))) return [];
+    // An only host would back up to itself.
+    const example =
+      draft.hosts.length > 1
+        ? `\`to: ${exampleHost(draft)}:/srv/backups\``
+        : "`to: ssh://u123@box.example.com/./home`, with that server's public key as `hostKey`";
+    return [{ path: ["backups"], reason: `lacks \`to\`; add it like ${example}` }];
+  }
+  if (/^ssh:\/\/[^/]*\.repo\.borgbase\.com[:/]/.test(to)) {
+    const reason = `is one repository at BorgBase, and every host needs its own; in place of \`to\` and \`hostKey\`, write \`repositories: { ${draft.hosts[0]?.name ?? "nas"}: { url: ${to}, hostKey: ... } }\`, with an entry for each host`;
+    return [{ path: ["backups", "to"], reason }];
+  }
+  const own = folderOf(to);
+  const wrong = own && (placeFault(draft, own) ?? loopFault(draft, own));
+  return [
+    ...(wrong === undefined ? [] : [{ path: ["backups", "to"], reason: wrong }]),
+    // Whether a key is needed depends on how that is mended.
+    ...(wrong === undefined ? hostKeyFindings(draft, isUrl(to)) : []),
+  ];
+}
+
+/** Every host has one, and shares it with no other. */
+function repositoriesFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
+  const { to, hostKey, repositories = {} } = inventory.backups ?? {};
+  const path = ["backups", "repositories"];
+  const findings: Finding[] = Object.entries({ to, hostKey })
+    .filter(([, value]) => value !== undefined)
+    .map(([field]) => ({
+      path: ["backups", field],
+      reason: "does not go with `repositories`; remove this",
+    }));
+  const names = hosts.map(({ name }) => name);
+  const without = names.filter(
+    (name) => !Object.hasOwn(repositories, name) && !isRefused([...path, name]),
+  );
+  const unknown = Object.keys(repositories).filter((name) => !names.includes(name));
+  for (const name of unknown) {
+    const advice = without.length === 0 ? "remove this" : didYouMean(name, without);
+    findings.push({ path: [...path, name], reason: `there is no host ${shown(name)}; ${advice}` });
+  }
+  // A misspelt name is one slip.
+  if (without.length > unknown.length) {
+    const reason = `has none for ${without.join(", ")}; add one for each host, like \`${without[0]}: { url: ssh://..., hostKey: ... }\``;
+    findings.push({ path, reason });
+  }
+  const entries = Object.entries(repositories);
+  for (const [name, one] of entries) {
+    const [first] = entries.find(([, other]) => other?.url === one?.url)!;
+    if (one?.url === undefined || first === name) continue;
+    const reason = `is already the repository of ${first}; make another one at the provider, and write its URL`;
+    findings.push({ path: [...path, name, "url"], reason });
+  }
+  return findings;
+}
+
+function exampleHost({ hosts }: Draft): string {
+  return (hosts.find(({ name }) => name === "nas") ?? hosts[0])?.name ?? "nas";
+}
+
+/** No host is offered unless its name is similar: the backups were meant to be on another machine. */
+function hostFault(
+  { inventory, hosts, isRefused }: Draft,
+  host: string,
+  folder: string,
+): string | undefined {
+  const names = hosts.map(({ name }) => name);
+  if (names.includes(host) || isRefused(["hosts"]) || isRefused(["hosts", host])) return undefined;
+  const server = (at = host) =>
+    `write ssh://USER@${at.includes(":") ? `[${at}]` : at}${folder}, with your user on that machine, which needs Borg, and its public key as \`hostKey\``;
+  const neighbour = ownValue(inventory.neighbours ?? {}, host);
+  if (neighbour !== undefined)
+    return `${host} is a neighbour, which Croft does not manage; ${server(neighbour.address)}`;
+  const meant = hosts.find(({ address }) => address === host)?.name ?? suggest(host, names);
+  return meant === undefined
+    ? `${shown(host)} is none of the hosts that Croft manages; ${server()}`
+    : `there is no host ${shown(host)}; did you mean ${meant}:${folder}?`;
+}
+
+/** Why there is no such place on the site. */
+function placeFault(draft: Draft, { host, folder }: OwnFolder): string | undefined {
+  if (host !== undefined) return hostFault(draft, host, folder);
+  const { inventory, isRefused } = draft;
+  const place = ["storage", "filesystem", "mountPoint"];
+  if (place.some((_, n) => isRefused(place.slice(0, n + 1)))) return undefined;
+  const mountPoint = inventory.storage?.filesystem?.mountPoint;
+  if (mountPoint !== undefined && isWithin(folder, mountPoint)) return undefined;
+  const below = mountPoint === undefined ? "" : `, or a folder below ${mountPoint}`;
+  return `${folder} is not on a shared filesystem; write which host has it, like ${exampleHost(draft)}:${folder}${below}`;
+}
+
+/** Why a backup would contain earlier ones, or go with what makes it. That of a whole machine leaves them out. */
+function loopFault({ inventory }: Draft, { folder: target }: OwnFolder): string | undefined {
+  if (isWithin(target, "/var/lib/croft"))
+    return `${target} is in Croft's own folder, which goes when a host leaves; choose another one`;
+  const folders = inventory.backups?.folders ?? defaults.folders;
+  const around = folders.find(
+    (folder) => folder !== undefined && (isWithin(target, folder) || isWithin(folder, target)),
+  );
+  return (
+    around &&
+    `${target} and ${around}, which is backed up, overlap: each backup would contain the earlier ones; choose another folder`
+  );
+}
+
+/** Nobody else's server is trusted at first sight. */
+function hostKeyFindings({ inventory, isRefused }: Draft, needed: boolean): Finding[] {
+  const path = ["backups", "hostKey"];
+  const has = inventory.backups?.hostKey !== undefined || isRefused(path);
+  if (has === needed) return [];
+  const lacks = "lacks `hostKey`, the server's public key; add it as its provider publishes it";
+  return has
+    ? [{ path, reason: "is only for a server in `to: ssh://...`; remove this" }]
+    : [{ path: ["backups"], reason: lacks }];
+}
+
+export const backupsValidation: LayerValidation = {
+  findings: (draft) => [...backupsFindings(draft), ...releaseFindings(draft)],
+};

@@ -1,0 +1,32 @@
+import type { PreparationOf } from "../layer";
+import { renderChrony } from "./render";
+import { wakingFiles } from "./wake-on-lan";
+
+/**
+ * Once a package has replaced a library, needrestart restarts all units that still use the old one, in Ubuntu by default.
+ * Croft's work runs as units too, and would be ended half-way, perhaps by an upgrade that the host makes by itself.
+ *
+ * @see needrestart.conf, $nrconf{override_rc}
+ */
+const undisturbed = {
+  "/etc/needrestart/conf.d/50-croft.conf": "$nrconf{override_rc}{qr(^croft-)} = 0;\n",
+};
+
+/** What every host has, whatever runs on it. */
+export const prepareHost: PreparationOf = (site, { facing, power, packages = [] }) => ({
+  packages: [
+    "ca-certificates",
+    "chrony",
+    "curl",
+    ...(facing === "internet" ? ["nftables"] : []),
+    ...(power?.kind === "wake-on-lan" ? ["ethtool"] : []),
+    ...packages,
+  ],
+  // The operating system itself.
+  memoryMiB: 256,
+  files: {
+    "/etc/chrony/chrony.conf": renderChrony(site.timeServers),
+    ...undisturbed,
+    ...(power?.kind === "wake-on-lan" && wakingFiles(power.mac)),
+  },
+});

@@ -1,0 +1,210 @@
+import { type Dns, dnsDeployment, hostsOfDns, spreadOver } from "./dns";
+import { annotated, annotationsOf, type Fields, fieldsOf, isFields, without } from "../api/fields";
+import { differingFields } from "./object-differences";
+
+/** Some of the objects that kubeadm creates in the cluster. */
+interface Part {
+  /** The phase of `kubeadm init` that creates them; it needs the configuration as well. */
+  readonly phase: string;
+  readonly objects: readonly string[];
+}
+
+/**
+ * kubeadm's addons, without which no service has a name or an address, and the configuration and permissions that later
+ * joins, repairs and upgrades need.
+ */
+export const parts: readonly Part[] = [
+  {
+    phase: "addon coredns",
+    objects: [
+      "ServiceAccount/coredns",
+      "ClusterRole/system:coredns",
+      "ClusterRoleBinding/system:coredns",
+      "ConfigMap/coredns",
+      "Deployment/coredns",
+      "Service/kube-dns",
+    ],
+  },
+  {
+    phase: "addon kube-proxy",
+    objects: [
+      "ServiceAccount/kube-proxy",
+      "ClusterRoleBinding/kubeadm:node-proxier",
+      "Role/kube-proxy",
+      "RoleBinding/kube-proxy",
+      "ConfigMap/kube-proxy",
+      "DaemonSet/kube-proxy",
+    ],
+  },
+  {
+    phase: "upload-config all",
+    objects: [
+      "ConfigMap/kubeadm-config",
+      "Role/kubeadm:nodes-kubeadm-config",
+      "RoleBinding/kubeadm:nodes-kubeadm-config",
+      "ConfigMap/kubelet-config",
+      "Role/kubeadm:kubelet-config",
+      "RoleBinding/kubeadm:kubelet-config",
+    ],
+  },
+  {
+    phase: "bootstrap-token --skip-token-print",
+    objects: [
+      "ClusterRole/kubeadm:get-nodes",
+      "ClusterRoleBinding/kubeadm:get-nodes",
+      "ClusterRoleBinding/kubeadm:kubelet-bootstrap",
+      "ClusterRoleBinding/kubeadm:node-autoapprove-bootstrap",
+      "ClusterRoleBinding/kubeadm:node-autoapprove-certificate-rotation",
+    ],
+  },
+];
+
+export const objects = parts.flatMap((part) => part.objects);
+
+/** The workload that runs as each service account, by "NAMESPACE/ACCOUNT". */
+export const workloads = {
+  "kube-system/coredns": "Deployment/coredns",
+  "kube-system/kube-proxy": "DaemonSet/kube-proxy",
+};
+
+/** What a control plane uploads again when its configuration has changed. */
+export const joinConfiguration = ["ConfigMap/kubeadm-config", "ConfigMap/kubelet-config"];
+
+/** The cluster DNS's configuration, in its key "Corefile". */
+export const corefileMap = "ConfigMap/coredns";
+
+/** Records the objects as kubeadm created them. It is in the cluster, since any control plane may be asked. */
+export const note = "ConfigMap/croft-addons";
+
+/** What is wrong with the objects; all fields are empty if nothing is. */
+export interface Faults {
+  readonly missing: readonly string[];
+  /** The objects as they should be, by name. */
+  readonly edited: Readonly<Record<string, Fields>>;
+  /** "Deployment/coredns spec.replicas: 0, created as 2" */
+  readonly edits: readonly string[];
+  /** Objects that the note does not contain. */
+  readonly unknown: readonly string[];
+}
+
+/**
+ * @param found a List of the objects and the note, as the API returns it
+ * @param dns what is to differ from what kubeadm created
+ */
+export function faultsOf(found: string, dns: Dns): Faults {
+  const live = listed(found);
+  const noted = notedIn(live.get(note));
+  const there = objects.filter((name) => live.has(name));
+  const madeAs = (name: string) => {
+    if (name === corefileMap && dns.corefile !== "")
+      return { ...asMade(live.get(name)!), data: { Corefile: dns.corefile } };
+    const made = noted[name];
+    return name === dnsDeployment && isFields(made) ? spreadOver(made, dns.dnsHosts) : made;
+  };
+  const differing = there.flatMap((name) => {
+    const [is, made] = [live.get(name)!, madeAs(name)];
+    if (!isFields(made)) return [];
+    const fields = Object.entries(differingFields(withoutOthers(is, made), made, "created"));
+    return fields.length === 0 ? [] : [{ name, wanted: withOthers(is, made), fields }];
+  });
+  return {
+    missing: objects.filter((name) => !live.has(name)),
+    edited: Object.fromEntries(differing.map(({ name, wanted }) => [name, wanted])),
+    edits: differing.flatMap(({ name, fields }) =>
+      fields.map(([path, words]) => `${name} ${path}: ${words}`),
+    ),
+    unknown: there.filter((name) => !isFields(madeAs(name))),
+  };
+}
+
+/**
+ * The cluster's DNS as it is; what is missing counts as declared.
+ * @param found as for {@link faultsOf}
+ */
+export function dnsIn(found: string, declared: Dns): Dns {
+  const live = listed(found);
+  const text = fieldsOf(live.get(corefileMap)?.["data"])["Corefile"];
+  const deployment = live.get(dnsDeployment);
+  return {
+    corefile: declared.corefile !== "" && typeof text === "string" ? text : declared.corefile,
+    dnsHosts: deployment === undefined ? declared.dnsHosts : hostsOfDns(deployment),
+  };
+}
+
+/**
+ * The text of a note with the objects as they are now.
+ * @param found as for {@link faultsOf} @param only these; the others keep their entries
+ */
+export function noteOf(found: string, only: readonly string[] = objects): string {
+  const live = listed(found);
+  const taken = only.filter((name) => live.has(name));
+  const madeAs = (name: string) => {
+    const made = asMade(live.get(name)!);
+    return name === dnsDeployment ? spreadOver(made, 1) : made;
+  };
+  const noted = {
+    ...notedIn(live.get(note)),
+    ...Object.fromEntries(taken.map((name) => [name, madeAs(name)])),
+  };
+  const [kind, name] = note.split("/");
+  return JSON.stringify({
+    apiVersion: "v1",
+    kind,
+    metadata: { name, namespace: "kube-system" },
+    data: { objects: JSON.stringify(noted) },
+  });
+}
+
+/** @param json a List, one object, or "" for none @returns the objects by "Kind/name" */
+function listed(json: string): Map<string, Fields> {
+  const top = fieldsOf(json === "" ? undefined : JSON.parse(json));
+  const items = top["kind"] === "List" ? (top["items"] as Fields[]) : [top].filter(isNamed);
+  return new Map(items.map((item) => [nameOf(item), item]));
+}
+
+const isNamed = (object: Fields) => fieldsOf(object["metadata"])["name"] !== undefined;
+
+function nameOf(object: Fields): string {
+  return `${String(object["kind"])}/${String(fieldsOf(object["metadata"])["name"])}`;
+}
+
+function notedIn(object: Fields | undefined): Fields {
+  const text = fieldsOf(object?.["data"])["objects"];
+  try {
+    return fieldsOf(JSON.parse(String(text)));
+  } catch {
+    // If somebody has broken the note, it is written anew.
+    return {};
+  }
+}
+
+/** Annotations that controllers write, and one that kubectl keeps for itself. */
+const counted = [
+  "deployment.kubernetes.io/revision",
+  "deprecated.daemonset.template.generation",
+  "kubectl.kubernetes.io/last-applied-configuration",
+];
+
+/** Without what servers and controllers write, and without the mark of `kubectl rollout restart`. */
+function asMade(object: Fields): Fields {
+  const { name, namespace, labels } = fieldsOf(object["metadata"]);
+  const bare = { ...without(object, "status"), metadata: { name, namespace, labels } };
+  const made = annotated(bare, without(annotationsOf(object), ...counted));
+  const spec = fieldsOf(object["spec"]);
+  const { template } = spec;
+  if (!isFields(template)) return made;
+  const marks = without(annotationsOf(template), "kubectl.kubernetes.io/restartedAt");
+  return { ...made, spec: { ...spec, template: annotated(template, marks) } };
+}
+
+/** A live object without the annotations that others have added since it was created: those are theirs. */
+function withoutOthers(live: Fields, made: Fields): Fields {
+  const own = annotationsOf(made);
+  const others = Object.keys(annotationsOf(live)).filter((key) => !(key in own));
+  return annotated(asMade(live), without(annotationsOf(live), ...others));
+}
+
+/** As created, plus others' annotations, because the whole object is replaced. */
+function withOthers(live: Fields, made: Fields): Fields {
+  return annotated(made, { ...annotationsOf(live), ...annotationsOf(made) });
+}

@@ -1,0 +1,171 @@
+import type { HostAccess } from "../../../../provider/access";
+import type { Answer, Reader, Session } from "../../../../provider/kind";
+import { poll } from "../../../../provider/poll";
+import { shellScripts } from "../../../../provider/shell-file";
+import { firstThenOthers } from "../../../../provider/silence";
+import {
+  corefileMap,
+  dnsIn,
+  type Faults,
+  faultsOf,
+  note,
+  noteOf,
+  objects,
+  parts,
+  workloads,
+} from "./addon-objects";
+import { administrators, bindAdministrators } from "./administrators";
+import type { Dns } from "./dns";
+import { orderFile, orderLines } from "../node/files";
+import { settledCluster } from "../inputs";
+import { sponsor } from "../membership/members";
+import { outlivedPods, restartOutlived } from "../pods/outlived";
+import { nodeConstants } from "../shell";
+
+const script = shellScripts(__dirname, "../objects.sh", {
+  ...nodeConstants,
+  ADDON_OBJECTS: [...objects, note],
+  ORDER_FILE: orderFile,
+  COREFILE_MAP: corefileMap,
+});
+const look = { text: script("look_at_addons") };
+const make = { text: script("make_addons") };
+const replace = { text: script("replace_objects") };
+const drop = { text: script("drop_corefile") };
+const keep = { text: script("keep_objects") };
+
+/** The state of what kubeadm has created in a cluster. */
+export interface Standing extends Dns {
+  /** "in place", or what is wrong with it. */
+  readonly addons: string;
+}
+
+/**
+ * If no API answers, nothing counts as wrong, since other resources report that. Administrators who may not read the
+ * objects have lost their rights.
+ */
+export async function addonsStanding(
+  reader: Reader,
+  members: readonly HostAccess[],
+  declared: Dns,
+): Promise<Standing> {
+  const [{ found, forbidden }, outlived] = await Promise.all([
+    askedOf(reader, members),
+    outlivedPods(reader, members),
+  ]);
+  if (found === undefined)
+    return {
+      addons: forbidden ? `missing or edited: ${administrators}` : settledCluster.addons,
+      corefile: declared.corefile,
+      dnsHosts: declared.dnsHosts,
+    };
+  const living = dnsIn(found, declared);
+  const { missing, edits, unknown } = faultsOf(found, living);
+  const strangers = Object.keys(workloads).flatMap((account) => outlived[account] ?? []);
+  const words = [
+    ...(missing.length === 0 ? [] : [`missing: ${missing.join(", ")}`]),
+    ...(edits.length === 0 ? [] : [`edited: ${edits.join("; ")}`]),
+    ...(unknown.length === 0 ? [] : [`no copy to compare with: ${unknown.join(", ")}`]),
+    ...(strangers.length === 0 ? [] : [`older than their account: ${strangers.join(", ")}`]),
+  ];
+  return { addons: words.join("; ") || settledCluster.addons, ...living };
+}
+
+/**
+ * Creates what is missing or was never compared, restores what was edited, and recreates pods that are older than their
+ * service account.
+ *
+ * @param candidates control planes, each with kubeadm's configuration for it
+ * @throws Error if no control plane's API returns the objects
+ */
+export async function restoreAddons(
+  session: Session,
+  candidates: readonly { readonly access: HostAccess; readonly configuration: string }[],
+  dns: Dns,
+): Promise<void> {
+  const members = candidates.map(({ access }) => access);
+  const configurationOf = (host: HostAccess) =>
+    candidates.find(({ access }) => access === host)!.configuration;
+  let asked = await askedOf(session, members);
+  if (asked.forbidden) {
+    const through = await sponsor(session, members);
+    await bindAdministrators(session, through, configurationOf(through));
+    asked = await askedOf(session, members);
+  }
+  const { missing, unknown } = await putBack(session, members, asked.found, dns);
+  const faulty = parts
+    .filter((part) => part.objects.some((it) => missing.includes(it) || unknown.includes(it)))
+    .map(({ phase }) => phase);
+  if (faulty.length > 0) {
+    const through = await sponsor(session, members);
+    const script = { ...make, vars: { faulty: faulty.join("\n") } };
+    await session.run(through, script, { stdin: orderLines(configurationOf(through)) });
+    await noteAddons(session, through);
+    // kubeadm has just created its own.
+    await putBack(session, members, (await askedOf(session, members)).found, dns);
+  }
+  await restartOutlived(session, members, workloads);
+}
+
+/** Restores those of the found objects that were edited. @returns what was wrong */
+async function putBack(
+  session: Session,
+  members: readonly HostAccess[],
+  found: Asked["found"],
+  dns: Dns,
+): Promise<Faults> {
+  if (found === undefined) throw new Error("no API server returned kubeadm's objects");
+  const faults = faultsOf(found, dns);
+  const lines = Object.entries(faults.edited).map(
+    ([name, object]) => `${name} ${JSON.stringify(object)}\n`,
+  );
+  if (lines.length > 0) {
+    const through = await sponsor(session, members);
+    await session.run(through, replace, { stdin: lines.join("") });
+  }
+  return faults;
+}
+
+/** Deletes the Corefile that was declared until now: kubeadm creates its own if there is none. */
+export async function dropCorefile(
+  session: Session,
+  members: readonly HostAccess[],
+): Promise<void> {
+  await session.run(await sponsor(session, members), drop);
+}
+
+/**
+ * Records the objects as they are: to be called when kubeadm has just created them, through a control plane that serves.
+ * @param only what it has created. @default all of them
+ * @throws Error if its API does not return them within a minute
+ */
+export async function noteAddons(
+  session: Session,
+  through: HostAccess,
+  only: readonly string[] = objects,
+): Promise<void> {
+  const ask = async () => (await session.probe(through, look)).facts["found"];
+  const found = await poll(session, 60, ask);
+  if (found === undefined)
+    throw new Error(`the API of ${through.host} did not return kubeadm's objects`);
+  await session.run(through, keep, { stdin: noteOf(found, only) });
+}
+
+interface Asked {
+  /** The objects, from the first API that returns them. */
+  readonly found: string | undefined;
+  /** No API did, because the administrator may not read them. */
+  readonly forbidden: boolean;
+}
+
+async function askedOf(reader: Reader, members: readonly HostAccess[]): Promise<Asked> {
+  const said = await firstThenOthers(
+    members,
+    async (access): Promise<Answer["facts"]> =>
+      (await reader.probe(access, look).catch(() => undefined))?.facts ?? {},
+    (facts) => facts["found"] !== undefined,
+  );
+  const found = said.map((facts) => facts["found"]).find((one) => one !== undefined);
+  const forbidden = found === undefined && said.some((facts) => facts["forbidden"] !== undefined);
+  return { found, forbidden };
+}

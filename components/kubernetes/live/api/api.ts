@@ -1,0 +1,129 @@
+import { Agent } from "node:https";
+import { Slots } from "../../../../provider/ssh/slots";
+import { type Answer, exchange } from "./exchange";
+import type { Credentials } from "./kubeconfig";
+
+/** The API did not answer, or asked to try again later. */
+export class SilentApiError extends Error {
+  constructor(server: string, reason: string) {
+    super(`${server}: ${reason}`);
+    this.name = "SilentApiError";
+  }
+}
+
+/** The API refused a request. */
+export class RefusedError extends Error {
+  constructor(
+    readonly status: number,
+    /** The API's one-word reason: "Invalid", "Forbidden". */
+    readonly reason: string,
+    message: string,
+  ) {
+    super(message);
+    this.name = "RefusedError";
+  }
+}
+
+export interface Request {
+  readonly method: "DELETE" | "GET" | "PATCH" | "POST";
+  /** "/api/v1/namespaces/web/services/visits?dryRun=All" */
+  readonly path: string;
+  /** @default "application/json" */
+  readonly accept?: string;
+  /** Sent as JSON. */
+  readonly body?: unknown;
+  /** Media type of the body. */
+  readonly type?: string;
+}
+
+/** Limit for connections and for concurrent requests, so that a release of hundreds of objects does not flood the API. */
+const atOnce = 8;
+
+/** Long enough for a Raspberry Pi that is busy. */
+const defaultMilliseconds = 10_000;
+
+/** Status codes by which a load balancer or a starting API server says "not now". */
+const notNow = new Set([429, 502, 503, 504]);
+
+/**
+ * Requests from the workstation to one API server, over kept connections. Close it, or its connections stay open. The
+ * first request that gets no answer ends all others, since each would only wait for its own time limit.
+ *
+ * `@kubernetes/client-node` is not used, since every preview would wait for it to load.
+ */
+export class KubernetesApi {
+  private readonly agent: Agent;
+  private readonly slots = new Slots(atOnce);
+  private readonly silence = new AbortController();
+
+  /**
+   * @param server instead of the credentials' own, with the same certificate
+   * @param name in the server's certificate. @default the address itself
+   * @param milliseconds for each request
+   */
+  constructor(
+    private readonly credentials: Credentials,
+    readonly server = credentials.server,
+    name?: string,
+    private readonly milliseconds = defaultMilliseconds,
+  ) {
+    this.agent = new Agent({
+      keepAlive: true,
+      maxSockets: atOnce,
+      ...credentials.tls,
+      ...(name === undefined ? {} : { servername: name }),
+    });
+  }
+
+  /**
+   * One request, answered as JSON; undefined if the object does not exist.
+   * @throws SilentApiError, RefusedError
+   */
+  async request<T>(request: Request): Promise<T | undefined> {
+    const { status, body } = await this.slots.use(() => this.send(request));
+    if (status === 404) return undefined;
+    if (notNow.has(status)) throw this.silent(`HTTP ${status}`);
+    const answer = parsed(body);
+    if (status < 400 && answer !== undefined) return answer as T;
+    const { reason = `HTTP ${status}`, message = reason } = (answer ?? {}) as Partial<RefusedError>;
+    throw new RefusedError(status, reason, message);
+  }
+
+  close(): void {
+    this.agent.destroy();
+  }
+
+  private silent(reason: string): SilentApiError {
+    const error = new SilentApiError(this.server, reason);
+    this.silence.abort(error);
+    return error;
+  }
+
+  private async send(request: Request): Promise<Answer> {
+    const { method, path, accept = "application/json", body, type } = request;
+    const { token } = this.credentials;
+    const headers = {
+      accept,
+      ...(type === undefined ? {} : { "content-type": type }),
+      ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
+    };
+    const { signal } = this.silence;
+    signal.throwIfAborted();
+    const options = { method, headers, agent: this.agent, signal };
+    const text = body === undefined ? undefined : JSON.stringify(body);
+    try {
+      return await exchange(`${this.server}${path}`, options, this.milliseconds, text);
+    } catch (error) {
+      signal.throwIfAborted();
+      throw this.silent((error as Error).message);
+    }
+  }
+}
+
+function parsed(body: string): unknown {
+  try {
+    return JSON.parse(body);
+  } catch {
+    return undefined;
+  }
+}

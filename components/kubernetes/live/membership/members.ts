@@ -1,0 +1,95 @@
+import type { HostAccess } from "../../../../provider/access";
+import type { Reader, Session, Answer } from "../../../../provider/kind";
+import { poll } from "../../../../provider/poll";
+import { shellScripts } from "../../../../provider/shell-file";
+import { nodeConstants } from "../shell";
+
+/** What one control plane host reports about itself. */
+export interface Standing {
+  readonly access: HostAccess;
+  /** It has completed its join. */
+  readonly member: boolean;
+  /** Its own API server is ready to serve. */
+  readonly ready: boolean;
+}
+
+const script = shellScripts(__dirname, "../node/node.sh", nodeConstants);
+const standing = { text: script("read_standing") };
+
+/** Asks all hosts in parallel. Those that cannot be reached are only named. */
+export async function standings(
+  reader: Reader,
+  hosts: readonly HostAccess[],
+): Promise<{ readonly found: readonly Standing[]; readonly unreachable: readonly string[] }> {
+  const online = hosts.filter((access) => access.offline !== true);
+  const answers = await Promise.allSettled(
+    online.map(async (access) => {
+      const answer = await reader.probe(access, standing);
+      return { member: memberFact(answer, access.host), ready: answer.facts["ready"] };
+    }),
+  );
+  const found: Standing[] = [];
+  const unreachable = hosts.filter((access) => access.offline === true).map((a) => a.host);
+  answers.forEach((answer, i) => {
+    const access = online[i]!;
+    if (answer.status === "rejected") unreachable.push(access.host);
+    else {
+      const { member, ready } = answer.value;
+      found.push({ access, member: member === "yes", ready: ready === "yes" });
+    }
+  });
+  return { found, unreachable };
+}
+
+/**
+ * A control plane through which others can join and leave. Waits for one, since after a power cut they come back by themselves.
+ * @throws Error naming what each of them lacks
+ */
+export async function sponsor(
+  session: Session,
+  peers: readonly HostAccess[],
+  seconds = 60,
+): Promise<HostAccess> {
+  let lacks = "";
+  const found = await poll(session, seconds, async () => {
+    const { found, unreachable } = await standings(session, peers);
+    const ready = found.find(({ member, ready }) => member && ready);
+    lacks = [
+      ...unreachable.map((host) => `${host} cannot be reached`),
+      ...found.map(({ access, member }) =>
+        member ? `the API of ${access.host} is not ready` : `${access.host} has not joined`,
+      ),
+    ].join(", ");
+    return ready?.access;
+  });
+  if (found === undefined) {
+    const rescue =
+      peers.length > 1
+        ? '; if most of them are lost for good, follow "When most control planes are lost" in docs/operating.md'
+        : "";
+    throw new Error(`no control plane available: ${lacks || "there is no other"}${rescue}`);
+  }
+  return found;
+}
+
+/**
+ * The fact `member`: the digest of the authority under which a host is in a cluster, or "yes"; undefined if it is in none.
+ * @throws Error if its script failed before it could tell, as on a disk with read errors. A node that works would pass for
+ * missing, and a join would clear it.
+ */
+export function memberFact({ facts, code, stderr }: Answer, host: string): string | undefined {
+  const { member } = facts;
+  if (member === undefined && code !== 0)
+    throw new Error(`${host} cannot tell whether it is in a cluster: ${stderr.trim()}`);
+  return member;
+}
+
+/** Why no cluster can start on a host and it can join none: one sentence or none. @param facts of `read_strange_files` */
+export function strangerFaults(host: string, facts: Answer["facts"]): string[] {
+  const files = (facts["strange"] ?? "").trim();
+  if (files === "") return [];
+  return [
+    `${host} has files of a cluster node that Croft has no record of (${files.split("\n").join(", ")}); save what you need, ` +
+      "then reset that host by hand (kubeadm reset)",
+  ];
+}

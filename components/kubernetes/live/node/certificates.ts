@@ -1,0 +1,124 @@
+import { X509Certificate } from "node:crypto";
+import { settled } from "../inputs";
+
+/**
+ * A certificate is renewed from this many days before it expires. A kubelet renews its own when 70 to 90 per cent of a
+ * year are over, at least 36 days before it expires, so one with 30 days left has failed to. And running Croft once a
+ * month is enough to renew every certificate in time.
+ */
+export const renewalDays = 30;
+
+/** The certificate that the kubelet presents to the API. */
+export const kubeletCertificate = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+
+/** One certificate, and when it expires. */
+export interface CertificateEnd {
+  readonly name: string;
+  /** Undefined if it is missing or not a certificate. */
+  readonly end: Date | undefined;
+  /** Why it is unusable, whenever it expires: "missing", "without its key", "made out to system:kube-scheduler"; "" if usable. */
+  readonly fault: string;
+}
+
+/** PEM of the authorities, by file below pki/. Signatures of an authority that is not given are not checked. */
+type Authorities = Readonly<Partial<Record<string, string>>>;
+
+/**
+ * Who the API takes the holder of a certificate for. With another's, a server runs and may do nothing that it has to.
+ * @see kubernetes.io, "PKI certificates and requirements"
+ */
+const holders: Readonly<Partial<Record<string, string>>> = {
+  "admin.conf": "kubernetes-admin",
+  "controller-manager.conf": "system:kube-controller-manager",
+  "scheduler.conf": "system:kube-scheduler",
+};
+
+/**
+ * @param text what `certificate` printed, once or several times
+ * @param node whose kubelet's certificate is among them. @default any node's
+ */
+export function certificateEnds(
+  text: string,
+  authorities: Authorities = {},
+  node?: string,
+): CertificateEnd[] {
+  return text
+    .split(/^# /m)
+    .slice(1)
+    .map((part) => {
+      const [name = ""] = part.split("\n", 1);
+      const certificate = parsed(pemOf("CERTIFICATE", part));
+      if (certificate === undefined) return { name, end: undefined, fault: "missing" };
+      const end = new Date(certificate.validTo);
+      const authority = parsed(authorities[authorityOf(name)]);
+      if (authority !== undefined && !certificate.verify(authority.publicKey))
+        return { name, end, fault: "signed by another authority" };
+      const holder = /^CN=(.*)$/m.exec(certificate.subject)?.[1] ?? "nobody";
+      const wanted = name === "kubelet" && node ? `system:node:${node}` : holders[name];
+      if (wanted !== undefined && holder !== wanted)
+        return { name, end, fault: `made out to ${holder}` };
+      const key = certificate.publicKey.export({ type: "spki", format: "pem" }).toString().trim();
+      const keyless = name.endsWith(".crt") && pemOf("PUBLIC KEY", part) !== key;
+      return { name, end, fault: keyless ? "without its key" : "" };
+    });
+}
+
+function pemOf(label: string, text: string): string | undefined {
+  return new RegExp(`-----BEGIN ${label}-----[^]*?-----END ${label}-----`).exec(text)?.[0];
+}
+
+function parsed(pem: string | undefined): X509Certificate | undefined {
+  try {
+    return pem === undefined ? undefined : new X509Certificate(pem);
+  } catch {
+    return undefined;
+  }
+}
+
+/** @see kubernetes.io, "PKI certificates and requirements" */
+function authorityOf(name: string): string {
+  if (name.startsWith("etcd/") || name === "apiserver-etcd-client.crt") return "etcd/ca.crt";
+  return name === "front-proxy-client.crt" ? "front-proxy-ca.crt" : "ca.crt";
+}
+
+/** Those that must be renewed now. */
+export function dueCertificates(ends: readonly CertificateEnd[], now = new Date()): string[] {
+  return ends
+    .filter(
+      ({ end, fault }) => fault !== "" || end === undefined || daysLeft(end, now) < renewalDays,
+    )
+    .map(({ name }) => name)
+    .sort();
+}
+
+/** "valid", or what is due: "expires in 12 days (2026-12-03): admin.conf, apiserver.crt; missing: etcd/peer.crt". */
+export function certificateStanding(ends: readonly CertificateEnd[], now = new Date()): string {
+  const due = new Set(dueCertificates(ends, now));
+  const groups = new Map<string, string[]>();
+  for (const { name, end, fault } of ends.filter(({ name }) => due.has(name))) {
+    const when = end === undefined || fault !== "" ? fault : `${left(end, now)} (${dayOf(end)})`;
+    groups.set(when, [...(groups.get(when) ?? []), name]);
+  }
+  const words = [...groups].map(([when, names]) => `${when}: ${names.sort().join(", ")}`);
+  return words.sort().join("; ") || settled.certificates;
+}
+
+function left(end: Date, now: Date): string {
+  const days = daysLeft(end, now);
+  return days < 0 ? "expired" : `expires in ${days} days`;
+}
+
+/** Whole days; negative after it has expired. */
+function daysLeft(end: Date, now: Date): number {
+  return Math.floor((end.getTime() - now.getTime()) / 86_400_000);
+}
+
+/** Day on which the first of them expires, "2027-11-21"; "" for none. */
+export function firstEnd(ends: readonly CertificateEnd[]): string {
+  const times = ends.flatMap(({ end }) => (end === undefined ? [] : [end.getTime()]));
+  return times.length === 0 ? "" : dayOf(new Date(Math.min(...times)));
+}
+
+function dayOf(date: Date): string {
+  return date.toISOString().slice(0, 10);
+}

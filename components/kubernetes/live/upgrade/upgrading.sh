@@ -1,0 +1,73 @@
+# The steps of a node's upgrade.
+
+. ../../../backups/live/borg.sh
+. ../node/kubelet.sh
+. ../node/node.sh
+
+# Fact `spread`: the rule that spreads the cluster's DNS over hosts, as JSON; "" if there is none.
+look_at_dns() {
+  on_node
+  use_admin_kubeconfig
+  spread=$(bounded -n kube-system get deployment coredns --ignore-not-found \
+    -o 'jsonpath={.spec.template.spec.topologySpreadConstraints}')
+  fact spread "$spread"
+}
+
+# The first control plane upgrades the cluster, each later one follows. The cluster's own record says which it is, so an
+# interrupted run continues where it stopped. kubeadm takes etcd's tag from that record alone, so the record gets the
+# declared configuration first. The copies of the manifests are renewed too. kubeadm replaces the Deployment of the
+# cluster's DNS as a whole, so `$dns_patch` restores its rule.
+upgrade_servers() {
+  on_node
+  set_preflight
+  use_admin_kubeconfig
+  receive_files
+  use_programs kubeadm
+  stated=$(kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}' |
+    sed -n 's/^kubernetesVersion: //p')
+  if [ "$stated" = "$version" ]; then
+    progress "upgrading the control plane to $version"
+    kubeadm_step upgrade node $preflight
+  else
+    back_up_cluster
+    progress "upgrading the cluster from $stated to $version"
+    sed -i "s/^kubernetesVersion: .*/kubernetesVersion: $stated/" $ORDER_FILE
+    kubeadm_step init phase upload-config kubeadm --config $ORDER_FILE
+    kubeadm_step upgrade apply "$version" --yes $preflight
+  fi
+  [ -z "$dns_patch" ] || kubectl -n kube-system patch deployment coredns --patch "$dns_patch" >/dev/null
+  rm -f $ORDER_FILE
+  mkdir -p "$own/manifests"
+  cp "$etc"/manifests/*.yaml "$own/manifests/"
+  keep_kubelet
+}
+
+upgrade_configuration() {
+  on_node
+  set_preflight
+  use_programs kubeadm
+  progress "upgrading the node's configuration to $version"
+  kubeadm_step upgrade node $preflight
+  keep_kubelet
+}
+
+# A pod that nothing would recreate is not deleted: the drain fails and names it, and its owner decides.
+cordon_and_drain() {
+  on_node
+  use_admin_kubeconfig
+  scratch
+  kubectl cordon "$node" >/dev/null
+  drain_node
+}
+
+turn_kubelet() {
+  on_node
+  use_programs kubelet kubectl
+  progress "starting kubelet $version"
+  systemctl restart kubelet.service
+}
+
+link_programs() {
+  on_node
+  use_programs kubeadm kubectl kubelet
+}

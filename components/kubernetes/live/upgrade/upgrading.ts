@@ -1,0 +1,89 @@
+import type { HostAccess } from "../../../../provider/access";
+import type { Session } from "../../../../provider/kind";
+import { poll } from "../../../../provider/poll";
+import { shellScripts } from "../../../../provider/shell-file";
+import { backupSeconds, backupConstants } from "../../../backups/live/places";
+import { noteAddons } from "../addons/addons";
+import { spreadPatch } from "../addons/dns";
+import { orderFile, orderLines } from "../node/files";
+import type { NodeInputs } from "../inputs";
+import { sponsor } from "../membership/members";
+import { awaitNode } from "../node/repairing";
+import { nodeConstants } from "../shell";
+import { stopScriptSeconds } from "../pods/stopping";
+import { Turns } from "./turns";
+
+const script = shellScripts(__dirname, "upgrading.sh", {
+  ...nodeConstants,
+  ...backupConstants,
+  ORDER_FILE: orderFile,
+});
+const lookAtDns = { text: script("look_at_dns") };
+const upgradeServers = { text: script("upgrade_servers") };
+const upgradeConfiguration = { text: script("upgrade_configuration") };
+const drain = { text: script("cordon_and_drain") };
+const turnKubelet = { text: script("turn_kubelet") };
+const link = { text: script("link_programs") };
+
+/** Long, because kubeadm first pulls the images of the new version. */
+const pullSeconds = 1800;
+
+/**
+ * Upgrades a control plane: its servers, then, after a drain, its kubelet.
+ * @param gate waits until it carries its share again
+ * @see kubernetes.io, "Upgrading kubeadm clusters"
+ */
+export async function upgradeControlPlane(
+  session: Session,
+  inputs: NodeInputs & { readonly configuration: string },
+  server: string,
+  gate: () => Promise<void>,
+): Promise<void> {
+  const { access, version, configuration } = inputs;
+  const ask = async () => (await session.probe(access, lookAtDns)).facts["spread"];
+  const spread = await poll(session, 60, ask);
+  if (spread === undefined)
+    throw new Error(`the API of ${access.host} did not return the Deployment of the cluster's DNS`);
+  const vars = { version, dns_patch: spreadPatch(spread) };
+  await session.run(
+    access,
+    { ...upgradeServers, vars },
+    { timeoutSeconds: backupSeconds + pullSeconds, stdin: orderLines(configuration) },
+  );
+  // kubeadm decides which control plane upgrades the addons. Recorded now: if something fails from here on, the next run
+  // must not restore their old version from an old note.
+  await noteAddons(session, access);
+  await gate();
+  await moveKubelet(session, inputs, access, server);
+}
+
+const turns = new Turns();
+
+/** Upgrades a worker; one worker of a cluster at a time. */
+export function upgradeWorker(session: Session, inputs: NodeInputs): Promise<void> {
+  session.progress("waiting for its turn");
+  return turns.take(inputs.cluster, async () => {
+    session.signal.throwIfAborted();
+    const { access, version, endpoint } = inputs;
+    const through = await sponsor(session, inputs.peers);
+    await session.run(access, { ...upgradeConfiguration, vars: { version } });
+    await moveKubelet(session, inputs, through, endpoint);
+  });
+}
+
+async function moveKubelet(
+  session: Session,
+  inputs: NodeInputs,
+  through: HostAccess,
+  server: string,
+): Promise<void> {
+  const { access, node, version } = inputs;
+  await session.run(through, { ...drain, vars: { node } }, { timeoutSeconds: stopScriptSeconds });
+  await session.run(access, { ...turnKubelet, vars: { version } });
+  await awaitNode(session, inputs, server, { ready: true, seconds: 240 });
+}
+
+/** Switches the host's commands to the version that its node runs. */
+export async function linkBinaries(session: Session, { access, version }: NodeInputs) {
+  await session.run(access, { ...link, vars: { version } });
+}

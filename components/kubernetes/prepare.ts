@@ -1,0 +1,42 @@
+import { isNode, type Site } from "../../inventory/site";
+import { forwardingOf, isIpv6 } from "../host/forwarding";
+import type { PreparationOf } from "../layer";
+
+/** What containerd, the kubelet, kube-proxy and kubeadm's preflight checks look for on a node. The kubelet reaches logind by D-Bus. */
+const packages = ["conntrack", "dbus", "ebtables", "ethtool", "iptables", "kmod", "runc", "socat"];
+
+/** kubeadm's minimum, 1700 MB, is for the whole machine. A Raspberry Pi 4 with 2 GB reports 1845 MiB. */
+const controlPlaneMiB = 1700 - 256;
+const workerMiB = 512;
+
+/** Many hosts have IPv6 disabled. kube-proxy would not start there, and pods would get no address. */
+const ipv6 = {
+  "net.ipv6.conf.all.disable_ipv6": "0",
+  "net.ipv6.conf.default.disable_ipv6": "0",
+} as const;
+
+export const prepareKubernetes: PreparationOf = (site, host) =>
+  isNode(host)
+    ? {
+        packages,
+        memoryMiB:
+          (host.roles.includes("control-plane") ? controlPlaneMiB : 0) +
+          (host.roles.includes("worker") ? workerMiB : 0),
+        modules: ["br_netfilter", "overlay"],
+        parameters: parametersOf(site),
+      }
+    : {};
+
+function parametersOf({ kubernetes }: Site): Record<string, string> {
+  const { podNetwork } = kubernetes ?? {};
+  return {
+    // Without these, traffic between pods on the same bridge bypasses the iptables rules of services.
+    "net.bridge.bridge-nf-call-ip6tables": "1",
+    "net.bridge.bridge-nf-call-iptables": "1",
+    // Services may have IPv4 addresses even where pods have none.
+    ...forwardingOf("0.0.0.0/0"),
+    ...(podNetwork !== undefined && isIpv6(podNetwork)
+      ? { ...forwardingOf(podNetwork), ...ipv6 }
+      : {}),
+  };
+}

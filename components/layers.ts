@@ -1,0 +1,49 @@
+import { prepareBackups } from "./backups/prepare";
+import { backupsValidation } from "./backups/validate";
+import { prepareDns } from "./dns/prepare";
+import { dnsValidation } from "./dns/validate";
+import { prepareHost } from "./host/prepare";
+import { prepareKubernetes } from "./kubernetes/prepare";
+import { kubernetesValidation } from "./kubernetes/validate";
+import type { Layer } from "./layer";
+import { prepareLoadBalancer } from "./loadbalancer/prepare";
+import { loadBalancerValidation } from "./loadbalancer/validate";
+import { maasValidation } from "./maas/validate";
+import { prepareMesh } from "./mesh/prepare";
+import { meshValidation } from "./mesh/validate";
+import { prepareMonitoring } from "./monitoring/prepare";
+import { monitoringValidation } from "./monitoring/validate";
+import { prepareNfs } from "./nfs/prepare";
+import { nfsValidation } from "./nfs/validate";
+import { portsValidation } from "./ports/validate";
+import { releasesValidation } from "./releases/validate";
+import { prepareScripts } from "./scripts/prepare";
+import { scriptsValidation } from "./scripts/validate";
+import { prepareServiceAddresses } from "./service-addresses/prepare";
+import { serviceAddressesValidation } from "./service-addresses/validate";
+import { prepareStorage } from "./storage/prepare";
+import { storageValidation } from "./storage/validate";
+import { prepareVolumes } from "./volumes/prepare";
+import { volumesValidation } from "./volumes/validate";
+import { prepareWeb } from "./web/prepare";
+import { webValidation } from "./web/validate";
+
+/** How each layer validates the inventory and prepares hosts, lowest layer first. `readSite` and `planHost` take this list. */
+export const layers: readonly Layer[] = [
+  maasValidation,
+  { preparation: prepareHost },
+  { ...meshValidation, preparation: prepareMesh },
+  { ...loadBalancerValidation, preparation: prepareLoadBalancer },
+  { ...dnsValidation, preparation: prepareDns },
+  { ...kubernetesValidation, preparation: prepareKubernetes },
+  { ...storageValidation, preparation: prepareStorage },
+  { ...nfsValidation, preparation: prepareNfs },
+  { ...volumesValidation, preparation: prepareVolumes },
+  { ...serviceAddressesValidation, preparation: prepareServiceAddresses },
+  releasesValidation,
+  portsValidation,
+  { ...webValidation, preparation: prepareWeb },
+  { ...monitoringValidation, preparation: prepareMonitoring },
+  { ...backupsValidation, preparation: prepareBackups },
+  { ...scriptsValidation, preparation: prepareScripts },
+];

@@ -1,0 +1,71 @@
+import { apiPort } from "../../inventory/api-port";
+import {
+  type ValidationContext,
+  type LayerValidation,
+  type Listener,
+  tcp,
+} from "../../inventory/validate/contract";
+import { networkAround } from "../../inventory/validate/networks";
+import { hasPages } from "../../inventory/validate/roles";
+import type { Draft, DraftHost } from "../../inventory/draft";
+import type { Finding } from "../../inventory/fault";
+import { contains, networkOf, parseAddress, parseNetwork } from "../../inventory/network";
+import { virtualIpHosts } from "./virtual-ip-hosts";
+
+function loadBalancerListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+  return roles.includes("load-balancer") && inventory.kubernetes !== undefined
+    ? tcp("the Kubernetes API", apiPort)
+    : [];
+}
+
+/** Faults of balancers, and of the address that moves between them. */
+function loadBalancerFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
+  return [...idleFindings(draft), ...addressFindings(draft, layers)];
+}
+
+function idleFindings({ inventory, hosts, rolesKnown, isRefused }: Draft): Finding[] {
+  const refused = isRefused(["web"]) || isRefused(["releases"]) || isRefused(["storage"]);
+  if (!rolesKnown || hasPages(inventory) || refused) return [];
+  return hosts
+    .filter(({ roles }) => roles.includes("load-balancer") && roles.includes("control-plane"))
+    .map((host) => ({
+      path: ["hosts", host.name, "roles"],
+      reason:
+        "a control plane can only balance pages, and there are none; remove the role load-balancer, or add a `web` section",
+    }));
+}
+
+function addressFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+  const { inventory, hosts, rolesKnown } = draft;
+  const text = inventory.kubernetes?.address;
+  const address = parseAddress(text ?? "");
+  if (text === undefined || address === undefined) return [];
+  const finding = (reason: string) => [{ path: ["kubernetes", "address"], reason }];
+  const owner = hosts.find((host) => host.address === text);
+  if (owner !== undefined)
+    return finding(`${text} is the address of hosts.${owner.name}; write a free one beside it`);
+  const around = networkAround(draft, layers, text);
+  if (around !== undefined)
+    return finding(`${text} lies in ${around.label}; write a free address of the local network`);
+  if (!rolesKnown) return [];
+  const holders = virtualIpHosts(hosts);
+  if (holders.length === 0)
+    return finding(
+      "no second host could take the address over; give the role load-balancer to two hosts at home, or remove this",
+    );
+  // The hosts' real network may be smaller. Each finds out when it takes the address.
+  const known = holders.flatMap(
+    (host) => parseNetwork(networkOf(`${host.address}/16`) ?? "") ?? [],
+  );
+  return known.length === 0 ||
+    known.some((network) => network.address.kind() === "ipv4" && contains(network, address))
+    ? []
+    : finding(
+        `${text} is in no network of ${holders.map(({ name }) => name).join(", ")}; write a free address of theirs`,
+      );
+}
+
+export const loadBalancerValidation: LayerValidation = {
+  findings: loadBalancerFindings,
+  listeners: loadBalancerListeners,
+};

@@ -1,0 +1,30 @@
+import { forwardingOf } from "../host/forwarding";
+import type { PreparationOf } from "../layer";
+import { meshInterfaces, tincNetwork } from "./live/names";
+import { interfaceOf, relaysOf } from "./plan";
+import type { Carrier } from "./schema";
+
+const packagesOf: Readonly<Record<Carrier, readonly string[]>> = {
+  // Where the kernel has no WireGuard, wg-quick falls back to wireguard-go by itself.
+  wireguard: ["wireguard-go", "wireguard-tools"],
+  tinc: ["tinc"],
+};
+
+/** A restart by needrestart would make the interface anew, and the pods' network would go with the old one. */
+const undisturbed = {
+  "/etc/needrestart/conf.d/50-croft-mesh.conf": `$nrconf{override_rc}{qr(^(wg-quick\\@${meshInterfaces.wireguard}|tinc\\@${tincNetwork})\\.)} = 0;\n`,
+};
+
+export const prepareMesh: PreparationOf = (site, host) => {
+  const mayRelay = relaysOf(site).some(({ name }) => name === host.name);
+  const { carriers, port, tincPort } = site.mesh;
+  const tinc = carriers.includes("tinc") ? [tincPort] : [];
+  return {
+    packages: carriers.flatMap((carrier) => packagesOf[carrier]),
+    trustedInterfaces: carriers.map(interfaceOf),
+    tcpPorts: tinc,
+    udpPorts: [...tinc, ...(carriers.includes("wireguard") ? [port] : [])],
+    files: undisturbed,
+    ...(mayRelay ? { parameters: forwardingOf(site.mesh.network) } : {}),
+  };
+};

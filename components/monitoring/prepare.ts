@@ -1,0 +1,32 @@
+import type { PreparationOf } from "../layer";
+import { daemonsOf } from "./daemons";
+
+/** Timers of these collectors tell the node exporter about SMART, pending updates and reboots. */
+const collectors = ["prometheus-node-exporter-collectors", "smartmontools"];
+
+const collectorFiles = {
+  // smartd comes with smartctl, and would fail on a host without disks that it knows. See smartd(8), --quit.
+  "/etc/default/smartmontools": 'smartd_opts="--quit=never"\n',
+  // The timer's own conditions leave out hosts with NVMe disks alone.
+  "/etc/systemd/system/prometheus-node-exporter-smartmon.timer.d/10-croft.conf":
+    "[Unit]\nConditionPathExistsGlob=|/dev/nvme*\n",
+};
+
+export const prepareMonitoring: PreparationOf = (site, host) => {
+  const programs = daemonsOf(site, host);
+  const watches = host.roles.includes("monitoring");
+  return {
+    ...(watches ? { memoryMiB: site.monitoring?.grafana ? 768 : 512 } : {}),
+    packages: [
+      ...programs.flatMap(({ name, unitText }) => (unitText === undefined ? [name] : [])),
+      ...(programs.length > 0 ? collectors : []),
+      ...(programs.some(({ name }) => name.endsWith("-metrics")) ? ["socat"] : []),
+    ],
+    // A package starts its program at once: with its own files, it would listen on all addresses.
+    files: Object.assign(
+      {},
+      ...programs.map(({ files }) => files),
+      site.monitoring && collectorFiles,
+    ),
+  };
+};

@@ -1,0 +1,72 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { Site } from "../../inventory/site";
+import { isMapping } from "../../inventory/source";
+import type { ComponentFault } from "../refuse";
+import type { ReleasePlan } from "./plan";
+import {
+  fullName,
+  generatedPassword,
+  mentionsIn,
+  secretSettings,
+  seedSetting,
+  withSecrets,
+} from "./secrets";
+
+/** A secret of the stack by its name after "croft:"; undefined if it is not set. */
+export type StackSecret = (setting: string) => pulumi.Output<string> | undefined;
+
+/** One for each setting that the releases' passwords need and the stack lacks. */
+export function secretValueFaults({ releases }: Site, secret?: StackSecret): ComponentFault[] {
+  const faults = new Map<string, ComponentFault>();
+  for (const [name, setting] of secretSettings(releases)) {
+    if (faults.has(setting) || secret?.(setting) !== undefined) continue;
+    const set = `pulumi config set --secret croft:${setting}`;
+    const reason =
+      setting === seedSetting
+        ? `is generated from a secret that the stack lacks; run "openssl rand -hex 32 | ${set}", and never change it`
+        : `is not in the stack's settings; run "${set}"`;
+    faults.set(setting, { path: `releases.${name.replace(".", ".secrets.")}`, reason });
+  }
+  return [...faults.values()];
+}
+
+/** By full name, for a site without `secretValueFaults`. */
+export function passwordsOf(
+  { releases }: Site,
+  secret?: StackSecret,
+): Map<string, pulumi.Output<string>> {
+  return new Map(
+    [...secretSettings(releases)].map(([name, setting]) => {
+      const value = pulumi.secret(secret!(setting)!);
+      return [
+        name,
+        setting === seedSetting ? value.apply((seed) => generatedPassword(seed, name)) : value,
+      ];
+    }),
+  );
+}
+
+/** A plan's values with the passwords that they name. As little as possible is secret, so that a preview shows the rest. */
+export function valuesWithSecrets(
+  { name, values, secretsOf }: ReleasePlan,
+  passwords: ReadonlyMap<string, pulumi.Output<string>>,
+): Record<string, unknown> {
+  const namedIn = (value: unknown) => {
+    const entries = mentionsIn(value).map(
+      (one) => [one, passwords.get(fullName(secretsOf ?? name, one))!] as const,
+    );
+    return entries.length === 0 ? undefined : pulumi.all(Object.fromEntries(entries));
+  };
+  if (secretsOf !== undefined) {
+    const secrets = namedIn(values["texts"]);
+    return { ...values, ...(secrets && { secrets }) };
+  }
+  const filled = (value: unknown): unknown => {
+    if (typeof value === "string")
+      return namedIn(value)?.apply((known) => withSecrets(value, known)) ?? value;
+    if (Array.isArray(value)) return value.map(filled);
+    if (!isMapping(value)) return value;
+    return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, filled(inner)]));
+  };
+  return filled(values) as Record<string, unknown>;
+}

@@ -1,0 +1,71 @@
+import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
+import { addressesIn, stemOf } from "../../inventory/address-range";
+import { type Host, isNode, type Site } from "../../inventory/site";
+import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
+import type { ComponentFault } from "../refuse";
+
+/** Of the speakers, on their hosts: where they watch each other, and where the kubelet watches them. */
+export const speakerPorts = { members: 7946, health: 17472 } as const;
+
+export interface AddressesPlan {
+  /** Addresses that releases name. No other Service gets one of them by chance. */
+  readonly named: readonly string[];
+  /** The rest, for any Service of type LoadBalancer. */
+  readonly free: readonly string[];
+  /** Names of the nodes that announce none. */
+  readonly away: readonly string[];
+}
+
+type Placed = Pick<Host, "roles" | "facing"> & Partial<Pick<Host, "address" | "behind">>;
+
+/**
+ * The nodes in the network of the addresses. One that is known by a name may be. Two homes can have the same numbers; then
+ * that with more nodes counts.
+ * @param stem "192.168.1"
+ */
+export function announcers<Some extends Placed>(hosts: readonly Some[], stem: string): Some[] {
+  const near = hosts.filter(
+    (host) => isNode(host) && host.facing === "home" && (stemOf(host.address) ?? stem) === stem,
+  );
+  const homes = near.map(({ behind }) => near.filter((host) => host.behind === behind));
+  const sure = (home: Some[]) => home.filter(({ address }) => stemOf(address) === stem).length;
+  return homes.sort((a, b) => sure(b) - sure(a) || b.length - a.length)[0] ?? [];
+}
+
+/** @returns undefined for a site without `kubernetes.serviceAddresses` */
+export function planAddresses(site: Site): AddressesPlan | undefined {
+  const all = addressesIn(site.kubernetes?.serviceAddresses ?? []);
+  if (all.length === 0) return undefined;
+  const named = all.filter((one) => site.releases.some(({ address }) => address === one));
+  const atHome = announcers(site.hosts, stemOf(all[0])!);
+  return {
+    named,
+    free: all.filter((one) => !named.includes(one)),
+    away: site.hosts.filter((it) => isNode(it) && !atHome.includes(it)).map(({ name }) => name),
+  };
+}
+
+/** The virtual IP and the service addresses, those in use first, and the hosts that may answer ARP for any of them. */
+export function sharedAddressesOf(site: Site): { addresses: string[]; hosts: Host[] } {
+  const virtual = site.kubernetes?.address;
+  const plan = planAddresses(site);
+  const holders = virtual === undefined ? [] : virtualIpHosts(site.hosts);
+  const announces = (host: Host) =>
+    plan !== undefined && isNode(host) && !plan.away.includes(host.name);
+  return {
+    addresses: [virtual ?? [], plan?.named ?? [], plan?.free ?? []].flat(),
+    hosts: site.hosts.filter((host) => holders.includes(host) || announces(host)),
+  };
+}
+
+/** None for a site without `kubernetes.serviceAddresses`. */
+export function addressesArtifactFaults(site: Site, sources: ArtifactSources): ComponentFault[] {
+  if (site.kubernetes?.serviceAddresses === undefined) return [];
+  const architectures = new Set(site.hosts.filter(isNode).map(({ architecture }) => architecture));
+  return artifactFaults(
+    sources,
+    [...architectures].flatMap((architecture) =>
+      ["metallb-controller", "metallb-speaker"].map((name) => ({ name, architecture })),
+    ),
+  );
+}

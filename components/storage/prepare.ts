@@ -1,0 +1,35 @@
+import type { PreparationOf } from "../layer";
+import { tiebreakerOf } from "./monitors";
+import { gatewayHosts } from "./objects";
+import { planStorage } from "./plan";
+
+/**
+ * podman's package ships a CNI configuration that containerd would use until flannel's appears. dpkg is told
+ * not to unpack it, because a file that is removed afterwards has existed for some seconds. Ceph's
+ * containers use the host's network and need none.
+ *
+ * @see dpkg(1), --path-exclude
+ */
+const podmanExclusion = {
+  "/etc/dpkg/dpkg.cfg.d/50-croft-podman": "path-exclude=/etc/cni/net.d/87-podman-bridge.conflist\n",
+};
+
+/** needrestart would end all of Ceph's daemons on this host at once, and on others too: hosts upgrade themselves at the same hour. */
+const undisturbedCeph = {
+  "/etc/needrestart/conf.d/50-croft-ceph.conf": "$nrconf{override_rc}{qr(^ceph-)} = 0;\n",
+};
+
+export const prepareStorage: PreparationOf = (site, host) => {
+  const mounts = planStorage(site)?.mounts.some(({ name }) => name === host.name) ?? false;
+  // Debian has no such package for arm64.
+  const client = mounts && host.architecture === "amd64" ? ["ceph-fuse"] : [];
+  const stores = host.roles.includes("storage");
+  if (!stores && tiebreakerOf(site.hosts, site.storage)?.name !== host.name)
+    return { packages: client };
+  return {
+    // podman and what cephadm needs to run it, and the library that Croft queries Ceph with.
+    packages: ["catatonit", "crun", "lvm2", "podman", "python3-rados", ...client],
+    memoryMiB: (stores ? 1024 : 0) + (gatewayHosts(site).includes(host) ? 128 : 0),
+    files: { ...podmanExclusion, ...undisturbedCeph },
+  };
+};

@@ -1,0 +1,58 @@
+import type { LayerValidation } from "../../inventory/validate/contract";
+import { clusterAdvice } from "../../inventory/validate/roles";
+import type { Draft } from "../../inventory/draft";
+import type { Finding, Path } from "../../inventory/fault";
+import { isNode } from "../../inventory/site";
+import { sharingSections } from "../shared-files";
+import { sharingLine } from "./live/own-disk";
+
+function volumesFindings(draft: Draft): Finding[] {
+  const { inventory, hosts, rolesKnown, isRefused } = draft;
+  const has = (section: string) => section in inventory || isRefused([section]);
+  const path = "volumes" in inventory ? ["volumes"] : claimPaths(draft)[0];
+  if (path === undefined) return [];
+  if (!has("kubernetes")) {
+    const reason = `there is no \`kubernetes\` section, which this needs; ${clusterAdvice(draft)}, or remove this`;
+    // Releases say that themselves.
+    return "volumes" in inventory ? [{ path, reason }] : [];
+  }
+  if (!rolesKnown || has("storage")) return [];
+  if (sharingSections.some(has)) return nasFindings(draft);
+  const nodes = hosts.filter(isNode);
+  if (nodes.length < 2) return [];
+  // A site that has grown from one node has its data on that one, which was a control plane.
+  const first = nodes.find(({ roles }) => roles.includes("control-plane")) ?? nodes[0]!;
+  const reason =
+    `volumes on ${nodes.length} nodes need shared files, but there is no \`storage\` or \`nfs\` section; ` +
+    `add one like \`${sharingLine(first.name)}\`, which keeps the volumes that ${first.name} has`;
+  return [{ path, reason }];
+}
+
+/** The volumes with a size in releases from images. */
+function claimPaths({ inventory }: Draft): Path[] {
+  return Object.entries(inventory.releases ?? {}).flatMap(([name, release]) => {
+    const programs = Object.entries(release?.programs ?? {});
+    return [
+      { at: [name], words: release },
+      ...programs.map(([program, words]) => ({ at: [name, "programs", program], words })),
+    ].flatMap(({ at, words }) =>
+      Object.entries(words?.volumes ?? {})
+        .filter(([, volume]) => typeof volume === "string" || volume?.size !== undefined)
+        .map(([folder]) => ["releases", ...at, "volumes", folder]),
+    );
+  });
+}
+
+/** Only hosts at home mount a NAS. */
+function nasFindings({ inventory, hosts }: Draft): Finding[] {
+  const nas = inventory.nfs?.host ?? "";
+  const away = hosts.find(({ roles, facing }) => roles.includes("worker") && facing !== "home");
+  if (away === undefined || !Object.hasOwn(inventory.neighbours ?? {}, nas)) return [];
+  const { name } = hosts.find(({ facing }) => facing === "home") ?? away;
+  const reason =
+    `only hosts at home mount ${nas}, so volumes would be empty on the worker ${away.name}, which faces the internet; ` +
+    `write a host that shares its files over the mesh, like ${name}`;
+  return [{ path: ["nfs", "host"], reason }];
+}
+
+export const volumesValidation: LayerValidation = { findings: volumesFindings };

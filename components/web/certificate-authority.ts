@@ -1,0 +1,79 @@
+import * as pulumi from "@pulumi/pulumi";
+import * as tls from "@pulumi/tls";
+import { renewalDays } from "../kubernetes/live/node/certificates";
+import type { CertifiedPage } from "./render";
+
+const hoursOfYear = 8760;
+
+/** Certificate and key of a page, PEM; the key is secret. */
+export interface PageCertificate {
+  readonly certificate: pulumi.Output<string>;
+  readonly key: pulumi.Output<string>;
+}
+
+/**
+ * The site's own authority for the pages.
+ *
+ * Creates: its key and root certificate, valid for ten years; for each page a key and a certificate, valid for one year
+ * and renewed in the last month.
+ *
+ * Delete removes them from the state.
+ */
+export class PageAuthority extends pulumi.ComponentResource {
+  static readonly type = "croft:web:PageAuthority";
+  /** The root certificate, PEM. */
+  readonly certificate: pulumi.Output<string>;
+  /** By release. */
+  readonly pages: Readonly<Record<string, PageCertificate>>;
+
+  constructor(
+    name: string,
+    args: { readonly site: string; readonly pages: readonly CertifiedPage[] },
+    opts?: pulumi.ComponentResourceOptions,
+  ) {
+    super(PageAuthority.type, name, {}, opts);
+    const within = { parent: this };
+    const keyOf = (owner: string) =>
+      new tls.PrivateKey(owner, { algorithm: "ECDSA", ecdsaCurve: "P256" }, within).privateKeyPem;
+
+    const key = keyOf(name);
+    this.certificate = new tls.SelfSignedCert(
+      name,
+      {
+        privateKeyPem: key,
+        // What browsers and phones show in their lists of authorities.
+        subject: { commonName: `Croft ${args.site}` },
+        isCaCertificate: true,
+        setSubjectKeyId: true,
+        validityPeriodHours: 10 * hoursOfYear,
+        allowedUses: ["digital_signature", "cert_signing"],
+      },
+      within,
+    ).certPem;
+    this.pages = Object.fromEntries(
+      args.pages.map(({ release, host }) => {
+        const own = keyOf(`${name}-${release}`);
+        const request = new tls.CertRequest(
+          `${name}-${release}`,
+          { privateKeyPem: own, dnsNames: [host] },
+          within,
+        );
+        const { certPem } = new tls.LocallySignedCert(
+          `${name}-${release}`,
+          {
+            certRequestPem: request.certRequestPem,
+            caPrivateKeyPem: key,
+            caCertPem: this.certificate,
+            // Apple's systems refuse a certificate that is valid for more than 825 days.
+            validityPeriodHours: hoursOfYear,
+            earlyRenewalHours: renewalDays * 24,
+            allowedUses: ["digital_signature", "server_auth"],
+          },
+          within,
+        );
+        return [release, { certificate: certPem, key: own }];
+      }),
+    );
+    this.registerOutputs({ certificate: this.certificate });
+  }
+}

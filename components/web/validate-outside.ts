@@ -1,0 +1,48 @@
+import { entryNameFindings } from "../../inventory/validate/names";
+import type { Draft } from "../../inventory/draft";
+import type { Finding } from "../../inventory/fault";
+import { canonical } from "../../inventory/network";
+import { hostOf } from "../../inventory/schema/texts";
+import { suggest } from "../../inventory/suggest";
+import { exampleProgram } from "./schema";
+
+/** Faults of the pages of programs outside the cluster. */
+export function outsideFindings(draft: Draft): Finding[] {
+  return [...nameFindings(draft), ...circleFindings(draft), ...internetFindings(draft)];
+}
+
+/** A release's own name counts too: its page has that among the outputs and the resources. */
+function nameFindings({ inventory: { web, releases = {} } }: Draft): Finding[] {
+  return entryNameFindings("pages", web?.pages, (name) => {
+    const user = Object.entries(releases).find(
+      ([key, release]) => release?.page !== undefined && [key, release.page.name].includes(name),
+    );
+    return user && `releases.${user[0]} needs the name ${name} for itself; choose another name`;
+  }).map(({ path, reason }) => ({ path: ["web", ...path], reason }));
+}
+
+/** Traefik would pass each request on to itself. */
+function circleFindings({ inventory, hosts }: Draft): Finding[] {
+  const fronts = hosts
+    .filter(({ roles }) => roles.includes("load-balancer") || roles.includes("worker"))
+    .flatMap(({ address, mesh }) => [address, mesh])
+    .concat(inventory.kubernetes?.address)
+    .map((address) => address && canonical(address));
+  return Object.entries(inventory.web?.pages ?? {}).flatMap(([name, url]) => {
+    if (url === undefined || !fronts.includes(canonical(hostOf(url)))) return [];
+    if (!["", "80", "443"].includes(new URL(url).port)) return [];
+    const reason = `${url} is where the pages themselves answer; write one like ${exampleProgram}`;
+    return [{ path: ["web", "pages", name], reason }];
+  });
+}
+
+function internetFindings({ inventory: { web }, isRefused }: Draft): Finding[] {
+  if (isRefused(["web", "pages"])) return [];
+  const names = Object.keys(web?.pages ?? {});
+  return (web?.fromInternet ?? []).flatMap((name, index) => {
+    if (name === undefined || names.includes(name) || isRefused(["web", "pages", name])) return [];
+    const meant = suggest(name, names);
+    const reason = `${name} is not in web.pages, and the pages of releases are open to all anyway; ${meant ? `did you mean ${meant}?` : "remove this"}`;
+    return [{ path: ["web", "fromInternet", index], reason }];
+  });
+}

@@ -1,0 +1,253 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { versions, workstationVersions } from "../../artifacts/versions";
+import { packageRoot } from "../paths";
+
+/** How to build one program, or several from one module, from pinned Go modules. */
+export interface GoBinary {
+  /** Name of the cache entry; with a single package also of the file. */
+  readonly name: string;
+  /** The version that is built, without a leading "v"; see also the module's go.mod. */
+  readonly version: string;
+  /** Folder with go.mod and go.sum, relative to the project. */
+  readonly module: string;
+  /** Main packages. With one, the file is called `name`; with several, each file is named after its package. */
+  readonly packages: readonly string[];
+  /** Variables set at link time, by full name: these programs do not read their version from version control. */
+  readonly stamps: Readonly<Record<string, string>>;
+  /** The program needs C on amd64. It is still linked statically, so that it runs on any host. @default false */
+  readonly cgo?: boolean;
+  /** "module@version" for the lock file. */
+  readonly origin: string;
+}
+
+const modules = "lab/toolchain/modules";
+
+/**
+ * Name of the folder that pins this version. Folders called NAME-VERSION pin several of one program, so that a site can be
+ * upgraded in the lab.
+ * @throws Error for a version that has none
+ */
+function pinned(name: string, version: string): string {
+  const folders = readdirSync(join(packageRoot(), modules)).filter((f) => f.startsWith(`${name}-`));
+  const folder = `${name}-${version}`;
+  if (folders.includes(folder)) return folder;
+  const others = folders.map((other) => other.slice(name.length + 1)).sort();
+  throw new Error(
+    `the lab cannot build ${name} ${version}, only ${others.join(", ")}; ` +
+      `to add this version, pin it in ${modules}/${folder}`,
+  );
+}
+
+const kubernetesNames = [
+  "kubectl",
+  "kubeadm",
+  "kubelet",
+  "kube-apiserver",
+  "kube-controller-manager",
+  "kube-scheduler",
+  "kube-proxy",
+];
+
+function kubernetes(name: string, version: string): GoBinary {
+  const [major = "", minor = ""] = version.split(".");
+  const at = "k8s.io/component-base/version";
+  return {
+    name,
+    version,
+    module: `${modules}/${pinned("kubernetes", version)}`,
+    packages: [`k8s.io/kubernetes/cmd/${name}`],
+    stamps: {
+      [`${at}.gitVersion`]: `v${version}`,
+      [`${at}.gitMajor`]: major,
+      [`${at}.gitMinor`]: minor,
+      [`${at}.gitTreeState`]: "clean",
+      // The date is parsed at start, so there must be one; a constant keeps builds reproducible.
+      [`${at}.buildDate`]: "1970-01-01T00:00:00Z",
+    },
+    origin: `k8s.io/kubernetes@v${version}`,
+  };
+}
+
+function simple(
+  name: string,
+  version: string,
+  folder: string,
+  module: string,
+  path = "",
+  stamp?: string,
+): GoBinary {
+  return {
+    name,
+    version,
+    module: `${modules}/${folder}`,
+    packages: [`${module}${path}`],
+    stamps: stamp === undefined ? {} : { [stamp]: `v${version}` },
+    origin: `${module}@v${version}`,
+  };
+}
+
+const cniPackages = [
+  ...["bridge", "loopback", "host-device", "ipvlan", "macvlan", "ptp", "vlan", "dummy", "tap"].map(
+    (p) => `main/${p}`,
+  ),
+  ...["host-local", "static", "dhcp"].map((p) => `ipam/${p}`),
+  ...["portmap", "firewall", "bandwidth", "sbr", "tuning", "vrf"].map((p) => `meta/${p}`),
+].map((p) => `github.com/containernetworking/plugins/plugins/${p}`);
+
+const containerdModule = "github.com/containerd/containerd/v2";
+
+/** What the lab can build in several versions. */
+const versioned: Readonly<Record<string, (version: string) => GoBinary>> = {
+  ...Object.fromEntries(
+    kubernetesNames.map((name) => [name, (version: string) => kubernetes(name, version)]),
+  ),
+  containerd: (version) => ({
+    name: "containerd",
+    version,
+    module: `${modules}/${pinned("containerd", version)}`,
+    packages: ["containerd", "containerd-shim-runc-v2", "ctr"].map(
+      (p) => `${containerdModule}/cmd/${p}`,
+    ),
+    stamps: { [`${containerdModule}/version.Version`]: `v${version}` },
+    origin: `${containerdModule}@v${version}`,
+  }),
+  etcd: (version) => simple("etcd", version, pinned("etcd", version), "go.etcd.io/etcd/server/v3"),
+  etcdctl: (version) =>
+    simple("etcdctl", version, pinned("etcd", version), "go.etcd.io/etcd/etcdctl/v3"),
+  coredns: (version) =>
+    simple("coredns", version, pinned("coredns", version), "github.com/coredns/coredns"),
+};
+
+const list: readonly GoBinary[] = [
+  simple(
+    "pulumi",
+    workstationVersions.pulumi,
+    "pulumi",
+    "github.com/pulumi/pulumi/pkg/v3",
+    "/cmd/pulumi",
+    "github.com/pulumi/pulumi/sdk/v3/go/common/version.Version",
+  ),
+  simple(
+    "pulumi-language-nodejs",
+    workstationVersions.pulumiLanguageNodejs,
+    "pulumi-language-nodejs",
+    "github.com/pulumi/pulumi/sdk/v3",
+    "/nodejs/cmd/pulumi-language-nodejs",
+    "github.com/pulumi/pulumi/sdk/v3/go/common/version.Version",
+  ),
+  simple(
+    "helm",
+    workstationVersions.helm,
+    "helm",
+    "helm.sh/helm/v3",
+    "/cmd/helm",
+    "helm.sh/helm/v3/internal/version.version",
+  ),
+  simple(
+    "crictl",
+    versions.criTools,
+    "cri-tools",
+    "sigs.k8s.io/cri-tools",
+    "/cmd/crictl",
+    "sigs.k8s.io/cri-tools/pkg/version.Version",
+  ),
+  {
+    name: "cni-plugins",
+    version: versions.cniPlugins,
+    module: `${modules}/cni-plugins`,
+    packages: cniPackages,
+    stamps: {
+      "github.com/containernetworking/plugins/pkg/utils/buildversion.BuildVersion": `v${versions.cniPlugins}`,
+    },
+    origin: `github.com/containernetworking/plugins@v${versions.cniPlugins}`,
+  },
+  // Stands in for the plugin's own project, which cannot be fetched as a Go module at any version.
+  simple(
+    "flannel-cni",
+    "0.9.1",
+    "flannel-cni",
+    "github.com/containernetworking/plugins",
+    "/plugins/meta/flannel",
+  ),
+  {
+    ...simple(
+      "flanneld",
+      versions.flannel,
+      "flannel",
+      "github.com/flannel-io/flannel",
+      "",
+      "github.com/flannel-io/flannel/pkg/version.Version",
+    ),
+    // Its UDP backend is written in C and is always compiled in, on amd64 only.
+    cgo: true,
+  },
+  {
+    ...simple(
+      "registry",
+      workstationVersions.registry,
+      "distribution",
+      "github.com/distribution/distribution/v3",
+      "",
+      "github.com/distribution/distribution/v3/version.version",
+    ),
+    packages: ["."],
+  },
+  simple(
+    "crane",
+    workstationVersions.crane,
+    "crane",
+    "github.com/google/go-containerregistry",
+    "/cmd/crane",
+  ),
+  simple("lego", versions.lego, "lego", "github.com/go-acme/lego/v5"),
+  ...["controller", "speaker"].map((name) =>
+    simple(`metallb-${name}`, versions.metallb, "metallb", "go.universe.tf/metallb", `/${name}`),
+  ),
+  simple(
+    "metrics-server",
+    versions.metricsServer,
+    "metrics-server",
+    "sigs.k8s.io/metrics-server",
+    "/cmd/metrics-server",
+    "k8s.io/client-go/pkg/version.gitVersion",
+  ),
+  {
+    name: "pause",
+    version: versions.pauseImage,
+    module: "lab/mirror/images/pause",
+    packages: ["."],
+    stamps: { "main.version": versions.pauseImage },
+    origin: "lab/mirror/images/pause",
+  },
+  {
+    name: "local-path-provisioner",
+    version: versions.localPathProvisioner,
+    module: "lab/mirror/images/local-path-provisioner",
+    packages: ["."],
+    stamps: {},
+    origin: "lab/mirror/images/local-path-provisioner",
+  },
+  {
+    name: "visits",
+    version: versions.visits,
+    module: "charts/visits/app",
+    packages: ["."],
+    stamps: {},
+    origin: "charts/visits/app",
+  },
+];
+
+/**
+ * One program by name.
+ * @param version counts only for what can be built in several versions. A build number at its end, which etcd's image tags
+ * have, is not part of the program's version.
+ * @throws Error for an unknown name, which is a programmer's error, or a version that cannot be built
+ */
+export function goBinary(name: string, version: string = versions.kubernetes): GoBinary {
+  const found =
+    versioned[name]?.(version.replace(/-\d+$/, "")) ??
+    list.find((program) => program.name === name);
+  if (found === undefined) throw new Error(`no Go program is called "${name}"`);
+  return found;
+}

@@ -1,0 +1,57 @@
+/**
+ * When a repaired control plane may stay unhealthy until later in the run, and when its etcd member is recreated. That
+ * etcd then comes back is shown on machines.
+ */
+import { expect, test } from "vitest";
+import { isOutage } from "../../../components/kubernetes/kinds/control-plane/gate";
+import { rejoinEtcd } from "../../../components/kubernetes/kinds/control-plane/rejoining";
+import { golden } from "../../support/golden";
+import { FakeSession } from "./fake-session";
+import { controlPlaneInputs, others } from "./node-inputs";
+
+const runs = { runs: "yes" };
+
+// Broken by: waiting for this one in any case. If two have lost etcd, the first would wait forever for the second.
+test.each([
+  ["only one of three runs", { node1: {}, node2: {}, node3: runs }, true],
+  ["another cannot be reached", { node1: {}, node3: runs }, true],
+  ["a majority runs, so the fault is its own", { node1: runs, node2: {}, node3: runs }, false],
+  ["it does not run itself", { node1: {}, node2: {}, node3: {} }, false],
+])("standstill or not: %s", async (_, hosts, standstill) => {
+  expect(await isOutage(new FakeSession(hosts), controlPlaneInputs)).toBe(standstill);
+});
+
+const words = { given_up: "permanently removed from the cluster\n" };
+const serving = {
+  member: "yes",
+  ready: "yes",
+  token: "t",
+  list: golden("kubernetes/members.json"),
+};
+
+// Broken by: giving up data that the others do not have, or the data of a member that is only slow.
+test.each([
+  ["it cannot start with its data", words, others, ["node1", "node3", "node1"]],
+  ["it is only slow", {}, others, []],
+  ["the others have no quorum", words, "https://10.66.0.11:2379\n", []],
+])("whether an etcd member is recreated: %s", async (_, node3, stdout, hosts) => {
+  const session = new FakeSession({ node1: { ...serving, stdout }, node2: {}, node3 });
+  await rejoinEtcd(session, controlPlaneInputs);
+  expect(session.ran.map(({ host }) => host)).toEqual(hosts);
+});
+
+// Broken by: waiting for a promotion that nobody requests.
+test("a member that was left a learner is promoted", async () => {
+  const json = JSON.parse(serving.list) as { members: { name: string; isLearner?: boolean }[] };
+  for (const one of json.members) if (one.name === "node3") one.isLearner = true;
+  const list = JSON.stringify(json);
+  const session = new FakeSession({
+    node1: { ...serving, list, stdout: others },
+    node2: {},
+    node3: {},
+  });
+  await rejoinEtcd(session, controlPlaneInputs);
+  expect(session.ran.map(({ host, script }) => [host, script.vars])).toEqual([
+    ["node1", { id: "8176371640408671946" }],
+  ]);
+});

@@ -1,0 +1,253 @@
+/**
+ * Follows docs/moving-in.md on a machine that is the old one and the new one, and goes back again. The test creates this twin,
+ * and removes it. Its figures go to docs/benchmarks.md. Not proved here: Docker itself. podman runs the old containers, and apt
+ * gets empty packages with the names and conflicts of Docker's.
+ */
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { parse, stringify } from "yaml";
+import { machine, writePart } from "../../bench/page";
+import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
+import { projectRoot, stackPaths } from "../../lab/paths";
+import { twinNetwork } from "../../lab/twin/plan";
+import { LabSite } from "./support/site";
+
+const stack = "moving";
+const paths = stackPaths(projectRoot(), stack);
+const address = twinNetwork(stack).gateway.replace(/\d+$/, "11");
+const inventory = {
+  site: stack,
+  classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
+  hosts: { solo: { class: "box", address, mesh: "10.66.0.11" } },
+  mesh: { kind: "wireguard", network: "10.66.0.0/24" },
+  kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
+  web: { domain: "home.internal", certificates: "own" },
+};
+
+const password = "of-the-old-machine";
+const name = "guests.home.internal";
+const services = {
+  app: {
+    image: applicationRecipes.guestbook.image,
+    ports: ["8080:8080"],
+    labels: ["traefik.enable=true", `traefik.http.routers.guests.rule=Host(\`${name}\`)`],
+    environment: [
+      "DATABASE_HOST=db",
+      "DATABASE_NAME=book",
+      "DATABASE_USER=guest",
+      `DATABASE_PASSWORD=${password}`,
+    ],
+  },
+  db: {
+    image: applicationRecipes.mariadb.image,
+    command: "--innodb-log-file-size=8M",
+    volumes: ["./db:/var/lib/mysql"],
+    environment: [
+      "MARIADB_RANDOM_ROOT_PASSWORD=1",
+      "MARIADB_DATABASE=book",
+      "MARIADB_USER=guest",
+      `MARIADB_PASSWORD=${password}`,
+    ],
+  },
+};
+const sql = (text: string) =>
+  `MYSQL_PWD=$MARIADB_PASSWORD mariadb -h 127.0.0.1 -u guest -N -e "${text}" book`;
+const backups = {
+  to: "solo:/srv/backups",
+  releases: { wiki: { before: { db: `${sql("SELECT line FROM entries")} >/var/lib/mysql/dump` } } },
+};
+
+/** @see github.com/docker/containerd-packaging, debian/control */
+const dockerPackages = {
+  "containerd.io": ["Provides", "Conflicts", "Replaces"].map((one) => `${one}: containerd, runc`),
+  "docker-ce": ["Depends: containerd.io"],
+};
+const APT = "DEBIAN_FRONTEND=noninteractive apt-get -qy --no-install-recommends";
+const INSTALL_DOCKER = `${APT} install /opt/containerd.io.deb /opt/docker-ce.deb`;
+
+const volume = "/srv/croft/volumes/wiki/db-var-lib-mysql/data";
+const folder = mkdtempSync(join(tmpdir(), "croft-moving-"));
+const [file, root] = [join(folder, "docker-compose.yml"), join(folder, "root.pem")];
+const oldPage = [`http://${address}:8080/`];
+const newPage = ["--cacert", root, "--resolve", `${name}:443:${address}`, `https://${name}/`];
+const long = { timeout: 2_400_000 };
+
+let site: LabSite;
+beforeAll(async () => {
+  LabSite.declare(stack, stringify(inventory));
+  site = await LabSite.bare(stack);
+  // The owner's ssh knows the machine as "old".
+  writeFileSync(
+    join(folder, "config"),
+    `Host old\nHostName ${address}\nUser root\nIdentityFile "${paths.sshKey}"\nUserKnownHostsFile "${paths.knownHosts}"\n`,
+  );
+  const client = `#!/bin/sh\nexec /usr/bin/ssh -F ${folder}/config "$@"\n`;
+  writeFileSync(join(folder, "ssh"), client, { mode: 0o755 });
+  site.environment["PATH"] = `${folder}:${site.environment["PATH"]}`;
+});
+afterAll(async () => {
+  rmSync(folder, { recursive: true });
+  await LabSite.remove(stack);
+});
+
+let failed = false;
+beforeEach(({ skip, onTestFailed }) => {
+  skip(failed, "each step needs those before it");
+  onTestFailed(() => void (failed = true));
+});
+
+const on = (text: string) => site.on("solo", `set -e; ${text}`);
+const since = (begin: number) => `${((Date.now() - begin) / 1000).toFixed(0)} s`;
+
+/** All that a program prints, which has to end as `outcome` says. */
+async function said(outcome: "done" | "refused", program: string, ...words: readonly string[]) {
+  const { code, stdout, stderr } = await site.run(program, [...words, "--stack", stack], 900);
+  expect(code === 0 ? "done" : "refused", (stdout + stderr).slice(-4000)).toBe(outcome);
+  return stdout + stderr;
+}
+const croft = (outcome: "done" | "refused", ...words: readonly string[]) =>
+  said(outcome, "node", "dist/program/croft.js", ...words);
+const copy = ["import", "--data", "old:/srv/wiki/db", "wiki:/var/lib/mysql"];
+const copied = (text: string) => Number(/^Copied (\d+) file/m.exec(text)?.[1]);
+
+async function curl(...words: readonly string[]): Promise<string> {
+  const { stdout, stderr } = await site.run("curl", ["-sS", "--max-time", "20", ...words]);
+  return stdout + stderr;
+}
+async function expectPage(page: readonly string[], ...lines: readonly string[]): Promise<void> {
+  const text = ["Guestbook", ...lines, ""].join("\n");
+  await expect.poll(() => curl(...page), { timeout: 180_000, interval: 500 }).toBe(text);
+}
+async function sign(page: readonly string[], line: string): Promise<void> {
+  expect(await curl("--data-binary", line, ...page)).toContain(`\n${line}\n`);
+}
+
+/** Starts the file's services, in the host's network. */
+async function composeUp(): Promise<void> {
+  const { artifacts } = parse(readFileSync(paths.overlay, "utf8")) as {
+    artifacts: { mirror: { registry: string } };
+  };
+  const start = (service: keyof typeof services, option: string) =>
+    [
+      `podman run -d --name ${service} --net=host --cgroups=disabled --tls-verify=false ${option}`,
+      ...services[service].environment.map((variable) => `-e ${variable}`),
+      services[service].image.replace(/^[^/]+/, new URL(artifacts.mirror.registry).host),
+    ].join(" ");
+  await on(`${start("db", "-v /srv/wiki/db:/var/lib/mysql")} ${services.db.command}
+    ${start("app", "--add-host db:127.0.0.1")}`);
+}
+const composeDown = () => on("podman stop -t 60 app db; podman rm app db");
+
+async function reboot(): Promise<void> {
+  await site.lab("fault", "crash", "solo");
+  await site.lab("fault", "start", "solo");
+}
+
+test("the file becomes a release, unless two programs publish one port", long, async () => {
+  const words = ["import", file, "--from", "old:/srv/wiki"];
+  const db = { ...services.db, ports: ["8080:3306"] };
+  writeFileSync(file, stringify({ services: { ...services, db } }));
+  expect(await croft("refused", ...words)).toContain("8080");
+  writeFileSync(file, stringify({ services }));
+  expect(await croft("done", ...words)).toContain(copy.join(" "));
+  appendFileSync(`stacks/${stack}.yaml`, stringify({ backups }));
+  // As `npx croft lock`. It also gives the mirror the images that podman pulls.
+  await site.lab("hosts");
+  for (const path of [`stacks/${stack}.yaml`, paths.config])
+    expect(readFileSync(path, "utf8")).not.toContain(password);
+});
+
+test("Croft refuses the machine while it has Docker's packages", long, async () => {
+  for (const [name, relations] of Object.entries(dockerPackages)) {
+    const control = [`Package: ${name}`, "Version: 1", "Architecture: all", ...relations];
+    await on(`mkdir -p /opt/${name}/DEBIAN
+      echo '${control.join("\n")}\nMaintainer: lab\nDescription: stand-in' >/opt/${name}/DEBIAN/control
+      dpkg-deb --build /opt/${name}`);
+  }
+  await on(`apt-get -q update; ${INSTALL_DOCKER} podman crun rsync; mkdir -p /srv/wiki/db`);
+  await composeUp();
+  await expectPage(oldPage);
+  await sign(oldPage, "early");
+  expect(await said("refused", "pulumi", "preview", "--non-interactive")).toMatch(
+    /solo has .*containerd\.io.*which apt would remove.*docs\/moving-in\.md/,
+  );
+});
+
+test("data larger than the free space are refused", async () => {
+  await on("mkdir -p /srv/croft; mount -t tmpfs -o size=1M none /srv/croft");
+  expect(await croft("refused", ...copy)).toContain(`solo:${volume} has 1.0 MiB free`);
+  expect(await on("ls -A /srv/croft; umount /srv/croft")).toBe("");
+});
+
+const figures = { size: "", secondCopy: "", wholeMove: "" };
+
+test("the program moves, with what was written after the first copy", long, async () => {
+  const first = await croft("done", ...copy);
+  figures.size = /has (\S+ \w+),/.exec(first)![1]!;
+  await sign(oldPage, "late");
+
+  const stopped = Date.now();
+  await composeDown();
+  const copying = Date.now();
+  const second = await croft("done", ...copy, "--yes");
+  figures.secondCopy = since(copying);
+  expect(copied(second), first + second).toBeLessThan(copied(first) / 2);
+  const files = (path: string) => on(`cd ${path}; find . -printf '%p %U:%G %m %T@\\n' | sort`);
+  expect(await files(volume)).toBe(await files("/srv/wiki/db"));
+
+  await on(`${APT} purge docker-ce containerd.io; rm -f /etc/cni/net.d/87-podman-bridge.conflist`);
+  await reboot();
+  await site.up();
+  writeFileSync(root, `${await site.output("webAuthority")}\n`);
+  await expectPage(newPage, "early", "late");
+  figures.wholeMove = since(stopped);
+});
+
+test("a copy into the running release asks first, and holds it still", long, async () => {
+  await sign(newPage, "on trial");
+  expect(await croft("refused", ...copy)).toContain("will be overwritten");
+  await expectPage(newPage, "early", "late", "on trial");
+  const begin = Date.now();
+  expect(await croft("done", ...copy, "--yes")).toMatch(/stands still[^]*Copied[^]*starts again/);
+  await expectPage(newPage, "early", "late");
+  await writePart(
+    "Moving in",
+    `Measured by \`npx vitest run --project lab test/lab/5-compose-migration\` on ${machine()}.
+
+A page with a MariaDB of ${figures.size}, on one host. Downloads come from the lab's mirror.
+
+| pause | time |
+| --- | --- |
+| the only machine: from stopping the old containers until the page answers, with the first \`pulumi up\` | ${figures.wholeMove} |
+| of that, the second \`import --data\` | ${figures.secondCopy} |
+| a site that runs: from the start of a repeated \`import --data\` until the page answers | ${since(begin)} |
+`,
+  );
+});
+
+test("it is damaged, and comes back from its own backup", long, async () => {
+  await sign(newPage, "moved");
+  await croft("done", "backup", "--release", "wiki");
+  await on(`rm ${volume}/dump
+    kubectl --kubeconfig /etc/kubernetes/admin.conf -n wiki exec deployment/db -- sh -c '${sql("DROP TABLE entries")}'`);
+  await expectPage(newPage);
+  await croft("done", "restore", "--release", "wiki", "--yes");
+  await expectPage(newPage, "early", "late", "moved");
+  expect(await on(`cat ${volume}/dump`)).toBe("early\nlate\nmoved\n");
+  expect(await site.preview()).toEqual([]);
+});
+
+test("the way back leads to the old data, or takes the new ones along", long, async () => {
+  await said("done", "pulumi", "destroy", "--yes", "--skip-preview", "--non-interactive");
+  await reboot();
+  await on(INSTALL_DOCKER);
+  await composeUp();
+  await expectPage(oldPage, "early", "late");
+
+  await composeDown();
+  await on(`mv /srv/wiki/db /srv/wiki/db.before; cp -a ${volume} /srv/wiki/db`);
+  await composeUp();
+  await expectPage(oldPage, "early", "late", "moved");
+});

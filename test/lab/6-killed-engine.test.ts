@@ -1,0 +1,124 @@
+/**
+ * The engine or its provider is killed at random points of a bring-up and of changes, on a small separate site. A later
+ * run always completes, and nothing half done is left. CROFT_TEST_KILLS=NUMBER and CROFT_TEST_SEED=NUMBER choose other
+ * points. Not proved here: the same in the cluster and storage layers, where 3-worker-join-leave kills the engine.
+ */
+import { type ChildProcess, spawn } from "node:child_process";
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { DISTURB } from "./support/disturbance";
+import { Random } from "./support/random";
+import { LabSite } from "./support/site";
+
+const hosts = ["front", "one", "two"];
+const kills = Number(process.env["CROFT_TEST_KILLS"] ?? 50);
+const random = new Random(Number(process.env["CROFT_TEST_SEED"] ?? 1));
+
+interface Point {
+  readonly victim: "engine" | "provider";
+  /** Percent of the time that a complete run takes on this machine. */
+  readonly percent: number;
+}
+const points = Array.from({ length: kills }, (): Point => ({
+  victim: random.pick(["engine", "provider"]),
+  percent: 5 + random.next(90),
+}));
+const upbringing = points.slice(0, Math.ceil(kills / 5));
+const changes = points.slice(upbringing.length);
+
+let site: LabSite;
+beforeAll(async () => {
+  site = await LabSite.raise("small");
+});
+afterAll(() => site.lab("down"));
+
+let hits = 0;
+/** Seconds that a complete run takes. */
+let whole: number;
+
+async function timed(work: () => Promise<unknown>): Promise<number> {
+  const began = Date.now();
+  await work();
+  return (Date.now() - began) / 1000;
+}
+
+const disturb = () => Promise.all(hosts.map((host) => site.on(host, DISTURB)));
+
+/** The plugin's process among an engine's children; undefined once the engine has ended. */
+async function providerOf(engine: ChildProcess): Promise<number | undefined> {
+  while (engine.exitCode === null) {
+    const words = ["-P", String(engine.pid), "-f", "pulumi-resource-croft"];
+    const found = Number((await site.run("pgrep", words)).stdout);
+    if (found > 0) return found;
+    await sleep(100);
+  }
+  return undefined;
+}
+
+/** Whether the process still existed: a provider ends a moment before its engine. */
+function wasKilled(pid: number): boolean {
+  try {
+    return process.kill(pid, "SIGKILL");
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ESRCH") return false;
+    throw error;
+  }
+}
+
+/** A run that is killed at this point, unless it ends earlier. */
+async function killedRun({ victim, percent }: Point): Promise<void> {
+  const engine = spawn("pulumi", ["up", "--yes", "--skip-preview", "--non-interactive"], {
+    env: site.environment,
+    stdio: "ignore",
+  });
+  const ended = new Promise((resolve) => engine.once("exit", resolve));
+  const pid = victim === "engine" ? engine.pid : await providerOf(engine);
+  await Promise.race([ended, sleep((whole * 1000 * percent) / 100)]);
+  if (pid !== undefined && engine.exitCode === null) {
+    if (wasKilled(pid)) hits += 1;
+    await ended;
+  }
+  // Releases the lock of the dead engine.
+  await site.run("pulumi", ["cancel", "--yes"]);
+}
+
+/** Temporary files of interrupted writes, unfinished packages, and units that a dead run has left. */
+const HALF_DONE = `
+find / /var -xdev -name '.*.croft' 2>/dev/null
+dpkg --audit
+systemctl list-units --plain --no-legend 'croft-*'`;
+
+async function completes(): Promise<void> {
+  await site.up();
+  expect((await site.preview()).map(({ kind, name }) => `${kind} ${name}`)).toEqual([]);
+  for (const host of hosts) expect(`${host}: ${await site.on(host, HALF_DONE)}`).toBe(`${host}: `);
+}
+
+test("measures a change that is not killed", async () => {
+  await disturb();
+  whole = await timed(() => site.up());
+});
+
+// Only every fifth is followed by a run that completes, so that the others start from half repaired sites.
+test.each(changes.map((point, i) => ({ ...point, i })))(
+  "a change, with the $victim killed at $percent %",
+  async ({ i, ...point }) => {
+    await disturb();
+    await killedRun(point);
+    if (i % 5 === 4 || i === changes.length - 1) await completes();
+  },
+);
+
+test("measures a bring-up that is not killed", async () => {
+  for (const command of ["down", "hosts"]) await site.lab(command);
+  whole = await timed(() => site.up());
+  for (const command of ["down", "hosts"]) await site.lab(command);
+});
+
+// Each one continues where the one before was killed.
+test.each(upbringing)("a bring-up, with the $victim killed at $percent %", killedRun);
+
+test("a bring-up that was killed repeatedly completes", completes);
+
+// Broken by: points after the end of a run, or a provider that is not found.
+test("more than half were killed", () => expect(hits).toBeGreaterThan(kills / 2));

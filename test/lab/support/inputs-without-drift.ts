@@ -1,0 +1,274 @@
+/**
+ * OnChangeByInput that nobody can make drift on a machine, each with the reason. Every other facet of every kind must have a
+ * case, so none is left out silently.
+ */
+
+const access = "how the host is reached, which is no part of what it is";
+const members = "whom to ask about the cluster, which is no part of what it is";
+const api = "how the API is reached, which is no part of what it holds";
+const identity = "names the object: with another name it is another object, and this one is gone";
+const meshPeers =
+  "who may be known there, a word of the inventory's; each peer is a row of its own";
+const peerFiles =
+  "what the last read noted of the files of peers or servers for the next one; each file is a row of its own";
+const sources = "where what it is started with lies; what stands there is a row of its own";
+const checked = "what is checked when it is declared; each mount is a row of its own";
+const word = "permission in the inventory for a deletion; it stands on no machine";
+
+const node = {
+  access,
+  node: identity,
+  cluster: identity,
+  address: "where others find the node, declared by the mesh, whose peers are rows of their own",
+  endpoint: "where the node looks for the API; its name is a line in the row of /etc/hosts",
+  authority: "what joining trusts; a host that joined under another one shows in `membership`",
+  peers: members,
+  version:
+    "the running kubelet's own word, said anew every few seconds; another program shows in the row of its Artifact",
+};
+
+const edited =
+  "what the inventory said last time, which stands on no machine; edited in 5-data-guards";
+const grafana = "on a site with Grafana, which the lab cannot download";
+const backups = "on a site with backups, in 5-backups";
+const objects = "on a site with object storage, in 5-object-storage";
+const virtualDisk = "on a machine with its own kernel, in test/kernel/virtual-disk";
+
+export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  "croft:host:Machine": {
+    access,
+    architecture: "a running system's; only another machine or another installation has another",
+    power: "a host that is off without a word in the inventory stops the run",
+    switching: "what it takes to switch the host, which is no part of what it is",
+    minimumMemoryMiB: "memory is not taken out of a running machine",
+  },
+  "croft:host:Packages": { access, set: identity },
+  "croft:host:File": {
+    access,
+    path: identity,
+    sensitive: "how a preview shows the content",
+    checker: "what is run before a change; it leaves nothing",
+  },
+  "croft:host:Service": { access, unit: identity, files: sources, programs: sources },
+  "croft:host:Artifact": { access, set: identity },
+  "croft:host:AuthorizedKey": { access, purpose: identity },
+  "croft:host:Kernel": { access, set: identity },
+  "croft:host:Files": { access, set: identity },
+  "croft:host:NoSwap": { access },
+  "croft:host:Firewall": {
+    access,
+    rules: "on a site of its own, in 7-firewall",
+    atBoot: "on a site of its own, in 7-firewall",
+  },
+  "croft:mesh:MeshInterface": { access, interface: identity, peers: meshPeers, peerFiles },
+  "croft:mesh:MeshRoutes": {
+    access,
+    network: identity,
+    peers: "who has to answer before the preferred carrier changes; each is a row of its own",
+    roaming: "whose routes are let be: they come and go with their members",
+    services: "a cluster of IPv6's, which the lab's is not",
+  },
+  "croft:mesh:MeshPeer": { interface: identity, peer: identity },
+  "croft:mesh:MeshHandover": {
+    carriers: "a word of the inventory's; what carries on a host stands in the row of its routes",
+    members: "whom to ask about the mesh, which is no part of what it is",
+    unproven:
+      "who is not reached at this moment, which no step mends; it bars a carrier from going",
+  },
+  "croft:mesh:TincNode": {
+    access,
+    network: identity,
+    interface: identity,
+    peers: meshPeers,
+    peerFiles,
+  },
+  "croft:mesh:TincPeer": {
+    network: identity,
+    interface: "where the host is looked at; the interface itself is the node's row",
+    peer: identity,
+  },
+  "croft:loadbalancer:Configuration": {
+    access,
+    servers: "which it may have, a word of the inventory's; each server is a row of its own",
+    serverFiles: peerFiles,
+  },
+  "croft:loadbalancer:Server": { access, backend: identity, server: identity },
+  "croft:kubernetes:Cluster": {
+    cluster:
+      "a word of the inventory's; kubeadm's own stands in `configuration` of each control plane",
+    candidates: members,
+    version: "what the cluster was initialised with; what runs is `version` of each member",
+    authority:
+      "what the cluster was initialised with; a file edited on a control plane is a row of that control plane",
+    authorities: "files of each control plane, in its own row",
+    podNetwork:
+      "what the cluster was initialised with; a manifest edited on a control plane is a row of that control plane",
+    serviceNetwork:
+      "what the cluster was initialised with; a manifest edited on a control plane is a row of that control plane",
+    corefile:
+      "the lab declares none, and an edit of kubeadm's own shows in `addons`; declared and taken back in 3-rollback",
+  },
+  "croft:kubernetes:Images": { access },
+  "croft:kubernetes:ControlPlane": node,
+  "croft:kubernetes:Worker": node,
+  "croft:kubernetes:Addon": {
+    cluster: identity,
+    addon: identity,
+    members,
+    order: "the order in which objects are applied, which leaves no trace",
+  },
+  "croft:ports:Entrances": {
+    members,
+    release: identity,
+    namespace: identity,
+    entrances: "what differs from them shows in `state`",
+    follows: "a digest of the inventory's release; it stands on no machine",
+    state: "on a site with ports and addresses, in 5-ports",
+  },
+  "croft:volumes:GivenUpNode": { members, node: identity },
+  "croft:volumes:VolumesPlace": { nodes: access, members, source: checked, directory: checked },
+  "croft:nfs:NasExport": { access, nas: checked, remote: checked, mountPoint: checked },
+  "croft:web:Certificate": {
+    members,
+    secret: identity,
+    hostname: "needs an ACME server; changed and lost in 5-acme",
+    server: "needs an ACME server; changed and lost in 5-acme",
+    standing: "needs an ACME server; changed and lost in 5-acme",
+  },
+  "croft:releases:ReleaseObjects": {
+    cluster: identity,
+    release: identity,
+    namespace: identity,
+    kubeconfig: api,
+    otherServers: api,
+    serverName: api,
+    confidential: "says only how differences are worded, in 5-image-releases",
+    comparison: "where no API server answers, in 4-cluster-outage",
+    values:
+      "what nobody declared of a record's values shows in `differences`, the rest in the release's own row",
+  },
+  "croft:storage:CephImage": {
+    access,
+    reference: "an image is there by this name or it is gone, which is a case",
+  },
+  "croft:storage:CephCluster": {
+    name: "a word of the inventory's; the cluster knows itself by `fsid`",
+    members,
+    fsid: "a cluster's identity never changes; another one is another cluster",
+    version: "what the daemons run; another version is an upgrade, which no hand does in passing",
+    image: "where daemons come from; pulled in rows of their own",
+    monitorAddresses: "of the first monitors only; where monitors run is a CephService",
+    disks: "what a deletion empties; each disk is a CephOsd",
+    erase: word,
+  },
+  "croft:storage:CephHost": { access, members, fsid: "the cluster's own row has it" },
+  "croft:storage:CephService": { members, service: identity },
+  "croft:storage:CephOsd": {
+    access,
+    members,
+    fsid: "guards against disks of other clusters; the cluster's own row has it",
+    disk: identity,
+    uuid: "what the last read noted of the disk for the next one, which may find it broken",
+    erase: word,
+  },
+  "croft:storage:CephFilesystem": { members, filesystem: identity, erase: word },
+  "croft:storage:CephClient": { members, client: identity },
+  "croft:monitoring:PackageSource": {
+    access,
+    name: identity,
+    url: grafana,
+    keys: "where the key is published; the key itself is `fingerprint`",
+    fingerprint: grafana,
+  },
+  "croft:storage:CephObjectStore": {
+    members,
+    store: identity,
+    pools: objects,
+    failureDomains: "compared as a filesystem's, which is a case",
+    quotas: "compared as a filesystem's, which is a case",
+    settings: objects,
+    erase: word,
+  },
+  "croft:storage:CephObjectUser": {
+    members,
+    user: identity,
+    accessKey: objects,
+    secretKey: objects,
+    settings: objects,
+  },
+  "croft:storage:CephDiskPool": {
+    members,
+    pools: "compared as a filesystem's, which is a case",
+    failureDomains: "compared as a filesystem's, which is a case",
+    quotas: "compared as a filesystem's, which is a case",
+    settings: virtualDisk,
+  },
+  "croft:storage:CephDiskImage": {
+    members,
+    disk: identity,
+    sizeGiB: virtualDisk,
+    lockable: virtualDisk,
+    host: "a word of the inventory's; the mount is a row of its own",
+    hostAway: access,
+    erase: word,
+  },
+  "croft:storage:CephDiskMount": {
+    access,
+    members,
+    others: access,
+    disk: identity,
+    client: "stands in the mount's files, which `files` compares as a whole",
+    key: "stands in the mount's files, which `files` compares as a whole",
+    monitors: "stand in the mount's files, which `files` compares as a whole",
+    mountPoint: "stands in the mount's files, which `files` compares as a whole",
+    sizeGiB: "a mounted ext4 cannot shrink, and it fills its image, which is a row of its own",
+    mounted: virtualDisk,
+    enabled: virtualDisk,
+    files: virtualDisk,
+    formerHosts: virtualDisk,
+  },
+  "croft:storage:CephDirectory": {
+    members,
+    mountPoint: "where it is looked at from; each mount is a row of its own",
+    path: identity,
+  },
+  "croft:storage:CephHealth": { members, gate: identity },
+  "croft:storage:CephMetrics": {
+    members,
+    served: "on a site with monitoring, in 5-monitoring",
+  },
+  "croft:storage:CephMount": {
+    access,
+    fsid: "stands in the mount's files, which `files` compares as a whole",
+    filesystem: identity,
+    client: "stands in the mount's files, which `files` compares as a whole",
+    key: "stands in the mount's files, which `files` compares as a whole",
+    monitors: "stand in the mount's files, which `files` compares as a whole",
+    mountPoint: identity,
+  },
+  "croft:storage:CephRemount": {
+    filesystem: identity,
+    mountPoint: "each mount is a row of its own",
+    hosts: access,
+    nodes: "which hosts to drain, which is no part of what they are",
+    controlPlanes: members,
+  },
+  "croft:releases:ReleaseData": {
+    volumes: edited,
+    secrets: edited,
+    awaited: edited,
+    sizes: "only for the advice of a refusal",
+    abandoned: "permission in the inventory for a change; it stands on no machine",
+    directory: "where it looks for data",
+    volumeHosts: access,
+    workers: access,
+  },
+  "croft:backups:HostBackup": {
+    access,
+    repository: backups,
+    keeper: "how the host with the repository is reached",
+    passphrase: backups,
+    cacheVersion: "a note of what was done once; host-backup.test.ts has it missing",
+    lastUp: "what the next preview compares the last backup of the state with",
+  },
+};
