@@ -3,7 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { makeHomeWithoutLog } from "../../lab/engine/without-log";
-import { canRunEngine, editionProject } from "../support/engine-project";
+import { standInProject } from "../support/engine-project";
+import { has } from "../support/prerequisites";
 
 let home: string;
 const logs = () => join(home, "logs");
@@ -23,10 +24,10 @@ test("a home's log folder is replaced, and nothing else", () => {
   expect(readFileSync(join(home, "credentials.json"), "utf8")).toBe("{}");
 });
 
-test.runIf(canRunEngine)(
+test.runIf(has("engine"))(
   "the CLI writes no log in such a home, but does in any other",
   async () => {
-    const engine = editionProject("");
+    const engine = standInProject("");
     const its = join(engine.home, "logs");
     makeHomeWithoutLog(engine.home);
     await engine.pulumi("stack", "ls");

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
 import { renderBlock, renderPartition, RENDERED_NOTHING } from "../../lab/twin/fault-rules";
+import { has } from "../support/prerequisites";
 
 // Not proved here: that packets are dropped. test/lab does that.
 
@@ -33,11 +33,7 @@ test("blocking SSH leaves everything else alone", () => {
   ]);
 });
 
-const hasNft = existsSync("/usr/sbin/nft");
-
-test.runIf(process.env["CI"])("nftables is installed", () => expect(hasNft).toBe(true));
-
-test.runIf(hasNft).each([
+test.runIf(has("nft")).each([
   ["block ssh", renderBlock("ssh")],
   ["block all", renderBlock("all")],
   ["partition", renderPartition(["10.77.0.12"])],

@@ -19,6 +19,7 @@ import { planTwin } from "../../lab/twin/plan";
 import { MaasSimulator } from "../devices/maas/simulator";
 import { PowerStrip, withMaas } from "../lab/support/devices";
 import { Machines } from "../lab/support/machines";
+import { has } from "../support/prerequisites";
 
 const inventory = readFileSync("stacks/maas.yaml", "utf8");
 
@@ -129,7 +130,7 @@ test("an outlet ends a machine at once, and one that has shut down by itself sta
 });
 
 // The simulated switch needs port 80, as real ones have it.
-test.runIf(process.getuid?.() === 0)("a machine loses its power by the command", async () => {
+test.runIf(has("root"))("a machine loses its power by the command", async () => {
   const { folder, paths, machines, read, does } = await project();
   writeFileSync(join(folder, "stacks/maas.yaml"), inventory);
   const strip = new PowerStrip(machines);

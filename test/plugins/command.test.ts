@@ -6,8 +6,9 @@ import { COMMAND } from "../../lab/plugins/command/provider";
 import { packageVersion } from "../../lab/plugins/package-version";
 import { ASSET_SIGNATURE, SIGNATURE_KEY, UNKNOWN } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
-import { canServe, requireServer, Sshd } from "../provider/support/sshd";
+import { Sshd } from "../provider/support/sshd";
 import { StandInClient } from "./support/client";
+import { has } from "../support/prerequisites";
 
 const [LOCAL, REMOTE, COPY] = [
   "command:local:Command",
@@ -27,8 +28,6 @@ afterAll(async () => {
   await command.stop();
   rmSync(folder, { recursive: true });
 });
-
-requireServer();
 
 test("the installed package is the real 1.x, not the stray 4.5.0", () => {
   expect(packageVersion("@pulumi/command")).toMatch(/^1\./);
@@ -100,7 +99,7 @@ describe("a local command", () => {
   });
 });
 
-describe.skipIf(!canServe)("a command over SSH", () => {
+describe.runIf(has("sshd"))("a command over SSH", () => {
   let sshd: Sshd;
   let connection: Properties;
 

@@ -3,9 +3,10 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { projectRoot } from "../../lab/paths";
-import { canRunEngine, editionProject, type EngineProject } from "../support/engine-project";
-import { CONTROL_PLANE_IS_HERE, ControlPlane, HELM_BINARY } from "./support/control-plane";
+import { standInProject, type EngineProject } from "../support/engine-project";
+import { ControlPlane, HELM_BINARY } from "./support/control-plane";
 import { byName } from "./support/steps";
+import { has } from "../support/prerequisites";
 
 const CONFIG_MAP = `apiVersion: v1
 kind: ConfigMap
@@ -65,7 +66,7 @@ const rowProgram = `
   }, { provider });
 `;
 
-describe.runIf(canRunEngine && CONTROL_PLANE_IS_HERE)(
+describe.runIf(has("engine", "controlPlane"))(
   "the kubernetes edition under the real engine",
   () => {
     let plane: ControlPlane;
@@ -78,7 +79,7 @@ describe.runIf(canRunEngine && CONTROL_PLANE_IS_HERE)(
     afterAll(() => plane?.stop());
 
     async function begin(program: string): Promise<void> {
-      project = editionProject(program, { HELM: HELM_BINARY });
+      project = standInProject(program, { HELM: HELM_BINARY });
       writeFileSync(join(project.folder, "kubeconfig"), plane.kubeconfig(), { mode: 0o600 });
       await project.pulumi("stack", "init", "trial");
     }

@@ -8,9 +8,10 @@ import { expect, onTestFinished, test } from "vitest";
 import { generatedPassword } from "../../components/releases/secrets";
 import { packageRoot } from "../../inventory/project";
 import { everyArtifact } from "../support/artifacts";
-import { canRunEngine, editionProject } from "../support/engine-project";
+import { standInProject } from "../support/engine-project";
 import { siteOf, stackDocument } from "../support/stacks";
-import { CONTROL_PLANE_IS_HERE, ControlPlane, HELM_BINARY } from "./support/control-plane";
+import { ControlPlane, HELM_BINARY } from "./support/control-plane";
+import { has } from "../support/prerequisites";
 
 const program = `
   const pulumi = require("@pulumi/pulumi");
@@ -24,7 +25,7 @@ const program = `
   });
 `;
 
-test.runIf(canRunEngine && CONTROL_PLANE_IS_HERE)(
+test.runIf(has("engine", "controlPlane"))(
   "the API takes changed words, a preview shows them and drift, and nothing shows a password",
   async () => {
     const plane = await ControlPlane.start();
@@ -37,7 +38,7 @@ test.runIf(canRunEngine && CONTROL_PLANE_IS_HERE)(
         hostPath: { path: "/one" },
       },
     });
-    const project = editionProject(program, { HELM: HELM_BINARY });
+    const project = standInProject(program, { HELM: HELM_BINARY });
     await project.pulumi("stack", "init", "trial");
     await project.pulumi("config", "set", "--secret", "croft:secretSeed", "sesame-seed");
     mkdirSync(join(project.folder, "own/templates"), { recursive: true });

@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { canRunEngine, editionProject, type EngineProject } from "../support/engine-project";
+import { standInProject, type EngineProject } from "../support/engine-project";
 import { byName } from "./support/steps";
+import { has } from "../support/prerequisites";
 
 const program = (name: string, uses: string) => `
   const tls = require("@pulumi/tls");
@@ -20,11 +21,11 @@ const program = (name: string, uses: string) => `
   module.exports = { cert: cert.certPem, key: key.privateKeyPem, ssh: key.publicKeyOpenssh };
 `;
 
-describe.runIf(canRunEngine)("the tls edition under the real engine", () => {
+describe.runIf(has("engine"))("the tls edition under the real engine", () => {
   let project: EngineProject;
 
   beforeAll(async () => {
-    project = editionProject(program("one", "client_auth"));
+    project = standInProject(program("one", "client_auth"));
     await project.pulumi("stack", "init", "trial");
   });
 

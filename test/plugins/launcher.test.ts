@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -7,9 +7,6 @@ import { afterAll, expect, test } from "vitest";
 import { installStandIn } from "../../lab/plugins/install";
 
 const folder = mkdtempSync(join(tmpdir(), "croft-launcher-"));
-const compiled = existsSync(
-  join(__dirname, "..", "..", "dist", "lab", "plugins", "tls", "main.js"),
-);
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -43,14 +40,14 @@ async function ended(pid: number, milliseconds: number): Promise<boolean> {
   return false;
 }
 
-test.runIf(compiled)("a plugin ends when its engine is killed", async () => {
+test("a plugin ends when its engine is killed", async () => {
   const { parent, plugin } = await start();
   expect(isRunning(plugin)).toBe(true);
   parent.kill("SIGKILL");
   expect(await ended(plugin, 8000)).toBe(true);
 });
 
-test.runIf(compiled)("a plugin ends at once on SIGINT", async () => {
+test("a plugin ends at once on SIGINT", async () => {
   const { parent, plugin } = await start();
   process.kill(plugin, "SIGINT");
   expect(await ended(plugin, 3000)).toBe(true);

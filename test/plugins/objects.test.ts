@@ -3,7 +3,8 @@ import { kubernetesStandIn } from "../../lab/plugins/kubernetes/provider";
 import { SECRET_SIGNATURE, SIGNATURE_KEY } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
 import { StandInClient } from "./support/client";
-import { CONTROL_PLANE_IS_HERE, ControlPlane } from "./support/control-plane";
+import { ControlPlane } from "./support/control-plane";
+import { has } from "../support/prerequisites";
 
 const [MAP, SECRET, NAMESPACE, DEPLOYMENT] = [
   "kubernetes:core/v1:ConfigMap",
@@ -13,7 +14,7 @@ const [MAP, SECRET, NAMESPACE, DEPLOYMENT] = [
 ];
 const DEFINITION = "kubernetes:apiextensions.k8s.io/v1:CustomResourceDefinition";
 
-describe.skipIf(!CONTROL_PLANE_IS_HERE)("objects on a control plane", () => {
+describe.runIf(has("controlPlane"))("objects on a control plane", () => {
   let plane: ControlPlane;
   let client: StandInClient;
 

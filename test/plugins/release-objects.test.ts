@@ -6,8 +6,8 @@ import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { kind } from "../../components/releases/kinds/release-objects/kind";
 import { FakeSession } from "../components/kubernetes/fake-session";
-import { CONTROL_PLANE_IS_HERE } from "./support/control-plane";
 import { at, ReleaseSite } from "./support/release-site";
+import { has } from "../support/prerequisites";
 
 /** The fields of a Deployment that the cases edit. */
 interface Deployment {
@@ -22,7 +22,7 @@ interface Deployment {
   };
 }
 
-describe.skipIf(!CONTROL_PLANE_IS_HERE)("the objects of a release", () => {
+describe.runIf(has("controlPlane"))("the objects of a release", () => {
   let site: ReleaseSite;
 
   beforeAll(async () => {

@@ -7,8 +7,8 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { kind } from "../../components/releases/kinds/release-objects/kind";
 import { FakeSession } from "../components/kubernetes/fake-session";
 import { freePorts } from "../support/free-ports";
-import { CONTROL_PLANE_IS_HERE } from "./support/control-plane";
 import { at, namespace, ReleaseSite } from "./support/release-site";
+import { has } from "../support/prerequisites";
 
 interface Deployment {
   readonly spec: {
@@ -30,7 +30,7 @@ spec:
       schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } }
 `;
 
-describe.skipIf(!CONTROL_PLANE_IS_HERE)("the API and the records of a release", () => {
+describe.runIf(has("controlPlane"))("the API and the records of a release", () => {
   let site: ReleaseSite;
 
   beforeAll(async () => {

@@ -8,7 +8,8 @@ import { UNKNOWN } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
 import { freePorts } from "../support/free-ports";
 import { StandInClient } from "./support/client";
-import { CONTROL_PLANE_IS_HERE, ControlPlane, HELM_BINARY } from "./support/control-plane";
+import { ControlPlane, HELM_BINARY } from "./support/control-plane";
+import { has } from "../support/prerequisites";
 
 // Not proved here: waiting for pods, which needs nodes. The lab's tests do that.
 
@@ -31,7 +32,7 @@ spec:
     spec: { containers: [{ name: x, image: x.invalid/x:1 }] }
 `;
 
-describe.skipIf(!CONTROL_PLANE_IS_HERE)("a Helm release", () => {
+describe.runIf(has("controlPlane"))("a Helm release", () => {
   let plane: ControlPlane;
   let client: StandInClient;
   let folder: string;

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { canRunEngine, editionProject, type EngineProject } from "../support/engine-project";
+import { standInProject, type EngineProject } from "../support/engine-project";
+import { has } from "../support/prerequisites";
 
 const guard = join(__dirname, "../../dist/program/early-end.js");
 
@@ -23,10 +24,10 @@ const ANSWERED = `register(request, answer)`;
 const UNAVAILABLE = `answer(Object.assign(new Error("gone"), { code: 14 }))`;
 const SILENCE = `undefined`;
 
-describe.runIf(canRunEngine)("a program that ends before all is registered", () => {
+describe.runIf(has("engine"))("a program that ends before all is registered", () => {
   let engine: EngineProject;
   beforeAll(async () => {
-    engine = editionProject(program(ANSWERED));
+    engine = standInProject(program(ANSWERED));
     await engine.pulumi("stack", "init", "trial");
     await engine.up();
   });

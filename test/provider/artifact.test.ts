@@ -20,11 +20,10 @@ import { kind } from "../../provider/kinds/artifact/kind";
 import type { ArtifactInputs } from "../../provider/kinds/artifact/resource";
 import type { HostSession } from "../../provider/ssh/host-session";
 import { openSession } from "./support/sessions";
-import { canServe, requireServer, Sshd } from "./support/sshd";
+import { Sshd } from "./support/sshd";
+import { has } from "../support/prerequisites";
 
-requireServer();
-
-describe.runIf(canServe)("Artifact on a real host", () => {
+describe.runIf(has("sshd"))("Artifact on a real host", () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-artifact-"));
   const target = join(folder, "target");
   const set = `test-${randomBytes(4).toString("hex")}`;

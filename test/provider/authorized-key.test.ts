@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { kind } from "../../provider/kinds/authorized-key/kind";
 import { StandInHost } from "../components/kubernetes/stand-in-host";
 import { access } from "./support/world";
+import { has } from "../support/prerequisites";
 
 const key = { access, purpose: "croft-test", key: "ssh-ed25519 AAAA", options: 'from="192.0.2.1"' };
 const line = 'from="192.0.2.1" ssh-ed25519 AAAA croft-test\n';
@@ -16,7 +17,7 @@ test("a key is added and removed, and the lines of others stay", async () => {
 });
 
 // Broken by: looking at the text alone. sshd ignores a file that others may write to.
-test.skipIf(process.getuid?.() !== 0)("a key that sshd ignores is written again", async () => {
+test.runIf(has("root"))("a key that sshd ignores is written again", async () => {
   const host = new StandInHost();
   await kind.create(host, key);
   await host.run(access, { text: "chmod 0777 /root/.ssh; chmod 0666 /root/.ssh/authorized_keys" });

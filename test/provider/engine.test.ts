@@ -4,8 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { canRunEngine, croftProject, type EngineProject } from "../support/engine-project";
-import { canServe, Sshd } from "./support/sshd";
+import { croftProject, type EngineProject } from "../support/engine-project";
+import { Sshd } from "./support/sshd";
+import { has } from "../support/prerequisites";
 
 // The provider under the real engine, on a real SSH server. Not proved here: work on separate hosts, which test/lab
 // covers.
@@ -28,7 +29,7 @@ if (process.env.CHECKER) {
 }
 `;
 
-describe.runIf(canServe && canRunEngine)(
+describe.runIf(has("sshd", "engine"))(
   "the provider under the real engine",
   { timeout: 240_000 },
   () => {

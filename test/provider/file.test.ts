@@ -17,11 +17,10 @@ import { kind } from "../../provider/kinds/file/kind";
 import type { FileInputs } from "../../provider/kinds/file/resource";
 import type { HostSession } from "../../provider/ssh/host-session";
 import { openSession } from "./support/sessions";
-import { canServe, requireServer, Sshd } from "./support/sshd";
+import { Sshd } from "./support/sshd";
+import { has } from "../support/prerequisites";
 
-requireServer();
-
-describe.runIf(canServe)("File on a real host", () => {
+describe.runIf(has("sshd"))("File on a real host", () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-file-"));
   afterAll(() => rmSync(folder, { recursive: true }));
   let session: HostSession;

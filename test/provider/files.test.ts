@@ -16,12 +16,11 @@ import { kind } from "../../provider/kinds/files/kind";
 import type { FilesInputs } from "../../provider/kinds/files/resource";
 import type { HostSession } from "../../provider/ssh/host-session";
 import { openSession } from "./support/sessions";
-import { canServe, requireServer, Sshd } from "./support/sshd";
+import { Sshd } from "./support/sshd";
 import { access } from "./support/world";
+import { has } from "../support/prerequisites";
 
-requireServer();
-
-describe.runIf(canServe)("Files on a real host", () => {
+describe.runIf(has("sshd"))("Files on a real host", () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-files-"));
   afterAll(() => rmSync(folder, { recursive: true }));
   const at = (name: string) => join(folder, name);

@@ -2,11 +2,10 @@ import { beforeAll, describe, expect, test } from "vitest";
 import type { HostAccess } from "../../provider/access";
 import { Outages } from "../../provider/ssh/outages";
 import { openSession } from "./support/sessions";
-import { canServe, requireServer, Sshd } from "./support/sshd";
+import { Sshd } from "./support/sshd";
+import { has } from "../support/prerequisites";
 
 // Not proved here: jump hosts over a slow or lossy network.
-
-requireServer();
 
 /** A name that only the jump host can resolve, so whoever reaches it has come through there. */
 const hidden = "inner.croft.test";
@@ -19,7 +18,7 @@ async function failure(request: Promise<unknown>): Promise<Error> {
   );
 }
 
-describe.runIf(canServe)("a host behind a jump host", () => {
+describe.runIf(has("sshd"))("a host behind a jump host", () => {
   let gate: Sshd;
   let inner: Sshd;
   let jump: HostAccess;

@@ -8,11 +8,10 @@ import { UnreachableError } from "../../provider/ssh/errors";
 import { Pool } from "../../provider/ssh/pool";
 import { Probes } from "../../provider/ssh/probes";
 import { openSession } from "./support/sessions";
-import { canServe, requireServer, Sshd } from "./support/sshd";
+import { Sshd } from "./support/sshd";
+import { has } from "../support/prerequisites";
 
 // Not proved here: hardware keys, certificates, and sudo that asks for a password through PAM.
-
-requireServer();
 
 function poolOf(environment: NodeJS.ProcessEnv): Pool {
   const pool = new Pool(environment);
@@ -33,7 +32,7 @@ async function messageOf(request: Promise<unknown>): Promise<string> {
   );
 }
 
-describe.runIf(canServe)("ways to log in", () => {
+describe.runIf(has("sshd"))("ways to log in", () => {
   test("an agent, which is not used if a key file is named", async () => {
     const sshd = await Sshd.start();
     const agent = join(sshd.folder, "agent");
@@ -109,7 +108,7 @@ describe.runIf(canServe)("ways to log in", () => {
   });
 });
 
-describe.runIf(canServe)("login shells", () => {
+describe.runIf(has("sshd"))("login shells", () => {
   const home = mkdtempSync(join(tmpdir(), "croft-home-"));
   afterAll(() => rmSync(home, { recursive: true }));
   for (const name of [".bashrc", ".zshenv", ".cshrc", ".config/fish/config.fish"]) {
@@ -137,9 +136,7 @@ describe.runIf(canServe)("login shells", () => {
   );
 });
 
-const sudo = existsSync("/usr/bin/sudo") && existsSync("/etc/sudoers");
-
-describe.runIf(canServe && sudo)("a user with sudo", () => {
+describe.runIf(has("sshd", "sudo"))("a user with sudo", () => {
   const passwd = () => `${readFileSync("/etc/passwd", "utf8")}croft:x:4242:4242::/:/bin/sh\n`;
   const shadow = () => `${readFileSync("/etc/shadow", "utf8")}croft:*:19000:0:99999:7:::\n`;
   const seen = (sudoers: string) => ({

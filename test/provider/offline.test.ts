@@ -2,8 +2,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { canRunEngine, croftProject, type EngineProject } from "../support/engine-project";
-import { canServe, Sshd } from "./support/sshd";
+import { croftProject, type EngineProject } from "../support/engine-project";
+import { Sshd } from "./support/sshd";
+import { has } from "../support/prerequisites";
 
 // A host that is declared offline, under the real engine. The provider reads the inventory itself; the program's
 // accesses are built here as the program would build them.
@@ -15,7 +16,7 @@ for (const name of process.env.FILES.split(" ").filter((name) => name !== ""))
   new File(name, { access, path: process.env.FOLDER + "/" + name, content: process.env.CONTENT ?? "one\\n" });
 `;
 
-describe.runIf(canServe && canRunEngine)("a host that is off", { timeout: 240_000 }, () => {
+describe.runIf(has("sshd", "engine"))("a host that is off", { timeout: 240_000 }, () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-offline-"));
   afterAll(() => rmSync(folder, { recursive: true }));
   let sshd: Sshd;

@@ -3,21 +3,14 @@
  * are restored is shown on hosts.
  */
 import { createHash } from "node:crypto";
-import {
-  chmodSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { kind, INSTALL, READ } from "../../provider/kinds/packages/kind";
 import { StandInHost } from "../components/kubernetes/stand-in-host";
 import { access } from "./support/world";
+import { has } from "../support/prerequisites";
 
 const files: Record<string, { text: string; mode: number } | "link" | "folder"> = {
   "/usr/sbin/timed": { text: "x", mode: 0o755 },
@@ -126,7 +119,7 @@ const unpacked = {
 };
 
 // Broken by: letting dpkg ask which of the two to use. Nobody answers, so every later run would end there as well.
-test.skipIf(!existsSync("/usr/bin/dpkg"))("an upgrade that was killed is completed", () =>
+test.runIf(has("dpkg"))("an upgrade that was killed is completed", () =>
   install(
     {
       dpkg: 'exec /usr/bin/dpkg --root="$host/root" --log=/dev/null --force-not-root --force-bad-path "$@"',
@@ -162,7 +155,7 @@ test("packages that apt would remove for others are named, except time daemons t
 });
 
 // Broken by: taking packages that dpkg cannot tell anything about for missing ones.
-test.skipIf(!existsSync("/usr/bin/dpkg")).each([
+test.runIf(has("dpkg")).each([
   ["damaged", "\0\0\0\0"],
   ["empty", ""],
 ])("dpkg's record is %s: that alone is shown, and a copy takes its place", async (_title, text) => {

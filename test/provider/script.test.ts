@@ -10,6 +10,7 @@ import { FrameReader } from "../../provider/ssh/frame-reader";
 import { changeCommand, type RemoteCommand, probeCommand } from "../../provider/ssh/boot";
 import { quote } from "../../provider/shell-file";
 import { renderProbes, renderRun } from "../../provider/ssh/script";
+import { has } from "../support/prerequisites";
 
 // Not proved here: that sshd passes the command on unchanged; ssh.test.ts does that.
 
@@ -99,7 +100,7 @@ test("NUL bytes leave a trace", () => {
 });
 
 // Broken by: writing answers to a full /run, which loses them, so that the read seems to have hung.
-test.runIf(process.getuid?.() === 0)("a host whose /run is full can be read", () => {
+test.runIf(has("root"))("a host whose /run is full can be read", () => {
   const { command, input } = probeCommand(renderProbes([{ text: "fact a 1" }]), 20);
   const full = `mount -t tmpfs -o size=4k none /run && echo >/run/log && ${command("root")}`;
   const { stdout } = spawnSync("unshare", ["--mount", "sh", "-c", full], {
@@ -180,18 +181,18 @@ test("no temporary file is left behind", () => {
   expect(() => execFileSync("ls", ["-d", work], { stdio: "ignore" })).toThrow();
 });
 
-// If this machine's first process is not systemd, a change is a child of its connection.
-const attached = !existsSync("/run/systemd/system");
+test.runIf(has("noSystemd"))(
+  "without a unit, work ends with its channel or when it is cancelled",
+  () => {
+    for (const words of ["", "here\n", "here\ncancel\nhere\n"]) {
+      const started = Date.now();
+      expect(() => speak(change(renderRun({ text: "sleep 30" })), words)).toThrow();
+      expect(Date.now() - started).toBeLessThan(10_000);
+    }
+  },
+);
 
-test.runIf(attached)("without a unit, work ends with its channel or when it is cancelled", () => {
-  for (const words of ["", "here\n", "here\ncancel\nhere\n"]) {
-    const started = Date.now();
-    expect(() => speak(change(renderRun({ text: "sleep 30" })), words)).toThrow();
-    expect(Date.now() - started).toBeLessThan(10_000);
-  }
-});
-
-test.runIf(attached)("without a unit, there is nothing to reconnect to", () => {
+test.runIf(has("noSystemd"))("without a unit, there is nothing to reconnect to", () => {
   const mark = join(tmpdir(), `croft-again-${process.pid}`);
   const script = renderRun({ text: 'touch "$mark"', vars: { mark } });
   const speaking = () => speak(change(script, "", "again"), "done\n");

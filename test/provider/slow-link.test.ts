@@ -5,13 +5,12 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { HostAccess } from "../../provider/access";
 import { openSession } from "./support/sessions";
 import { type SlowLink, slowLink } from "./support/slow-link";
-import { canServe, requireServer, Sshd } from "./support/sshd";
+import { Sshd } from "./support/sshd";
+import { has } from "../support/prerequisites";
 
 // Not proved here: a link that loses packets, or has little bandwidth.
 
-requireServer();
-
-describe.runIf(canServe)("a host behind a link with a round trip of 100 ms", () => {
+describe.runIf(has("sshd"))("a host behind a link with a round trip of 100 ms", () => {
   let sshd: Sshd;
   let link: SlowLink;
   let access: HostAccess;

@@ -11,11 +11,10 @@ import { Outages } from "../../provider/ssh/outages";
 import { Pool } from "../../provider/ssh/pool";
 import { Probes } from "../../provider/ssh/probes";
 import { openSession } from "./support/sessions";
-import { canServe, requireServer, Sshd } from "./support/sshd";
+import { Sshd } from "./support/sshd";
+import { has } from "../support/prerequisites";
 
 // Not proved here: agents, passphrases, sudo, and hosts that silently vanish from the network.
-
-requireServer();
 
 /** The error with which a request fails. */
 async function failure(request: Promise<unknown>): Promise<Error & { failures?: Failure[] }> {
@@ -25,7 +24,7 @@ async function failure(request: Promise<unknown>): Promise<Error & { failures?: 
   );
 }
 
-describe.runIf(canServe)("one SSH server", () => {
+describe.runIf(has("sshd"))("one SSH server", () => {
   let sshd: Sshd;
   let access: HostAccess;
   const folder = mkdtempSync(join(tmpdir(), "croft-ssh-"));
@@ -155,7 +154,7 @@ describe.runIf(canServe)("one SSH server", () => {
   });
 });
 
-describe.runIf(canServe)("servers that come and go", () => {
+describe.runIf(has("sshd"))("servers that come and go", () => {
   test("a change waits for a host that is starting, a read does not", async () => {
     const sshd = await Sshd.make();
     const read = openSession(sshd, { patient: false });

@@ -1,20 +1,17 @@
 import { execFile, spawn, type ChildProcess } from "node:child_process";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { parse } from "yaml";
 import { croftPlugin, layScratchProject } from "../../lab/engine/scratch-project";
-import { cacheFolder, projectRoot } from "../../lab/paths";
+import { projectRoot } from "../../lab/paths";
 import { installStandIn } from "../../lab/plugins/install";
 import { packageVersion } from "../../lab/plugins/package-version";
 import { afterFile } from "./cleanup";
 
 const ROOT = projectRoot();
 const UP = ["up", "--yes", "--non-interactive", "--skip-preview"];
-
-/** Whether the toolchain has installed the real Pulumi CLI and its language host. */
-export const canRunEngine = existsSync(join(cacheFolder(), "bin", "pulumi"));
 
 export interface Run {
   readonly code: number;
@@ -171,7 +168,7 @@ export function croftProject(
  *
  * @param program text of index.js
  */
-export function editionProject(
+export function standInProject(
   program: string,
   environment: NodeJS.ProcessEnv = {},
 ): EngineProject {

@@ -12,9 +12,10 @@ import type { Session } from "../../../provider/kind";
 import { HostSession } from "../../../provider/ssh/host-session";
 import { Pool } from "../../../provider/ssh/pool";
 import { Probes } from "../../../provider/ssh/probes";
-import { canServe, requireServer, Sshd } from "../../provider/support/sshd";
+import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";
 import { nodes, smallSite } from "../../support/site";
+import { has } from "../../support/prerequisites";
 
 const image = "mariadb:11.8";
 const programs = [
@@ -43,8 +44,7 @@ test("a source is a machine and an absolute path", () => {
     expect(() => parseSource(word)).toThrow("write it like old:/srv/wiki/db");
 });
 
-requireServer();
-describe.runIf(canServe)("copying", () => {
+describe.runIf(has("sshd"))("copying", () => {
   let old: Sshd, solo: Sshd, env: NodeJS.ProcessEnv, real: Session;
   let said: string[], asked: string[], whenHeld: () => unknown;
   const on = (host: string, text: string) =>

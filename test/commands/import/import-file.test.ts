@@ -9,6 +9,7 @@ import { importCommand } from "../../../commands/import/command";
 import { afterFile } from "../../support/cleanup";
 import { stackDocument } from "../../support/stacks";
 import { cachedTool } from "../../support/toolchain";
+import { has } from "../../support/prerequisites";
 
 const pulumi = cachedTool("pulumi");
 
@@ -64,7 +65,7 @@ test("nothing is written if the inventory would be refused", async () => {
   expect(texts()).toEqual(before);
 });
 
-test.runIf(pulumi)(
+test.runIf(has("engine"))(
   "a password is encrypted as it is, or nothing is written",
   { timeout: 120_000 },
   async () => {

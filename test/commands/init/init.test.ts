@@ -13,9 +13,8 @@ import { readSite } from "../../../inventory/read";
 import type { Site } from "../../../inventory/site";
 import { Pool } from "../../../provider/ssh/pool";
 import { hostKey } from "../../inventory/support/base";
-import { canServe, requireServer, Sshd } from "../../provider/support/sshd";
-
-requireServer();
+import { Sshd } from "../../provider/support/sshd";
+import { has } from "../../support/prerequisites";
 
 const root = join(__dirname, "../../..");
 const disk = "/dev/disk/by-id/ata-one";
@@ -82,7 +81,7 @@ test("a new site has the lab's versions, and the settings of this project", () =
   });
 });
 
-describe.runIf(canServe)("asking a machine", () => {
+describe.runIf(has("sshd"))("asking a machine", () => {
   test("it tells its architecture, memory and empty disks", async () => {
     const sshd = await Sshd.start();
     const pool = new Pool(sshd.environment);

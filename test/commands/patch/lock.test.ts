@@ -4,9 +4,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { Lock } from "../../../commands/patch/lock";
 import { openSession } from "../../provider/support/sessions";
-import { canServe, Sshd } from "../../provider/support/sshd";
+import { Sshd } from "../../provider/support/sshd";
+import { has } from "../../support/prerequisites";
 
-test.runIf(canServe)("one run at a time has the lock", async () => {
+test.runIf(has("sshd"))("one run at a time has the lock", async () => {
   const sshd = await Sshd.make({ owns: "/run" });
   mkdirSync(join(sshd.folder, "own/sshd"), { recursive: true, mode: 0o755 });
   await sshd.start();

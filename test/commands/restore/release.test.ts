@@ -2,7 +2,6 @@
  * A release's backup and restore, with the real Borg; skipped without it. The cluster and systemd are stand-ins: what the real
  * ones do is shown in test/lab/5-release-backups.test.ts.
  */
-import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { backUpRelease } from "../../../commands/backup/release";
 import { acceptSizes } from "../../../commands/backup/sizes";
@@ -15,6 +14,7 @@ import { volumesDefaults } from "../../../components/volumes/schema";
 import { StandInHost } from "../../components/kubernetes/stand-in-host";
 import { access } from "../../provider/support/world";
 import { nodes, smallSite } from "../../support/site";
+import { has } from "../../support/prerequisites";
 
 /** One Deployment with two claims. Like a database, it writes when it stops. */
 const kubectl = `cd "$host"; read -r replicas note <workload
@@ -96,7 +96,7 @@ async function prepared(before: Record<string, string> = {}) {
   };
 }
 
-describe.skipIf(spawnSync("borg", ["-V"]).status !== 0)("with Borg", { timeout: 240_000 }, () => {
+describe.runIf(has("borg"))("with Borg", { timeout: 240_000 }, () => {
   // Broken by: the copy of the running release; unpacking over the present files.
   test("a release comes back as it was when it had stopped, and its later data are kept", async () => {
     const { host, sh, night, bringBack, list } = await prepared({

@@ -5,6 +5,7 @@ import { findHazards, hazardsProbe } from "../../../commands/status/hazards/haza
 import { quote } from "../../../provider/shell-file";
 import { parseFacts } from "../../../provider/ssh/answer";
 import { smallSite } from "../../support/site";
+import { has } from "../../support/prerequisites";
 
 type Facts = Record<string, string>;
 
@@ -102,7 +103,7 @@ test.each<[string, Facts, string[]]>([
 });
 
 const apart = ["--mount", "--net"];
-describe.runIf(spawnSync("unshare", [...apart, "true"]).status === 0)("the probe", () => {
+describe.runIf(has("namespaces"))("the probe", () => {
   /** Its facts on a host with folders and a network of its own. */
   function probe(setUp: string): Facts {
     const program = `set -e; export LC_ALL=C

@@ -9,11 +9,10 @@ import { hostQuestions, hostStatus } from "../../../commands/status/hosts";
 import { askHosts } from "../../../commands/status/survey";
 import { type Questions, statusScript } from "../../../commands/status/topic";
 import type { Host } from "../../../inventory/site";
-import { canServe, requireServer, Sshd } from "../../provider/support/sshd";
+import { Sshd } from "../../provider/support/sshd";
 import { certifiedFor } from "../../support/certificate";
 import { host, smallSite } from "../../support/site";
-
-requireServer();
+import { has } from "../../support/prerequisites";
 
 async function portOf(server: Server): Promise<number> {
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -21,7 +20,7 @@ async function portOf(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-describe.runIf(canServe)("a survey", { timeout: 60_000 }, () => {
+describe.runIf(has("sshd"))("a survey", { timeout: 60_000 }, () => {
   let sshd: Sshd;
   let here: Host;
   beforeAll(async () => {

@@ -7,11 +7,10 @@ import { parseTrust } from "../../../commands/trust/command";
 import { trust } from "../../../commands/trust/trust";
 import { layers } from "../../../components/layers";
 import { loadSite } from "../../../inventory/load";
-import { canServe, requireServer, Sshd } from "../../provider/support/sshd";
+import { Sshd } from "../../provider/support/sshd";
+import { has } from "../../support/prerequisites";
 
 // Not proved here: the prompt of a real terminal.
-
-requireServer();
 
 test("a stack without an inventory is named, with the one that was probably meant", async () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-trust-"));
@@ -27,7 +26,7 @@ test("a stack without an inventory is named, with the one that was probably mean
   rmSync(folder, { recursive: true });
 });
 
-describe.runIf(canServe)("fetching host keys", () => {
+describe.runIf(has("sshd"))("fetching host keys", () => {
   const project = mkdtempSync(join(tmpdir(), "croft-trust-"));
   const path = join(project, "home.yaml");
   /** A name that only the gate can resolve. */

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -17,14 +17,13 @@ import type { HostSession } from "../../../provider/ssh/host-session";
 import { FakeSession, type Hosts } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { openSession } from "../../provider/support/sessions";
-import { canServe, requireServer, Sshd } from "../../provider/support/sshd";
+import { Sshd } from "../../provider/support/sshd";
+import { blockDevice, has } from "../../support/prerequisites";
 
 // Not proved here: that the host name is changed. The lab's tests do that.
 
 /** A block device of this machine, if it has one. */
-const block = readdirSync("/dev")
-  .map((name) => join("/dev", name))
-  .find((path) => lstatSync(path).isBlockDevice());
+const block = blockDevice();
 
 async function inFolder(work: (folder: string) => Promise<void>): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "croft-disks-"));
@@ -196,7 +195,7 @@ test.each([
   );
 });
 
-describe.runIf(canServe)("Machine on a real host", () => {
+describe.runIf(has("sshd"))("Machine on a real host", () => {
   let session: HostSession;
   let declared: MachineInputs;
   beforeAll(async () => {
@@ -220,7 +219,7 @@ describe.runIf(canServe)("Machine on a real host", () => {
   });
 
   // Broken by: comparing names, of which udev gives one disk several.
-  test.skipIf(block === undefined)(
+  test.runIf(has("blockDevice"))(
     "two names for one disk are refused, even if one links to the other",
     () =>
       inFolder(async (folder) => {
@@ -245,8 +244,6 @@ describe.runIf(canServe)("Machine on a real host", () => {
     expect(execFileSync("hostname", { encoding: "utf8" }).trim()).toBe(hostname());
   });
 });
-
-requireServer();
 
 /** The facts of a host whose /boot and /proc/mounts are among these files. */
 async function factsWith(files: Readonly<Record<string, string>>, programs = {}) {

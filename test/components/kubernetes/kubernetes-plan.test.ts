@@ -14,6 +14,7 @@ import { everyArtifact } from "../../support/artifacts";
 import { golden } from "../../support/golden";
 import { host, nodes, smallSite } from "../../support/site";
 import { cachedTool } from "../../support/toolchain";
+import { has } from "../../support/prerequisites";
 
 const site = smallSite();
 const plan = planCluster(site)!;
@@ -99,7 +100,7 @@ test("kubeadm is told which etcd to run if it names an older one itself", () => 
 
 const kubeadm = cachedTool("kubeadm");
 
-test.runIf(kubeadm !== undefined)("kubeadm's own validation accepts it", () => {
+test.runIf(has("kubeadm"))("kubeadm's own validation accepts it", () => {
   const file = join(mkdtempSync(join(tmpdir(), "croft-kubeadm-")), "kubeadm.yaml");
   writeFileSync(file, renderKubeadm(plan, plan.controlPlanes[1]!));
   expect(String(execFileSync(kubeadm!, ["config", "validate", "--config", file]))).toBe("ok\n");

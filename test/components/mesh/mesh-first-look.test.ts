@@ -1,11 +1,11 @@
 /** What a host may already have that a mesh cannot live with: a VPN of the same name, or a firewall that shuts it out. */
-import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { kind } from "../../../components/mesh/kinds/mesh-routes/kind";
 import type { MeshRoutesInputs } from "../../../components/mesh/kinds/mesh-routes/resource";
 import { scriptFrom } from "../../support/scripts";
 import { FakeSession, access as accessOf } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
+import { has } from "../../support/prerequisites";
 
 const TAKEN = scriptFrom("components/mesh/kinds/mesh-routes/kind.sh", "read_taken");
 const SHUT_OUT = scriptFrom("components/mesh/kinds/mesh-routes/kind.sh", "read_shut_out");
@@ -41,13 +41,12 @@ test.each([
   expect(await refusals(facts, { ...routes, carriers: [] })).toBe("");
 });
 
-const canFilter = spawnSync("unshare", ["-n", "nft", "list", "chains"]).status === 0;
 const input = (policy: string, rules: string) =>
   `table inet f { chain in { type filter hook input priority 0; policy ${policy}; ${rules} }; }`;
 const ssh = "ct state established accept; tcp dport 22 accept;";
 
 // Broken by: looking at the policy alone, or at Croft's own table, which names the interface in another place.
-test.runIf(canFilter).each([
+test.runIf(has("nft")).each([
   ["no rules", "", ""],
   ["a policy that drops", input("drop", ssh), "wg0"],
   ["a last rule that refuses", input("accept", `${ssh} counter reject;`), "wg0"],

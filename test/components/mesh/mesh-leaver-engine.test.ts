@@ -7,8 +7,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { afterFile } from "../../support/cleanup";
-import { canRunEngine, croftProject, type EngineProject } from "../../support/engine-project";
+import { croftProject, type EngineProject } from "../../support/engine-project";
 import { access } from "../../provider/support/world";
+import { has } from "../../support/prerequisites";
 
 const PROGRAM = `
 const pulumi = require("@pulumi/pulumi");
@@ -47,7 +48,7 @@ const ofNobody = [
   strangers("wg", "strangers[0]", "strangers[1]"),
 ];
 
-describe.runIf(canRunEngine)("a host that leaves the mesh", { timeout: 240_000 }, () => {
+describe.runIf(has("engine"))("a host that leaves the mesh", { timeout: 240_000 }, () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-mesh-"));
   let engine: EngineProject;
   const at = (...path: string[]) => join(folder, ...path);

@@ -16,6 +16,7 @@ import { parseImage } from "../../../inventory/image-reference";
 import { everyArtifact } from "../../support/artifacts";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 import { cachedTool } from "../../support/toolchain";
+import { has } from "../../support/prerequisites";
 
 const image = "mariadb:11.8";
 const web = { domain: "lab.internal", certificates: "own" };
@@ -101,7 +102,7 @@ test("passwords travel as secrets, and a chart's Secret comes before it", async 
   expect(dependsOn).toContain(`${helm} releases-wiki.secrets`);
 });
 
-describe.runIf(cachedTool("helm"))("the chart", () => {
+describe.runIf(has("helm"))("the chart", () => {
   /** By "Kind name". */
   function rendered(wiki: object, secrets = {}) {
     const site = siteWith({ wiki });
@@ -256,7 +257,7 @@ describe("the preparation of folders", () => {
     expect(existsSync(join(cwd, "early"))).toBe(false);
   });
 
-  test.runIf(process.getuid?.() === 0)("gives away only what is empty and root's", () => {
+  test.runIf(has("root"))("gives away only what is empty and root's", () => {
     mkdirSync(join(cwd, "full/films"), { recursive: true });
     execFileSync("sh", [script, "7:8", "new one", "9:9", "new one", "7:8", "full", "-", "plain"], {
       cwd,

@@ -10,9 +10,10 @@ import { beforeAll, describe, expect, test, vi } from "vitest";
 import { stringify } from "yaml";
 import { packageVersion } from "../../../lab/plugins/package-version";
 import { projectRoot } from "../../../lab/paths";
-import { canServe, Sshd } from "../../provider/support/sshd";
+import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";
-import { canRunEngine, editionProject, type EngineProject } from "../../support/engine-project";
+import { standInProject, type EngineProject } from "../../support/engine-project";
+import { has } from "../../support/prerequisites";
 
 const PROGRAM = `
 require("./dist/program/start");
@@ -38,9 +39,7 @@ const script = (name: string, more: object = {}) => ({
   ...more,
 });
 
-const can = canServe && canRunEngine && fs.existsSync("/etc/sudoers");
-
-describe.runIf(can)("scripts", { timeout: 480_000 }, () => {
+describe.runIf(has("sshd", "engine", "sudo"))("scripts", { timeout: 480_000 }, () => {
   let gate: Sshd, middle: Sshd, far: Sshd;
   let engine: EngineProject;
 
@@ -94,7 +93,7 @@ describe.runIf(can)("scripts", { timeout: 480_000 }, () => {
     gate = await Sshd.start(knowing("middle.test"));
     middle = await Sshd.start({ ...knowing("far.test moved.test"), userOf: gate });
     far = await startFar();
-    engine = editionProject(PROGRAM, { ...gate.environment, CROFT_OVERLAY: "" });
+    engine = standInProject(PROGRAM, { ...gate.environment, CROFT_OVERLAY: "" });
     const original = process.env["CROFT_COMMAND_PLUGIN"];
     const plugin = `plugins/resource-command-v${packageVersion("@pulumi/command")}/pulumi-resource-command`;
     if (original) fs.copyFileSync(original, join(engine.home, plugin));

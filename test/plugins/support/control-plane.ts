@@ -15,11 +15,6 @@ const [ETCD, API_SERVER, CONTROLLERS, HELM] = [
   "helm",
 ].map(cachedTool);
 
-/** Whether the binaries are in the cache. */
-export const CONTROL_PLANE_IS_HERE = [ETCD, API_SERVER, CONTROLLERS, HELM].every(
-  (path) => path !== undefined,
-);
-
 export const HELM_BINARY = HELM ?? "helm";
 
 /** A real control plane without nodes: pods stay pending, and everything else works as in any cluster. */

@@ -2,7 +2,6 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import {
   chmodSync,
   copyFileSync,
-  existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -14,22 +13,11 @@ import { createConnection } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { expect, test } from "vitest";
 import type { HostAccess } from "../../../provider/access";
 import { freePorts } from "../../support/free-ports";
 import { afterFile } from "../../support/cleanup";
 
 const SSHD = "/usr/sbin/sshd";
-
-/** Whether these tests can run: they start their own SSH server, and kinds work as root. */
-export const canServe = existsSync(SSHD) && process.getuid?.() === 0;
-
-/** Continuous integration must fail if its machine lacks a server. */
-export function requireServer(): void {
-  test.runIf(process.env["CI"])("openssh-server is installed and we are root", () =>
-    expect(canServe).toBe(true),
-  );
-}
 
 export interface SshdOptions {
   /** Additional lines of its configuration. */

@@ -1,0 +1,56 @@
+import { spawnSync } from "node:child_process";
+import { existsSync, lstatSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { getCurrentSuite } from "vitest/suite";
+import { cacheFolder } from "../../lab/paths";
+import { cachedTool } from "./toolchain";
+
+declare module "vitest" {
+  interface TaskMeta {
+    /** Of a test file: the prerequisites that it lacks, for the list of skipped tests. */
+    lacks?: string[];
+  }
+}
+
+const succeeds = (command: string, ...args: string[]) => spawnSync(command, args).status === 0;
+
+const isRoot = () => process.getuid?.() === 0;
+
+const areCached = (...tools: string[]) => tools.every((name) => cachedTool(name) !== undefined);
+
+/** Any block device of this machine. */
+export const blockDevice = (): string | undefined =>
+  readdirSync("/dev")
+    .map((name) => join("/dev", name))
+    .find((path) => lstatSync(path).isBlockDevice());
+
+/** What tests may need of the machine: its description after "needs", and whether it is there. */
+const prerequisites = {
+  root: ["root", isRoot],
+  sshd: ["root and openssh-server", () => isRoot() && existsSync("/usr/sbin/sshd")],
+  sudo: ["sudo", () => existsSync("/usr/bin/sudo") && existsSync("/etc/sudoers")],
+  dpkg: ["dpkg", () => existsSync("/usr/bin/dpkg")],
+  borg: ["borgbackup", () => succeeds("borg", "-V")],
+  nft: ["root and nftables", () => succeeds("unshare", "--net", "/usr/sbin/nft", "list", "chains")],
+  namespaces: [
+    "the right to create namespaces",
+    () => succeeds("unshare", "--mount", "--net", "true"),
+  ],
+  blockDevice: ["a block device in /dev", () => blockDevice() !== undefined],
+  noSystemd: ["a machine that does not run systemd", () => !existsSync("/run/systemd/system")],
+  engine: ["the Pulumi CLI", () => existsSync(join(cacheFolder(), "bin", "pulumi"))],
+  helm: ["helm", () => areCached("helm")],
+  kubeadm: ["kubeadm", () => areCached("kubeadm")],
+  controlPlane: [
+    "helm, etcd and Kubernetes' control plane binaries",
+    () => areCached("etcd", "kube-apiserver", "kube-controller-manager", "helm"),
+  ],
+} satisfies Record<string, readonly [string, () => boolean]>;
+
+/** The condition for `runIf`. What is missing is noted on the test file, so that no test is skipped silently. */
+export function has(...names: readonly (keyof typeof prerequisites)[]): boolean {
+  const missing = names.map((name) => prerequisites[name]).filter(([, isThere]) => !isThere());
+  const { meta } = getCurrentSuite().file;
+  meta.lacks = [...(meta.lacks ?? []), ...missing.map(([description]) => description)];
+  return missing.length === 0;
+}
