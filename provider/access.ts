@@ -7,18 +7,18 @@ import type { Host } from "../inventory/site";
 export interface HostAccess {
   /** The host's name in the inventory. */
   readonly host: string;
-  /** Address or DNS name to dial (the LAN address, not the mesh address: the mesh may not exist yet). */
+  /** Address or DNS name to connect to (the LAN address, not the mesh address: the mesh may not exist yet). */
   readonly address: string;
   readonly port: number;
   /** A user other than root works through `sudo -n`. */
   readonly user: string;
   /** The pinned public host key, e.g. "ssh-ed25519 AAAA...". */
   readonly hostKey: string;
-  /** The managed host that serves as SSH jump host. @default absent: dialled directly */
+  /** The managed host that serves as SSH jump host. @default absent: a direct connection */
   readonly jump?: HostAccess;
   /**
-   * True if the inventory says `state: offline` or `stopped`: the host is not dialled, and its resources show the last known
-   * state.
+   * True if the inventory says `state: offline` or `stopped`: the host is not contacted, and its resources show the last
+   * known state.
    */
   readonly offline?: boolean;
   /** True if it is `stopped`. A run that finds this in the state, and no longer in the inventory, has to switch it on. */

@@ -1,13 +1,13 @@
 import { inventoryOf, projectFolder } from "../inventory/project";
 import type { Site } from "../inventory/site";
 import { accessOf, type HostAccess } from "./access";
-import type { Household } from "./ssh/outages";
+import type { HomeHosts } from "./ssh/outages";
 import { standingOf } from "./ssh/standing";
 
 /** How the current inventory says to reach each host, by host name. */
 type Book = ReadonlyMap<string, HostAccess>;
 
-interface Volume {
+interface StackEntry {
   readonly book: Book;
   /** Names of the hosts at home. */
   readonly atHome: readonly string[];
@@ -15,13 +15,14 @@ interface Volume {
 }
 
 /**
- * How hosts are reached today. A read happens before the program runs and gets the access from the state, whose address
- * or host key may be outdated. So the inventory takes precedence; the state counts only for hosts that have left it.
+ * The current connection details of the hosts. A read happens before the program runs and gets the access from the state,
+ * whose address or host key may be outdated. So the inventory takes precedence; the state counts only for hosts that have
+ * left it.
  */
 export class AddressBook {
-  private readonly volumes = new Map<string, Promise<Volume>>();
+  private readonly stacks = new Map<string, Promise<StackEntry>>();
   /** Hosts that were stopped and are to be on again, and whether they are still off. */
-  private readonly asleep = new Map<string, Promise<boolean>>();
+  private readonly stillOff = new Map<string, Promise<boolean>>();
 
   constructor(
     private readonly folder = projectFolder(process.cwd()),
@@ -30,54 +31,55 @@ export class AddressBook {
 
   /** The value, with every access inside it taken from the stack's inventory. */
   async current<T>(urn: string, value: T): Promise<T> {
-    return replaceAccess(value, (await this.volumeOf(urn)).book);
+    return replaceAccess(value, (await this.entryOf(urn)).book);
   }
 
   /**
-   * The same before this run has changed anything. A host that was stopped and is to be on again counts as stopped while it
-   * is silent, so that the run that switches it on can begin.
-   * @param value from the state, or else about hosts that were read before
+   * Like `current`, for use before this run has changed anything. A host that was stopped and is now declared on counts
+   * as stopped while it does not answer, so that the run that switches it on can start.
+   * @param value from the state, or referring to hosts that were already read
    */
   async beforehand<T>(urn: string, value: T): Promise<T> {
-    const { book } = await this.volumeOf(urn);
-    const then = new Map(book);
+    const { book } = await this.entryOf(urn);
+    const adjusted = new Map(book);
     for (const { host, stopped } of accessesIn(value)) {
       const access = book.get(host);
       if (access === undefined || access.offline === true) continue;
-      if (stopped === true && !this.asleep.has(host)) this.asleep.set(host, isAsleep(access));
-      if (await this.asleep.get(host)) then.set(host, { ...access, offline: true, stopped: true });
+      if (stopped === true && !this.stillOff.has(host)) this.stillOff.set(host, isOff(access));
+      if (await this.stillOff.get(host))
+        adjusted.set(host, { ...access, offline: true, stopped: true });
     }
-    return replaceAccess(value, then);
+    return replaceAccess(value, adjusted);
   }
 
   /** Whether the stack's inventory has a host of this name. */
   async has(urn: string, host: string): Promise<boolean> {
-    return (await this.volumeOf(urn)).book.has(host);
+    return (await this.entryOf(urn)).book.has(host);
   }
 
   /** The hosts that are switched off and on together, without those that are declared offline. */
-  async household(urn: string): Promise<Household> {
-    const { book, atHome, site } = await this.volumeOf(urn);
+  async homeHosts(urn: string): Promise<HomeHosts> {
+    const { book, atHome, site } = await this.entryOf(urn);
     const stack = stackOf(urn);
     const hosts = atHome.map((name) => book.get(name)!).filter(({ offline }) => offline !== true);
     return { stack, hosts, reasons: (silent) => reasonsFor(silent, stack, site) };
   }
 
-  private volumeOf(urn: string): Promise<Volume> {
+  private entryOf(urn: string): Promise<StackEntry> {
     const stack = stackOf(urn);
-    let volume = this.volumes.get(stack);
-    if (volume === undefined) {
-      volume = this.load(stack);
-      this.volumes.set(stack, volume);
+    let entry = this.stacks.get(stack);
+    if (entry === undefined) {
+      entry = this.load(stack);
+      this.stacks.set(stack, entry);
     }
-    return volume;
+    return entry;
   }
 
-  private async load(stack: string): Promise<Volume> {
+  private async load(stack: string): Promise<StackEntry> {
     try {
       // Imported only when needed: it takes 0.1 s, which a run without a read can save.
       const { loadSite } = await import("../inventory/load.js");
-      // With fewer rules than the program has, a read would dial an address that the program is about to refuse.
+      // Without the program's full validation, a read could connect to an address that the program is about to reject.
       const { layers } = await import("../components/layers.js");
       const overlay = this.overlay === undefined ? {} : { overlay: this.overlay };
       const inventory = inventoryOf(this.folder, stack);
@@ -102,13 +104,13 @@ async function reasonsFor(
     const { reasonsOfMaas } = await import("../devices/maas/ask.js");
     return await reasonsOfMaas(site, stack, await passwordsOf(stack)("maas"), silent);
   } catch {
-    // The hosts' own error counts, with or without what MaaS knows.
+    // The connection error is still reported, only without the details from MaaS.
     return [];
   }
 }
 
-/** Any other trouble shows when the host is read. */
-function isAsleep(access: HostAccess): Promise<boolean> {
+/** Any other error is reported when the host is read. */
+function isOff(access: HostAccess): Promise<boolean> {
   return standingOf(access).then(
     (standing) => standing === "silent",
     () => false,

@@ -5,13 +5,13 @@ import type { AnyKind } from "./kinds/registry";
 import { parseHostKey } from "./ssh/host-key";
 
 /** The declared inputs, with the `kept` ones taken from the state. A new resource starts with the program's values. */
-export function keepingNotes(kind: AnyKind, olds: Properties, news: Properties): Properties {
+export function withKeptInputs(kind: AnyKind, olds: Properties, news: Properties): Properties {
   const offline = (news["access"] as HostAccess | undefined)?.offline === true;
-  const notes = Object.entries(kind.onChange)
-    .filter(([name, facet]) => facet === "kept" || (offline && name === kind.entries))
+  const keptEntries = Object.entries(kind.onChange)
+    .filter(([name, effect]) => effect === "kept" || (offline && name === kind.entries))
     .filter(([name]) => olds[name] !== undefined)
     .map(([name]) => [name, olds[name]]);
-  return { ...news, ...Object.fromEntries(notes) };
+  return { ...news, ...Object.fromEntries(keptEntries) };
 }
 
 /** Everything wrong with the inputs that can be found without contacting a host. */

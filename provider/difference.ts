@@ -6,8 +6,8 @@ import type { OnChange, Properties } from "./kind";
 type OnChangeByInput = Readonly<Record<string, OnChange>>;
 
 /** The properties whose differences are shown. How a host is reached is never among them, at any depth. */
-export function loud(onChange: OnChangeByInput, properties: Properties): Properties {
-  const shown = (facet: OnChange = "silent") => facet === "update" || facet === "replace";
+export function shownInputs(onChange: OnChangeByInput, properties: Properties): Properties {
+  const shown = (effect: OnChange = "silent") => effect === "update" || effect === "replace";
   return Object.fromEntries(
     Object.entries(properties)
       .filter(([name]) => shown(onChange[name]))
@@ -22,8 +22,8 @@ export function differences(
   declared: Properties,
 ): Map<string, DiffKind> {
   return detailedDiff(
-    loud(onChange, live),
-    loud(onChange, declared),
+    shownInputs(onChange, live),
+    shownInputs(onChange, declared),
     (property) => onChange[property] === "replace",
   );
 }

@@ -1,4 +1,4 @@
-import { differences, loud } from "./difference";
+import { differences, shownInputs } from "./difference";
 import { topLevel } from "./grpc/detailed-diff";
 import type { DiffKind } from "./grpc/handlers";
 import type { OnChange, Properties } from "./kind";
@@ -8,27 +8,27 @@ type OnChangeByInput = Readonly<Record<string, OnChange>>;
 
 interface Applied {
   readonly inputs: Properties;
-  /** OnChangeByInput that are not in the state yet. */
-  readonly novel: ReadonlySet<string>;
+  /** Inputs that are not in the state yet. */
+  readonly added: ReadonlySet<string>;
   readonly digest: string;
 }
 
 /**
- * Tells drift from a changed declaration. A preview compares the live inputs with the declared ones; the inputs that were
- * last applied say which of the two has changed. The engine passes them to Read but not to Diff, so they are remembered
- * here, in the one process that serves a run.
+ * Distinguishes drift from a changed declaration. A preview compares the live inputs with the declared ones; the inputs
+ * that were last applied say which of the two has changed. The engine passes them to Read but not to Diff, so they are
+ * remembered here, in the one process that serves a run.
  *
  * A run that did not finish leaves in the state what the machine had then, drift included. So each resource has an output
- * with a digest of what was really applied, and if the state's inputs do not match it, neither side is blamed. The inputs
- * themselves, as an output, would show as another difference and store each secret twice.
+ * with a digest of what was really applied, and if the state's inputs do not match it, the difference is attributed to
+ * neither side. Storing the inputs themselves as an output would show as another difference and store each secret twice.
  */
 export class DriftOrigins {
   private readonly read = new Map<string, Applied>();
   /** By resource, the explanations given since it was read. */
-  private readonly told = new Map<string, ReadonlySet<string>>();
+  private readonly reported = new Map<string, ReadonlySet<string>>();
 
   /**
-   * A facet that a newer version of the kind has added is not in the state yet. It counts as applied with the machine's
+   * An input that a newer version of the kind has added is not in the state yet. It counts as applied with the machine's
    * value, since nothing else is known.
    *
    * @param inputs in the state: those that were last applied, unless a run did not finish since
@@ -44,15 +44,15 @@ export class DriftOrigins {
     digest = appliedDigest(onChange, inputs),
   ): string {
     const finished = digest === appliedDigest(onChange, inputs);
-    const whole = finished ? { ...live, ...inputs } : inputs;
-    const novel = new Set(Object.keys(whole).filter((facet) => inputs[facet] === undefined));
+    const complete = finished ? { ...live, ...inputs } : inputs;
+    const added = new Set(Object.keys(complete).filter((input) => inputs[input] === undefined));
     const applied = {
-      inputs: whole,
-      novel,
-      digest: finished ? appliedDigest(onChange, whole) : digest,
+      inputs: complete,
+      added,
+      digest: finished ? appliedDigest(onChange, complete) : digest,
     };
     this.read.set(urn, applied);
-    this.told.delete(urn);
+    this.reported.delete(urn);
     return applied.digest;
   }
 
@@ -65,8 +65,8 @@ export class DriftOrigins {
   }
 
   /**
-   * Whether the last read has perhaps not looked for all that is declared, and found less than there is. It knew only the
-   * state's inputs, and an unfinished run leaves there what the machine had then: without a package that was missing, say.
+   * Whether the last read may have missed something that is declared and exists. It only looked for the state's inputs,
+   * and an unfinished run leaves there what the machine had then, for example a list without a package that was missing.
    * @param diffs between the live inputs and the declared ones
    */
   mayHaveMissed(
@@ -81,15 +81,15 @@ export class DriftOrigins {
       !isFinished(applied, onChange) &&
       differences(onChange, applied.inputs, declared).size > 0 &&
       diffs.size > 0 &&
-      // What has to go is known only from the state.
+      // Only the state knows what has to be removed.
       [...diffs.values()].every((kind) => kind === "add" || kind === "update")
     );
   }
 
   /**
-   * Says which of the differing paths have drifted and which were declared anew. Names no values, since messages on a row
-   * are not masked, not even secrets. Gives each explanation once per read: the engine calls Diff right after the read,
-   * with the state's inputs, and again with the declared ones.
+   * Says which of the differing paths have drifted and which were changed in the declaration. Includes no values, since
+   * the engine does not mask secrets in these messages. Gives each explanation once per read: the engine calls Diff right
+   * after the read, with the state's inputs, and again with the declared ones.
    * @returns nothing for a resource that was not read in this run
    */
   explain(
@@ -101,22 +101,22 @@ export class DriftOrigins {
   ): string[] {
     const applied = this.read.get(urn);
     if (applied === undefined) return [];
-    const told = this.told.get(urn);
-    this.told.set(urn, told ?? new Set());
-    // The engine first asks about the state's inputs. What an unfinished run has left there may be nobody's wish.
-    if (told === undefined && !isFinished(applied, onChange)) return [];
-    // The Diff right after a read lacks onChange that are new in this version, which is no difference.
-    const meant = paths.filter((path) => {
-      const facet = topLevel(path);
-      return declared[facet] !== undefined || !applied.novel.has(facet);
+    const reported = this.reported.get(urn);
+    this.reported.set(urn, reported ?? new Set());
+    // The first Diff is against the state's inputs, which after an unfinished run may never have been declared.
+    if (reported === undefined && !isFinished(applied, onChange)) return [];
+    // The Diff right after a read lacks inputs that are new in this version, which is no difference.
+    const relevant = paths.filter((path) => {
+      const input = topLevel(path);
+      return declared[input] !== undefined || !applied.added.has(input);
     });
-    if (meant.length === 0) return [];
-    const words = this.words(applied, onChange, live, declared, meant);
-    this.told.set(urn, new Set([...(told ?? []), ...words]));
-    return words.filter((one) => !told?.has(one));
+    if (relevant.length === 0) return [];
+    const messages = this.explanations(applied, onChange, live, declared, relevant);
+    this.reported.set(urn, new Set([...(reported ?? []), ...messages]));
+    return messages.filter((one) => !reported?.has(one));
   }
 
-  private words(
+  private explanations(
     applied: Applied,
     onChange: OnChangeByInput,
     live: Properties,
@@ -132,7 +132,7 @@ export class DriftOrigins {
     return [
       ["the machine has drifted", among(drifted)] as const,
       ["the declaration has changed", among(redeclared)] as const,
-    ].flatMap(([words, where]) => (where.length === 0 ? [] : [`${words}: ${where.join(", ")}`]));
+    ].flatMap(([cause, where]) => (where.length === 0 ? [] : [`${cause}: ${where.join(", ")}`]));
   }
 }
 
@@ -140,9 +140,9 @@ function isFinished({ digest, inputs }: Applied, onChange: OnChangeByInput): boo
   return digest === appliedDigest(onChange, inputs);
 }
 
-/** Tells whether inputs are those that were applied. Covers all onChange whose differences are shown, in any order of keys. */
+/** Identifies the inputs that were applied. Covers all inputs whose differences are shown, in any order of keys. */
 export function appliedDigest(onChange: OnChangeByInput, inputs: Properties): string {
-  const text = JSON.stringify(sorted(loud(onChange, inputs)));
+  const text = JSON.stringify(sorted(shownInputs(onChange, inputs)));
   return sha256(text).slice(0, 16);
 }
 

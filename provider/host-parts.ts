@@ -14,15 +14,15 @@ export type OnHost<Part> = Part & { readonly access: HostAccess };
 
 /**
  * Reads the parts from their hosts. Hosts without a part are left out; an offline host keeps its last known part.
- * @param look reads one host; returns undefined if it has no part
+ * @param read reads one host; returns undefined if it has no part
  */
 export async function readParts<Part>(
   parts: HostParts<Part>,
-  look: (part: OnHost<Part>) => Promise<OnHost<Part> | undefined>,
+  read: (part: OnHost<Part>) => Promise<OnHost<Part> | undefined>,
 ): Promise<HostParts<Part>> {
   const found = await Promise.all(
     Object.entries(parts).map(async ([host, part]) => {
-      return [host, part.access.offline === true ? part : await look(part)] as const;
+      return [host, part.access.offline === true ? part : await read(part)] as const;
     }),
   );
   return Object.fromEntries(
@@ -60,10 +60,10 @@ export async function onEachPart<Part>(
  * @param live as read from the hosts
  */
 export function differing<Part>(live: HostParts<Part>, declared: HostParts<Part>): HostParts<Part> {
-  const unlike = Object.entries(declared).filter(
+  const different = Object.entries(declared).filter(
     ([host, part]) => !sameValue(withoutAccess(live[host]), withoutAccess(part)),
   );
-  return unlike.length === 0 ? declared : Object.fromEntries(unlike);
+  return different.length === 0 ? declared : Object.fromEntries(different);
 }
 
 /**

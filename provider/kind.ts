@@ -12,7 +12,7 @@ export type Properties = Record<string, unknown>;
  * - `update`: the live object is changed in place.
  * - `replace`: the object is deleted and then created again; only for what cannot be changed in place.
  * - `silent`: a difference is never shown (how to reach a host is not part of its configuration).
- * - `kept`: silent, and a note from one read to the next. The program only provides the initial value; after that, the
+ * - `kept`: silent, and carried over from one read to the next. The program only provides the initial value; after that, the
  *   state's value counts. Not for secrets, since the value loses its secret mark.
  */
 export type OnChange = "update" | "replace" | "silent" | "kept";
@@ -89,7 +89,7 @@ export interface Live<I> {
   readonly inputs: I;
   /** Properties that are not inputs (facts, identifiers). @default none */
   readonly outputs?: Properties;
-  /** What does not work although no input tells: "node1: ...", each printed once in a run. @default none */
+  /** Problems that no input shows: "node1: ...", each printed once in a run. @default none */
   readonly warnings?: readonly string[];
 }
 
@@ -106,8 +106,8 @@ export interface Kind<I extends object> {
   /** The input that says whether its host is on: the only one that can change while that is declared stopped. */
   readonly standing?: keyof I;
   /**
-   * An input with entries by name, of which only the state knows those that have to go. It keeps them while the host is
-   * offline, and after a failed update. Not for secrets.
+   * An input with entries by name, where only the state knows which entries have to be removed. The state keeps them
+   * while the host is offline, and after a failed update. Not for secrets.
    */
   readonly entries?: keyof I;
   /** True if it only examines hosts and leaves nothing on them, so that there is nothing to adopt. */
@@ -125,7 +125,7 @@ export interface Kind<I extends object> {
   read(reader: Reader, declared: I): Promise<Live<I> | undefined>;
   /**
    * Why `create` or `update` is impossible from the hosts' present state, one sentence each; empty if it is possible.
-   * Only reads. The run asks before it changes anything, and so does the preview, which must not promise what the run
+   * Only reads. The run calls this before it changes anything, and so does the preview, which must not promise what the run
    * will refuse. A refusal fails the preview, unless this declaration is the one that was last applied: then the drift is
    * shown, with a warning.
    * @param live inputs as last read; absent for an object that is to be created
@@ -140,7 +140,7 @@ export interface Kind<I extends object> {
   /** Creates the object and returns outputs that are not inputs. */
   create(session: Session, inputs: I): Promise<Properties | void>;
   /**
-   * Closes the difference; `changed` names the top-level inputs that differ. It is empty if the engine repeats a step
+   * Applies the difference; `changed` names the top-level inputs that differ. It is empty if the engine repeats a step
    * that failed although the live inputs agree: check again what made it fail.
    */
   update(

@@ -8,7 +8,7 @@ import { rows, wordAndRest } from "./text";
  * fails, the next run finds a peer that nobody declares. It must not cut that peer off, or the host could never drain. It
  * recognises the peer by its file, which is unchanged since the peer was still declared. A peer that somebody adds by
  * hand, even one that left earlier, has no such file, and after a loss of the state no peer has one. The peers' resources
- * in the state cannot tell: reads come in any order, and `--target` leaves some out. Servers are handled the same way,
+ * in the state are no help: reads come in any order, and `--target` leaves some out. Servers are handled the same way,
  * since they drain before they are removed.
  */
 export type NotedFiles = Readonly<Record<string, string>>;
@@ -26,7 +26,7 @@ export function parseStamps(text?: string): NotedFiles {
  * Whether a file is unchanged since the last read.
  *
  * @param changed when it last changed; undefined if it does not exist
- * @param before the last read's notes
+ * @param before the times that the last read recorded
  */
 export function isUntouched(
   path: string,

@@ -3,13 +3,13 @@ import type { DiffKind, OperationCall } from "./grpc/handlers";
 import type { Properties } from "./kind";
 import type { OfflineError } from "./ssh/errors";
 
-/** Hosts that the inventory declares offline or stopped: not dialled, and reported once. */
+/** Hosts that the inventory declares offline or stopped: not contacted, and reported once. */
 export class OfflineHosts {
   private readonly warned = new Set<string>();
 
   /**
-   * Those differences that a run can close. An offline host cannot be changed, and shows its own once it is back; one that is
-   * stopped can only be switched.
+   * The differences that a run can apply. An offline host cannot be changed, so its differences appear once it is back; a
+   * stopped host can only be switched on or off.
    * @param standing the input that says whether the host is on, if there is one
    */
   possible(
@@ -47,7 +47,7 @@ export class OfflineHosts {
 
   /** One warning per host and run, on the first resource that needs it. */
   warn({ hosts, state }: OfflineError, call: OperationCall): void {
-    // One that is to be switched on is no longer declared so.
+    // A host that is about to be switched on is still stopped, but no longer declared stopped.
     const why = state === "stopped" ? "stopped" : "declared offline";
     this.once(hosts, call, `${why}, so not read; showing the last known state`);
   }

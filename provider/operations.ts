@@ -9,7 +9,7 @@ import { trace } from "./trace";
 
 type Change = "create" | "update" | "delete";
 
-/** Runs the work of one request with a session on the hosts: applies time limits, writes traces and explains failures. */
+/** Runs the work of one request with a session on the hosts: applies timeouts, writes traces and explains failures. */
 export class Operations {
   private readonly probes: Probes;
   private readonly outages: Outages;
@@ -49,7 +49,7 @@ export class Operations {
     call: OperationCall,
     operation: Change | "read",
     inputs: Properties,
-    patient: boolean,
+    waitForHost: boolean,
     work: (session: HostSession) => Promise<T>,
   ): Promise<T> {
     const where = { urn: call.urn, operation, host: hostsOf(inputs) };
@@ -57,8 +57,8 @@ export class Operations {
     let failed = true;
     try {
       const session = new HostSession(this.pool, this.probes, {
-        patient,
-        signal: limited(call),
+        waitForHost,
+        signal: signalOf(call),
         progress: (text: string, level?: "warning") =>
           level ? call.log(level, text) : call.progress(text),
       });
@@ -66,15 +66,15 @@ export class Operations {
       failed = false;
       return result;
     } catch (error) {
-      throw await this.outages.explain(error, () => this.book.household(call.urn));
+      throw await this.outages.explain(error, () => this.book.homeHosts(call.urn));
     } finally {
       trace({ event: "end", ...where, failed });
     }
   }
 }
 
-/** One signal for the engine's cancellation and the resource's own time limit. */
-function limited(call: OperationCall): AbortSignal {
+/** One signal for the engine's cancellation and the resource's own timeout. */
+function signalOf(call: OperationCall): AbortSignal {
   return call.timeoutSeconds > 0
     ? AbortSignal.any([call.signal, AbortSignal.timeout(call.timeoutSeconds * 1000)])
     : call.signal;

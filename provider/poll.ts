@@ -2,7 +2,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { Session } from "./kind";
 
 /**
- * Calls `look` until it returns an answer; undefined when the time is up.
+ * Calls `check` until it returns a value; undefined after the timeout.
  *
  * @param every seconds between two calls
  * @throws the reason with which the session was aborted
@@ -10,13 +10,13 @@ import type { Session } from "./kind";
 export async function poll<T>(
   session: Session,
   seconds: number,
-  look: () => Promise<T | undefined>,
+  check: () => Promise<T | undefined>,
   every = 1,
 ): Promise<T | undefined> {
   const { signal } = session;
   const end = Date.now() + seconds * 1000;
   for (;;) {
-    const answer = await look();
+    const answer = await check();
     if (answer !== undefined || Date.now() > end) return answer;
     // `pause` only reports that it was aborted; the signal has the reason.
     await pause(every * 1000, undefined, { signal }).catch(() => signal.throwIfAborted());

@@ -22,9 +22,9 @@ export interface PreviewCheck {
  */
 export async function checkStep(reader: Reader, step: Step): Promise<PreviewCheck> {
   const [refusals = [], warnings, found] = await Promise.all([
-    asFarAsThere(() => refusalsOf(reader, step)),
+    unlessMissing(() => refusalsOf(reader, step)),
     warningsOf(reader, step),
-    step.verb === "create" ? asFarAsThere(() => foundAlready(reader, step)) : undefined,
+    step.verb === "create" ? unlessMissing(() => foundAlready(reader, step)) : undefined,
   ]);
   return { refusals, warnings, found };
 }
@@ -40,8 +40,8 @@ async function foundAlready(reader: Reader, { kind, declared }: Step): Promise<s
     : `${id} already exists: will be adopted, changing ${changed.join(", ")}`;
 }
 
-async function asFarAsThere<T>(look: () => Promise<T>): Promise<T | undefined> {
-  return look().catch((error: unknown) => {
+async function unlessMissing<T>(read: () => Promise<T>): Promise<T | undefined> {
+  return read().catch((error: unknown) => {
     if (error instanceof UnreachableError) throw error;
     return undefined;
   });

@@ -19,8 +19,8 @@ export async function refusalsOf(
   reader: Reader,
   { kind, declared, live }: Step,
 ): Promise<readonly string[]> {
-  const looking = containsUnknown(declared) ? blind : reader;
-  return (await kind.refuse?.(looking, declared, live)) ?? [];
+  const usable = containsUnknown(declared) ? noHosts : reader;
+  return (await kind.refuse?.(usable, declared, live)) ?? [];
 }
 
 /** What the user should know before a step; empty if the kind cannot find out. */
@@ -28,8 +28,8 @@ export async function warningsOf(
   reader: Reader,
   { kind, declared, live }: Step,
 ): Promise<readonly string[]> {
-  const looking = containsUnknown(declared) ? blind : reader;
-  return (await kind.warn?.(looking, declared, live).catch(() => [])) ?? [];
+  const usable = containsUnknown(declared) ? noHosts : reader;
+  return (await kind.warn?.(usable, declared, live).catch(() => [])) ?? [];
 }
 
 /** @throws Error with every refusal, if there is any */
@@ -38,5 +38,5 @@ export function requireNone(refusals: readonly string[], { kind, verb, declared 
     throw new Error(`cannot ${kind.sentence(verb, declared)}: ${refusals.join("\n")}`);
 }
 
-const unknown = () => Promise.reject(new Error("asked about what is not known yet"));
-const blind: Reader = { probe: unknown };
+const unknown = () => Promise.reject(new Error("cannot query a host while inputs are unknown"));
+const noHosts: Reader = { probe: unknown };

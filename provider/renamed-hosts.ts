@@ -25,7 +25,7 @@ export class RenamedHosts {
   async refuse(urn: string, { access }: Properties): Promise<void> {
     if (access === undefined) return;
     const { host } = access as HostAccess;
-    // An inventory that cannot be read knows nobody.
+    // An inventory that cannot be read has no hosts, so every name would seem to have left.
     if (!(await this.book.has(urn, host))) return;
     for (const [former, machine] of this.machines) {
       if (former === host || machine !== machineOf(access as HostAccess)) continue;

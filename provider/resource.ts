@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 
-/** Each input of a kind as a program passes it: plain or as an output. */
+/** Each input of a kind as the Pulumi program passes it: plain or as an output. */
 export type InputsOf<I> = { readonly [K in keyof I]: pulumi.Input<I[K]> };
 
 /**

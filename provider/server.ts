@@ -1,5 +1,5 @@
 import { AddressBook } from "./address-book";
-import { checkInputs, keepingNotes } from "./check";
+import { checkInputs, withKeptInputs } from "./check";
 import { changedInputs, differences } from "./difference";
 import { appliedDigest, DriftOrigins } from "./drift-origin";
 import type { DiffAnswer, OperationCall, ResourceHandlers } from "./grpc/handlers";
@@ -14,20 +14,20 @@ import { checkStep, type PreviewCheck } from "./preview-check";
 import { refusalsOf, requireNone, type Step, warningsOf } from "./refusal";
 import { RenamedHosts } from "./renamed-hosts";
 import { SilentError } from "./silence";
-import { OfflineError, SaidError } from "./ssh/errors";
+import { OfflineError, AlreadyReportedError } from "./ssh/errors";
 
 /** One resource reports which hosts are unreachable and fails the run. Others on these hosts would only repeat the error. */
-const unlessSaid =
+const unlessReported =
   <T>(instead: T) =>
   (error: unknown): T => {
-    if (error instanceof SaidError) return instead;
+    if (error instanceof AlreadyReportedError) return instead;
     throw error;
   };
 
 /**
  * The provider as the engine sees it: finds the kind of a resource and does what all kinds have in common. Check and Diff
- * run one at a time and contact no host, but for a Diff after an unfinished run. Read returns live inputs, so that drift is an
- * ordinary difference; every answer asks the engine to read again before the next preview or update.
+ * run one at a time and contact no host, except for a Diff after an unfinished run. Read returns live inputs, so that
+ * drift is an ordinary difference; every answer asks the engine to read again before the next preview or update.
  */
 export function croftHandlers(
   kinds: ReadonlyMap<string, AnyKind>,
@@ -49,32 +49,32 @@ export function croftHandlers(
 
   const warned = new Set<string>();
   /** Once, since many resources may depend on the same host or cluster. */
-  const warn = (call: OperationCall, words: string): void => {
-    if (!warned.has(words)) call.log("warning", words);
-    warned.add(words);
+  const warn = (call: OperationCall, message: string): void => {
+    if (!warned.has(message)) call.log("warning", message);
+    warned.add(message);
   };
 
   /**
    * Checks a step in the preview. An unreachable host fails the preview of a new resource, as it does for an existing
    * one. Drift is shown even if the run will refuse to repair it, since hiding the difference helps nobody.
    */
-  const foretell = async (call: OperationCall, step: Step): Promise<void> => {
+  const previewStep = async (call: OperationCall, step: Step): Promise<void> => {
     const { kind, declared } = step;
     const now = { ...step, declared: await book.beforehand(call.urn, declared) };
     const { refusals, warnings, found } = await operations
       .read(call, now.declared, (session) => checkStep(session, now))
-      .catch(unlessSaid<PreviewCheck>({ refusals: [], warnings: [] }));
+      .catch(unlessReported<PreviewCheck>({ refusals: [], warnings: [] }));
     if (!origins.isApplied(call.urn, kind.onChange, declared)) requireNone(refusals, step);
     for (const refusal of refusals)
       call.log("warning", `\`pulumi up\` will refuse this: ${refusal}`);
-    for (const words of warnings) warn(call, words);
+    for (const message of warnings) warn(call, message);
     if (found !== undefined) call.log("info", found);
   };
 
   /** Before the run changes anything. @throws Error with the kind's refusals */
   const admit = async (call: OperationCall, reader: Reader, step: Step): Promise<void> => {
     requireNone(await refusalsOf(reader, step), step);
-    for (const words of await warningsOf(reader, step)) warn(call, words);
+    for (const message of await warningsOf(reader, step)) warn(call, message);
   };
 
   /** Live inputs by resource, where Diff had to read again. */
@@ -83,7 +83,7 @@ export function croftHandlers(
   return {
     check({ type, olds, news }) {
       const kind = kindOf(type);
-      const inputs = withoutOffline(olds, keepingNotes(kind, olds, news));
+      const inputs = withoutOffline(olds, withKeptInputs(kind, olds, news));
       return { inputs, failures: checkInputs(kind, news) };
     },
 
@@ -103,8 +103,8 @@ export function croftHandlers(
         reread.set(urn, live);
         diffs = compare(live);
       }
-      for (const words of origins.explain(urn, onChange, live, news, [...diffs.keys()].sort())) {
-        call.log("info", words);
+      for (const message of origins.explain(urn, onChange, live, news, [...diffs.keys()].sort())) {
+        call.log("info", message);
       }
       // Two objects of the same name cannot exist on a host at once, so the old one is deleted first.
       return { diffs, deleteBeforeReplace: true };
@@ -117,7 +117,7 @@ export function croftHandlers(
       await renamed.refuse(call.urn, inputs);
       const step = { kind, verb: "create", declared: inputs } as const;
       if (call.preview) {
-        await foretell(call, step);
+        await previewStep(call, step);
         return { id: "", outputs: {}, refreshBeforeUpdate: true };
       }
       return operations.change(call, "create", inputs, async (session) => {
@@ -171,7 +171,7 @@ export function croftHandlers(
           }
           throw error;
         }
-        for (const words of live?.warnings ?? []) warn(call, words);
+        for (const message of live?.warnings ?? []) warn(call, message);
         const former = call.outputs["applied"] as string | undefined;
         const { onChange } = kind;
         const applied = origins.remember(call.urn, onChange, declared, live?.inputs, former);
@@ -183,7 +183,7 @@ export function croftHandlers(
         const outputs = { ...kept.outputs, ...live.outputs, applied };
         return { ...kept, inputs: live.inputs, outputs };
       });
-      return reading.catch(unlessSaid(kept));
+      return reading.catch(unlessReported(kept));
     },
 
     async update(call) {
@@ -192,7 +192,7 @@ export function croftHandlers(
       const live = reread.get(call.urn) ?? call.oldInputs;
       const step = { kind, verb: "update", declared: news, live } as const;
       if (call.preview) {
-        await foretell(call, step);
+        await previewStep(call, step);
         return { outputs: call.olds, refreshBeforeUpdate: true };
       }
       return operations.change(call, "update", news, async (session) => {

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 
 /**
  * Variables that a script begins with, in capitals, each with one value in all scripts. A list is separated by blanks.
- * Data are none of them: they travel as `vars` of a Script.
+ * Data are not constants: they are passed as `vars` of a Script.
  */
 type Constants = Readonly<Record<string, string | number | readonly string[]>>;
 
@@ -12,11 +12,11 @@ interface Definition {
   /** "ask" for a function, "$socket" for a variable. */
   readonly names: readonly string[];
   readonly text: string;
-  /** All that may be the name of another definition. One too many costs only its bytes. */
+  /** Every token that may name another definition. A false match only makes the script longer. */
   readonly uses: readonly string[];
 }
 
-/** Variables in capitals that are no constants: those of the environment, and awk's. */
+/** Variables in capitals that are not constants: those of the environment, and awk's. */
 const GIVEN = ["$CROFT_WORK", "$HOME", "$IFS", "$NF", "$PATH", "$PPID", "$PWD"];
 
 /**
@@ -53,7 +53,7 @@ export function shellScripts(
   };
 }
 
-/** The whole text of a file beside a module, as for a program that is stored on a host. */
+/** The whole text of a file beside a module, as for a script that is stored on a host. */
 export function shellFile(folder: string, name: string, constants: Constants = {}): string {
   const lines = assignments(constants).map(({ text }) => text);
   return lines.join("") + readFileSync(join(folder, name), "utf8");
@@ -72,7 +72,7 @@ function assignments(constants: Constants): Definition[] {
   }));
 }
 
-/** By path. A library that is included by several ways thus has the same definitions on each. */
+/** By path. A library that is included more than once thus yields the same definitions each time. */
 const parsed = new Map<string, ReadonlySet<Definition>>();
 
 /** A function of several lines, which ends with a bracket in the first column, or else one line. */
@@ -98,11 +98,11 @@ function definitionsIn(path: string): ReadonlySet<Definition> {
   return found;
 }
 
-/** Its variables, and its words that are no part of a path, an option or an assignment. */
+/** Its variables, and its tokens that are not part of a path, an option or an assignment. */
 function usesOf(text: string): string[] {
   const code = text.replace(/^ *#.*/gm, "");
-  const words = code.match(/(?<![\w$/.{-])\w+(?![\w=/.-])/g) ?? [];
+  const identifiers = code.match(/(?<![\w$/.{-])\w+(?![\w=/.-])/g) ?? [];
   const variables = code.match(/(?<=\$|\$\{#?)\w+/g) ?? [];
   const inArithmetic = code.match(/\$\(\(.*\)\)/g)?.flatMap((sum) => sum.match(/\w+/g) ?? []) ?? [];
-  return [...words, ...[...variables, ...inArithmetic].map((name) => `$${name}`)];
+  return [...identifiers, ...[...variables, ...inArithmetic].map((name) => `$${name}`)];
 }

@@ -10,18 +10,18 @@ export class SilentError extends Error {
 }
 
 /**
- * Asks the first of several that should all know the same, and only if it cannot tell, all others in parallel. The first
- * nearly always can, in the round trip that its host's reads need anyway. If something is broken, each may take its whole
- * time limit to say so.
+ * Queries the first of several equivalent sources, and only if its answer is unusable, all others in parallel. The first
+ * nearly always answers, in the round trip that its host's reads need anyway. If something is broken, each query may run
+ * until its timeout.
  *
- * @returns the answers of those that were asked, in order
+ * @returns the answers of those that were queried, in order
  */
-export async function firstThenOthers<Who, Said>(
-  [first, ...others]: readonly Who[],
-  ask: (who: Who) => Promise<Said>,
-  tells: (said: Said) => boolean,
-): Promise<Said[]> {
+export async function firstThenOthers<Source, Result>(
+  [first, ...others]: readonly Source[],
+  ask: (source: Source) => Promise<Result>,
+  isUsable: (result: Result) => boolean,
+): Promise<Result[]> {
   if (first === undefined) return [];
-  const said = await ask(first);
-  return tells(said) ? [said] : [said, ...(await Promise.all(others.map(ask)))];
+  const result = await ask(first);
+  return isUsable(result) ? [result] : [result, ...(await Promise.all(others.map(ask)))];
 }

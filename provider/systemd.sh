@@ -2,7 +2,7 @@
 
 # `at_boot UNIT`: prints whether the unit will start at the next boot, as `systemctl is-enabled` does; nothing without a
 # unit file. `systemctl show` may be outdated: it has what systemd read last. `is-enabled` also says "enabled" if only
-# an alias link is left, which starts nothing at boot, hence the look at .wants and .requires.
+# an alias link is left, which starts nothing at boot, hence the check of .wants and .requires.
 at_boot() (
   state=$(systemctl is-enabled -- "$1" 2>/dev/null)
   # Newer versions of systemd say this where older ones say nothing.
@@ -59,8 +59,8 @@ wake_unit() {
   systemctl kill --signal=CONT -- "$1" 2>/dev/null || :
 }
 
-# `last_log_lines UNIT`: the last line of its log that names an error; without one, its last line. What systemd says about
-# the unit counts only if the unit itself has said nothing, and the lines of a stack trace never do.
+# `last_log_lines UNIT`: the last line of its log that names an error; without one, its last line. Messages of systemd
+# about the unit count only if the unit itself has logged nothing, and the lines of a stack trace never do.
 last_log_lines() (
   for whose in "_SYSTEMD_UNIT=$1" "UNIT=$1"; do
     said=$(journalctl -q -n 100 --no-pager -o cat "$whose" | grep -vE '^[[:space:]]|^goroutine |[[:alnum:]][(].*[)]$') ||
@@ -72,8 +72,8 @@ last_log_lines() (
 )
 
 # `steadily ACTION UNIT`: has systemctl start, restart or reload a unit, and fails with the end of its log if it does
-# not stay up. Many programs tell systemd when they are ready. Others count as started before they have read a line of
-# their configuration, so they are watched for some seconds: until they end or are started anew.
+# not stay up. Many daemons notify systemd when they are ready. Others count as started before they have read a line of
+# their configuration, so they are watched for some seconds: in case they exit or are restarted.
 steadily() (
   life() { systemctl show -p InvocationID --value -- "$1"; }
   if systemctl "$1" -- "$2"; then

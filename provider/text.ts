@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 
-/** The non-empty lines of a program's output. */
+/** The non-empty lines of a command's output. */
 export function rows(text = ""): string[] {
   return text.split("\n").filter((row) => row !== "");
 }

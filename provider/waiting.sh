@@ -1,4 +1,4 @@
-# Waiting, with a time limit.
+# Waiting, with a timeout.
 
 # `await SECONDS WHAT COMMAND...`: retries the command every second until it succeeds. The time that the command itself
 # takes counts too, by the uptime, because the clock may be set meanwhile. `$left` are the seconds that then remain.
@@ -13,7 +13,7 @@ await() {
   done
 }
 
-# `within SECONDS COMMAND...`: the command's output and exit code, or 124 when the time is over. A mount whose daemon
+# `within SECONDS COMMAND...`: the command's output and exit code, or 124 on timeout. A mount whose daemon
 # has died blocks every process that touches it, and signals do not help, so `timeout` would wait for ever. Here the
 # blocked process is left behind.
 within() {

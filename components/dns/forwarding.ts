@@ -3,7 +3,7 @@ export function linesOf(corefile: string): string[] {
   return corefile.split("\n").map((line) => line.replace(/(^|\s)#.*$/, ""));
 }
 
-/** What CoreDNS passes on, and to whom. */
+/** The domains that CoreDNS forwards, and the servers that it forwards them to. */
 export interface Forwarding {
   readonly domains: readonly string[];
   /** IP addresses. */
@@ -16,18 +16,18 @@ export function forwardingLines({ domains, servers }: Forwarding): string[] {
   return [`${zones.join(" ")} {`, "    cache 30", `    forward . ${servers.join(" ")}`, "}"];
 }
 
-/** The servers that a Corefile asks for the names of a domain: those of its own block, or else of the root's. */
+/** The servers that a Corefile forwards a domain's queries to: those of its own block, or else of the root's. */
 export function forwardedTo(corefile: string, domain: string): string[] {
-  const asked = new Map<string, string[]>();
+  const forwarded = new Map<string, string[]>();
   let zones: string[] = [];
   let depth = 0;
   for (const line of linesOf(corefile)) {
-    const words = (line.match(/[^\s{}]+/g) ?? []).map((it) => it.replace(/(?<!:):53$/, ""));
-    const [plugin, from, ...servers] = words;
-    if (depth === 0) zones = words;
+    const tokens = (line.match(/[^\s{}]+/g) ?? []).map((it) => it.replace(/(?<!:):53$/, ""));
+    const [plugin, from, ...servers] = tokens;
+    if (depth === 0) zones = tokens;
     else if (plugin === "forward" && (from === "." || from === domain))
-      for (const zone of zones) asked.set(zone, asked.get(zone) ?? servers);
+      for (const zone of zones) forwarded.set(zone, forwarded.get(zone) ?? servers);
     depth += line.split("{").length - line.split("}").length;
   }
-  return asked.get(domain) ?? asked.get(".") ?? [];
+  return forwarded.get(domain) ?? forwarded.get(".") ?? [];
 }

@@ -16,7 +16,7 @@ export interface NameServersArgs {
 }
 
 /**
- * The site's DNS servers. Package and configuration come with the hosts' own.
+ * The site's DNS servers. Package and configuration are installed by ManagedHost.
  *
  * Creates: a service on each of their hosts, one after another.
  *
@@ -24,9 +24,9 @@ export interface NameServersArgs {
  */
 export class NameServers extends pulumi.ComponentResource {
   static readonly type = "croft:dns:NameServers";
-  /** What the router is to hand out, by host. */
+  /** The addresses for the router to hand out by DHCP, by host. */
   readonly addresses: Readonly<Record<string, string>>;
-  /** What those need who ask through the mesh. */
+  /** What clients that query through the mesh depend on. */
   readonly ready: readonly pulumi.Resource[];
 
   constructor(name: string, args: NameServersArgs, opts?: pulumi.ComponentResourceOptions) {

@@ -6,7 +6,7 @@ import { homeAddress, ownDomain, serversAmong } from "./servers";
 export interface DnsServer {
   /** Name of its host. */
   readonly name: string;
-  /** In the home's network. */
+  /** In the home network. */
   readonly address: string;
   readonly meshAddress: string;
 }
@@ -31,12 +31,12 @@ export function planDns(site: Site): DnsPlan | undefined {
   const { dns, hosts, neighbours = [], releases } = site;
   if (dns === undefined) return undefined;
   const domain = ownDomain(site.name, site.domain);
-  const pages = pageRecords(site);
+  const webApps = webRecords(site);
   const machines = hosts.map((host) => ({ ...host, address: homeAddress(host) ?? host.address }));
   const others = [...machines, ...neighbours, ...releases]
     .map(({ name, address = "" }) => ({ name: `${name}.${domain}`, addresses: [address] }))
-    // A release's page may have the release's name, and has no other way to be found.
-    .filter(({ name }) => !pages.some((page) => page.name === name));
+    // A release's web app may have the same name as the release. Its record wins, since it can be reached by no other name.
+    .filter(({ name }) => !webApps.some((webApp) => webApp.name === name));
   return {
     servers: serversAmong(hosts, dns.hosts).map((host) => ({
       name: host.name,
@@ -44,22 +44,22 @@ export function planDns(site: Site): DnsPlan | undefined {
       meshAddress: host.meshAddress,
     })),
     upstream: dns.upstream,
-    records: [...others, ...pages].filter(({ addresses }) => addresses.every(parseAddress)),
+    records: [...others, ...webApps].filter(({ addresses }) => addresses.every(parseAddress)),
   };
 }
 
-function pageRecords(site: Site): DnsRecord[] {
+function webRecords(site: Site): DnsRecord[] {
   const web = planWeb(site);
   if (web === undefined) return [];
   const workers = withRole(site, "worker").filter(({ taints }) =>
     taints.every((taint) => taint.endsWith(":PreferNoSchedule")),
   );
-  // Traefik runs on these and serves pages too, so visitors at home need no detour through a balancer on the internet.
+  // Traefik runs on these and serves web apps too, so visitors at home need no detour through a balancer on the internet.
   const near = [withRole(site, "load-balancer"), workers]
     .map(runningAtHome)
     .find(({ length }) => length > 0);
-  const moves = web.front === site.kubernetes?.address;
-  const addresses = moves || near === undefined ? [web.front] : near;
+  const isVirtualIp = web.front === site.kubernetes?.address;
+  const addresses = isVirtualIp || near === undefined ? [web.front] : near;
   return pageHosts(site).map((name) => ({ name, addresses }));
 }
 

@@ -21,9 +21,10 @@ export function renderDnsmasq({ upstream, records }: DnsPlan, server: DnsServer)
     "bind-dynamic",
     `listen-address=${server.address}`,
     `listen-address=${server.meshAddress}`,
-    // dnsmasq drops TCP connections that arrive on other interfaces than it listens on, as those of a CoreDNS on this host.
+    // dnsmasq drops TCP connections that arrive on other interfaces than it listens on, such as those of a CoreDNS on
+    // this host.
     "interface=cni0",
-    // /etc/hosts has the mesh's addresses, which the home does not reach.
+    // /etc/hosts has the mesh's addresses, which the home network cannot reach.
     "no-hosts",
     "no-resolv",
     ...upstream.map((address) => `server=${address}`),
@@ -32,7 +33,8 @@ export function renderDnsmasq({ upstream, records }: DnsPlan, server: DnsServer)
     ...records.flatMap(({ name, addresses }) => [
       "",
       ...addresses.map((address) => `host-record=${name},${address}`),
-      // Otherwise a query for its IPv6 address is passed on: it finds the public one, or waits while the line is down.
+      // Otherwise a query for its IPv6 address is forwarded upstream: it finds the public one, or hangs while the
+      // internet connection is down.
       `local=/${name}/`,
       // Names below it are not the site's.
       `server=/*.${name}/#`,
@@ -41,9 +43,9 @@ export function renderDnsmasq({ upstream, records }: DnsPlan, server: DnsServer)
   ].join("\n");
 }
 
-/** It starts again for as long as it takes: after a power cut, the router may be the last to come up. */
+/** The unit restarts without limit: after a power cut, the router may be the last to come up. */
 export function renderDnsUnit({ upstream }: DnsPlan): string {
-  const program = upstream.length > 0 ? "/usr/sbin/dnsmasq" : `/bin/sh ${dnsPaths.script}`;
+  const command = upstream.length > 0 ? "/usr/sbin/dnsmasq" : `/bin/sh ${dnsPaths.script}`;
   return [
     "[Unit]",
     "Description=DNS server for the site's names",
@@ -51,7 +53,7 @@ export function renderDnsUnit({ upstream }: DnsPlan): string {
     "StartLimitIntervalSec=0",
     "",
     "[Service]",
-    `ExecStart=${program} --keep-in-foreground --pid-file --user=dnsmasq --conf-file=${dnsPaths.configuration}`,
+    `ExecStart=${command} --keep-in-foreground --pid-file --user=dnsmasq --conf-file=${dnsPaths.configuration}`,
     "Restart=always",
     "RestartSec=2",
     "",

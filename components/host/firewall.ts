@@ -47,7 +47,7 @@ export function planFirewall(
  * @see nft(8)
  */
 export function renderFirewall({ inside, networks, tcp, udp }: FirewallPlan): string {
-  const set = (words: readonly (number | string)[]) => `{ ${words.join(", ")} }`;
+  const set = (items: readonly (number | string)[]) => `{ ${items.join(", ")} }`;
   return [
     "\tchain outside {",
     "\t\ttype filter hook prerouting priority mangle; policy accept;",

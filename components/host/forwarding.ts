@@ -10,7 +10,7 @@ const forwarding = {
   ipv6: { "net.ipv6.conf.all.forwarding": "1", "net.ipv6.conf.default.forwarding": "1" },
 } as const;
 
-/** Kernel parameters of a host that passes on packets of a network. @param network CIDR */
+/** Kernel parameters of a host that forwards packets of a network. @param network CIDR */
 export function forwardingOf(network: string): Readonly<Record<string, string>> {
   return forwarding[isIpv6(network) ? "ipv6" : "ipv4"];
 }

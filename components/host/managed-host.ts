@@ -22,7 +22,7 @@ export interface ManagedHostArgs {
   readonly site: Site;
   /** One of the site's hosts. */
   readonly host: Host;
-  /** Of what switches hosts; secret. @default {} */
+  /** Passwords of the devices that switch hosts; secret. @default {} */
   readonly passwords?: PowerPasswords;
 }
 

@@ -34,7 +34,7 @@ export function renderChrony(timeServers: readonly string[]): string {
     // A machine without a battery-backed clock boots in the past, when certificates are not valid yet.
     "makestep 1 3",
     "rtcsync",
-    // Without /etc/adjtime, `-s` would take the hardware clock for local time.
+    // Without /etc/adjtime, `-s` would treat the hardware clock as local time.
     "rtconutc",
     "",
   ].join("\n");

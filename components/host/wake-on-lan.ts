@@ -1,6 +1,8 @@
 import { shellFile } from "../../provider/shell-file";
 
-/** Most drivers start with Wake-on-LAN off, whatever the firmware allows. A card that cannot do it is no failure. */
+/**
+ * Most drivers start with Wake-on-LAN off, whatever the firmware allows. A card that does not support it is not an error.
+ */
 export const ALLOW_WAKING = shellFile(__dirname, "wake-on-lan.sh");
 
 const wakingScript = "/usr/local/lib/croft/wake-on-lan.sh";
@@ -15,7 +17,7 @@ export function wakingFiles(mac: string): Record<string, string> {
   };
 }
 
-/** Runs after what sets the cards up, and again at any shutdown, since a card may have been set up anew meanwhile. */
+/** Runs after the network is configured, and again at every shutdown, since a card may have been reconfigured meanwhile. */
 function renderUnit(mac: string): string {
   return `[Unit]
 Description=Wake-on-LAN

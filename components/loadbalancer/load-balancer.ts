@@ -37,13 +37,13 @@ export class LoadBalancer extends pulumi.ComponentResource {
     const { site, host, mesh } = args;
     const { access } = host;
     const listeners = planListeners(site, host.host);
-    const measured = host.host.roles.includes("load-balancer") ? site.monitoring : undefined;
+    const monitoring = host.host.roles.includes("load-balancer") ? site.monitoring : undefined;
 
     const configuration = new HaproxyConfiguration(
       name,
       {
         access,
-        text: renderBalancer(listeners, measured && inMesh(host.host, ports.balancer)),
+        text: renderBalancer(listeners, monitoring && inMesh(host.host, ports.balancer)),
         servers: listeners.flatMap((listener) =>
           listener.servers.map((server) => `${listener.name}/${server.name}`),
         ),

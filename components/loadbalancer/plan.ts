@@ -11,10 +11,10 @@ export interface Listener {
   readonly name: string;
   readonly port: number;
   /**
-   * "api", "tls", "tcp" and "objects" pass bytes through; "http" adds the client's address to each request, and "pages" sends it
-   * ahead of the bytes, by the PROXY protocol. "api" and "objects" are for the home and the mesh only.
+   * "api", "tls", "tcp" and "objects" pass bytes through; "http" adds the client's address to each request, and "ingress"
+   * sends it ahead of the bytes, by the PROXY protocol. "api" and "objects" are for the home and the mesh only.
    */
-  readonly traffic: "api" | "http" | "tls" | "tcp" | "pages" | "objects";
+  readonly traffic: "api" | "http" | "tls" | "tcp" | "ingress" | "objects";
   /** Address of a server that is this very host and port. @default absent: there is none */
   readonly itself?: string;
   /** In name order. */
@@ -35,15 +35,19 @@ const behind = (hosts: readonly Host[], port: number): BackendServer[] =>
 const allExposed = (site: Site): ExposedPort[] =>
   site.releases.flatMap((release) => exposedPorts(release.name, release));
 
-/** The hosts with haproxy: balancers, and the nodes if they take a port for want of one. In name order. */
+/**
+ * The hosts with haproxy: balancers, and the nodes that expose a port because the site has no balancer for it. In name
+ * order.
+ */
 export function proxyHosts(site: Site): readonly Host[] {
-  const fronts = new Set(allExposed(site).flatMap((exposed) => frontsOf(site.hosts, exposed)));
-  return site.hosts.filter((host) => host.roles.includes("load-balancer") || fronts.has(host));
+  const exposing = new Set(allExposed(site).flatMap((exposed) => frontsOf(site.hosts, exposed)));
+  return site.hosts.filter((host) => host.roles.includes("load-balancer") || exposing.has(host));
 }
 
 /**
- * A host's listeners, in port order. A balancer that is a control plane lacks the API's, since its own API server has that port,
- * and likewise one that has a gateway to the object storage. Any other host has at most those of releases.
+ * A host's listeners, in port order. A balancer that is a control plane has no API listener, since its own API server
+ * uses that port. The same goes for one that runs an object storage gateway. Any other host has at most those of
+ * releases.
  *
  * @param balancer @default the first
  */
@@ -66,12 +70,12 @@ export function planListeners(
           },
         ];
   const workers = withRole(site, "worker");
-  const pages: Listener[] =
+  const ingress: Listener[] =
     site.web === undefined
       ? []
       : [
           { name: "web", port: 80, traffic: "http", servers: behind(workers, 80) },
-          { name: "web.tls", port: 443, traffic: "pages", servers: behind(workers, 443) },
+          { name: "web.tls", port: 443, traffic: "ingress", servers: behind(workers, 443) },
         ];
   const gateways = gatewayHosts(site);
   const objects: Listener[] =
@@ -85,7 +89,7 @@ export function planListeners(
             servers: behind(gateways, objectsPort),
           },
         ];
-  return [...api, ...pages, ...releases, ...objects].sort((a, b) => a.port - b.port);
+  return [...api, ...ingress, ...releases, ...objects].sort((a, b) => a.port - b.port);
 }
 
 function releaseListeners(site: Site, host: Host): Listener[] {
@@ -111,6 +115,6 @@ function releaseListeners(site: Site, host: Host): Listener[] {
 /** URL of the release that is exposed on port 80; undefined without one. */
 export function pageUrl(site: Site): string | undefined {
   const exposed = allExposed(site).find(({ port }) => port === 80);
-  const front = exposed && nearest(frontsOf(site.hosts, exposed));
-  return front && `http://${bracketed(front.address)}/`;
+  const host = exposed && nearest(frontsOf(site.hosts, exposed));
+  return host && `http://${bracketed(host.address)}/`;
 }

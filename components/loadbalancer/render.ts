@@ -2,16 +2,16 @@ import type { Listener } from "./plan";
 
 /**
  * haproxy.cfg without its servers, which come and go one by one. The host inserts those after the line
- * "# servers of" of their backend. It also puts the digest of the whole file into the description, which shows what
+ * "# servers of" of their backend. It also puts the digest of the entire file into the description, which shows what
  * configuration a running process was started with.
  *
- * @param metrics address and port at which Prometheus reads it. @default none
+ * @param metrics address and port at which Prometheus scrapes it. @default none
  *
  * @see HAProxy 2.6 Configuration Manual, chapters 3 and 4
  */
 export function renderBalancer(listeners: readonly Listener[], metrics?: string): string {
-  const measured = metrics === undefined ? [] : [renderMetrics(metrics)];
-  return [head, ...measured, ...listeners.map(renderListener)].join("\n");
+  const exporter = metrics === undefined ? [] : [renderMetrics(metrics)];
+  return [head, ...exporter, ...listeners.map(renderListener)].join("\n");
 }
 
 /**
@@ -68,7 +68,7 @@ function renderListener(listener: Listener): string {
     ".if defined(HAS_IPV6)",
     `    bind [::]:${port} v6only`,
     ".endif",
-    // kube-proxy takes these connections first. While it has no rule for them, haproxy would call itself without end.
+    // kube-proxy takes these connections first. While it has no rule for them, haproxy would connect to itself in a loop.
     ...(itself === undefined ? [] : [`    tcp-request connection reject if { dst ${itself} }`]),
     ...(listener.traffic === "tcp" ? ["    option clitcpka"] : []),
     `    default_backend ${name}`,
@@ -89,7 +89,7 @@ const backendOptions: Readonly<Record<Listener["traffic"], readonly string[]>> =
     "    option httpchk",
     "    http-check send meth GET uri /readyz ver HTTP/1.1 hdr Host kubernetes",
     "    http-check expect status 200",
-    // The check only asks whether the server is ready. Its certificate is verified by the clients, since TLS is passed
+    // The check only tests whether the server is ready. Its certificate is verified by the clients, since TLS is passed
     // through. Connections to a server that goes down are cut; otherwise a watch would wait an hour for a dead host.
     `    default-server ${check} check-ssl verify none on-marked-down shutdown-sessions`,
   ],
@@ -105,10 +105,10 @@ const backendOptions: Readonly<Record<Listener["traffic"], readonly string[]>> =
     // A shell or a database's client may be silent for hours. Keepalives find those that are gone.
     "    option srvtcpka",
     "    timeout tunnel 7d",
-    // At kube-proxy's port: brokers and mail servers log each empty connection, and sshd locks out who makes them.
+    // At kube-proxy's port: brokers and mail servers log each empty connection, and sshd locks out their source.
     `    default-server ${check} port 10256`,
   ],
-  pages: ["    balance leastconn", `    default-server ${check} send-proxy-v2`],
+  ingress: ["    balance leastconn", `    default-server ${check} send-proxy-v2`],
   // Only connects, since a gateway logs every request, and opens its port when it can serve.
   objects: [
     "    balance leastconn",

@@ -1,7 +1,7 @@
 import type { Host } from "../../inventory/site";
 
 /**
- * Hosts that the moving address may be on: the balancers at home if there are two, or else the control planes there. None if no
+ * Hosts that the virtual IP may be on: the balancers at home if there are two, or else the control planes there. None if no
  * second one could take it over.
  */
 export function virtualIpHosts<Some extends Pick<Host, "roles" | "facing">>(

@@ -14,11 +14,12 @@ export interface VirtualIpArgs {
 }
 
 /**
- * An address on the local network that one of several hosts has, and another takes over within seconds.
+ * A virtual IP on the local network, managed by keepalived: one of several hosts has it, and it fails over to another
+ * within seconds.
  *
  * Creates: a service on each of these hosts.
  *
- * Delete gives the address up.
+ * Delete releases the virtual IP.
  */
 export class VirtualIp extends pulumi.ComponentResource {
   static readonly type = "croft:loadbalancer:MovingAddress";
@@ -27,10 +28,10 @@ export class VirtualIp extends pulumi.ComponentResource {
     super(VirtualIp.type, name, {}, opts);
     const { files, unitText } = renderKeepalived(args.site.kubernetes!.address!);
     const paths = Object.keys(files);
-    for (const holder of virtualIpHosts(args.site.hosts)) {
-      const { access, ready } = args.hosts[holder.name]!;
+    for (const host of virtualIpHosts(args.site.hosts)) {
+      const { access, ready } = args.hosts[host.name]!;
       new Service(
-        `${name}-${holder.name}`,
+        `${name}-${host.name}`,
         {
           access,
           unit: "croft-address.service",

@@ -16,7 +16,7 @@ export interface CarrierMesh {
   readonly peers: Readonly<Record<string, pulumi.Resource>>;
 }
 
-/** Makes a peer for each member that at least one host knows, from all pairs with that member. */
+/** Creates a peer for each member that at least one host knows, from all pairs with that member. */
 export function peersOf(
   { hosts, roaming, pairs }: MeshPlan,
   make: (member: MeshMember, pairs: readonly MeshPair[]) => pulumi.Resource,

@@ -13,7 +13,7 @@ const meshOverhead = 80;
 
 /**
  * Seconds between keepalives, and between tinc's pings. Stateful firewalls and routers begin to forget UDP connections
- * after 30 seconds. The regular traffic also renews handshakes, so the age of the last one tells whether the peer is there.
+ * after 30 seconds. The regular traffic also renews handshakes, so the age of the last one shows whether the peer is there.
  */
 export const keepaliveSeconds = 25;
 
@@ -28,15 +28,15 @@ export interface MeshMember {
   readonly route: string;
   /** The cluster's service network, on a node of an IPv6 cluster. @default absent */
   readonly services?: string;
-  /** Address or name for those who can connect to it; "" for a roaming member, which always connects first. */
-  readonly place: string;
+  /** Address or name at which others connect to it; "" for a roaming member, which always connects first. */
+  readonly reachableAt: string;
 }
 
 /** What one member knows about another. */
-export interface Acquaintance {
+export interface KnownPeer {
   readonly peer: MeshMember;
   /** Address at which it connects to the peer, or "" if it waits for the peer to connect. */
-  readonly calls: string;
+  readonly connectTo: string;
   /** 0 disables them. */
   readonly keepaliveSeconds: number;
   /** Neither can connect to the other, so the relay forwards their traffic. */
@@ -49,13 +49,13 @@ export interface Acquaintance {
 }
 
 /** What one host knows about one other member. */
-export interface MeshPair extends Acquaintance {
+export interface MeshPair extends KnownPeer {
   readonly host: string;
 }
 
 export interface RoamingMember extends MeshMember {
   /** Every host. */
-  readonly knows: readonly Acquaintance[];
+  readonly knows: readonly KnownPeer[];
 }
 
 export interface MeshPlan {
@@ -97,9 +97,9 @@ export function planMesh(site: Site): MeshPlan {
     mtu: meshMtu(mesh.linkMtu),
     hosts: hosts.map(({ member }) => member),
     answering: hosts.filter(({ state }) => state === "present").map(({ member }) => member),
-    roaming: peers.map((peer) => ({ ...peer.member, knows: acquaintances(peer, hosts, relay) })),
+    roaming: peers.map((peer) => ({ ...peer.member, knows: knownPeers(peer, hosts, relay) })),
     pairs: hosts.flatMap((host) =>
-      acquaintances(host, [...hosts, ...peers], relay).map((known) => ({
+      knownPeers(host, [...hosts, ...peers], relay).map((known) => ({
         host: host.member.name,
         ...known,
       })),
@@ -126,8 +126,8 @@ export function relayOf(site: Site): Host | undefined {
 export function relaysOf({ mesh, hosts, peers }: Site): readonly Host[] {
   if (!mesh.carriers.includes("wireguard")) return [];
   const hidden = hosts.filter(({ behind }) => behind !== undefined);
-  const places = new Set([...hidden, ...peers].map(({ behind }) => behind));
-  if (hidden.length === 0 || places.size === 1) return [];
+  const routers = new Set([...hidden, ...peers].map(({ behind }) => behind));
+  if (hidden.length === 0 || routers.size === 1) return [];
   return hosts.filter(({ behind }) => behind === undefined);
 }
 
@@ -145,26 +145,27 @@ function placedHost({ mesh, kubernetes }: Site, host: Host): PlacedHost {
   const { name, meshAddress, address, behind, state } = host;
   const member = memberOf(mesh, name, meshAddress, address);
   const services = kubernetes?.serviceNetwork ?? "";
-  const led = isNode(host) && services.includes(":") ? { services } : {};
-  return { member: { ...member, ...led }, behind, state };
+  const routed = isNode(host) && services.includes(":") ? { services } : {};
+  return { member: { ...member, ...routed }, behind, state };
 }
 
 function placedPeer({ mesh }: Site, { name, meshAddress, behind }: RoamingPeer): Placed {
   return { member: memberOf(mesh, name, meshAddress, ""), behind };
 }
 
-function memberOf(mesh: Site["mesh"], name: string, address: string, place: string): MeshMember {
+function memberOf(
+  mesh: Site["mesh"],
+  name: string,
+  address: string,
+  reachableAt: string,
+): MeshMember {
   const prefix = mesh.network.split("/")[1]!;
   const route = `${address}/${address.includes(":") ? 128 : 32}`;
-  return { name, meshAddress: address, address: `${address}/${prefix}`, route, place };
+  return { name, meshAddress: address, address: `${address}/${prefix}`, route, reachableAt };
 }
 
 /** What a member knows about all the others. @param relay name of the relay */
-function acquaintances(
-  own: Placed,
-  all: readonly Placed[],
-  relay: string | undefined,
-): Acquaintance[] {
+function knownPeers(own: Placed, all: readonly Placed[], relay: string | undefined): KnownPeer[] {
   const others = all.filter((other) => other !== own);
   const apart = new Set(relay === undefined ? [] : others.filter((other) => isApart(own, other)));
   const routesApart = [...apart].map(({ member }) => member.route);
@@ -172,14 +173,14 @@ function acquaintances(
   const triesAll = isRoaming(own) && relay === undefined;
   return others.map((other) => {
     const { member: peer } = other;
-    const calls = canCall(own, other) || triesAll ? peer.place : "";
+    const connectTo = canConnect(own, other) || triesAll ? peer.reachableAt : "";
     const relayed = apart.has(other);
     const routes = relayed ? [] : [peer.route];
     return {
       peer,
-      calls,
+      connectTo,
       // Only the side that connects can keep the path through its router open.
-      keepaliveSeconds: calls === "" ? 0 : keepaliveSeconds,
+      keepaliveSeconds: connectTo === "" ? 0 : keepaliveSeconds,
       relayed,
       routes: [...routes, ...(peer.name === relay ? routesApart : [])].sort(),
     };
@@ -187,18 +188,18 @@ function acquaintances(
 }
 
 function isRoaming({ member }: Placed): boolean {
-  return member.place === "";
+  return member.reachableAt === "";
 }
 
 function isApart(one: Placed, other: Placed): boolean {
-  return !canCall(one, other) && !canCall(other, one);
+  return !canConnect(one, other) && !canConnect(other, one);
 }
 
 /**
  * False for a peer that may be anywhere and a host behind a router, even if both are at home: the host accepts the peer's
- * packets from one way only, and nothing tells it where the peer is today.
+ * packets over one path only, and cannot know where the peer currently is.
  */
-function canCall(own: Placed, other: Placed): boolean {
+function canConnect(own: Placed, other: Placed): boolean {
   return !isRoaming(other) && (other.behind ?? own.behind) === own.behind;
 }
 
@@ -213,6 +214,6 @@ export function meshMtu(linkMtu: number): number {
 }
 
 /** "address:port" as `wg` prints it, so that declared and live values can be compared; "" without an address. */
-export function endpoint(place: string, port: number): string {
-  return place === "" ? "" : `${bracketed(place)}:${port}`;
+export function endpoint(reachableAt: string, port: number): string {
+  return reachableAt === "" ? "" : `${bracketed(reachableAt)}:${port}`;
 }

@@ -11,7 +11,7 @@ import {
 import { routeAtUp, settingsAtUp } from "./render-up";
 
 /**
- * Where tinc's hooks record the nodes that it reaches, one file per node: tinc 1.0 cannot be asked, and a change of the
+ * Where tinc's hooks record the nodes that it reaches, one file per node: tinc 1.0 cannot be queried, and a change of the
  * carrier needs that proof. Gone after a boot, like the connections.
  */
 const reached = "/run/croft/tinc";
@@ -47,16 +47,16 @@ export function renderTincNode(plan: MeshPlan, host: MeshMember, publicKey: stri
 /** The files by which one host's tinc knows one other member. */
 export function renderTincPeer(
   plan: MeshPlan,
-  { peer, calls }: Pick<MeshPair, "peer" | "calls">,
+  { peer, connectTo }: Pick<MeshPair, "peer" | "connectTo">,
   publicKey: string,
 ): TincFiles {
   const node = tincNode(peer.name);
   const route = `${peer.route} dev "$INTERFACE" metric 50`;
   return {
-    ...renderHostFile(plan, peer, calls, publicKey),
-    ...(calls === "" ? {} : { [`conf.d/${node}.conf`]: `ConnectTo = ${node}\n` }),
-    // With two carriers, a roaming member may use either, and the hosts are not told which. tinc knows when it is connected.
-    ...(peer.place === "" && plan.carriers.length > 1
+    ...renderHostFile(plan, peer, connectTo, publicKey),
+    ...(connectTo === "" ? {} : { [`conf.d/${node}.conf`]: `ConnectTo = ${node}\n` }),
+    // With two carriers, a roaming member may use either, and the hosts do not know which. tinc knows when it is connected.
+    ...(peer.reachableAt === "" && plan.carriers.length > 1
       ? {
           [`hosts/${node}-up`]: `#!/bin/sh\nip route replace ${route}\n`,
           [`hosts/${node}-down`]: `#!/bin/sh\nip route del ${route}\n`,
@@ -111,16 +111,16 @@ function renderTincConf(member: MeshMember): string {
   ].join("\n");
 }
 
-/** @param place address to connect to; "" if the member connects first, and in its own file */
+/** @param reachableAt address to connect to; "" if the member connects first, and in its own file */
 function renderHostFile(
   plan: MeshPlan,
   member: MeshMember,
-  place: string,
+  reachableAt: string,
   publicKey: string,
 ): TincFiles {
   return {
     [`hosts/${tincNode(member.name)}`]: [
-      ...(place === "" ? [] : [`Address = ${place}`]),
+      ...(reachableAt === "" ? [] : [`Address = ${reachableAt}`]),
       `Port = ${plan.tincPort}`,
       `Subnet = ${member.route}`,
       publicKey.trimEnd(),

@@ -20,8 +20,8 @@ export function routeAtUp(plan: MeshPlan, host: MeshMember, interfaceName: strin
   // In the same form as MeshRoutes sets them.
   const way = plan.network.includes(":") ? "proto static" : `src ${host.meshAddress}`;
   const file = `/etc/croft/mesh/${interfaceName}`;
-  const led = [plan.network, ...(host.services === undefined ? [] : [host.services])]
+  const routes = [plan.network, ...(host.services === undefined ? [] : [host.services])]
     .map((network) => `ip route replace ${network} dev ${interfaceName} ${way} metric "$metric"; `)
     .join("");
-  return `[ ! -e ${file} ] || { read -r metric <${file}; ${led}}`;
+  return `[ ! -e ${file} ] || { read -r metric <${file}; ${routes}}`;
 }

@@ -10,7 +10,7 @@ import { routeAtUp, settingsAtUp } from "./render-up";
  */
 export function renderInterface(plan: MeshPlan, privateKey: string): string {
   return [
-    // By the folder in this line, Croft tells its own file from an owner's.
+    // Croft recognises its own file by the folder in this line.
     `# ${setupUnit("%i")} adds the address, the routes, and the peers in /etc/wireguard/%i.d/.`,
     "[Interface]",
     `PrivateKey = ${privateKey}`,
@@ -29,7 +29,7 @@ export function renderInterface(plan: MeshPlan, privateKey: string): string {
  */
 export function renderSetupUnit(plan: MeshPlan, host: MeshMember): string {
   const name = meshInterfaces.wireguard;
-  const leader = `wg-quick@${name}.service`;
+  const wgQuick = `wg-quick@${name}.service`;
   const shell = (text: string) => `/bin/sh -c '${text.replaceAll("$", () => "$$")}'`;
   const eachPeer = `for peer in /etc/wireguard/${name}.d/*.conf; do`;
   const steps = [
@@ -43,21 +43,21 @@ export function renderSetupUnit(plan: MeshPlan, host: MeshMember): string {
   return [
     "[Unit]",
     `Description=Address, routes and peers of ${name}`,
-    `After=${leader}`,
+    `After=${wgQuick}`,
     "",
     "[Service]",
     "Type=oneshot",
     ...steps.map((step) => `ExecStart=${shell(step)}`),
-    `ExecStart=systemd-run --quiet --collect --no-block --property=PartOf=${leader} ${shell(endpoints)}`,
+    `ExecStart=systemd-run --quiet --collect --no-block --property=PartOf=${wgQuick} ${shell(endpoints)}`,
     "",
     "[Install]",
-    `WantedBy=${leader}`,
+    `WantedBy=${wgQuick}`,
     "",
   ].join("\n");
 }
 
 /**
- * The whole configuration of a roaming member, for `wg-quick` or an application that reads its format.
+ * The complete configuration of a roaming member, for `wg-quick` or an application that reads its format.
  *
  * @param publicKeys of the managed hosts, by name
  * @see wg-quick(8), CONFIGURATION
@@ -75,12 +75,12 @@ export function renderRoaming(
     `MTU = ${plan.mtu}`,
     "",
   ];
-  const called = member.knows.filter(({ calls }) => calls !== "");
-  const hosts = called.flatMap(({ peer, calls, routes, keepaliveSeconds }) => [
+  const reachable = member.knows.filter(({ connectTo }) => connectTo !== "");
+  const hosts = reachable.flatMap(({ peer, connectTo, routes, keepaliveSeconds }) => [
     `# ${peer.name}`,
     "[Peer]",
     `PublicKey = ${publicKeys[peer.name]}`,
-    `Endpoint = ${endpoint(calls, plan.port)}`,
+    `Endpoint = ${endpoint(connectTo, plan.port)}`,
     `AllowedIPs = ${routes.join(", ")}`,
     // A roaming member is behind routers that forget idle connections: without this, no host could reach it.
     `PersistentKeepalive = ${keepaliveSeconds}`,

@@ -49,7 +49,7 @@ export class WireguardMesh extends pulumi.ComponentResource implements CarrierMe
                 {
                   access: hosts[pair.host]!.access,
                   publicKey: keys[member.name]!.publicKey,
-                  endpoint: endpoint(pair.calls, plan.port),
+                  endpoint: endpoint(pair.connectTo, plan.port),
                   allowedIps: pair.routes,
                   keepaliveSeconds: pair.keepaliveSeconds,
                 },
@@ -61,7 +61,8 @@ export class WireguardMesh extends pulumi.ComponentResource implements CarrierMe
             dependsOn: [
               // Peers are added to running interfaces.
               ...pairs.map(({ host }) => this.interfaces[host]!),
-              // Others send to the relay once they know it. It must forward by then, and does before its interface exists.
+              // Others send to the relay once they know it. It must forward by then, and forwarding is enabled before its
+              // interface is created.
               ...(member.name === plan.relay ? [this.interfaces[member.name]!] : []),
             ],
           },

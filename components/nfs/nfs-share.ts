@@ -27,7 +27,7 @@ export interface NfsShareArgs {
 
 /**
  * One host's directory on all nodes, or that of a NAS on all hosts at home.
- * Packages and the list of clients come with the hosts' own.
+ * Packages and the list of clients are installed by ManagedHost.
  *
  * Creates: the server's service; on each client an automount and its mount; on the server a mount of the directory itself,
  * if it needs one. With a NAS there is no server to set up, and each client has a NasExport.
@@ -77,7 +77,7 @@ export class NfsShare extends pulumi.ComponentResource {
     const mounts = plan.clients.map(({ name: client }) => {
       const { access } = hosts[client]!;
       const after = server && service ? [service, ...mesh.between([client, server.name])] : [];
-      // First, since systemd sets none up over a directory that is mounted already.
+      // First, since systemd sets up no automount over a directory that is mounted already.
       const onDemand = new Service(
         `${name}-${client}-automount`,
         { access, unit: unitOf(mountPoint, "automount"), unitText: renderAutomount(plan) },

@@ -1,7 +1,7 @@
 import { type Host, isNode, type Site } from "../../inventory/site";
 
 export interface NfsPlan {
-  /** Who has the files, and the address at which clients reach it. */
+  /** The machine that has the files, and the address at which clients reach it. */
   readonly source: { readonly name: string; readonly address: string };
   /** The same as a host. @default absent: it is a neighbour, which Croft does not manage */
   readonly server?: Host;

@@ -5,8 +5,8 @@ import type { NfsPlan } from "./plan";
 export const exportsFile = "/etc/exports.d/croft.exports";
 
 /**
- * Root of a node stays root: volumes on demand belong to whom their pods run as. Nobody outside the mesh has one of these
- * addresses.
+ * Root of a node stays root: dynamically provisioned volumes belong to the user that their pods run as. Nobody outside
+ * the mesh has one of these addresses.
  *
  * @see exports(5)
  */
@@ -18,7 +18,10 @@ export function renderExports({ directory, clients }: NfsPlan): string {
   return `${[directory, ...shared].join(" ")}\n`;
 }
 
-/** What the package's own unit lacks: the directory may be new, and exporting it would fail. */
+/**
+ * Creates the directory first, which the package's own unit does not: the directory may be new, and exporting it would
+ * fail.
+ */
 export function renderServerDropIn({ directory }: NfsPlan): string {
   return [
     "[Service]",
@@ -40,8 +43,8 @@ export function unitOf(mountPoint: string, suffix: "mount" | "automount"): strin
 }
 
 /**
- * Mounts the directory when a program first looks into it. While the server is away, at boot too, such a program waits, and
- * nothing else does.
+ * Mounts the directory when a process first accesses it. While the server is unavailable, also at boot, that process
+ * waits, and nothing else does.
  */
 export function renderAutomount({ mountPoint }: NfsPlan): string {
   return [
@@ -63,11 +66,11 @@ export function renderRemote({ source, directory }: NfsPlan): string {
 }
 
 /**
- * Programs wait for a server that restarts (`hard`), and lose nothing. A host that shuts down while the server is away does
- * not wait for it. The order makes it unmount before the mesh goes down.
+ * Processes wait for a server that restarts (`hard`), and lose nothing. A host that shuts down while the server is
+ * unavailable does not wait for it. The order makes it unmount before the mesh goes down.
  *
- * After five quick failures, such as refusals by a server that has not exported the directory yet, systemd would give up
- * the automount too. Programs would then write into the empty directory beneath it.
+ * After five quick failures, such as refusals by a server that has not exported the directory yet, systemd would stop the
+ * automount too. Processes would then write into the empty directory beneath it.
  *
  * @see nfs(5), systemd.mount(5)
  */
@@ -83,7 +86,7 @@ export function renderMount(plan: NfsPlan): string {
     "[Mount]",
     `What=${renderRemote(plan)}`,
     `Where=${mountPoint}`,
-    // A NAS may lack version 4. As "nfs", the mount takes the newest that it has, down to 3.
+    // A NAS may lack version 4. As "nfs", the mount uses the newest that it has, down to 3.
     `Type=${server === undefined ? "nfs" : "nfs4"}`,
     "Options=hard,noatime,_netdev",
     "LazyUnmount=yes",

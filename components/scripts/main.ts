@@ -1,4 +1,7 @@
-/** What the command plugin starts on the workstation: takes one script to one host, the way that all changes go. */
+/**
+ * The entry point that the command plugin starts on the workstation: runs one script on one host, over the same SSH
+ * transport as all other changes.
+ */
 import { loadSite } from "../../inventory/load";
 import { inventoryOf, projectFolder } from "../../inventory/project";
 import type { Host } from "../../inventory/site";
@@ -10,18 +13,18 @@ import { Pool } from "../../provider/ssh/pool";
 import { run } from "../../provider/ssh/run";
 import { sha256 } from "../../provider/text";
 import { layers } from "../layers";
-import type { Order } from "./plan";
+import type { ScriptEnvironment } from "./plan";
 import { removalFile } from "./render";
 
 const script = shellScripts(__dirname, "script.sh");
 
-/** The machine that an order is for, as today's inventory has it. @throws InventoryError */
-function hostOf(order: Order): Host | undefined {
+/** The host that the environment names, from the current inventory. @throws InventoryError */
+function hostOf(env: ScriptEnvironment): Host | undefined {
   const { CROFT_OVERLAY: overlay, PULUMI_OPTION_CONFIG_FILE: settings } = process.env;
   const project = projectFolder(process.cwd());
-  const inventory = inventoryOf(project, order.CROFT_STACK, settings || undefined);
+  const inventory = inventoryOf(project, env.CROFT_STACK, settings || undefined);
   return loadSite(layers, { inventory, project, ...(overlay && { overlay }) }).hosts.find(
-    ({ name, hostKey }) => name === order.CROFT_HOST && hostKey === order.CROFT_HOST_KEY,
+    ({ name, hostKey }) => name === env.CROFT_HOST && hostKey === env.CROFT_HOST_KEY,
   );
 }
 
@@ -37,9 +40,9 @@ async function runOn(host: Host, work: Script): Promise<void> {
   }
 }
 
-async function main(verb: string | undefined, order: Order): Promise<void> {
-  const { CROFT_SCRIPT: name, CROFT_CREATE: create, CROFT_UPDATE: update } = order;
-  const host = hostOf(order);
+async function main(verb: string | undefined, env: ScriptEnvironment): Promise<void> {
+  const { CROFT_SCRIPT: name, CROFT_CREATE: create, CROFT_UPDATE: update } = env;
+  const host = hostOf(env);
   if (verb === "delete") {
     // Any other host undoes the script when its file is removed.
     if (host?.state === "present")
@@ -48,13 +51,13 @@ async function main(verb: string | undefined, order: Order): Promise<void> {
   }
   if (host === undefined)
     throw new Error(
-      `${order.CROFT_HOST} is not in the inventory that Pulumi.${order.CROFT_STACK}.yaml names, or has another key there`,
+      `${env.CROFT_HOST} is not in the inventory that Pulumi.${env.CROFT_STACK}.yaml names, or has another key there`,
     );
   const digest = sha256(JSON.stringify([create, update]));
   await runOn(host, { text: script("apply_script"), vars: { name, create, update, digest } });
 }
 
-main(process.argv[2], process.env as Order).catch((error: unknown) => {
+main(process.argv[2], process.env as ScriptEnvironment).catch((error: unknown) => {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
   process.exitCode = 1;
 });

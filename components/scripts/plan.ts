@@ -12,10 +12,10 @@ export function planScripts({ scripts = [] }: Site, host: Host): OwnScript[] {
 }
 
 /** The environment in which the plugin starts main.ts. A change of it is an update, so it has no address and no path. */
-export type Order = {
+export type ScriptEnvironment = {
   readonly CROFT_STACK: string;
   readonly CROFT_HOST: string;
-  /** A host with another key may have been installed anew, and is asked whether it has run the script. */
+  /** A host with another key may have been reinstalled, so Croft checks whether it has run the script. */
   readonly CROFT_HOST_KEY: string;
   readonly CROFT_SCRIPT: string;
   readonly CROFT_CREATE: string;

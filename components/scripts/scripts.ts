@@ -13,7 +13,7 @@ export interface ScriptsArgs {
 }
 
 /**
- * The owner's own scripts. What undoes them comes with the hosts' own files.
+ * The owner's own scripts. The files that undo them are written by ManagedHost.
  *
  * Creates: a command for each script on each of its hosts.
  *

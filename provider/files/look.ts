@@ -5,10 +5,10 @@ import { sha256, rows } from "../text";
 
 const READ = shellScripts(__dirname, "files.sh")("read_files");
 
-/** `stat -c` format that tells whether a file was touched since an Artifact installed it: size, times and inode. */
+/** `stat -c` format that shows whether a file was touched since an Artifact installed it: size, times and inode. */
 export const STAMP = "%s:%.9Y:%.9Z:%i";
 
-export interface FileFacets {
+export interface FileSpec {
   /** The whole content. */
   readonly content: string;
   /** "user:group" */
@@ -22,12 +22,12 @@ export interface FileFacets {
  *
  * @param sensitive true: content that differs never leaves the host
  */
-export async function lookAtFiles(
+export async function readFiles(
   reader: Reader,
   access: HostAccess,
-  declared: Readonly<Record<string, FileFacets>>,
+  declared: Readonly<Record<string, FileSpec>>,
   sensitive = false,
-): Promise<Record<string, FileFacets>> {
+): Promise<Record<string, FileSpec>> {
   const paths = Object.keys(declared);
   if (paths.length === 0) return {};
   const hashes = new Map(paths.map((path) => [path, sha256(declared[path]!.content)]));
@@ -39,13 +39,13 @@ export async function lookAtFiles(
       shown: sensitive ? "" : paths.join("\n"),
     },
   });
-  // A card or disk that fails: what it does not give back is not missing.
+  // A file that a failing SD card or disk cannot read must not be reported as missing.
   const unreadable = rows(stderr).filter((row) =>
     /^stat: (?!.*: (No such file|Not a dir))/.test(row),
   );
   if (unreadable.length > 0) throw new Error(`${access.host}: ${unreadable.join("; ")}`);
   const sums = parseSums(facts["sums"]);
-  const live = rows(facts["stats"]).map((row): [string, FileFacets] => {
+  const live = rows(facts["stats"]).map((row): [string, FileSpec] => {
     const [kind = "", names = "", ids = "", mode = "", ...path] = row.split("|");
     const name = path.join("|");
     const wanted = declared[name]!;

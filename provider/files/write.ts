@@ -2,7 +2,7 @@ import type { HostAccess } from "../access";
 import type { InputFault, Session } from "../kind";
 import { shellScripts } from "../shell-file";
 import { sha256 } from "../text";
-import type { FileFacets } from "./look";
+import type { FileSpec } from "./look";
 import { onRemoval } from "./on-removal";
 
 const script = shellScripts(__dirname, "files.sh", { ON_REMOVAL: onRemoval.folder });
@@ -17,7 +17,7 @@ export async function writeFile(
   session: Session,
   access: HostAccess,
   path: string,
-  { content, owner, mode }: FileFacets,
+  { content, owner, mode }: FileSpec,
   { checker = "", sensitive = false } = {},
 ): Promise<void> {
   await session.run(
@@ -34,8 +34,8 @@ export async function removeFile(session: Session, access: HostAccess, path: str
   await session.run(access, { text: REMOVE, vars: { path } }, options);
 }
 
-/** What is wrong with a file's declaration; the properties are those of FileFacets and "path". */
-export function fileFaults(path: string, { content, owner, mode }: FileFacets): InputFault[] {
+/** What is wrong with a file's declaration; the properties are those of FileSpec and "path". */
+export function fileFaults(path: string, { content, owner, mode }: FileSpec): InputFault[] {
   const faults: InputFault[] = [];
   if (!path.startsWith("/") || path.endsWith("/") || /[\0\n]/.test(path)) {
     faults.push({ property: "path", reason: `"${path}" is not an absolute file path` });

@@ -150,7 +150,7 @@ export interface ProviderHandlers {
   read(call: ReadCall): Awaitable<ReadAnswer>;
   update(call: UpdateCall): Awaitable<UpdateAnswer>;
   delete(call: DeleteCall): Awaitable<void>;
-  /** Called once before the process ends, for whatever reason. */
+  /** Called once before the process exits, for whatever reason. */
   close?(): Awaitable<void>;
 }
 

@@ -39,7 +39,7 @@ export async function listen(handlers: ProviderHandlers): Promise<Serving> {
 
 /**
  * Main loop of a plugin process: prints the port on standard output, where the engine reads it, serves until the engine
- * is gone or asks it to end, then stops what is running on hosts.
+ * is gone or asks it to exit, then stops what is running on hosts.
  */
 export async function serve(handlers: ProviderHandlers): Promise<void> {
   // A plugin mostly waits, and V8's optimising compiler would take a quarter of its processor time.
@@ -62,7 +62,7 @@ export async function serve(handlers: ProviderHandlers): Promise<void> {
     setTimeout(() => process.exit(1), 4_000).unref();
     void serving.stop().finally(() => process.exit(0));
   };
-  // The engine ends a plugin with SIGINT and kills it five seconds later. Ctrl-C does not arrive here: the engine starts
+  // The engine stops a plugin with SIGINT and kills it five seconds later. Ctrl-C does not arrive here: the engine starts
   // plugins in a process group of their own, and sends Cancel.
   process.on("SIGINT", end);
   process.on("SIGTERM", end);

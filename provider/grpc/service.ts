@@ -11,7 +11,7 @@ import { fromStruct, toStruct } from "./wire";
 /** What the service needs from the process around it. */
 export interface ServiceContext {
   readonly engine: EngineLog;
-  /** Aborted by Cancel and when the process is about to end. */
+  /** Aborted by Cancel and when the process is about to exit. */
   readonly stop: AbortController;
 }
 

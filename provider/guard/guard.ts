@@ -8,7 +8,7 @@ export interface Guard {
   readonly network: boolean;
 }
 
-/** Is restarted in any case, since an sshd that has lost its address still looks healthy. */
+/** Always restarted, since an sshd that has lost its address still looks healthy. */
 const SSH = "ssh.service";
 
 /**
@@ -21,7 +21,7 @@ export function guardOfNetwork(unit: string, ...paths: readonly string[]): Guard
   return { paths: [file, `${file}.d`, ...paths], units: [unit, SSH], network: true };
 }
 
-/** The guard for a file that is read anew at every login. */
+/** The guard for a file that is read again at every login. */
 export function guardOfLogin(path: string): Guard {
   return { paths: [path], units: [SSH], network: false };
 }

@@ -50,8 +50,10 @@ export async function guarded(
     }
     await sleep(1_000);
   }
-  const hope = `it restores the old state ${CHANGE_SECONDS + PROOF_SECONDS} s after the change began, but has not answered since`;
-  throw cutOff(access, refusal, hope);
+  const outcome =
+    `it restores the old state ${CHANGE_SECONDS + PROOF_SECONDS} s after the change began, ` +
+    "but has not answered since";
+  throw cutOff(access, refusal, outcome);
 }
 
 function cutOff(access: HostAccess, refusal: string, outcome: string): RemoteError {

@@ -3,7 +3,7 @@ import { GONE_SECONDS } from "../ssh/unit";
 
 /**
  * Seconds that a change may take once its connection is lost, and that a new connection may take after it. A host is back
- * after both together. As long as the connection lives, a slow machine may take longer: nobody is locked out then.
+ * after both together. While the connection is still open, a slow machine may take longer: nobody is locked out then.
  */
 export const CHANGE_SECONDS = 45;
 export const PROOF_SECONDS = 30;
@@ -14,7 +14,7 @@ export const CONFIRM_SECONDS = 20;
 export const STORE = "/var/lib/croft/guard";
 
 /**
- * Functions of both the guard and the program that restores, with which they are stored on the host.
+ * Functions shared by the guard and the rollback script, and stored on the host with them.
  *
  * If a guard is still armed at boot, the change was never confirmed, perhaps because it took the host down. A unit then
  * restores the old state before anything reads it. `enable_boot` and `disable_boot` create and remove it together with the
@@ -28,7 +28,7 @@ const SHARED = shellFile(__dirname, "shared.sh");
 
 /**
  * Restores the old state; stored on the host as a file. `$1` says when: "wait" for the deadline of guard `$2`, or at
- * "boot", before what reads the files has started. Whoever renames `undecided` first decides, so that it happens only once;
- * a new file would need space on a disk that may be full.
+ * "boot", before what reads the files has started. The process that renames `undecided` first decides, so that it happens
+ * only once; a new file would need space on a disk that may be full.
  */
 export const REVERT = `${SHARED}${shellFile(__dirname, "revert.sh", { STORE, GONE_SECONDS })}`;

@@ -17,7 +17,7 @@ export function answerOf(files: ReadonlyMap<string, Buffer>, index: number): Ans
 
 /**
  * Parses facts as the shell functions write them: "NAME BYTES", the value, a newline. Each value is decoded by itself, since
- * a byte that is no UTF-8 takes more room once it is decoded.
+ * a byte that is not valid UTF-8 takes more room once it is decoded.
  */
 export function parseFacts(bytes: Buffer): Record<string, string> {
   const facts: Record<string, string> = {};

@@ -8,10 +8,13 @@ export interface RemoteCommand {
   readonly input: Buffer;
 }
 
-/** Exit code if work cannot be followed again, because it ended with its connection. */
+/** Exit code if work cannot be reattached to, because it ended with its connection. */
 export const NOTHING_TO_FOLLOW = 76;
 
-/** The newline ends what a start-up file may have printed without one: all that we look for stands on lines of its own. */
+/**
+ * The newline terminates any unfinished line that a start-up file has printed, since the parser expects its markers on
+ * lines of their own.
+ */
 const BEGIN = ["export LC_ALL=C", "echo"];
 
 /**
@@ -29,7 +32,7 @@ const ATTACHED = [
 ].join("\n");
 
 /**
- * Runs a script that changes the host, as a transient unit if systemd is the first process. `$1` is its time limit in
+ * Runs a script that changes the host, as a transient unit if systemd is the first process. `$1` is its timeout in
  * seconds; the first line of stdin is "ID new" or "ID again". @see sd_booted(3)
  */
 const CHANGE = [
@@ -42,7 +45,7 @@ const CHANGE = [
 
 /**
  * The command that runs a text from the beginning of stdin. The user's login shell reads it, perhaps fish or tcsh. All of
- * them take text in single quotes as it is if it has no single quote, backslash, exclamation mark or newline.
+ * them take text in single quotes literally if it has no single quote, backslash, exclamation mark or newline.
  */
 function shell(text: string): string {
   return `sh -c 'eval "$(head -c ${Buffer.byteLength(text)})"'`;

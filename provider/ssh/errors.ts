@@ -10,7 +10,7 @@ export interface Failure {
   readonly reason: string;
 }
 
-/** Whether a machine gives no sign of life. One that is starting or shutting down refuses connections, or ends them. */
+/** Whether a machine does not respond at all. One that is starting or shutting down refuses connections, or closes them. */
 export function isSilent({ step, reason }: Failure): boolean {
   return step.startsWith("connecting") && !/refused|ECONNRESET|handshake|lost before/i.test(reason);
 }
@@ -24,16 +24,16 @@ export class UnreachableError extends Error {
 }
 
 /**
- * A host that lets us in but runs nothing for us. To everybody else it is one that cannot be reached.
- * @param said what it printed instead; sudo begins its last words with its name in all languages
- * @param ended quoted if it said nothing
+ * A host that accepts the login but runs no commands. Callers treat it as unreachable.
+ * @param output what it printed instead; sudo's last line starts with "sudo: " in every language
+ * @param ended quoted if it printed nothing
  */
-export function unusable(access: HostAccess, said: string, ended?: Ending): UnreachableError {
-  const refused = said.split("\n").at(-1)?.startsWith("sudo: ") === true;
+export function unusable(access: HostAccess, output: string, ended?: Ending): UnreachableError {
+  const refused = output.split("\n").at(-1)?.startsWith("sudo: ") === true;
   const hint = refused ? ` (${sudoAdvice(access.user)})` : "";
   const step = `running commands as ${access.user}`;
   const end = typeof ended === "string" ? ended : `exit code ${ended?.code}`;
-  return new UnreachableError([{ access, step, reason: `${said || end}${hint}` }]);
+  return new UnreachableError([{ access, step, reason: `${output || end}${hint}` }]);
 }
 
 const sudoAdvice = (user: string) =>
@@ -49,10 +49,10 @@ export class CredentialsError extends Error {
 }
 
 /** Another resource has already reported the cause. */
-export class SaidError extends Error {
+export class AlreadyReportedError extends Error {
   constructor(what: string) {
     super(`${what}, as reported above`);
-    this.name = "SaidError";
+    this.name = "AlreadyReportedError";
   }
 }
 

@@ -1,20 +1,20 @@
 import type { Client, ClientChannel } from "ssh2";
 import { FrameReader } from "./frame-reader";
 import type { RemoteCommand } from "./boot";
-import { CALL_MILLISECONDS } from "./unit";
+import { HEARTBEAT_MILLISECONDS } from "./unit";
 
 export interface Exchange {
-  readonly program: RemoteCommand;
+  readonly remoteCommand: RemoteCommand;
   readonly user: string;
   readonly signal?: AbortSignal | undefined;
-  /** Only for changes, which also get a regular sign of life. */
+  /** Only for changes, which also get a regular heartbeat. */
   readonly onProgress?: (text: string) => void;
 }
 
 export interface Reply {
   /** Files that the script left, by name; undefined if it ended before it could send them. */
   readonly files: Map<string, Buffer> | undefined;
-  /** The last part of the channel's own stderr; if the host ran something else than our program, what that said. */
+  /** The last part of the channel's own stderr; if the host ran something other than our command, the output of that. */
   readonly stderr: string;
   /** Why there are no files. */
   readonly ended?: Ending;
@@ -28,10 +28,10 @@ const STDERR_MILLISECONDS = 2_000;
 /** Exit codes of `timeout`: it sent TERM, or KILL after that. */
 const TIMED_OUT = new Set([124, 137]);
 
-/** One round trip: sends a program and waits for its files. */
+/** One round trip: sends a command and waits for its files. */
 export function exchange(client: Client, request: Exchange): Promise<Reply> {
   return new Promise((resolve, reject) => {
-    client.exec(request.program.command(request.user), (error, channel) => {
+    client.exec(request.remoteCommand.command(request.user), (error, channel) => {
       if (error) {
         reject(error);
       } else {
@@ -59,10 +59,10 @@ function converse(channel: ClientChannel, request: Exchange): Promise<Reply> {
       return;
     }
     request.signal?.addEventListener("abort", cancel, { once: true });
-    const calls =
-      request.onProgress && setInterval(() => channel.write("here\n"), CALL_MILLISECONDS);
+    const heartbeat =
+      request.onProgress && setInterval(() => channel.write("here\n"), HEARTBEAT_MILLISECONDS);
     const settle = (reply: Reply): void => {
-      clearInterval(calls);
+      clearInterval(heartbeat);
       request.signal?.removeEventListener("abort", cancel);
       resolve(reply);
     };
@@ -78,7 +78,7 @@ function converse(channel: ClientChannel, request: Exchange): Promise<Reply> {
       try {
         reader.push(data);
       } catch (error) {
-        clearInterval(calls);
+        clearInterval(heartbeat);
         channel.close();
         reject(error as Error);
         return;
@@ -87,14 +87,14 @@ function converse(channel: ClientChannel, request: Exchange): Promise<Reply> {
         channel.end("done\n");
         const files = reader.files();
         // A unit's answer includes its stderr, and a script that succeeded needs none.
-        const whole = files.has("why") || files.get("0.code")?.toString().trim() === "0";
-        if (request.onProgress === undefined || whole) {
+        const hasAll = files.has("why") || files.get("0.code")?.toString().trim() === "0";
+        if (request.onProgress === undefined || hasAll) {
           settle({ files, stderr });
         } else {
           // A failed script's stderr travels separately and may arrive after the answer.
-          const tell = (): void => settle({ files, stderr });
-          setTimeout(tell, STDERR_MILLISECONDS).unref();
-          channel.once("close", tell);
+          const finish = (): void => settle({ files, stderr });
+          setTimeout(finish, STDERR_MILLISECONDS).unref();
+          channel.once("close", finish);
         }
       }
     });
@@ -103,11 +103,11 @@ function converse(channel: ClientChannel, request: Exchange): Promise<Reply> {
         return;
       }
       const ended = endingOf(exit, signalled, cancelled);
-      const said = typeof ended === "object" ? stderr || reader.greeting : stderr;
-      settle({ files: undefined, stderr: said, ended });
+      const output = typeof ended === "object" ? stderr || reader.lastIgnoredLine : stderr;
+      settle({ files: undefined, stderr: output, ended });
     });
     channel.on("error", () => undefined);
-    channel.write(request.program.input);
+    channel.write(request.remoteCommand.input);
   });
 }
 

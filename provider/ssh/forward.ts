@@ -27,10 +27,10 @@ export function forward(
         resolve(channel);
         return;
       }
-      const said = error.message.replace("(SSH) Channel open failure: ", "");
+      const cause = error.message.replace("(SSH) Channel open failure: ", "");
       const hint =
         error.reason === prohibited ? `; sshd on the jump host needs "AllowTcpForwarding yes"` : "";
-      reject(failed(`from there: ${said}${hint}`));
+      reject(failed(`from there: ${cause}${hint}`));
     };
     through.forwardOut("127.0.0.1", 0, address, port, answer);
   });

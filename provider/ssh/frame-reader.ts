@@ -12,8 +12,8 @@ export class FrameReader {
   private readonly chunks: Buffer[] = [];
   private missing = 0;
   private readonly table: { name: string; size: number }[] = [];
-  /** The last line that was ignored: all that a forced command or an account without a shell may say. */
-  greeting = "";
+  /** The last line that was ignored: all that a forced command or an account without a shell may print. */
+  lastIgnoredLine = "";
 
   constructor(private readonly onProgress: (text: string) => void) {}
 
@@ -62,7 +62,7 @@ export class FrameReader {
       } else if (line.startsWith("@progress ")) {
         this.onProgress(line.slice("@progress ".length));
       } else if (line.trim() !== "") {
-        this.greeting = line;
+        this.lastIgnoredLine = line;
       }
       return false;
     }

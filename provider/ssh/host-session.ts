@@ -13,13 +13,13 @@ export class HostSession implements Session {
     private readonly pool: Pool,
     private readonly probes: Probes,
     private readonly context: RunContext &
-      Pick<Session, "progress"> & { readonly patient: boolean },
+      Pick<Session, "progress"> & { readonly waitForHost: boolean },
   ) {
     this.signal = context.signal;
   }
 
   probe(access: HostAccess, script: Script): Promise<Answer> {
-    return this.probes.ask(access, script, this.context.patient);
+    return this.probes.ask(access, script, this.context.waitForHost);
   }
 
   run(access: HostAccess, script: Script, options: RunOptions = {}): Promise<Answer> {

@@ -5,16 +5,16 @@ import {
   describeFailure,
   type Failure,
   isSilent,
-  SaidError,
+  AlreadyReportedError,
   UnreachableError,
 } from "./errors";
 import type { Pool } from "./pool";
 
-/** A stack's hosts that should be on, and that nothing but a power cut takes away all at once. */
-export interface Household {
+/** A stack's hosts that should be on, and that only a power cut takes down all at once. */
+export interface HomeHosts {
   readonly stack: string;
   readonly hosts: readonly HostAccess[];
-  /** Why those of these names do not answer, as far as others know. */
+  /** Why the named hosts do not answer, according to other sources such as MaaS. */
   readonly reasons: (silent: readonly string[]) => Promise<readonly string[]>;
 }
 
@@ -24,33 +24,33 @@ export interface Household {
  * credentials are reported once as well.
  */
 export class Outages {
-  private readonly told = new Set<string>();
-  private credentialsTold = false;
-  private darkness: Promise<boolean> | undefined;
-  private darknessTold = false;
+  private readonly reported = new Set<string>();
+  private credentialsReported = false;
+  private siteOff: Promise<boolean> | undefined;
+  private siteOffReported = false;
 
   constructor(private readonly pool: Pool) {}
 
   /**
    * The error to show instead of this one; errors that are not about reaching hosts stay as they are.
-   * @param household asked for if a host gives no sign of life
+   * @param homeHosts called if a host does not respond at all
    */
-  async explain(error: unknown, household?: () => Promise<Household>): Promise<unknown> {
+  async explain(error: unknown, homeHosts?: () => Promise<HomeHosts>): Promise<unknown> {
     if (error instanceof CredentialsError) {
-      if (this.credentialsTold) return new SaidError("cannot log in");
-      this.credentialsTold = true;
+      if (this.credentialsReported) return new AlreadyReportedError("cannot log in");
+      this.credentialsReported = true;
       return error;
     }
     if (!(error instanceof UnreachableError)) {
       return error;
     }
     await this.pool.settled();
-    if (household !== undefined && error.failures.every(isSilent)) {
-      const { stack, hosts } = await household();
-      this.darkness ??= this.isDark(hosts);
-      if (await this.darkness) {
-        if (this.darknessTold) return new SaidError("the site is switched off");
-        this.darknessTold = true;
+    if (homeHosts !== undefined && error.failures.every(isSilent)) {
+      const { stack, hosts } = await homeHosts();
+      this.siteOff ??= this.allSilent(hosts);
+      if (await this.siteOff) {
+        if (this.siteOffReported) return new AlreadyReportedError("the site is switched off");
+        this.siteOffReported = true;
         return new Error(
           `No host at home answers: the site is switched off ("${command("power", `on --stack ${stack}`)}" switches it on), ` +
             "or this workstation cannot reach its network",
@@ -61,22 +61,22 @@ export class Outages {
     for (const failure of [...error.failures, ...this.pool.failures()]) {
       failed.set(failure.access.host, failure);
     }
-    const fresh = [...failed.values()].filter(({ access }) => !this.told.has(access.host));
+    const fresh = [...failed.values()].filter(({ access }) => !this.reported.has(access.host));
     if (fresh.length === 0) {
       const hosts = error.failures.map(({ access }) => access.host);
-      return new SaidError(`${hosts.join(", ")}: unreachable`);
+      return new AlreadyReportedError(`${hosts.join(", ")}: unreachable`);
     }
-    fresh.forEach(({ access }) => this.told.add(access.host));
+    fresh.forEach(({ access }) => this.reported.add(access.host));
     const names = fresh.map(({ access }) => access.host);
     const headline = fresh.length === 1 ? "a host is" : `${fresh.length} hosts are`;
     const list = fresh.map((failure) => `  ${describeFailure(failure)}`).join("\n");
-    const reasons = (await (await household?.())?.reasons(names)) ?? [];
+    const reasons = (await (await homeHosts?.())?.reasons(names)) ?? [];
     const advice = 'To continue without a host, declare it "state: offline" in the inventory.';
     return new Error([`${headline} unreachable:`, list, ...reasons, advice].join("\n"));
   }
 
-  /** Dials those that no resource has asked for yet: the engine reads a few at a time. */
-  private async isDark(hosts: readonly HostAccess[]): Promise<boolean> {
+  /** Also connects to hosts that no resource has needed yet: the engine reads a few at a time. */
+  private async allSilent(hosts: readonly HostAccess[]): Promise<boolean> {
     const answers = hosts.map((access) =>
       this.pool.connect(access, false).then(
         () => false,

@@ -5,7 +5,7 @@ import type { HostAccess } from "../access";
 import { trace } from "../trace";
 import type { RemoteCommand } from "./boot";
 import { type Credentials, findCredentials } from "./credentials";
-import { dial, isAway, isStarting } from "./dial";
+import { isAway, isStarting, openConnection } from "./connect";
 import { type Failure, OfflineError, UnreachableError } from "./errors";
 import { exchange, type Exchange, type Reply } from "./exchange";
 import { Slots } from "./slots";
@@ -14,7 +14,7 @@ import { Slots } from "./slots";
 const CHANNELS = 8;
 /** How long a request waits for a session that the server refuses although no other request of ours is running there. */
 const SESSION_MILLISECONDS = 5_000;
-/** Concurrent handshakes: they share one thread, and hundreds at once would exceed each other's time limit. */
+/** Concurrent handshakes: they share one thread, and hundreds at once would exceed each other's timeout. */
 const HANDSHAKES = 32;
 /** How long a change waits for a host that is still starting. */
 const TIMEOUT_MILLISECONDS = 15_000;
@@ -22,19 +22,19 @@ const TIMEOUT_MILLISECONDS = 15_000;
 const RETURN_MILLISECONDS = 90_000;
 /** How many connections are tried if each turns out to be dead before it takes the request. */
 const ATTEMPTS = 3;
-/** How long cancelled requests may take to tell their hosts. */
-const GOODBYE_MILLISECONDS = 2_500;
-/** For this long, a change does not dial an unreachable host again: resources of one host fail together. */
-const MEMORY_MILLISECONDS = 5_000;
+/** How long cancelled requests may take to notify their hosts. */
+const CANCEL_MILLISECONDS = 2_500;
+/** For this long, a change does not retry an unreachable host: resources of one host fail together. */
+const RETRY_AFTER_MILLISECONDS = 5_000;
 
 export interface PoolRequest extends Omit<Exchange, "user"> {
   /** Number of scripts in the request, for the trace. */
   readonly scripts: number;
-  /** True for changes: wait for a host that is still starting, and dial again after earlier failures. */
-  readonly patient: boolean;
+  /** True for changes: wait for a host that is still starting, and reconnect after earlier failures. */
+  readonly waitForHost: boolean;
 }
 
-interface Line {
+interface Connection {
   readonly slots: Slots;
   /** Requests that hold a slot but are being refused a session by the server. */
   refused: number;
@@ -46,8 +46,8 @@ interface Line {
 
 /** One connection per host, opened when first needed and kept for the life of the process. */
 export class Pool {
-  private readonly lines = new Map<string, Line>();
-  private readonly dials = new Set<Promise<unknown>>();
+  private readonly connections = new Map<string, Connection>();
+  private readonly connecting = new Set<Promise<unknown>>();
   private readonly requests = new Set<Promise<unknown>>();
   private readonly engine = randomBytes(4).toString("hex");
   private works = 0;
@@ -59,7 +59,7 @@ export class Pool {
     private readonly connectMilliseconds?: number,
   ) {}
 
-  /** A unique name for one piece of work: the engine that orders it, and a number. */
+  /** A unique name for one piece of work: the engine that requests it, and a number. */
   nextWork(): string {
     this.works += 1;
     return `${this.engine}-${this.works}`;
@@ -70,23 +70,27 @@ export class Pool {
    * @throws UnreachableError, OfflineError
    */
   exchange(access: HostAccess, request: PoolRequest): Promise<Reply> {
-    const line = this.line(access);
-    const reply = line.slots.use(() => this.deliver(access, line, request));
+    const connection = this.connection(access);
+    const reply = connection.slots.use(() => this.deliver(access, connection, request));
     this.requests.add(reply);
     const forget = () => this.requests.delete(reply);
     reply.then(forget, forget);
     return reply;
   }
 
-  private async deliver(access: HostAccess, line: Line, request: PoolRequest): Promise<Reply> {
+  private async deliver(
+    access: HostAccess,
+    connection: Connection,
+    request: PoolRequest,
+  ): Promise<Reply> {
     for (let attempt = 1; ; attempt += 1) {
-      const client = await this.connect(access, request.patient);
+      const client = await this.connect(access, request.waitForHost);
       const started = Date.now();
       try {
-        return await this.converse(line, client, { ...request, user: access.user });
+        return await this.converse(connection, client, { ...request, user: access.user });
       } catch (error) {
-        // A dead connection has taken nothing over, so the request can go through another one.
-        if (request.patient && !isChannelRefusal(error) && attempt < ATTEMPTS) continue;
+        // A dead connection has not accepted the request, so it can be sent over another one.
+        if (request.waitForHost && !isChannelRefusal(error) && attempt < ATTEMPTS) continue;
         const reason = error instanceof Error ? error.message : String(error);
         throw new UnreachableError([{ access, step: "opening a channel", reason }]);
       } finally {
@@ -100,19 +104,24 @@ export class Pool {
    * One exchange. An sshd that allows fewer sessions per connection than we use refuses the channel before anything has
    * run. Then we wait for one of our sessions to end, and use fewer from then on.
    */
-  private async converse(line: Line, client: Client, request: Exchange): Promise<Reply> {
+  private async converse(
+    connection: Connection,
+    client: Client,
+    request: Exchange,
+  ): Promise<Reply> {
     let deadline = Date.now() + SESSION_MILLISECONDS;
     for (let refusals = 1; ; refusals += 1) {
       try {
         return await exchange(client, request);
       } catch (error) {
-        if (line.slots.held > line.refused + 1) deadline = Date.now() + SESSION_MILLISECONDS;
+        if (connection.slots.held > connection.refused + 1)
+          deadline = Date.now() + SESSION_MILLISECONDS;
         if (!isChannelRefusal(error) || Date.now() > deadline) throw error;
         // The first refusal may be due to a session of ours that has ended but is not cleaned up yet.
-        if (refusals === 2) line.slots.shrink();
-        line.refused += 1;
+        if (refusals === 2) connection.slots.shrink();
+        connection.refused += 1;
         await sleep(50);
-        line.refused -= 1;
+        connection.refused -= 1;
       }
     }
   }
@@ -121,11 +130,11 @@ export class Pool {
    * One round trip over a connection opened only for it, which proves that a new one can be opened.
    * @throws UnreachableError
    */
-  async afresh(access: HostAccess, program: RemoteCommand): Promise<Reply> {
+  async afresh(access: HostAccess, remoteCommand: RemoteCommand): Promise<Reply> {
     this.credentials ??= findCredentials(this.env);
-    const client = await dial(access, this.credentials, await this.through(access, true));
+    const client = await openConnection(access, this.credentials, await this.through(access, true));
     try {
-      return await exchange(client, { program, user: access.user });
+      return await exchange(client, { remoteCommand, user: access.user });
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       throw new UnreachableError([{ access, step: "opening a channel", reason }]);
@@ -135,83 +144,89 @@ export class Pool {
   }
 
   /** Returns the host's connection, and opens it first if there is none. */
-  async connect(access: HostAccess, patient: boolean): Promise<Client> {
+  async connect(access: HostAccess, waitForHost: boolean): Promise<Client> {
     if (access.offline === true) {
       throw new OfflineError([access.host], access.stopped === true ? "stopped" : "offline");
     }
-    const line = this.line(access);
-    const memory = patient ? MEMORY_MILLISECONDS : Infinity;
-    if (line.failure !== undefined && Date.now() - line.failure.at < memory) {
-      throw line.failure.error;
+    const connection = this.connection(access);
+    const retryAfter = waitForHost ? RETRY_AFTER_MILLISECONDS : Infinity;
+    if (connection.failure !== undefined && Date.now() - connection.failure.at < retryAfter) {
+      throw connection.failure.error;
     }
-    line.client ??= this.open(access, line, patient);
-    return line.client;
+    connection.client ??= this.open(access, connection, waitForHost);
+    return connection.client;
   }
 
   /** Resolves when no connection is being opened, so that one error can name all hosts that failed. */
   async settled(): Promise<void> {
-    while (this.dials.size > 0) {
-      await Promise.allSettled(this.dials);
+    while (this.connecting.size > 0) {
+      await Promise.allSettled(this.connecting);
     }
   }
 
   /** The last failure of every host that cannot be reached. */
   failures(): readonly Failure[] {
-    return [...this.lines.values()].flatMap((line) => line.failure?.error.failures ?? []);
+    return [...this.connections.values()].flatMap(
+      (connection) => connection.failure?.error.failures ?? [],
+    );
   }
 
-  /** Waits briefly for cancelled requests: their hosts have to be told. */
+  /** Waits briefly for cancelled requests: their hosts have to be notified. */
   async close(): Promise<void> {
-    const patience = new AbortController();
-    const late = sleep(GOODBYE_MILLISECONDS, undefined, { signal: patience.signal });
+    const timer = new AbortController();
+    const late = sleep(CANCEL_MILLISECONDS, undefined, { signal: timer.signal });
     await Promise.race([Promise.allSettled(this.requests), late.catch(() => undefined)]);
-    patience.abort();
-    for (const line of this.lines.values()) {
-      line.client?.then((client) => client.end()).catch(() => undefined);
+    timer.abort();
+    for (const connection of this.connections.values()) {
+      connection.client?.then((client) => client.end()).catch(() => undefined);
     }
-    this.lines.clear();
+    this.connections.clear();
   }
 
-  private open(access: HostAccess, line: Line, patient: boolean): Promise<Client> {
-    const opening = this.dial(access, line, patient).then(
+  private open(access: HostAccess, connection: Connection, waitForHost: boolean): Promise<Client> {
+    const opening = this.connectWithRetries(access, connection, waitForHost).then(
       (client) => {
-        line.failure = undefined;
-        line.known = true;
-        // The next request dials again: the host may have been rebooted.
+        connection.failure = undefined;
+        connection.known = true;
+        // The next request reconnects: the host may have been rebooted.
         client.once("close", () => {
-          line.client = undefined;
+          connection.client = undefined;
         });
         return client;
       },
       (error: unknown) => {
-        line.client = undefined;
+        connection.client = undefined;
         // Later requests do not wait that long for the host again.
-        line.known = false;
+        connection.known = false;
         if (error instanceof UnreachableError) {
-          line.failure = { error, at: Date.now() };
+          connection.failure = { error, at: Date.now() };
         }
         throw error;
       },
     );
-    this.dials.add(opening);
-    const forget = () => this.dials.delete(opening);
+    this.connecting.add(opening);
+    const forget = () => this.connecting.delete(opening);
     opening.then(forget, forget);
     return opening;
   }
 
-  private async dial(access: HostAccess, line: Line, patient: boolean): Promise<Client> {
+  private async connectWithRetries(
+    access: HostAccess,
+    connection: Connection,
+    waitForHost: boolean,
+  ): Promise<Client> {
     const credentials = (this.credentials ??= findCredentials(this.env));
-    const deadline = Date.now() + (line.known ? RETURN_MILLISECONDS : TIMEOUT_MILLISECONDS);
+    const deadline = Date.now() + (connection.known ? RETURN_MILLISECONDS : TIMEOUT_MILLISECONDS);
     for (;;) {
       try {
         // Before taking a slot for the handshake, since the jump host's own handshake needs one.
-        const through = await this.through(access, patient);
+        const through = await this.through(access, waitForHost);
         return await this.handshakes.use(() =>
-          dial(access, credentials, through, this.connectMilliseconds),
+          openConnection(access, credentials, through, this.connectMilliseconds),
         );
       } catch (error) {
-        const passing = line.known ? isAway(error) : isStarting(error);
-        if (!patient || !passing || Date.now() > deadline) {
+        const transient = connection.known ? isAway(error) : isStarting(error);
+        if (!waitForHost || !transient || Date.now() > deadline) {
           throw error;
         }
         await sleep(500);
@@ -220,11 +235,11 @@ export class Pool {
   }
 
   /** The connection to a host's jump host, which also serves the jump host's own resources. */
-  private async through(access: HostAccess, patient: boolean): Promise<Client | undefined> {
+  private async through(access: HostAccess, waitForHost: boolean): Promise<Client | undefined> {
     const { jump } = access;
     if (jump === undefined) return undefined;
     try {
-      return await this.connect(jump, patient);
+      return await this.connect(jump, waitForHost);
     } catch (error) {
       if (!(error instanceof UnreachableError)) throw error;
       const step = `connecting through ${jump.host}`;
@@ -232,14 +247,14 @@ export class Pool {
     }
   }
 
-  private line(access: HostAccess): Line {
-    const key = wayTo(access);
-    let line = this.lines.get(key);
-    if (line === undefined) {
-      line = { slots: new Slots(CHANNELS), refused: 0, known: false };
-      this.lines.set(key, line);
+  private connection(access: HostAccess): Connection {
+    const key = connectionKey(access);
+    let connection = this.connections.get(key);
+    if (connection === undefined) {
+      connection = { slots: new Slots(CHANNELS), refused: 0, known: false };
+      this.connections.set(key, connection);
     }
-    return line;
+    return connection;
   }
 }
 
@@ -248,6 +263,6 @@ function isChannelRefusal(error: unknown): boolean {
 }
 
 /** Everything that determines which connection serves a host. */
-function wayTo({ user, address, port, hostKey, jump }: HostAccess): string {
-  return `${user}@${address}:${port} ${hostKey}${jump === undefined ? "" : ` < ${wayTo(jump)}`}`;
+function connectionKey({ user, address, port, hostKey, jump }: HostAccess): string {
+  return `${user}@${address}:${port} ${hostKey}${jump === undefined ? "" : ` < ${connectionKey(jump)}`}`;
 }

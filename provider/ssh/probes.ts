@@ -13,7 +13,7 @@ import { renderProbes } from "./script";
 const QUIET_MILLISECONDS = 25;
 /** With many hosts the engine sends reads for seconds; the first ones can run meanwhile. */
 const WINDOW_MILLISECONDS = 500;
-/** How long a host may answer none of the questions that are left. */
+/** How long a host may take without finishing any of the remaining probes. */
 const IDLE_SECONDS = 120;
 
 interface Batch {
@@ -33,19 +33,19 @@ export class Probes {
   constructor(private readonly pool: Pool) {}
 
   /** @throws UnreachableError, OfflineError; RemoteError if the host did not finish the probe */
-  async ask(access: HostAccess, script: Script, patient: boolean): Promise<Answer> {
+  async ask(access: HostAccess, script: Script, waitForHost: boolean): Promise<Answer> {
     const host = JSON.stringify([
       access.address,
       access.port,
       access.user,
       access.hostKey,
-      patient,
+      waitForHost,
     ]);
-    if (!patient) this.lastRead = performance.now();
+    if (!waitForHost) this.lastRead = performance.now();
     let batch = this.open.get(host);
     if (batch === undefined) {
       const scripts: Batch["scripts"] = new Map();
-      batch = { scripts, answers: this.send(host, access, scripts, patient) };
+      batch = { scripts, answers: this.send(host, access, scripts, waitForHost) };
       this.open.set(host, batch);
     }
     const key = JSON.stringify([script.text, script.vars ?? {}]);
@@ -59,8 +59,8 @@ export class Probes {
       throw new RemoteError(
         access.host,
         -1,
-        `a read was stopped, since the host answered no further question within ${IDLE_SECONDS} s: it is overloaded, or a ` +
-          "disk or mount hangs; look at `uptime` and `dmesg` there, and run this again",
+        `a read was stopped, since the host finished no further probe within ${IDLE_SECONDS} s: it is overloaded, or a ` +
+          "disk or mount hangs; check `uptime` and `dmesg` there, and run this again",
       );
     }
     return answer;
@@ -70,12 +70,12 @@ export class Probes {
     host: string,
     access: HostAccess,
     scripts: Batch["scripts"],
-    patient: boolean,
+    waitForHost: boolean,
   ): Promise<readonly Answer[]> {
     // More probes may join while the connection is being opened, so this wait costs nothing.
     const [connected] = await Promise.allSettled([
-      this.pool.connect(access, patient),
-      patient ? sleep(QUIET_MILLISECONDS) : this.readsEnd(),
+      this.pool.connect(access, waitForHost),
+      waitForHost ? sleep(QUIET_MILLISECONDS) : this.readsEnd(),
     ]);
     this.open.delete(host);
     if (connected.status === "rejected") {
@@ -83,18 +83,18 @@ export class Probes {
     }
     const list = [...scripts.values()].map(({ script }) => script);
     const reply = await this.pool.exchange(access, {
-      program: probeCommand(
+      remoteCommand: probeCommand(
         DECIDED + renderProbes(list, IDLE_SECONDS),
         IDLE_SECONDS * (list.length + 1),
       ),
       scripts: list.length,
-      patient,
+      waitForHost,
     });
     const { files, ended } = reply;
     if (files === undefined) {
-      const said = reply.stderr.trim().slice(-500);
-      if (typeof ended === "object") throw unusable(access, said, ended);
-      throw new RemoteError(access.host, -1, `reading: ${ended}: ${said}`);
+      const stderr = reply.stderr.trim().slice(-500);
+      if (typeof ended === "object") throw unusable(access, stderr, ended);
+      throw new RemoteError(access.host, -1, `reading: ${ended}: ${stderr}`);
     }
     trace({ event: "read", host: access.host, cpuSeconds: cpuSecondsOf(files) });
     return list.map((_, i) => answerOf(files, i) as Answer);

@@ -11,7 +11,7 @@ import { SILENT_SECONDS } from "./unit";
 
 const TIMEOUT_SECONDS = 300;
 const STDERR_LINES = 12;
-const GOODBYE_MILLISECONDS = 5_000;
+const CANCEL_MILLISECONDS = 5_000;
 
 const LOST = "the connection was lost and did not come back";
 const ALONE = `the host stops the work ${SILENT_SECONDS} s after it last heard from us`;
@@ -25,7 +25,7 @@ export interface RunContext {
 /**
  * Runs a script that changes a host and waits for its end, even if the connection is lost: if the host runs the script as
  * a unit, the unit is followed again, and the result is what the host has recorded.
- * @throws UnreachableError if it did not start; RemoteError if it failed, ran out of time or was cancelled
+ * @throws UnreachableError if it did not start; RemoteError if it failed, timed out or was cancelled
  */
 export async function run(
   pool: Pool,
@@ -44,23 +44,23 @@ export async function run(
   const reply = await follow(pool, access, work, context);
   const pieces = secretPieces(script.vars, options.plainStdin === true ? "" : options.stdin);
   const answer = reply.files && answerOf(reply.files, 0);
-  const said = reply.files?.get("0.err")?.toString() || reply.stderr;
+  const output = reply.files?.get("0.err")?.toString() || reply.stderr;
   if (answer === undefined) {
-    const message = ending(reply, timeoutSeconds, lastLines(said));
+    const message = ending(reply, timeoutSeconds, lastLines(output));
     throw new RemoteError(access.host, -1, mask(message, pieces));
   }
   if (answer.code !== 0) {
-    const why = lastLines(said) || lastLines(answer.stdout) || "no output";
+    const why = lastLines(output) || lastLines(answer.stdout) || "no output";
     throw new RemoteError(
       access.host,
       answer.code,
       mask(`exit code ${answer.code}: ${why}`, pieces),
     );
   }
-  return { ...answer, stderr: said };
+  return { ...answer, stderr: output };
 }
 
-/** Hands work over and follows it until there is an answer or no hope of one. */
+/** Starts the work and follows it until it has a result or the host stays unreachable. */
 async function follow(
   pool: Pool,
   access: HostAccess,
@@ -75,11 +75,11 @@ async function follow(
       throw new RemoteError(access.host, -1, left);
     }
     const asked = pool.exchange(access, {
-      program: changeCommand(work, begun ? "again" : "new"),
+      remoteCommand: changeCommand(work, begun ? "again" : "new"),
       signal,
       onProgress: (text) => context.progress(text),
       scripts: 1,
-      patient: true,
+      waitForHost: true,
     });
     const reply = await (begun ? unlessAborted(asked, signal) : asked).catch((error: unknown) => {
       if (!begun || !(error instanceof UnreachableError)) throw error;
@@ -95,17 +95,17 @@ async function follow(
   }
 }
 
-/** The result, or undefined some time after an abort: a host that can still hear us has answered by then. */
+/** The result, or undefined some time after an abort: a host that is still reachable has answered by then. */
 function unlessAborted<T>(result: Promise<T>, signal: AbortSignal): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
-    const stop = () => setTimeout(() => resolve(undefined), GOODBYE_MILLISECONDS).unref();
+    const stop = () => setTimeout(() => resolve(undefined), CANCEL_MILLISECONDS).unref();
     signal.addEventListener("abort", stop, { once: true });
     result.then(resolve, reject).finally(() => signal.removeEventListener("abort", stop));
   });
 }
 
-function ending(reply: Reply, timeoutSeconds: number, said: string): string {
-  const tail = said === "" ? "" : `; last output: ${said}`;
+function ending(reply: Reply, timeoutSeconds: number, output: string): string {
+  const tail = output === "" ? "" : `; last output: ${output}`;
   const ended = reply.files?.get("why")?.toString().trim() ?? reply.ended;
   switch (ended) {
     case "timeout":
@@ -115,7 +115,7 @@ function ending(reply: Reply, timeoutSeconds: number, said: string): string {
     case "abandoned":
       return `stopped by the host, which had not heard from us for ${SILENT_SECONDS} s${tail}`;
     case "superseded":
-      return `stopped by another run, which took this one for dead${tail}`;
+      return `stopped by another run, which considered this one dead${tail}`;
     case "oom-kill":
       return `killed by the kernel: the host was out of memory${tail}`;
     default:

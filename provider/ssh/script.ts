@@ -20,8 +20,8 @@ const PRELUDE = shellFile(__dirname, "prelude.sh");
  * before that and `replace PATH` after it.
  *
  * The candidate is in the target's folder, because only there the rename is atomic. Its name starts with a dot and has its own
- * ending, so that programs that read whole folders skip it. The name follows from the target, so that the next write
- * replaces what a kill or a power cut left. It is always created anew and never follows a link.
+ * ending, so that daemons that read entire folders skip it. The name follows from the target, so that the next write
+ * replaces what a kill or a power cut left. It is always recreated and never follows a link.
  *
  * `replace` first makes way with `aside PATH`: a folder in its place moves to PATH.off, since somebody may need its content;
  * an empty one is deleted. A file that is itself a mount point, as /etc/hosts may be, cannot be replaced by a rename: only
@@ -37,9 +37,9 @@ const SENDING = `printf '@files\\n' && wc -c -- "$@" && cat -- "$@"`;
 const CLOSING = `cd "$work" && set -- * && ${SENDING}\n`;
 
 /**
- * Gives up when no script has ended for so many seconds: sends the answers that there are, and ends the process group, which
- * must be this program's own. The files of the other scripts stay behind, since one that grows between `wc` and `cat` would
- * shift all after it. `wc` prints a total only for two files or more.
+ * Aborts when no script has finished for this many seconds: sends the answers so far, and kills the process group, which
+ * must be this script's own. The files of the other scripts stay behind, since one that grows between `wc` and `cat`
+ * would shift all after it. `wc` prints a total only for two files or more.
  */
 const watchdog = (seconds: number) => `give_up() {
   trap '' TERM
@@ -62,13 +62,13 @@ read -r _self _ </proc/self/stat
 `;
 
 /** kubectl, ctr and podman would spend much of their short lives on collecting garbage. */
-const THRIFT = "export GOGC=400\n";
+const LESS_GC = "export GOGC=400\n";
 
 /**
  * Runs read-only scripts in parallel. Each has its own output, facts and exit code, and none can end another. The
  * file "times" has the CPU time that they took.
- * @param idleSeconds time for the next answer. It begins anew with each, since a slow host shares its processor among all
- * scripts. @default no limit of its own
+ * @param idleSeconds timeout for the next answer. It restarts with each one, since a slow host shares its processor among
+ * all scripts. @default no timeout of its own
  */
 export function renderProbes(scripts: readonly Script[], idleSeconds?: number): string {
   const texts = [...new Set(scripts.map((script) => script.text))];
@@ -82,7 +82,7 @@ export function renderProbes(scripts: readonly Script[], idleSeconds?: number): 
   const limit = idleSeconds === undefined ? "" : watchdog(idleSeconds);
   return [
     PRELUDE,
-    THRIFT,
+    LESS_GC,
     progress,
     limit,
     ...lines,

@@ -3,12 +3,12 @@ import { isSilent, UnreachableError } from "./errors";
 import { Pool } from "./pool";
 
 /**
- * How a machine answers where its SSH server should be. "busy": its kernel does, but nobody can log in, as long as it is
- * starting or shutting down.
+ * How a machine responds on its SSH port. "busy": its kernel responds but nobody can log in, because it is starting or
+ * shutting down.
  */
 export type Standing = "up" | "busy" | "silent";
 
-/** Looks once, over a new connection. @throws Error if another machine answers, or accepts no key of ours */
+/** Checks once, over a new connection. @throws Error if another machine answers, or accepts none of our keys */
 export async function standingOf(access: HostAccess): Promise<Standing> {
   const pool = new Pool();
   try {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { findCredentials } from "../../provider/ssh/credentials";
-import { CredentialsError, SaidError } from "../../provider/ssh/errors";
+import { CredentialsError, AlreadyReportedError } from "../../provider/ssh/errors";
 import { Outages } from "../../provider/ssh/outages";
 import { Pool } from "../../provider/ssh/pool";
 
@@ -42,10 +42,10 @@ test.each([
   ["letter", undefined, "letter is not a private key; use one that ssh-keygen created"],
   ["nothing", undefined, "nothing does not exist; use the path of a private key"],
   ["", undefined, "is a directory; use the path of a private key in it"],
-])("the key file %s with the passphrase %s is refused, with advice", (name, passphrase, words) => {
+])("the key file %s with the passphrase %s is refused, with advice", (name, passphrase, advice) => {
   const failure = () => find(name, passphrase);
   expect(failure).toThrow(CredentialsError);
-  expect(failure).toThrow(words);
+  expect(failure).toThrow(advice);
 });
 
 // Broken by: reporting it for each of a site's hundreds of resources.
@@ -59,5 +59,5 @@ test("an error that affects all resources is reported once", async () => {
     "cannot log in, as reported above",
     "cannot log in, as reported above",
   ]);
-  expect(said[1]).toBeInstanceOf(SaidError);
+  expect(said[1]).toBeInstanceOf(AlreadyReportedError);
 });

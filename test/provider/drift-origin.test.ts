@@ -8,7 +8,7 @@ describe("the cause of a difference", () => {
     await world.provider.read({ ...world.call(), inputs, outputs: {} });
     return world;
   };
-  const told = async (live: Record<string, unknown>, declared: Record<string, unknown>) => {
+  const reported = async (live: Record<string, unknown>, declared: Record<string, unknown>) => {
     const world = await read(live);
     await world.diff({ ...inputs, ...live }, { ...inputs, ...declared });
     await world.diff({ ...inputs, ...live }, { ...inputs, ...declared });
@@ -25,7 +25,7 @@ describe("the cause of a difference", () => {
     ["both, with the same value", { size: 3 }, { size: 3 }, []],
     ["a replacement", {}, { name: "m" }, ["info: the declaration has changed: name"]],
   ])("%s", async (_, live, declared, expected) => {
-    expect(await told(live, declared)).toEqual(expected);
+    expect(await reported(live, declared)).toEqual(expected);
   });
 
   // Broken by: staying silent once anything was reported, since the engine first asks about the inputs in the state.
@@ -36,8 +36,8 @@ describe("the cause of a difference", () => {
     expect(world.said).toEqual([drifted, "info: the declaration has changed: name"]);
   });
 
-  // Broken by: taking a state from before this facet existed for that of an unfinished run.
-  test("drift, in a facet that a later version of the kind has added", async () => {
+  // Broken by: taking a state from before this input existed for that of an unfinished run.
+  test("drift, in an input that a later version of the kind has added", async () => {
     const world = new World();
     const { size, ...former } = inputs;
     const made = await world.provider.create({ ...world.call(), inputs: former, preview: false });

@@ -61,10 +61,10 @@ describe.runIf(has("sshd"))("File on a real host", () => {
     ["content", () => writeFileSync(file.path, Buffer.from("caf\xe9\n", "latin1")), "caf\uFFFD\n"],
     ["content", () => appendFileSync(file.path, "\0"), "one\nit's $two\n\uFFFD"],
     ["mode", () => chmodSync(file.path, 0o4755), "4755"],
-  ])("drift of %s is shown and repaired", async (facet, tamper, seen) => {
+  ])("drift of %s is shown and repaired", async (field, tamper, seen) => {
     tamper();
-    expect(await live()).toEqual({ ...file, [facet]: seen });
-    await kind.update(session, (await live()) ?? file, file, [facet]);
+    expect(await live()).toEqual({ ...file, [field]: seen });
+    await kind.update(session, (await live()) ?? file, file, [field]);
     expect(await live()).toEqual(file);
   });
 

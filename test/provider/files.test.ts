@@ -39,8 +39,8 @@ describe.runIf(has("sshd"))("Files on a real host", () => {
   const shown = async () => [
     ...differences(kind.onChange, { ...(await live()) }, { ...set }).keys(),
   ];
-  const path = (name: string, ...facet: string[]) =>
-    [`files[${JSON.stringify(at(name))}]`, ...facet].join(".");
+  const path = (name: string, ...field: string[]) =>
+    [`files[${JSON.stringify(at(name))}]`, ...field].join(".");
 
   test("before create, there is nothing", async () => expect(await live()).toBeUndefined());
 
@@ -51,7 +51,7 @@ describe.runIf(has("sshd"))("Files on a real host", () => {
     expect(await live()).toEqual(set);
   });
 
-  test("drift is shown at its own file and facet, and only files with drift are written again", async () => {
+  test("drift is shown at its own file and field, and only files with drift are written again", async () => {
     writeFileSync(at("with a blank"), "another\n");
     writeFileSync(at("$HOME"), "of a.conf\n");
     chmodSync(at("b|ar"), 0o600);

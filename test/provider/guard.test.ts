@@ -41,13 +41,13 @@ test.each([
 ])("a guarded change that %s", (_title, change, code, left) => {
   const folder = mkdtempSync(join(tmpdir(), "croft-guard-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const programs = {
+  const binaries = {
     systemctl: "exit 3",
     logger: ":",
     "systemd-run": 'while [ "$1" != /bin/sh ]; do shift; done; "$@" >/dev/null 2>&1 &',
   };
   for (const name of ["bin", "units"]) mkdirSync(join(folder, name));
-  for (const [name, text] of Object.entries(programs))
+  for (const [name, text] of Object.entries(binaries))
     writeFileSync(join(folder, "bin", name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   const file = join(folder, "file");
   writeFileSync(file, "old\n");

@@ -35,7 +35,7 @@ describe.runIf(has("sshd"))("a host behind a jump host", () => {
     const answer = await session.probe(access, { text: 'fact from "$SSH_CONNECTION"' });
     expect(answer.facts["from"]).toMatch(new RegExp(`^127.0.0.1 \\d+ 127.0.0.1 ${inner.port}$`));
     const direct = { ...inner.access("inner"), address: hidden };
-    const { session: other } = openSession(gate, { patient: false });
+    const { session: other } = openSession(gate, { waitForHost: false });
     expect((await failure(other.probe(direct, { text: "true" }))).message).toMatch(
       /^inner \(root@inner\.croft\.test:\d+\): connecting: getaddrinfo/,
     );
@@ -77,7 +77,7 @@ describe.runIf(has("sshd"))("a host behind a jump host", () => {
 
   test("is named in the error, and so is the jump host, with the cause", async () => {
     const off = await Sshd.make({ userOf: gate });
-    const { session, pool } = openSession(gate, { patient: false });
+    const { session, pool } = openSession(gate, { waitForHost: false });
     const behind = { ...access, jump: off.access("gate") };
     const error = await failure(session.probe(behind, { text: "true" }));
     const { message } = (await new Outages(pool).explain(error)) as Error;
@@ -88,7 +88,7 @@ describe.runIf(has("sshd"))("a host behind a jump host", () => {
 
   test("fails a read if it is off, but a change waits for it", async () => {
     const off = await Sshd.make({ userOf: gate });
-    const { session } = openSession(gate, { patient: false });
+    const { session } = openSession(gate, { waitForHost: false });
     const behind = { ...off.access("inner"), jump };
     expect((await failure(session.probe(behind, { text: "true" }))).message).toMatch(
       /^inner \(.*\): connecting through gate: from there: .*refused/i,

@@ -12,7 +12,7 @@ const handlers = (): ResourceHandlers => ({
   close: vi.fn(),
 });
 
-test("a process that is asked about no resource loads nothing, not even when it ends", async () => {
+test("a process that is asked about no resource loads nothing, not even when it exits", async () => {
   const load = vi.fn(() => Promise.resolve(handlers()));
   await lateHandlers("1.2.3", load).close?.();
   expect(load).not.toHaveBeenCalled();

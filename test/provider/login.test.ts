@@ -75,7 +75,7 @@ describe.runIf(has("sshd"))("ways to log in", () => {
   });
 
   // Broken by: ignoring its output. Ubuntu's images have this for root, who then fails with "exit code 142" alone.
-  test("a key that only tells to log in as somebody else", async () => {
+  test("a key whose forced command only names another user to log in as", async () => {
     const advice = 'Please login as the user "ubuntu" rather than the user "root".';
     const sshd = await Sshd.start({ config: [`ForceCommand echo '${advice}'; exit 142`] });
     const reading = openSession(sshd).session.probe(sshd.access(), { text: "true" });
@@ -170,7 +170,7 @@ describe.runIf(has("sshd", "sudo"))("a user with sudo", () => {
     );
   });
 
-  // Broken by: any other error. A preview passes over those, and would promise what the run cannot do.
+  // Broken by: any other error. A preview ignores those, and would promise what the run cannot do.
   test("counts as unable to reach the host if sudo needs a password", async () => {
     const sshd = await Sshd.start({ sees: seen("croft ALL=(ALL) ALL\n") });
     const access = { ...sshd.access(), user: "croft" };

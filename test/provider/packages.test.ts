@@ -63,26 +63,26 @@ test("missing and unusable files and users are reported", async () => {
 
 const busyDpkg = "dpkg: error: dpkg frontend lock was locked by another process with pid 7";
 const busyApt = "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)";
-/** A program that fails twice because another one holds its lock, as dpkg 1.21 and apt 2.6 say. */
-const busy = (words: string) => `calls=$host/calls-\${0##*/}; echo "$*" >>"$calls"
-[ "$(wc -l <"$calls")" -gt 2 ] || { echo "${words}" >&2; exit 2; }`;
+/** A command that fails twice because another one holds its lock, as dpkg 1.21 and apt 2.6 say. */
+const busy = (message: string) => `calls=$host/calls-\${0##*/}; echo "$*" >>"$calls"
+[ "$(wc -l <"$calls")" -gt 2 ] || { echo "${message}" >&2; exit 2; }`;
 
-/** Installs curl, with these programs in place of real ones. All others that matter succeed. */
-function install(programs: Readonly<Record<string, string>>, files = {}) {
+/** Installs curl, with these binaries in place of real ones. All others that matter succeed. */
+function install(binaries: Readonly<Record<string, string>>, files = {}) {
   const names = ["dpkg", "apt-mark", "dpkg-statoverride", "dpkg-query", "apt-cache", "sleep"];
   const succeeding = Object.fromEntries(names.map((name) => [name, "true"]));
-  const host = new StandInHost({ ...succeeding, ...programs }, files);
+  const host = new StandInHost({ ...succeeding, ...binaries }, files);
   const text = INSTALL.replaceAll("/var/lib/croft", "$(dirname $(command -v apt-mark))");
   return host.run(access, { text, vars: { wanted: "curl", torn: "", held: "curl" } });
 }
 
 // Broken by: trying once. A new host updates itself in its first minutes, and `apt-get update` and dpkg do not wait for that.
 test.each([
-  ["waits for other programs", busyDpkg, busyApt, undefined],
+  ["waits for the package locks", busyDpkg, busyApt, undefined],
   ["ends with any other error", "dpkg: error: no space left", busyApt, /no space left/],
 ])("an installation %s", async (_title, dpkg, apt, error) => {
-  const programs = { dpkg: busy(dpkg), "apt-get": busy(apt), "apt-mark": busy(busyDpkg) };
-  const installing = install(programs);
+  const binaries = { dpkg: busy(dpkg), "apt-get": busy(apt), "apt-mark": busy(busyDpkg) };
+  const installing = install(binaries);
   if (error === undefined) await installing;
   else await expect(installing).rejects.toThrow(error);
 });
@@ -149,7 +149,8 @@ test("packages that apt would remove for others are named, except time daemons t
   expect(await refuse("runc")).toEqual([]);
   expect(await refuse("chrony")).toEqual([
     "a has docker-ce, containerd.io, which apt would remove to install what the host's roles need: stop Docker's containers " +
-      "and remove these packages yourself, in the order of docs/moving-in.md, which keeps the data and a way back, " +
+      "and remove these packages yourself, in the order of docs/migrating-from-compose.md, which keeps the data " +
+      "and lets you roll back, " +
       "or give the host other roles",
   ]);
 });
@@ -161,9 +162,9 @@ test.runIf(has("dpkg")).each([
 ])("dpkg's record is %s: that alone is shown, and a copy takes its place", async (_title, text) => {
   const record =
     "Package: dpkg\nStatus: install ok installed\nMaintainer: x\nVersion: 1\nDescription: x\n";
-  const programs = { "dpkg-query": 'exec /usr/bin/dpkg-query --admindir="$host/db" "$@"' };
+  const binaries = { "dpkg-query": 'exec /usr/bin/dpkg-query --admindir="$host/db" "$@"' };
   const files = { "db/status": text, "db/status-old": text, "dpkg.status.0": record };
-  const host = new StandInHost({ ...programs, "apt-mark": "true" }, files);
+  const host = new StandInHost({ ...binaries, "apt-mark": "true" }, files);
   const inputs = { access, set: "host", packages: { curl: "" }, hold: [] };
   const packages = async () => (await kind.read(host, inputs))?.inputs.packages;
   expect(await packages()).toEqual({ curl: "", "[/var/lib/dpkg/status is damaged]": "" });
@@ -193,12 +194,12 @@ test("a package whose set-up fails is named, and stops no other", async () => {
   expect(live?.warnings).toEqual([expect.stringMatching(/^a: the package kernel is not set up/)]);
 });
 
-test("a name that only stands for another package is refused", async () => {
+test("a name that is a virtual package is refused", async () => {
   const host = new StandInHost({
     "apt-get": `echo "Note, selecting 'zlib1g-dev' instead of 'libz-dev'"`,
   });
   const inputs = { access, set: "host", packages: { "libz-dev": "" }, hold: [] };
   expect(await kind.refuse!(host, inputs)).toEqual([
-    "on a, libz-dev only stands for another package: write zlib1g-dev in `packages`",
+    "on a, libz-dev is a virtual package: write zlib1g-dev in `packages`",
   ]);
 });

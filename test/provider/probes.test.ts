@@ -43,8 +43,8 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-function ask(host: string, text: string, { patient = false } = {}): void {
-  probes.ask(access(host), { text }, patient).catch(() => undefined);
+function ask(host: string, text: string, { waitForHost = false } = {}): void {
+  probes.ask(access(host), { text }, waitForHost).catch(() => undefined);
 }
 
 // Broken by: a fixed time after a host's first read.
@@ -73,7 +73,7 @@ test("half a second of reads is enough for a round trip", async () => {
 
 // Broken by: one timer for both.
 test("a change does not wait for reads of other hosts", async () => {
-  ask("a", "look", { patient: true });
+  ask("a", "look", { waitForHost: true });
   for (let n = 0; n < 3; n++) {
     ask("b", `read ${n}`);
     await vi.advanceTimersByTimeAsync(20);

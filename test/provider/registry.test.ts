@@ -18,10 +18,10 @@ test("every resource class has a kind with the same type", async () => {
 });
 
 test("in every kind, another access is no difference", async () => {
-  const loud = [...(await loadKinds()).values()].filter(
+  const differing = [...(await loadKinds()).values()].filter(
     ({ onChange }) => (onChange["access"] ?? "silent") !== "silent",
   );
-  expect(loud.map(({ type }) => type)).toEqual([]);
+  expect(differing.map(({ type }) => type)).toEqual([]);
 });
 
 // Broken by: importing a resource class into a kind, instead of only its type. The SDK costs 0.4 s at each start, and

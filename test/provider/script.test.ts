@@ -23,9 +23,9 @@ function change(script: string, data = "", turn: "new" | "again" = "new"): Remot
   return changeCommand({ id: "t-1", script, data: Buffer.from(data), timeoutSeconds: 20 }, turn);
 }
 
-function speak(program: RemoteCommand, words: string): Buffer {
-  const input = Buffer.concat([program.input, Buffer.from(words)]);
-  return execFileSync("sh", ["-c", program.command("root")], { input });
+function speak(remoteCommand: RemoteCommand, messages: string): Buffer {
+  const input = Buffer.concat([remoteCommand.input, Buffer.from(messages)]);
+  return execFileSync("sh", ["-c", remoteCommand.command("root")], { input });
 }
 
 function read(output: Buffer, onProgress: (text: string) => void = () => undefined) {
@@ -139,7 +139,7 @@ function limited(...texts: readonly string[]) {
 }
 
 // Broken by: waiting for a script that never ends; or sending its files, which grow meanwhile and garble the others'.
-test("a read that hangs is ended by the time limit, and the others keep their answers", () => {
+test("a read that hangs is stopped by the timeout, and the others keep their answers", () => {
   const [hung, other] = limited(
     "timeout 6 sh -c 'while sleep 0.001; do echo; done'; sleep 30",
     "echo out; fact b 2",
@@ -149,7 +149,7 @@ test("a read that hangs is ended by the time limit, and the others keep their an
   expect(limited("sleep 30")).toEqual([undefined]);
 });
 
-test("a read tells the CPU time that it has cost", () => {
+test("a read reports the CPU time that it has cost", () => {
   const text = "head -c 100M /dev/zero | sha256sum";
   expect(cpuSecondsOf(read(converse(renderProbes([{ text }]))))).toBeGreaterThan(0);
   expect(
@@ -157,7 +157,7 @@ test("a read tells the CPU time that it has cost", () => {
   ).toBe(66.75);
 });
 
-test("the time begins anew with each answer", () => {
+test("the timeout restarts with each answer", () => {
   const answers = limited(...[1, 2, 3, 4, 5].map((seconds) => `sleep ${seconds}`));
   expect(answers.map((answer) => answer?.code)).toEqual([0, 0, 0, 0, 0]);
 });
@@ -184,9 +184,9 @@ test("no temporary file is left behind", () => {
 test.runIf(has("noSystemd"))(
   "without a unit, work ends with its channel or when it is cancelled",
   () => {
-    for (const words of ["", "here\n", "here\ncancel\nhere\n"]) {
+    for (const messages of ["", "here\n", "here\ncancel\nhere\n"]) {
       const started = Date.now();
-      expect(() => speak(change(renderRun({ text: "sleep 30" })), words)).toThrow();
+      expect(() => speak(change(renderRun({ text: "sleep 30" })), messages)).toThrow();
       expect(Date.now() - started).toBeLessThan(10_000);
     }
   },
@@ -222,13 +222,13 @@ test("every login shell reads the command line alike", () => {
 
 test("the answer is the same, however it is split on arrival", () => {
   const output = converse(renderRun({ text: "progress one; progress two; echo é; fact f @files" }));
-  const whole = read(output);
+  const atOnce = read(output);
   for (let at = 1; at < output.length; at++) {
     const progress: string[] = [];
     const reader = new FrameReader((line) => progress.push(line));
     reader.push(output.subarray(0, at));
     reader.push(output.subarray(at));
-    expect(reader.files()).toEqual(whole);
+    expect(reader.files()).toEqual(atOnce);
     expect(progress).toEqual(["one", "two"]);
   }
 });
@@ -277,7 +277,7 @@ test("a written file replaces a directory, whose content is kept", () => {
   expect(answerOf(files, 0)?.facts["got"]).toBe("text\nkept\n");
 });
 
-// Broken by: renaming without a look at the outcome, which leaves the new file beside the old one.
+// Broken by: renaming without checking the outcome, which leaves the new file beside the old one.
 test("a file that cannot be replaced says why, and nothing is left beside it", () => {
   // As for a file after "chattr +i", which not every file system knows.
   const immutable = "mv() { echo no >&2; return 1; }; lsattr() { echo ----i---- f; }";

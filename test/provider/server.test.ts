@@ -53,12 +53,12 @@ test("what was missing when a run failed, and is there by now, is no difference"
   };
   const provider = croftHandlers(new Map([[kind.type, kind]]));
   const call = { ...world.call(), olds: {}, ignoreChanges: [] };
-  const whole = { ...inputs, size: { a: 1, b: 2 } };
-  const { outputs } = await provider.create({ ...call, inputs: whole, preview: false });
+  const complete = { ...inputs, size: { a: 1, b: 2 } };
+  const { outputs } = await provider.create({ ...call, inputs: complete, preview: false });
   const left = { ...inputs, size: { a: 1 } };
   const preview = async () => {
     const { inputs: oldInputs } = (await provider.read({ ...call, inputs: left, outputs }))!;
-    return [...(await provider.diff({ ...call, oldInputs, news: whole })).diffs];
+    return [...(await provider.diff({ ...call, oldInputs, news: complete })).diffs];
   };
   expect(await preview()).toEqual([["size.b", "add"]]);
   machine["b"] = 2;
@@ -93,7 +93,7 @@ test("what a read keeps for the next one survives Check, and is never a differen
 // Broken by: comparing an input that the kind no longer has, or including it in the digest of what was applied.
 test("a silent input of a former version is never a difference", async () => {
   const world = new World();
-  const former = { ...inputs, patience: 9 };
+  const former = { ...inputs, retries: 9 };
   expect(await world.diff(former, inputs)).toEqual([]);
   expect(appliedDigest(world.kind.onChange, former)).toBe(
     appliedDigest(world.kind.onChange, inputs),

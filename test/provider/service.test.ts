@@ -1,5 +1,5 @@
 /**
- * How a read interprets a service that was started with other files, or whose program somebody has replaced. That
+ * How a read interprets a service that was started with other files, or whose binary somebody has replaced. That
  * systemd restarts it with the right ones is shown on hosts.
  */
 import { execFileSync } from "node:child_process";
@@ -63,9 +63,9 @@ test.each<[string, string, object]>([
   ],
   ["removed with its folder", "configuration  \n", {}],
   ["touched before the start, with the same text", "configuration 1099.5 c0  -\n", {}],
-  ["a program replaced after the start", "configuration 9 c0  -\nversion 1200.5\n", {}],
+  ["a binary replaced after the start", "configuration 9 c0  -\nversion 1200.5\n", {}],
   [
-    "a program replaced before the start",
+    "a binary replaced before the start",
     "configuration 9 c0  -\nversion 1099.5\n",
     { version: another.version },
   ],
@@ -92,35 +92,35 @@ test("a service that Croft has not started shows only that", () =>
     unit: "not started since its definition changed",
   }));
 
-// Broken by: treating a program as replaced because its record is lost, or because somebody only touched it.
-test("a program is replaced if its content is not what was installed", () => {
+// Broken by: treating a binary as replaced because its record is lost, or because somebody only touched it.
+test("a binary is replaced if its content is not what was installed", () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-installed-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const program = join(folder, "timed");
+  const binary = join(folder, "timed");
   const sh = (text: string) =>
     execFileSync("sh", ["-c", text.replaceAll("/var/lib/croft", folder)], { encoding: "utf8" });
   const altered = () =>
     sh(
       scriptFrom(
         "provider/kinds/service/kind.sh",
-        `if altered ${program}; then printf yes; else printf no; fi`,
+        `if altered ${binary}; then printf yes; else printf no; fi`,
       ),
     );
 
-  writeFileSync(program, "good");
+  writeFileSync(binary, "good");
   expect(altered()).toBe("no");
   mkdirSync(join(folder, "artifacts"));
-  const stamp = sh(`stat -c '${STAMP}' ${program}`).trim();
+  const stamp = sh(`stat -c '${STAMP}' ${binary}`).trim();
   writeFileSync(
     join(folder, "artifacts/time"),
-    `V v1\nD 0 x ${folder}\nF 0 ${sha256("good")} 755 ${stamp} ${program}\n`,
+    `V v1\nD 0 x ${folder}\nF 0 ${sha256("good")} 755 ${stamp} ${binary}\n`,
   );
   expect(altered()).toBe("no");
-  writeFileSync(program, "good");
+  writeFileSync(binary, "good");
   expect(altered()).toBe("no");
-  writeFileSync(program, "evil");
+  writeFileSync(binary, "evil");
   expect(altered()).toBe("yes");
-  renameSync(program, `${program}.away`);
+  renameSync(binary, `${binary}.away`);
   expect(altered()).toBe("yes");
 });
 

@@ -79,7 +79,7 @@ describe.runIf(has("sshd"))("one SSH server", () => {
     expect(error.message).toBe("twin: exit code 1: line of a file");
   });
 
-  test("a time limit ends the work on the host", async () => {
+  test("a timeout stops the work on the host", async () => {
     const { session } = openSession(sshd);
     const script = { text: "echo begun >&2; sleep 61.1" };
     const error = await failure(session.run(access, script, { timeoutSeconds: 1 }));
@@ -145,7 +145,7 @@ describe.runIf(has("sshd"))("one SSH server", () => {
     expect(said[1]?.message).toContain("no SSH key: set CROFT_SSH_KEY");
   });
 
-  test("an offline host is not dialled", async () => {
+  test("an offline host is not contacted", async () => {
     const { session } = openSession(sshd);
     const error = await failure(session.probe({ ...access, offline: true }, { text: "true" }));
     expect(error.message).toBe(
@@ -157,7 +157,7 @@ describe.runIf(has("sshd"))("one SSH server", () => {
 describe.runIf(has("sshd"))("servers that come and go", () => {
   test("a change waits for a host that is starting, a read does not", async () => {
     const sshd = await Sshd.make();
-    const read = openSession(sshd, { patient: false });
+    const read = openSession(sshd, { waitForHost: false });
     const started = Date.now();
     const error = await failure(read.session.probe(sshd.access(), { text: "true" }));
     expect(error.message).toMatch(/^twin \(root@127\.0\.0\.1:\d+\): connecting: .*ECONNREFUSED/);
@@ -209,7 +209,7 @@ describe.runIf(has("sshd"))("servers that come and go", () => {
   });
 
   // Broken by: taking a machine that is starting for one without power.
-  test("if no host at home gives a sign of life, one sentence says how to switch the site on", async () => {
+  test("if no host at home responds, one sentence says how to switch the site on", async () => {
     const environment = { CROFT_SSH_KEY: (await Sshd.make()).environment["CROFT_SSH_KEY"] };
     const mute = createServer(() => undefined);
     await new Promise<void>((resolve) => mute.listen(0, "127.0.0.1", resolve));

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { standingOf } from "../../provider/ssh/standing";
 import { Sshd } from "./support/sshd";
 
-test("a machine that lets us in, one whose SSH server is not there, and a stranger", async () => {
+test("a machine that accepts our login, one whose SSH server is not there, and one with another host key", async () => {
   const sshd = await Sshd.start();
   vi.stubEnv("CROFT_SSH_KEY", sshd.environment["CROFT_SSH_KEY"]);
   onTestFinished(() => void vi.unstubAllEnvs());

@@ -3,25 +3,25 @@ import { StandInHost } from "../components/kubernetes/stand-in-host";
 import { scriptFrom } from "../support/scripts";
 import { access } from "./support/world";
 
-/** A unit whose program ends when somebody has looked at it `$looks` times; systemd starts it anew with $restarts. */
-const unit = (type: string, looks: number, restarts: boolean) => `
+/** A unit whose process exits after it has been polled `polls` times; systemd restarts it if `restarts` is true. */
+const unit = (type: string, polls: number, restarts: boolean) => `
 case $*:$host in
   *is-active*)
-    echo look >>$host/looks
-    [ $(wc -l <$host/looks) -lt ${looks} ] || ${restarts} ;;
+    echo poll >>$host/polls
+    [ $(wc -l <$host/polls) -lt ${polls} ] || ${restarts} ;;
   *Type*) echo ${type} ;;
-  *InvocationID*) [ $(cat $host/looks 2>/dev/null | wc -l) -lt ${looks} ] && echo 1 || echo 2 ;;
+  *InvocationID*) [ $(cat $host/polls 2>/dev/null | wc -l) -lt ${looks} ] && echo 1 || echo 2 ;;
 esac`;
 
-// Broken by: taking a program for started because systemd has just created its process.
+// Broken by: considering a daemon started because systemd has just created its process.
 test.each<[string, string, number, boolean, boolean]>([
   ["stays up", "simple", 99, false, true],
-  ["ends after a moment", "simple", 4, false, false],
-  ["ends after a moment and is started anew", "exec", 4, true, false],
-  ["has told systemd that it is ready", "notify", 4, false, true],
-])("a unit that %s", async (_title, type, looks, restarts, up) => {
+  ["exits after a moment", "simple", 4, false, false],
+  ["exits after a moment and is restarted", "exec", 4, true, false],
+  ["has notified systemd that it is ready", "notify", 4, false, true],
+])("a unit that %s", async (_title, type, polls, restarts, up) => {
   const journalctl = "echo no luck today";
-  const host = new StandInHost({ systemctl: unit(type, looks, restarts), sleep: "", journalctl });
+  const host = new StandInHost({ systemctl: unit(type, polls, restarts), sleep: "", journalctl });
   const started = host.run(access, {
     text: scriptFrom("provider/systemd.sh", "set -e; steadily restart time.service"),
   });
@@ -42,8 +42,8 @@ test.each([
   ["the start of a stack trace", `_*) printf '%s\\n' '${panic}'`, panic.split("\n")[0]],
   ["the last line, if none names an error", "_*) echo one; echo two", "two"],
   ["those of systemd about a unit that never ran", "UNIT=*) echo Masked.", "Masked."],
-])("last words: %s", async (_title, said, expected) => {
-  const journalctl = `for last; do :; done; case $last in ${said} ;; esac`;
+])("last log lines: %s", async (_title, log, expected) => {
+  const journalctl = `for last; do :; done; case $last in ${log} ;; esac`;
   const host = new StandInHost({ journalctl });
   const { stdout } = await host.run(access, {
     text: scriptFrom("provider/systemd.sh", "last_log_lines kubelet.service"),

@@ -7,7 +7,7 @@ ask() { printf '%s\n' "$1" | timeout 6 socat -t 5 - "UNIX-CONNECT:$socket"; }
 
 # Sets `$info` to what the process reports about itself, and `running_digest` prints from it which configuration it was
 # started with.
-learn() { code=0 info=$(ask 'show info' 2>/dev/null) || code=$?; }
+read_info() { code=0 info=$(ask 'show info' 2>/dev/null) || code=$?; }
 
 # The socket is gone, or haproxy accepts a connection but does not answer, or does not even accept it, because others
 # are queued.
@@ -21,7 +21,7 @@ running_digest() { printf '%s\n' "$info" | sed -n 's/^description: *croft *//p';
 read_balancer() {
   parts=/etc/haproxy/croft
   if [ -e "$parts/base.cfg" ]; then contents 0644 "$parts/base.cfg" | factf base; fi
-  if [ -e /etc/haproxy/haproxy.cfg ]; then contents 0644 /etc/haproxy/haproxy.cfg | factf whole; fi
+  if [ -e /etc/haproxy/haproxy.cfg ]; then contents 0644 /etc/haproxy/haproxy.cfg | factf config; fi
   for part in "$parts"/servers/*/*; do
     case $part in *.old) continue ;; esac
     [ -f "$part" ] || continue
@@ -30,7 +30,7 @@ read_balancer() {
   done | factf parts
   find "$parts/servers" -mindepth 2 -maxdepth 2 ! -type d ! -name '.*' ! -name '*.old' -printf '%C@ %p\n' 2>/dev/null | factf stamps
   if command -v socat >/dev/null; then
-    learn
+    read_info
     if [ -n "$info" ]; then
       running_digest | factf running
       ask 'show servers state' | factf servers
@@ -47,14 +47,14 @@ read_balancer() {
 begin_change() {
   set -e
   parts=/etc/haproxy/croft
-  whole=/etc/haproxy/haproxy.cfg
+  config=/etc/haproxy/haproxy.cfg
   mkdir -p "$parts/servers"
 }
 
-# Before `take` and `change`, because a balancer's servers change independently.
+# Before `activate` and `change`, because a balancer's servers change independently.
 locked() { exec 9>/run/lock/croft-haproxy; flock 9; }
 
-# Passes over a server's file that somebody has filled with anything else: that server's own resource restores it, after this.
+# Skips a server's file that has any other content: that server's own resource restores it afterwards.
 assemble() {
   while IFS= read -r line; do
     printf '%s\n' "$line"
@@ -68,22 +68,22 @@ assemble() {
   done <"$parts/base.cfg"
 }
 
-# By its signal: systemd reloads no unit that somebody has masked.
+# Sends the signal directly, since systemd does not reload a masked unit.
 reload() { kill -USR2 "$(systemctl show -p MainPID --value haproxy.service)"; }
 
-# Puts the whole together and lets the process take it over. "$1" is "always" when live state must be reset too. Called
-# as a condition, where "set -e" does not hold: each step says by itself what its failure means.
-take() {
+# Assembles haproxy.cfg and makes the process load it. "$1" is "always" when live state must be reset too. Called
+# as a condition, where "set -e" does not apply, so each step handles its own failure.
+activate() {
   if [ ! -e "$parts/base.cfg" ]; then return 0; fi
   digest=$(assemble | sha256sum | cut -c1-64)
-  candidate "$whole" && chmod 0644 "$candidate" || return 1
+  candidate "$config" && chmod 0644 "$candidate" || return 1
   assemble | sed "s/@DIGEST@/$digest/" >"$candidate" || return 1
   haproxy -c -f "$candidate" >/dev/null || { rm -f "$candidate"; return 1; }
-  sync "$candidate" && replace "$whole" || return 1
+  sync "$candidate" && replace "$config" || return 1
   [ -d "${socket%/*}" ] || systemd-tmpfiles --create haproxy.conf || return 1
   systemctl is-active -q haproxy.service || return 0
-  learn
-  # Whoever is stopped hands nothing over to his successor.
+  read_info
+  # A stopped process cannot hand over to a new one, so a reload would not work.
   if silent; then
     progress "haproxy does not answer: restarting it"
     wake_unit haproxy.service
@@ -93,7 +93,7 @@ take() {
     reload || return 1
   fi
   end=$(($(date +%s) + 10))
-  until learn && [ "$(running_digest)" = "$digest" ]; do
+  until read_info && [ "$(running_digest)" = "$digest" ]; do
     if [ "$(date +%s)" -gt "$end" ]; then
       echo "haproxy did not load its new configuration within 10 seconds" >&2
       journalctl -q --since=-15s --no-pager -o cat -u haproxy.service | grep ALERT >&2
@@ -103,17 +103,17 @@ take() {
   done
 }
 
-# Puts stdin at "$1" and takes the whole over. What haproxy refuses, or cannot start with since another program has its port,
-# does not stay: the next boot would be without a balancer.
+# Writes stdin to "$1" and activates the result. The change is rolled back if haproxy rejects it, or cannot start because
+# another process has its port: otherwise the balancer would not start at the next boot.
 change() {
   rm -f "$1.old"
   if [ -f "$1" ]; then cp -p "$1" "$1.old"; fi
   put 0644 "$1"
-  if take "$2"; then
+  if activate "$2"; then
     rm -f "$1.old"
     return 0
   fi
   if [ -e "$1.old" ]; then mv "$1.old" "$1"; else rm -f "$1"; fi
-  take changed 2>/dev/null || true
+  activate changed 2>/dev/null || true
   return 1
 }

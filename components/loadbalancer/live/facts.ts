@@ -17,8 +17,8 @@ export const READ = script("read_balancer");
 export interface BalancerFacts {
   /** Croft's base configuration; absent if it was never written. */
   readonly base: string | undefined;
-  /** The whole haproxy.cfg. */
-  readonly whole: string | undefined;
+  /** The assembled haproxy.cfg. */
+  readonly config: string | undefined;
   /** The line from every server's own file, with its backend and name. */
   readonly parts: readonly ServerLine[];
   /** When each of those files last changed. */
@@ -54,7 +54,7 @@ export function balancerFacts({ facts }: Answer): BalancerFacts {
   const servers = facts["servers"];
   return {
     base: facts["base"],
-    whole: facts["whole"],
+    config: facts["config"],
     parts: parseParts(facts["parts"] ?? ""),
     stamps: parseStamps(facts["stamps"]),
     running: servers === undefined ? undefined : (facts["running"] ?? "").trim(),
@@ -78,10 +78,10 @@ function parseServer(backend: string, line: string): ServerLine | undefined {
 
 /** Each line of a haproxy.cfg, with the server that it declares, in any backend. */
 export function linesIn(
-  whole: string,
+  config: string,
 ): { readonly text: string; readonly server: ServerLine | undefined }[] {
   let backend = "";
-  return whole.split("\n").map((text) => {
+  return config.split("\n").map((text) => {
     const section = /^(\w+)\s+(\S+)/.exec(text);
     if (section !== null) backend = section[1] === "backend" ? section[2]! : "";
     return { text, server: backend === "" ? undefined : parseServer(backend, text) };
@@ -89,8 +89,8 @@ export function linesIn(
 }
 
 /** Every server line of a haproxy.cfg. */
-export function serversIn(whole: string): ServerLine[] {
-  return linesIn(whole).flatMap(({ server }) => server ?? []);
+export function serversIn(config: string): ServerLine[] {
+  return linesIn(config).flatMap(({ server }) => server ?? []);
 }
 
 /**

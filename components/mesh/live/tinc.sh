@@ -50,7 +50,7 @@ begin_writing() {
   flock 9
 }
 
-# A file that is already right is not written again, because its age tells whether the daemon has read it.
+# A file that is already right is not written again, because its age shows whether the daemon has read it.
 put_all() {
   printf '%s\n' "$files" | while read -r path body; do
     case $path in

@@ -3,7 +3,7 @@ import type { HostAccess } from "../../../provider/access";
 import type { Answer, Reader } from "../../../provider/kind";
 import { shellScripts } from "../../../provider/shell-file";
 import { rows } from "../../../provider/text";
-import { type PeerFacets, splitAllowedIps } from "./wireguard-peer-file";
+import { type PeerSettings, splitAllowedIps } from "./wireguard-peer-file";
 
 /** WireGuard drops a session 180 seconds after its last handshake (REJECT_AFTER_TIME in its paper, section 6.1). */
 export const sessionSeconds = 180;
@@ -18,7 +18,7 @@ export interface InterfaceFacts {
   readonly now: number;
 }
 
-export interface LivePeer extends PeerFacets {
+export interface LivePeer extends PeerSettings {
   /** Seconds since the epoch, 0 for never. */
   readonly handshake: number;
 }

@@ -1,5 +1,5 @@
 /** What both a peer's file and the live interface contain. */
-export interface PeerFacets {
+export interface PeerSettings {
   /** Base64 of 32 bytes. */
   readonly publicKey: string;
   /** "address:port", IPv6 in brackets; "" for a peer that contacts us first. */
@@ -11,7 +11,7 @@ export interface PeerFacets {
 }
 
 /** /etc/wireguard/<interface>.d/<peer>.conf, in the format of `wg addconf`. @see wg(8), CONFIGURATION FILE FORMAT */
-export function renderPeerFile(peer: PeerFacets): string {
+export function renderPeerFile(peer: PeerSettings): string {
   return [
     "[Peer]",
     `PublicKey = ${peer.publicKey}`,
@@ -37,7 +37,7 @@ const line = /^(PublicKey|Endpoint|AllowedIPs|PersistentKeepalive)\s*=\s*(.*?)\s
  * Parses a peer's file; undefined if it has a line that `wg addconf` would refuse or that Croft never writes, or a second
  * line of the same kind, which may belong to another peer.
  */
-export function parsePeerFile(text: string): PeerFacets | undefined {
+export function parsePeerFile(text: string): PeerSettings | undefined {
   const values: Record<string, string> = {};
   for (const raw of text.split("\n")) {
     const content = raw.replace(/#.*/, "").trim();

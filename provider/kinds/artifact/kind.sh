@@ -22,13 +22,13 @@ read_artifact() {
 
 # Installs $downloads ("INDEX SHA256 STRIP MODE PATH URL" per line, mode "-" for archives). $keep has the record lines
 # of downloads that are intact. Everything is downloaded and verified before the first file is replaced. Each file is
-# replaced by a rename in its own directory, so a running program keeps the old one.
+# replaced by a rename in its own directory, so a running process keeps the old one.
 install_artifact() {
   set -eu
   command -v curl >/dev/null || { echo "curl is not installed on this host" >&2; exit 1; }
   store=/var/lib/croft/artifacts
   mkdir -p "$store"
-  # What a kill left of it is no record of anything, and large.
+  # Remove what a killed run left here: it is useless, and may be large.
   new=$store/.$set.croft
   rm -rf "$new"
   mkdir -m 0700 "$new"

@@ -39,7 +39,7 @@ export const kind: Kind<ArtifactInputs> = {
       : `install ${set} ${version} on ${access.host}`,
 
   async read(reader, declared) {
-    const found = await look(reader, declared);
+    const found = await readInstalled(reader, declared);
     return (
       found && {
         inputs: {
@@ -62,7 +62,10 @@ export const kind: Kind<ArtifactInputs> = {
   },
 };
 
-async function look(reader: Reader, inputs: ArtifactInputs): Promise<InstalledSet | undefined> {
+async function readInstalled(
+  reader: Reader,
+  inputs: ArtifactInputs,
+): Promise<InstalledSet | undefined> {
   const { facts } = await reader.probe(inputs.access, { text: READ, vars: { set: inputs.set } });
   const { record, stamps = "", sums = "" } = facts;
   return record === undefined ? undefined : installedSet(record, stamps, sums);
@@ -70,7 +73,7 @@ async function look(reader: Reader, inputs: ArtifactInputs): Promise<InstalledSe
 
 /** Downloads only what is not already installed intact. */
 async function install(session: Session, inputs: ArtifactInputs): Promise<void> {
-  const found = await look(session, inputs);
+  const found = await readInstalled(session, inputs);
   const keep: string[] = [];
   const wanted: string[] = [];
   inputs.downloads.forEach((download, i) => {

@@ -29,8 +29,8 @@ export function installedSet(record: string, stamps: string, sums: string): Inst
   const hashes = new Map(fieldsOf(sums).map(([sum = "", path = ""]) => [path, sum]));
   const lines = fieldsOf(record);
   const downloads = new Map<number, Installed>();
-  for (const [, index, sha256 = "", path = ""] of lines.filter(([word]) => word === "D")) {
-    const files = lines.filter(([word, i]) => word === "F" && i === index);
+  for (const [, index, sha256 = "", path = ""] of lines.filter(([tag]) => tag === "D")) {
+    const files = lines.filter(([tag, i]) => tag === "F" && i === index);
     const damage = files.flatMap(([, , sum = "", mode = "", stamp = "", file = ""]) => {
       const now = live.get(file);
       if (now === undefined) {
@@ -42,7 +42,7 @@ export function installedSet(record: string, stamps: string, sums: string): Inst
       // A single file's mode is an input of its own; files from an archive must keep the archive's modes.
       return now.mode !== mode && file !== path ? [`${file} has mode ${now.mode}`] : [];
     });
-    const own = lines.filter(([word, i]) => i === index && word !== "V");
+    const own = lines.filter(([tag, i]) => i === index && tag !== "V");
     downloads.set(Number(index), {
       sha256,
       path,
@@ -51,7 +51,7 @@ export function installedSet(record: string, stamps: string, sums: string): Inst
       damage,
     });
   }
-  const version = lines.find(([word]) => word === "V")?.[1] ?? "";
+  const version = lines.find(([tag]) => tag === "V")?.[1] ?? "";
   return { version, downloads };
 }
 

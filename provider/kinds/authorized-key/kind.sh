@@ -4,7 +4,7 @@ read_key() {
   find -L /root /root/.ssh $KEYS_FILE -maxdepth 0 '(' -perm /022 -o ! -uid 0 ')' 2>/dev/null | factf exposed
 }
 
-# Settings by which the SSH server keeps root out who comes from $address, one per line. @see sshd_config(5)
+# Settings of the SSH server that deny root a login from $address, one per line. @see sshd_config(5)
 read_closed() {
   sshd -T -C "user=root,host=$address,addr=$address" 2>/dev/null | awk -v groups=" $(id -Gn root) " '
     $1 == "permitrootlogin" && ($2 == "no" || $2 == "forced-commands-only") { print "PermitRootLogin " $2 }

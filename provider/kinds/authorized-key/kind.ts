@@ -46,7 +46,7 @@ export const kind: Kind<AuthorizedKeyInputs> = {
     const exposed = rows(facts["exposed"]).join(", ");
     if (exposed !== "")
       return { inputs: { ...declared, key: `[ignored by sshd: others may write to ${exposed}]` } };
-    // Several lines with this purpose, or one that does not parse, appear whole as the key.
+    // Several lines with this purpose, or one that does not parse, appear in full as the key.
     if (lines.length === 1 && lines[0] === lineOf(declared)) return { inputs: declared };
     const parts = /^(?:(.*) )?((?:ssh|ecdsa|sk)-\S+ \S+) \S+$/.exec(lines.join("\n"));
     return {

@@ -1,4 +1,4 @@
-import { lookAtFiles } from "../../files/look";
+import { readFiles } from "../../files/look";
 import { fileFaults, removeFile, writeFile } from "../../files/write";
 import type { Kind } from "../../kind";
 import type { FileInputs } from "./resource";
@@ -24,7 +24,7 @@ export const kind: Kind<FileInputs> = {
 
   async read(reader, declared) {
     const { access, path, sensitive } = declared;
-    const found = await lookAtFiles(reader, access, { [path]: declared }, sensitive);
+    const found = await readFiles(reader, access, { [path]: declared }, sensitive);
     const live = found[path];
     return live && { inputs: { ...declared, ...live } };
   },

@@ -1,19 +1,19 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { HostAccess } from "../../access";
-import type { FileFacets } from "../../files/look";
+import type { FileSpec } from "../../files/look";
 import { type InputsOf, KindResource } from "../../resource";
 
 /** If `content` holds a secret, wrap it in `pulumi.secret` and set `sensitive`. */
-export interface FileInputs extends FileFacets {
+export interface FileInputs extends FileSpec {
   readonly access: HostAccess;
-  /** Absolute; missing parent directories are made 0755 root:root. */
+  /** Absolute; missing parent directories are created with 0755 root:root. */
   readonly path: string;
   /** True: content is compared by hash, and a preview never shows the host's content. */
   readonly sensitive: boolean;
   /**
    * Shell command that must exit 0 for the new file, at `$candidate`, before it replaces the old one, e.g.
-   * `haproxy -c -f "$candidate"`; "" accepts everything. No component has one, but without it the tests could not have a
-   * step under the real engine that takes long or fails.
+   * `haproxy -c -f "$candidate"`; "" accepts everything. No component uses one, but the tests need it for a slow or
+   * failing step under the real engine.
    */
   readonly checker: string;
 }

@@ -1,4 +1,4 @@
-import { lookAtFiles } from "../../files/look";
+import { readFiles } from "../../files/look";
 import { fileFaults, removeFile, writeFile } from "../../files/write";
 import { propertyPath, sameValue } from "../../grpc/detailed-diff";
 import type { Kind, Session } from "../../kind";
@@ -23,7 +23,7 @@ export const kind: Kind<FilesInputs> = {
     `${{ create: "write", update: "rewrite", delete: "remove" }[verb]} ${Object.keys(files).join(", ")} on ${access.host}`,
 
   async read(reader, declared) {
-    const files = await lookAtFiles(reader, declared.access, declared.files);
+    const files = await readFiles(reader, declared.access, declared.files);
     if (Object.keys(files).length === 0) return undefined;
     return { inputs: { ...declared, files } };
   },

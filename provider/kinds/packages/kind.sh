@@ -2,8 +2,8 @@
 # - "NAME VERSION": installed. dpkg itself always is, unless its record of all packages is unreadable.
 # - "unfinished NAME": another package, whose set-up has failed.
 # - "hold NAME": on hold.
-# - "lost NAME PATH": a program or unit file of the package is missing, or unusable: " (empty)", " (not executable)" or
-#   " (open to others)" follows, as after a damaged disk or a chmod in the wrong folder. What is in it is not compared.
+# - "lost NAME PATH": a binary or unit file of the package is missing, or unusable: " (empty)", " (not executable)" or
+#   " (open to others)" follows, as after a damaged disk or a chmod in the wrong folder. Its content is not compared.
 # - "lost NAME user USER": the package's user in $users ("NAME USER" per line) or the user's group does not exist.
 read_packages() {
   dpkg-query -W -f '${db:Status-Status} ${Package} ${Version} ${db:Status-Want}\n' 2>/dev/null | names="dpkg $names" awk '
@@ -42,9 +42,9 @@ read_packages() {
   done
 }
 
-# Prints the packages that apt would remove to install $wanted, such as Docker's own, which do not tolerate Debian's
+# Prints the packages that apt would remove to install $wanted, such as Docker's own, which conflict with Debian's
 # runc. Another time daemon does not count: chrony is there to take its place. Nor does what the host's own settings
-# remove as no longer needed. Fact `virtual`: "NAME PACKAGE" for each name that only stands for another package.
+# remove as no longer needed. Fact `virtual`: "NAME PACKAGE" for each virtual package.
 list_removed() {
   simulated=$(apt-get -s -y -o quiet=0 --no-auto-remove install $INSTALL_OPTIONS $wanted 2>/dev/null)
   printf '%s\n' "$simulated" | sed -n "s/.*Note, selecting '\(.*\)' instead of '\(.*\)'/\2 \1/p" | factf virtual
@@ -73,7 +73,8 @@ restore_record() {
   return 1
 }
 
-# A new host updates itself for minutes. dpkg does not wait for that, and apt waits only for dpkg.
+# Retries while a package lock is held: a new host runs automatic updates for minutes. dpkg does not wait for any lock,
+# and apt waits only for dpkg's.
 patiently() {
   left=120
   until "$@" >/dev/null 2>"$work/said"; do
@@ -82,12 +83,12 @@ patiently() {
       cat "$work/said" >&2
       return 1
     fi
-    progress "waiting for another program that changes packages"
+    progress "waiting for another process to release the package lock"
     sleep 5
   done
 }
 
-# Its errors count only if the installation fails as well: an owner's host may have a source that is gone for good.
+# Its errors count only if the installation fails as well: a host may have an apt source that no longer exists.
 refresh() {
   progress "reading package lists"
   patiently apt-get $options -o Acquire::Retries=3 -o APT::Update::Error-Mode=any update || true
@@ -104,7 +105,7 @@ attempt() {
     while IFS= read -r line; do
       case $line in
         "Setting up "*) count=$((count + 1)); name=${line#Setting up }; progress "set up ${name%% *} ($count)" ;;
-        # Its error only says that something is broken, and this is what.
+        # The error of apt only says that packages are broken; these lines say which.
         *" Depends: "* | *" Conflicts: "* | *" Breaks: "*) printf '%s\n' "$line" >&2 ;;
       esac
       last=$line
@@ -113,7 +114,8 @@ attempt() {
   }
 }
 
-# While the set-up of any package fails, as a kernel's on a full /boot, apt ends with an error whatever it has installed.
+# While any package fails to configure, such as a kernel on a full /boot, apt exits with an error even if it has installed
+# everything.
 done_anyway() {
   [ -n "$unfinished" ] && grep -q 'dpkg returned an error code' "$work/said" || return 1
   for package; do
@@ -126,7 +128,7 @@ done_anyway() {
 half_configured() { dpkg-query -W -f '${db:Status-Status} ${Package}\n' | sed -n 's/^half-configured //p'; }
 
 # Installs $wanted ("NAME" or "NAME=VERSION", separated by spaces), reinstalls $torn, and releases the holds on $held.
-# Facts `unfinished` and `said`: other packages whose set-up fails, and its last words.
+# Facts `unfinished` and `said`: other packages that fail to configure, and the last lines of their output.
 #
 # One run at a time per host: dpkg's own lock makes others fail, or wait silently. Services that packages start are
 # allowed to: preventing it takes a policy file, and one left behind by a killed run would silently keep every service
@@ -139,10 +141,11 @@ install_packages() {
   flock 9
   readable || restore_record
   options='-q -y -o Dpkg::Use-Pty=0'
-  # Lists may name versions that the archive has replaced since; a fresh look settles it.
+  # Lists may name versions that the archive has replaced since; updating them fixes that.
   install() { patiently attempt "$@" || done_anyway "$@" || { refresh; patiently attempt "$@" || done_anyway "$@"; }; }
   if [ -n "$wanted" ]; then
-    # dpkg refuses all work while an override of its own names somebody who is gone. The package that makes him makes it again.
+    # dpkg refuses all work while a stat override names a deleted user or group. The package that creates the user
+    # restores the override.
     dpkg-statoverride --list | while read -r user group mode path; do
       case $user$group in *'#'*) continue ;; esac
       if ! getent passwd "$user" >/dev/null || ! getent group "$group" >/dev/null; then

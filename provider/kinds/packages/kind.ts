@@ -52,9 +52,9 @@ export const kind: Kind<PackagesInputs> = {
     if (!rows.some(([name]) => name === "dpkg")) {
       return { inputs: { ...declared, packages: { ...declared.packages, [unreadable]: "" } } };
     }
-    const held = rows.filter(([word]) => word === "hold").map(([, name]) => name ?? "");
+    const held = rows.filter(([tag]) => tag === "hold").map(([, name]) => name ?? "");
     const installed = new Map(rows.map(([name = "", version = ""]) => [name, version]));
-    const lost = rows.filter(([word]) => word === "lost");
+    const lost = rows.filter(([tag]) => tag === "lost");
     return {
       inputs: {
         ...declared,
@@ -64,7 +64,7 @@ export const kind: Kind<PackagesInputs> = {
         hold: held.sort(),
       },
       warnings: rows
-        .filter(([word]) => word === "unfinished")
+        .filter(([tag]) => tag === "unfinished")
         .map(
           ([, name]) =>
             `${declared.access.host}: the package ${name} is not set up; "dpkg --configure -a" there tries again, and says why it fails`,
@@ -72,7 +72,7 @@ export const kind: Kind<PackagesInputs> = {
     };
   },
 
-  /** Croft leaves alone what nobody declared, and whoever has installed it may still need it. */
+  /** Croft does not remove undeclared packages, since whoever installed them may still need them. */
   async refuse(reader, declared, live) {
     const { access } = declared;
     const wanted = wantedOf(missingFrom(live, declared));
@@ -82,11 +82,12 @@ export const kind: Kind<PackagesInputs> = {
     // No read would ever find such a name installed.
     const virtual = rows(facts["virtual"]).map((row) => {
       const [name, real] = row.split(" ");
-      return `on ${access.host}, ${name} only stands for another package: write ${real} in \`packages\``;
+      return `on ${access.host}, ${name} is a virtual package: write ${real} in \`packages\``;
     });
     if (removed.length === 0) return virtual;
     const advice = removed.includes("containerd.io")
-      ? "stop Docker's containers and remove these packages yourself, in the order of docs/moving-in.md, which keeps the data and a way back"
+      ? "stop Docker's containers and remove these packages yourself, in the order of " +
+        "docs/migrating-from-compose.md, which keeps the data and lets you roll back"
       : "remove them yourself if nothing needs them any more";
     return [
       `${access.host} has ${removed.join(", ")}, which apt would remove to install what the host's roles need: ${advice}, ` +
@@ -135,7 +136,7 @@ function livePackages(
   return Object.fromEntries(live);
 }
 
-/** Is shown beside the declared packages, of which nothing is known then. */
+/** Shown beside the declared packages, whose state is unknown in that case. */
 const unreadable = "[/var/lib/dpkg/status is damaged]";
 
 type Missing = readonly (readonly [name: string, version: string])[];
@@ -145,7 +146,7 @@ function missingFrom(live: PackagesInputs | undefined, { packages }: PackagesInp
   return Object.entries(packages).filter(([name, version]) => live?.packages[name] !== version);
 }
 
-/** In the words of apt. */
+/** As arguments for apt. */
 function wantedOf(missing: Missing): string {
   return missing.map(([name, version]) => (version === "" ? name : `${name}=${version}`)).join(" ");
 }

@@ -15,7 +15,7 @@ altered() {
 # chronyd.service: an undeclared one affects the service as much as ours do.
 #
 # $files and $programs ("KEY PATH" per line) are what the service is started with. The fact "sources" has lines "KEY
-# TIME HASH", with the time of the last change (of the folder, if the file is gone); programs are listed only if they
+# TIME HASH", with the time of the last change (of the folder, if the file is gone); binaries are listed only if they
 # were altered. The clock is read after the uptime, so a start may seem slightly late but never early: otherwise a
 # change just before it would be missed.
 read_service() {
@@ -63,7 +63,7 @@ apply_service() {
   if [ "$text" != - ]; then
     printf '%s' "$text" | base64 -d | put 0644 "$file"
   else
-    # Also a folder, or a link to nothing, which have no text.
+    # Also removes a folder or a dangling link, which have no text.
     aside "$file"
     rm -f "$file"
   fi
@@ -81,7 +81,7 @@ apply_service() {
   done
   systemctl daemon-reload
   case $enablement in
-    # By force, since an alias may still lead to a unit file that somebody had put in place of the package's.
+    # By force, since an alias may still point to a unit file that somebody had put in place of the package's.
     enabled) systemctl --quiet --force enable -- "$unit" ;;
     disabled) systemctl --quiet disable -- "$unit" ;;
     masked) systemctl --quiet mask -- "$unit" ;;

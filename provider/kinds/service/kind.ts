@@ -71,7 +71,7 @@ export const kind: Kind<ServiceInputs> = {
   },
 
   update(session, olds, news, changed) {
-    // `active` is here because systemd takes a stopped or frozen process for active: a start would do nothing.
+    // `active` is here because systemd reports a stopped or frozen process as active: a start would do nothing.
     const restarting: (keyof ServiceInputs)[] = ["unitText", "dropIns", "restartOn", "active"];
     const action = restarting.some((name) => changed.includes(name))
       ? "restart"

@@ -54,7 +54,7 @@ function startOf(shown: Record<string, string>, clock: string | undefined): numb
 }
 
 /**
- * Files and programs that already differed from the record when the process started. It has not read a file that
+ * Files and binaries that already differed from the record when the process started. It has not read a file that
  * changed later: that is shown by the file's own resource alone.
  */
 function misledBy(

@@ -22,7 +22,7 @@ export interface ServiceInputs {
   readonly reloadOn: Readonly<Record<string, string>>;
   /** Paths of the files whose hashes are in `restartOn`, by the same keys. */
   readonly files: Readonly<Record<string, string>>;
-  /** Paths of the programs, installed by an Artifact, whose versions are in `restartOn`, by the same keys. */
+  /** Paths of the binaries, installed by an Artifact, whose versions are in `restartOn`, by the same keys. */
   readonly programs: Readonly<Record<string, string>>;
 }
 

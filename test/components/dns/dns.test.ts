@@ -1,4 +1,7 @@
-/** Who answers, for which names, and in which order they come. What dnsmasq and CoreDNS make of it is tested in the lab. */
+/**
+ * Which hosts serve DNS, for which names, and in which order they are set up. What dnsmasq and CoreDNS make of it is
+ * tested in the lab.
+ */
 import { expect, test } from "vitest";
 import { planDns } from "../../../components/dns/plan";
 import { renderDnsmasq, renderDnsUnit } from "../../../components/dns/render";
@@ -41,7 +44,7 @@ test.each<[string, Host[], string[]]>([
   expect(planDns(siteWith({ hosts }))!.servers.map(({ name }) => name)).toEqual(expected),
 );
 
-test("machines are known by their addresses at home, if the inventory tells them", () => {
+test("machines are known by their addresses at home, if the inventory has them", () => {
   const hosts = [
     ...nodes("a"),
     { ...host("b", 5, []), address: "home.example.org", ssh: "192.168.1.6" },
@@ -55,7 +58,7 @@ test("machines are known by their addresses at home, if the inventory tells them
   ]);
 });
 
-test("a release with an address has its name, unless its page has", () => {
+test("a release with an address has its name, unless its web app has", () => {
   const releases = [
     { ...wiki, address: "192.0.2.240" },
     { ...release, name: "mqtt", address: "192.0.2.241" },
@@ -67,7 +70,7 @@ test("a release with an address has its name, unless its page has", () => {
   ]);
 });
 
-test("a program outside the cluster is found through the balancers", () => {
+test("a web app outside the cluster is found through the balancers", () => {
   const pages = [{ name: "files", url: "http://192.0.2.7:5000", from: "home" } as const];
   expect(recordsOf({ web: { domain: "example.org", pages } })).toContain(
     "files.example.org 192.0.2.11 192.0.2.12",
@@ -85,7 +88,7 @@ test.each<[string, Partial<Site>, string]>([
     "192.0.2.21",
   ],
   ["no host that is off", { hosts: [...nodes("a"), off] }, "192.0.2.21"],
-])("a page leads to %s", (_, changes, expected) =>
+])("a web app's name resolves to %s", (_, changes, expected) =>
   expect(recordsOf(changes).at(-1)).toBe(`wiki.example.org ${expected}`),
 );
 
@@ -100,7 +103,7 @@ test("named hosts and upstreams replace Croft's choice and the router", () => {
   expect(renderDnsUnit(plan)).toContain("\nExecStart=/usr/sbin/dnsmasq ");
 });
 
-test("CoreDNS asks the servers for the site's domains only, and the owner's Corefile stays", () => {
+test("CoreDNS queries the servers for the site's domains only, and the owner's Corefile stays", () => {
   const { corefile } = planCluster(siteWith({}))!;
   for (const domain of ["small.internal", "example.org"])
     expect(forwardedTo(corefile, domain)).toEqual(["10.9.8.11", "10.9.8.12"]);

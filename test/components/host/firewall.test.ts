@@ -112,8 +112,8 @@ test.each<[string, Partial<Host>, string]>([
   ["behind a jump host", { jump: gate }, "192.0.2.12"],
   ["facing the internet", { facing: "internet" }, "192.0.2.12"],
   ["available", {}, "192.0.2.11"],
-])("the API's address if the first balancer is %s", (_, first, place) =>
-  expect(apiWorkstationUrl(twoBalancers(first))).toBe(`https://${place}:6443`),
+])("the API's address if the first balancer is %s", (_, first, expectedHost) =>
+  expect(apiWorkstationUrl(twoBalancers(first))).toBe(`https://${expectedHost}:6443`),
 );
 
 // Broken by: a mesh address, which only members of the mesh can reach, or an address without a name from the
@@ -140,13 +140,13 @@ test.each<[string, Partial<Host>, Partial<Host>, string]>([
     { state: "offline" },
     "10.9.8.11",
   ],
-])("the API behind balancers on the internet, if %s", (_, first, second, place) => {
+])("the API behind balancers on the internet, if %s", (_, first, second, expectedHost) => {
   const [one, two, node1, node2] = smallSite().hosts;
   const balancers = [one!, two!].map((it): Host => ({ ...it, facing: "internet" }));
   const site = smallSite({
     hosts: [...balancers, { ...node1!, ...first }, { ...node2!, ...second }],
   });
-  expect(apiWorkstationUrl(site)).toBe(`https://${place}:6443`);
+  expect(apiWorkstationUrl(site)).toBe(`https://${expectedHost}:6443`);
 });
 
 // Broken by: the address at home, which only the jump host can reach.

@@ -40,18 +40,18 @@ test("podman's own CNI configuration is excluded on storage hosts, and only ther
   expect(files("worker")[exclusion]).toBeUndefined();
 });
 
-// Broken by: a syntax error, with which needrestart ends; or a pattern that the name of a unit does not match.
+// Broken by: a syntax error, which makes needrestart exit; or a pattern that the name of a unit does not match.
 test("needrestart leaves Croft's own work alone, the mesh, haproxy and Ceph's daemons", () => {
   const { files } = planHost(layers, site, host("h", 1, ["load-balancer", "storage"]));
   const settings = Object.entries(files).filter(([path]) => path.startsWith("/etc/needrestart/"));
   // As needrestart 3.6 does it: the first pattern in order decides, and without any the unit is restarted.
-  const program = `our %nrconf = (override_rc => { qr(^dbus) => 0 }); for (@ARGV) { eval $_; die $@ if $@; }
+  const perl = `our %nrconf = (override_rc => { qr(^dbus) => 0 }); for (@ARGV) { eval $_; die $@ if $@; }
     for my $unit ("croft-3fa9-12.service", "ceph-3fa9\\@osd.1.service", "haproxy.service", "wg-quick\\@wg0.service",
       "wg-quick\\@own.service", "ssh.service") {
       my ($re) = grep { $unit =~ /$_/ } sort keys %{$nrconf{override_rc}};
       print defined $re ? $nrconf{override_rc}->{$re} : 1;
     }`;
-  const args = ["-Mstrict", "-e", program, ...settings.map(([, text]) => text)];
+  const args = ["-Mstrict", "-e", perl, ...settings.map(([, text]) => text)];
   expect(execFileSync("perl", args, { encoding: "utf8" })).toBe("000011");
 });
 
@@ -121,7 +121,8 @@ test("one more balancer does not change the order of the others", () => {
     expect(api(larger, on).filter((address) => address !== "10.9.8.10")).toEqual(api(site, on));
 });
 
-// Broken by: sending the nodes at home through the internet, so that they lose the API when their line is down.
+// Broken by: sending the nodes at home through the internet, so that they lose the API when their internet connection is
+// down.
 test("balancers on the internet do not stand between nodes at home and their API", () => {
   const facing = (away: readonly string[]) =>
     smallSite({

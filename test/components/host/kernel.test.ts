@@ -1,4 +1,7 @@
-/** How a read interprets a host's modules and parameters, and where they stand. What a kernel makes of them is for test/lab. */
+/**
+ * How a read interprets a host's modules and parameters, and where they are stored. What a kernel makes of them is for
+ * test/lab.
+ */
 import { expect, test } from "vitest";
 import { kind, WITHOUT_VXLAN } from "../../../components/host/kinds/kernel/kind";
 import { liveModules, liveParameters } from "../../../components/host/kinds/kernel/live";
@@ -128,7 +131,7 @@ test.each([
     undefined,
   ],
   ["is missing", "kernel/drivers/net/veth.ko: ", "5.15.0-1005-raspi"],
-])("the module of the pods' network %s", async (_, index, release) => {
+])("the module of the pod network %s", async (_, index, release) => {
   const host = new StandInHost({ uname: "echo 5.15.0-1005-raspi" }, { "etc/modules.dep": index });
   const text = WITHOUT_VXLAN.replace("/sys/module", "/nowhere").replace(
     "/lib/modules/$release",

@@ -79,7 +79,7 @@ test("a node is not stopped while no other control plane could take its pods", a
   expect(kind.sentence("update", stopping as MachineInputs)).toBe("drain node1 and switch it off");
 });
 
-test("what a machine lacks that is to be switched on shows once it is on", async () => {
+test("the unmet preconditions of a stopped machine show once it is switched on", async () => {
   const asleep = { ...wanted, power: "off" as const };
   expect(await kind.refuse!(new FakeSession({}), wanted, asleep)).toEqual([]);
 });
@@ -184,12 +184,12 @@ test.each([
   const modules = "cloud_init_modules:\n - update_hostname\n - update_etc_hosts\n - users_groups\n";
   const text = `mkdir -p /etc/cloud; printf '%s\n${modules}' '${line}' >/etc/cloud/cloud.cfg`;
   await host.run(wanted.access, { text: here(text) });
-  const look = async () =>
+  const readNow = async () =>
     machineFacts(await host.probe(wanted.access, { text: here(READ), vars: { disks: "" } }));
 
-  expect((await look()).hostsFileAtBoot).toBe(expected);
+  expect((await readNow()).hostsFileAtBoot).toBe(expected);
   await host.run(wanted.access, { text: here(KEEP_HOSTS_FILE) });
-  expect((await look()).hostsFileAtBoot).toBe("kept");
+  expect((await readNow()).hostsFileAtBoot).toBe("kept");
   expect(host.text("ceph-etc/cloud.cfg")).toBe(
     `${line}\n${modules.replace(" - update_etc_hosts", "# - update_etc_hosts")}`,
   );
@@ -246,8 +246,8 @@ describe.runIf(has("sshd"))("Machine on a real host", () => {
 });
 
 /** The facts of a host whose /boot and /proc/mounts are among these files. */
-async function factsWith(files: Readonly<Record<string, string>>, programs = {}) {
-  const host = new StandInHost({ folder: "echo $host", ...programs }, { mounts: "", ...files });
+async function factsWith(files: Readonly<Record<string, string>>, binaries = {}) {
+  const host = new StandInHost({ folder: "echo $host", ...binaries }, { mounts: "", ...files });
   const text = `cd "$(folder)"\n${READ.replaceAll(" /boot/", " boot/").replace("/proc/mounts", "mounts")}`;
   return machineFacts(await host.probe(wanted.access, { text, vars: { disks: "" } }));
 }
@@ -261,14 +261,14 @@ test.each([
   expect(faults).toEqual([expect.stringContaining(`the only line of ${counts},`)]);
 });
 
-test("a file system that has given up on its disk is refused", async () => {
+test("a file system that is read-only after a disk error is refused", async () => {
   const { readOnly } = await factsWith({ mounts: "/dev/mmcblk0p2 / ext4 rw,emergency_ro 0 0\n" });
   expect(machineFaults({ ...fit, readOnly }, wanted, 1000)).toEqual([
-    expect.stringContaining("nothing can be written to /, and its disk may be at its end"),
+    expect.stringContaining("nothing can be written to /, and its disk may be failing"),
   ]);
 });
 
-test("large pages of memory are warned of where pods run", async () => {
+test("large memory pages cause a warning where pods run", async () => {
   const { pageBytes } = await factsWith({}, { getconf: "echo 16384" });
   const node = { ...fit, belongs: "a Kubernetes cluster" };
   expect(machineWarnings({ ...node, pageBytes }, "pi")).toEqual([

@@ -46,9 +46,9 @@ async function seen(server: Server) {
   );
   writeFileSync(join(folder, "sshd"), `#!/bin/sh\n${check}\n`, { mode: 0o755 });
   symlinkSync(join(folder, "sshd"), join(folder, "30/exe"));
-  const words = Object.entries(states).map(([unit, state]) => `${unit}) echo ${state} ;;`);
+  const cases = Object.entries(states).map(([unit, state]) => `${unit}) echo ${state} ;;`);
   const files = server.defaults === undefined ? {} : { "default/ssh": server.defaults };
-  const host = new StandInHost({ systemctl: `case $3 in ${words.join(" ")} esac` }, files);
+  const host = new StandInHost({ systemctl: `case $3 in ${cases.join(" ")} esac` }, files);
   for (const unit of wanted)
     await host.run(access, {
       text: `mkdir -p /etc/systemd/system/x.wants; ln -s /lib/${unit} /etc/systemd/system/x.wants/${unit}`,

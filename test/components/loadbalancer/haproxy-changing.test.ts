@@ -21,26 +21,26 @@ test.each([
   ["older files", { "haproxy/haproxy.cfg": "", "haproxy/croft/servers/api/n1": "" }],
   ["folders", { "haproxy/haproxy.cfg/kept": "", "haproxy/croft/servers/api/n1/kept": "" }],
 ])("a server's line reaches the configuration in place of %s", async (_, files) => {
-  const programs = { haproxy: ":", systemctl: "exit 1", "systemd-tmpfiles": ":" };
-  const host = new StandInHost(programs, { "haproxy/croft/base.cfg": base, ...files });
+  const binaries = { haproxy: ":", systemctl: "exit 1", "systemd-tmpfiles": ":" };
+  const host = new StandInHost(binaries, { "haproxy/croft/base.cfg": base, ...files });
   await kind.create(host, inputs);
   expect(host.text("haproxy/croft/servers/api/n1")).toBe(line);
   expect(host.text("haproxy/haproxy.cfg")).toBe(base + line);
 });
 
 // Broken by: assembling whatever is there. haproxy then refuses every configuration, and the server is never restored.
-test("another server's file that somebody has filled with nonsense is passed over", async () => {
-  const programs = { haproxy: "! grep -q evil $3", systemctl: "exit 1", "systemd-tmpfiles": ":" };
+test("another server's file that somebody has filled with nonsense is skipped", async () => {
+  const binaries = { haproxy: "! grep -q evil $3", systemctl: "exit 1", "systemd-tmpfiles": ":" };
   const files = { "haproxy/croft/base.cfg": base, "haproxy/croft/servers/api/n2": "evil\n" };
-  const host = new StandInHost(programs, files);
+  const host = new StandInHost(binaries, files);
   await kind.create(host, inputs);
   expect(host.text("haproxy/haproxy.cfg")).toBe(base + line);
 });
 
 // Broken by: restoring only the part. The next boot would find a configuration that haproxy cannot start with.
 test("a configuration that haproxy cannot start with does not stay", async () => {
-  const programs = { haproxy: ":", systemctl: '[ "$1" != restart ]', "systemd-tmpfiles": ":" };
-  const host = new StandInHost(programs, { "haproxy/croft/base.cfg": base });
+  const binaries = { haproxy: ":", systemctl: '[ "$1" != restart ]', "systemd-tmpfiles": ":" };
+  const host = new StandInHost(binaries, { "haproxy/croft/base.cfg": base });
   await expect(kind.create(host, inputs)).rejects.toThrow();
   expect(host.text("haproxy/haproxy.cfg")).toBe(base);
 });

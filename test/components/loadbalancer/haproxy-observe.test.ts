@@ -23,7 +23,7 @@ const text = golden("loadbalancer/base.cfg");
 const digest = "a".repeat(64);
 
 /** haproxy.cfg as the host assembles it. */
-const whole = text
+const config = text
   .replace("@DIGEST@", digest)
   .replace(
     "    # servers of api\n",
@@ -54,7 +54,7 @@ const rows = [
 const state = (lines = rows) => ["1", header, ...lines, ""].join("\n");
 
 const answer = (changes: Record<string, string | undefined> = {}) => {
-  const all = { base: text, whole, parts, running: `${digest}\n`, servers: state(), ...changes };
+  const all = { base: text, config, parts, running: `${digest}\n`, servers: state(), ...changes };
   const facts = Object.fromEntries(
     Object.entries(all).flatMap(([k, v]) => (v === undefined ? [] : [[k, v]])),
   );
@@ -81,7 +81,7 @@ test("haproxy's own output: drained, weight 0, in maintenance", () =>
   ]));
 
 test("servers are found under their own backend", () =>
-  expect(serversIn(whole).map((s) => `${s.backend}/${s.server} ${s.rest}`)).toEqual([
+  expect(serversIn(config).map((s) => `${s.backend}/${s.server} ${s.rest}`)).toEqual([
     "release-page/n1 10.9.8.1:30123",
     "api/n1 10.9.8.1:6443",
     "api/n2 [fd00::2]:6443",
@@ -106,14 +106,14 @@ test("never written: missing", () =>
 test("a changed line in haproxy.cfg is shown", () => {
   const seen = observeConfiguration(
     configuration,
-    answer({ whole: whole.replace("4000", "4001") }),
+    answer({ config: config.replace("4000", "4001") }),
   );
   expect(seen).toEqual({ ...configuration, text: text.replace("4000", "4001") });
 });
 
 test("an undeclared server is shown as a line of the configuration", () => {
-  const foreign = whole.replace("    server n1 10.9.8.1:6443\n", "$&    server evil 6.6.6.6:1\n");
-  expect(observeConfiguration(configuration, answer({ whole: foreign }))?.text).toBe(
+  const foreign = config.replace("    server n1 10.9.8.1:6443\n", "$&    server evil 6.6.6.6:1\n");
+  expect(observeConfiguration(configuration, answer({ config: foreign }))?.text).toBe(
     text.replace("    # servers of api\n", "    # servers of api\n    server evil 6.6.6.6:1\n"),
   );
 });
@@ -121,8 +121,8 @@ test("an undeclared server is shown as a line of the configuration", () => {
 // Broken by: leaving out every line of a known server. haproxy does not start with a file that names one twice.
 test.each(["10.9.8.1:6443", "10.9.8.7:6443"])("a server named twice is shown: %s", (address) => {
   const second = `    server n1 ${address}\n`;
-  const twice = whole.replace("    server n2 [fd00::2]:6443\n", `$&${second}`);
-  expect(observeConfiguration(configuration, answer({ whole: twice }))?.text).toBe(
+  const twice = config.replace("    server n2 [fd00::2]:6443\n", `$&${second}`);
+  expect(observeConfiguration(configuration, answer({ config: twice }))?.text).toBe(
     text.replace("    # servers of api\n", `$&${second}`),
   );
 });
@@ -212,12 +212,12 @@ test.each<[string, Record<string, string | undefined>, object | undefined]>([
     { servers: state(rows.slice(1)) },
     { administration: "absent" },
   ],
-  ["missing in haproxy.cfg", { whole: whole.replace(n1Line, "") }, { administration: "absent" }],
+  ["missing in haproxy.cfg", { config: config.replace(n1Line, "") }, { administration: "absent" }],
   ["its own file is missing", { parts: parts.replace(n1Part, "") }, { administration: "absent" }],
   [
     "missing everywhere",
     {
-      whole: whole.replace(n1Line, ""),
+      config: config.replace(n1Line, ""),
       parts: parts.replace(n1Part, ""),
       servers: state(rows.slice(1)),
     },
@@ -251,12 +251,12 @@ test.each<[string, Record<string, string | undefined>, object | undefined]>([
   ["another port live", { servers: state([row("api", "n1", "10.9.8.1", 1)]) }, { port: 1 }],
   [
     "another address in haproxy.cfg",
-    { whole: whole.replace(n1Line, n1Line.replace(".1:", ".5:")) },
+    { config: config.replace(n1Line, n1Line.replace(".1:", ".5:")) },
     { address: "10.9.8.5" },
   ],
   [
     "an undeclared option",
-    { whole: whole.replace(n1Line, n1Line.replace("6443", "6443 disabled")) },
+    { config: config.replace(n1Line, n1Line.replace("6443", "6443 disabled")) },
     { address: "10.9.8.1:6443 disabled", port: 0 },
   ],
   [

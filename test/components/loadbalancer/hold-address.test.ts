@@ -1,4 +1,4 @@
-/** Which interface gets the address that moves. The routes are as iproute2 6.1 prints them. */
+/** Which interface gets the virtual IP. The routes are as iproute2 6.1 prints them. */
 import { expect, test } from "vitest";
 import { renderKeepalived } from "../../../components/loadbalancer/render-keepalived";
 import { access } from "../../provider/support/world";

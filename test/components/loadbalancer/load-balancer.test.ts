@@ -61,7 +61,7 @@ test("an ingress controller gets both ports", () => {
 });
 
 // Broken by: an address that only one host can have, or that is on the internet.
-test("the address that moves is on the balancers at home, or else on the control planes", () => {
+test("the virtual IP is on the balancers at home, or else on the control planes", () => {
   const names = (hosts: readonly Host[]) => virtualIpHosts(hosts).map(({ name }) => name);
   const [gate1, gate2, node1, node2] = site.hosts as [Host, Host, Host, Host];
   expect(names(site.hosts)).toEqual(["gate1", "gate2"]);
@@ -73,7 +73,7 @@ test("the address that moves is on the balancers at home, or else on the control
   expect(names([gate1, node1])).toEqual([]);
 });
 
-test("people reach the API at the address that moves, by the name in its certificates", async () => {
+test("people reach the API at the virtual IP, by the name in its certificates", async () => {
   const moving = smallSite({ kubernetes: { ...site.kubernetes!, address: "192.0.2.5" } });
   expect(apiForPeople(moving)).toEqual({
     server: "https://192.0.2.5:6443",
@@ -82,8 +82,10 @@ test("people reach the API at the address that moves, by the name in its certifi
   const { resources } = await record(
     () => void new Datacentre("small", { site: moving, artifacts: everyArtifact() }),
   );
-  const holders = resources.filter((r) => r.parent === "croft:loadbalancer:MovingAddress address");
-  expect(holders.map((r) => r.name)).toEqual(["address-gate1", "address-gate2"]);
+  const keepalived = resources.filter(
+    (r) => r.parent === "croft:loadbalancer:MovingAddress address",
+  );
+  expect(keepalived.map((r) => r.name)).toEqual(["address-gate1", "address-gate2"]);
   expect(planHost(layers, moving, moving.hosts[0]!).packages).toContain("keepalived");
   expect(planHost(layers, moving, moving.hosts[2]!).packages).not.toContain("keepalived");
 });
@@ -94,7 +96,7 @@ test("without a cluster and exposed releases there are no listeners", () => {
   expect(planListeners(without)).toEqual([]);
 });
 
-test("the page is on the first balancer, if a release is exposed on port 80", () => {
+test("the site URL is on the first balancer, if a release is exposed on port 80", () => {
   expect(pageUrl(site)).toBe("http://192.0.2.11/");
   const [gate, ...others] = site.hosts;
   const six = { ...gate!, address: "2001:db8::11" };
@@ -106,7 +108,7 @@ test("the page is on the first balancer, if a release is exposed on port 80", ()
   );
 });
 
-test("the page's URL with an IPv6 address, and with a balancer that is declared offline", () => {
+test("the site URL with an IPv6 address, and with a balancer that is declared offline", () => {
   const [first, ...others] = site.hosts;
   const at = (changes: Partial<Host>) =>
     pageUrl(smallSite({ hosts: [{ ...first!, ...changes }, ...others] }));

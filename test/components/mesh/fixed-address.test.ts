@@ -30,7 +30,7 @@ test("an address that drifted may be repaired, and a host without such members m
   );
 });
 
-test("a host is only asked if its address changes", async () => {
+test("a host is only queried if its address changes", async () => {
   expect(await fixedAddressFaults(nobody, at("10.66.0.11/24"), undefined)).toEqual([]);
   expect(await fixedAddressFaults(nobody, at("10.66.0.11/24"), at("10.66.0.11/24"))).toEqual([]);
 });

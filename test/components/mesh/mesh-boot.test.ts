@@ -28,7 +28,7 @@ test("a name that does not resolve costs only the path to its peer, until it doe
   peer("b", "192.168.1.2:51999");
   writeFileSync(join(folder, "wg"), WG);
   writeFileSync(join(folder, "sleep"), "#!/bin/sh\ntouch dns\n");
-  for (const program of ["wg", "sleep"]) chmodSync(join(folder, program), 0o755);
+  for (const binary of ["wg", "sleep"]) chmodSync(join(folder, binary), 0o755);
 
   const plan = planMesh(smallSite());
   const hooks = renderSetupUnit(plan, plan.hosts[0]!)

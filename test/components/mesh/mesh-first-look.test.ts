@@ -50,7 +50,7 @@ test.runIf(has("nft")).each([
   ["no rules", "", ""],
   ["a policy that drops", input("drop", ssh), "wg0"],
   ["a last rule that refuses", input("accept", `${ssh} counter reject;`), "wg0"],
-  ["the mesh let in", input("drop", `${ssh} iifname { "cni0", "wg0" } accept;`), ""],
+  ["the mesh allowed", input("drop", `${ssh} iifname { "cni0", "wg0" } accept;`), ""],
   [
     "the mesh named by Croft's own table only",
     `table inet croft { chain c { iifname "wg0" accept; }; }\n${input("drop", ssh)}`,
@@ -58,16 +58,16 @@ test.runIf(has("nft")).each([
   ],
 ])("a host's firewall: %s", async (_title, rules, expected) => {
   const host = new StandInHost();
-  const text = `unshare -n sh -c "$program"`;
-  const program = `fact() { :; }; factf() { cat; }\nprintf '%s' '${rules}' | nft -f -\ncarriers=wg0\n${SHUT_OUT}`;
-  const { stdout } = await host.probe(access, { text, vars: { program } });
+  const text = `unshare -n sh -c "$shell"`;
+  const shell = `fact() { :; }; factf() { cat; }\nprintf '%s' '${rules}' | nft -f -\ncarriers=wg0\n${SHUT_OUT}`;
+  const { stdout } = await host.probe(access, { text, vars: { shell } });
   expect(stdout.trim()).toBe(expected);
 });
 
 test("a firewall that shuts the mesh out is refused at first, and a warning later", async () => {
   const facts = { shut_out: "wg0\n", firewall: "ufw", files: "wg0 100\n" };
-  const words = /ufw allow in on wg0; ufw allow in on cni0; .*; ufw allow 6443\/tcp" there$/;
-  expect(await refusals(facts)).toMatch(words);
+  const advice = /ufw allow in on wg0; ufw allow in on cni0; .*; ufw allow 6443\/tcp" there$/;
+  expect(await refusals(facts)).toMatch(advice);
   const live = await kind.read(new FakeSession({ a: facts }), routes);
-  expect(live?.warnings?.join()).toMatch(words);
+  expect(live?.warnings?.join()).toMatch(advice);
 });

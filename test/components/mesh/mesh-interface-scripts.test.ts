@@ -1,5 +1,5 @@
 /**
- * The scripts of a WireGuard interface, in the real shell with stand-ins for programs: what they ask, how long they
+ * The scripts of a WireGuard interface, in the real shell with stand-ins for binaries: what they query, how long they
  * wait, and how they react. What wg and systemd make of that is shown on machines.
  */
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -14,11 +14,11 @@ import { wg } from "./mesh-machine";
 function machine({ deaf = false, hears = "", enabled = "enabled" }) {
   const folder = mkdtempSync(join(tmpdir(), "croft-wg-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const program = (name: string, text: string) => {
+  const binary = (name: string, text: string) => {
     writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`);
     chmodSync(join(folder, name), 0o755);
   };
-  program(
+  binary(
     "wg",
     `[ ! -e ${folder}/deaf ] || exec sleep 20
 echo "$*" >>${folder}/asked
@@ -29,8 +29,8 @@ case $3 in
   fwmark) echo off ;;
 esac`,
   );
-  program("ip", "case $* in *address*) echo '3: wg7 inet 10.9.8.1/24' ;; *) echo up ;; esac");
-  program(
+  binary("ip", "case $* in *address*) echo '3: wg7 inet 10.9.8.1/24' ;; *) echo up ;; esac");
+  binary(
     "systemctl",
     `echo "$*" >>${folder}/asked
 case $1 in is-enabled) echo ${enabled} ;; ${hears || "nothing"}) rm -f ${folder}/deaf ;; esac`,

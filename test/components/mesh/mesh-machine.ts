@@ -1,4 +1,4 @@
-/** A member of a mesh as declared, and what its programs report. */
+/** A member of a mesh as declared, and what its tools report. */
 import type { Answer } from "../../../provider/kind";
 import type { MeshInterfaceInputs } from "../../../components/mesh/kinds/mesh-interface/resource";
 import type { TincNodeInputs } from "../../../components/mesh/kinds/tinc-node/resource";

@@ -55,15 +55,15 @@ test("a host is contacted at its LAN address, a roaming member never", () => {
       meshAddress: "10.9.8.11",
       address: "10.9.8.11/24",
       route: "10.9.8.11/32",
-      place: "192.0.2.11",
+      reachableAt: "192.0.2.11",
     },
-    calls: "192.0.2.11",
+    connectTo: "192.0.2.11",
     keepaliveSeconds: 25,
     relayed: false,
     routes: ["10.9.8.11/32"],
   });
   const roaming = planMesh(smallSite()).pairs.find((p) => p.peer.name === "laptop");
-  expect([roaming?.calls, roaming?.keepaliveSeconds]).toEqual(["", 0]);
+  expect([roaming?.connectTo, roaming?.keepaliveSeconds]).toEqual(["", 0]);
 });
 
 test("an IPv6 member is routed as a /128, and its endpoint has brackets", () => {
@@ -77,10 +77,10 @@ test("an IPv6 member is routed as a /128, and its endpoint has brackets", () => 
       meshAddress: "fd00::6",
       address: "fd00::6/64",
       route: "fd00::6/128",
-      place: "2001:db8::6",
+      reachableAt: "2001:db8::6",
     },
   ]);
-  expect(endpoint(plan.hosts[0]!.place, 51999)).toBe("[2001:db8::6]:51999");
+  expect(endpoint(plan.hosts[0]!.reachableAt, 51999)).toBe("[2001:db8::6]:51999");
 });
 
 // Broken by: routing them on hosts without kube-proxy, or in IPv4, where the default route is enough.
@@ -98,20 +98,22 @@ test("hosts behind a router connect out, and to each other; nobody else connects
   const [gate1, gate2, node1, node2] = smallSite().hosts;
   const hosts = [gate1!, gate2!, { ...node1!, behind: "home" }, { ...node2!, behind: "home" }];
   const { pairs } = planMesh(smallSite({ hosts, peers: [] }));
-  expect(pairs.map((p) => `${p.host} ${p.peer.name} ${p.calls} ${p.keepaliveSeconds}`)).toEqual([
-    "gate1 gate2 192.0.2.12 25",
-    "gate1 node1  0",
-    "gate1 node2  0",
-    "gate2 gate1 192.0.2.11 25",
-    "gate2 node1  0",
-    "gate2 node2  0",
-    "node1 gate1 192.0.2.11 25",
-    "node1 gate2 192.0.2.12 25",
-    "node1 node2 192.0.2.22 25",
-    "node2 gate1 192.0.2.11 25",
-    "node2 gate2 192.0.2.12 25",
-    "node2 node1 192.0.2.21 25",
-  ]);
+  expect(pairs.map((p) => `${p.host} ${p.peer.name} ${p.connectTo} ${p.keepaliveSeconds}`)).toEqual(
+    [
+      "gate1 gate2 192.0.2.12 25",
+      "gate1 node1  0",
+      "gate1 node2  0",
+      "gate2 gate1 192.0.2.11 25",
+      "gate2 node1  0",
+      "gate2 node2  0",
+      "node1 gate1 192.0.2.11 25",
+      "node1 gate2 192.0.2.12 25",
+      "node1 node2 192.0.2.22 25",
+      "node2 gate1 192.0.2.11 25",
+      "node2 gate2 192.0.2.12 25",
+      "node2 node1 192.0.2.21 25",
+    ],
+  );
 });
 
 describe("two members that cannot connect to each other", () => {
@@ -152,12 +154,14 @@ describe("two members that cannot connect to each other", () => {
 
   test("the laptop reaches hidden hosts through the relay, and does not connect to them itself", () => {
     const [laptop] = planMesh(away).roaming;
-    expect(laptop!.knows.map((k) => `${k.peer.name} ${k.calls} ${k.routes.join(" ")}`)).toEqual([
-      "gate1 192.0.2.11 10.9.8.11/32 10.9.8.21/32 10.9.8.22/32",
-      "gate2 192.0.2.12 10.9.8.12/32",
-      "node1  ",
-      "node2  ",
-    ]);
+    expect(laptop!.knows.map((k) => `${k.peer.name} ${k.connectTo} ${k.routes.join(" ")}`)).toEqual(
+      [
+        "gate1 192.0.2.11 10.9.8.11/32 10.9.8.21/32 10.9.8.22/32",
+        "gate2 192.0.2.12 10.9.8.12/32",
+        "node1  ",
+        "node2  ",
+      ],
+    );
   });
 
   // Broken by: choosing a relay that is switched off while another host could do it.
@@ -181,14 +185,14 @@ describe("two members that cannot connect to each other", () => {
       peers: [{ name: "laptop", meshAddress: "10.9.8.200", behind: "home" }],
     });
     expect(relayOf(site)).toBeUndefined();
-    const knows = planMesh(site).roaming[0]!.knows.map((k) => [k.calls, ...k.routes]);
+    const knows = planMesh(site).roaming[0]!.knows.map((k) => [k.connectTo, ...k.routes]);
     expect(knows.at(-1)).toEqual(["192.0.2.21", "10.9.8.21/32"]);
   });
 
   test("without a host that all can connect to, a laptop tries the others directly: it may be at home", () => {
     const site = smallSite({ hosts: [{ ...node1!, behind: "home" }] });
     expect(relayOf(site)).toBeUndefined();
-    expect(planMesh(site).roaming[0]!.knows.map((k) => [k.calls, ...k.routes])).toEqual([
+    expect(planMesh(site).roaming[0]!.knows.map((k) => [k.connectTo, ...k.routes])).toEqual([
       ["192.0.2.21", "10.9.8.21/32"],
     ]);
   });

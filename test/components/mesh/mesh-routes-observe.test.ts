@@ -1,6 +1,6 @@
 /** How a read interprets a host's routes and rules for the mesh. That the scripts change them is shown on machines. */
 import { expect, test } from "vitest";
-import { ledServices, observeRoutes } from "../../../components/mesh/kinds/mesh-routes/observe";
+import { routedServices, observeRoutes } from "../../../components/mesh/kinds/mesh-routes/observe";
 import type { MeshRoutesInputs } from "../../../components/mesh/kinds/mesh-routes/resource";
 import { differing } from "../../provider/support/differing";
 import { said } from "./mesh-machine";
@@ -183,5 +183,5 @@ test.each([
   ["no route", ""],
   ["", ""],
 ])("services shown as %j have the network %j", (services, network) =>
-  expect(ledServices({ services })).toBe(network),
+  expect(routedServices({ services })).toBe(network),
 );

@@ -1,7 +1,7 @@
 /**
  * Scripts under the real engine, on three SSH servers in a chain. Each test goes on where the last has ended. Of a host's
  * own resources there are only its files, and without systemd no script runs as a unit. CROFT_COMMAND_PLUGIN names the
- * program of the original plugin, to be used in place of the lab's edition.
+ * binary of the original plugin, to be used in place of the lab's stand-in.
  */
 import { execFileSync, spawn } from "node:child_process";
 import * as fs from "node:fs";
@@ -31,7 +31,7 @@ for (const host of site.hosts) {
 if (site.scripts) new Scripts("scripts", { site, hosts, standsOn: [] });
 `;
 
-const note = (word: string) => `echo '${word}' >>/var/lib/ran`;
+const note = (entry: string) => `echo '${entry}' >>/var/lib/ran`;
 const script = (name: string, more: object = {}) => ({
   hosts: ["far"],
   create: note(`create ${name}`),
@@ -62,7 +62,7 @@ describe.runIf(has("sshd", "engine", "sudo"))("scripts", { timeout: 480_000 }, (
     fs.writeFileSync(join(engine.folder, "stacks/t.yaml"), text);
   }
 
-  /** What has run on a host since the last look. */
+  /** What has run on a host since the last check. */
   function ran(on = far): string[] {
     const path = join(on.folder, "own/ran");
     const text = fs.readFileSync(path, { encoding: "utf8", flag: "a+" });
@@ -194,7 +194,7 @@ describe.runIf(has("sshd", "engine", "sudo"))("scripts", { timeout: 480_000 }, (
     expect(ran()).toEqual(["delete d", "create d"]);
   });
 
-  test("run on a host that is installed anew, and are undone when it leaves", async () => {
+  test("run on a host that is reinstalled, and are undone when it leaves", async () => {
     await far.stop();
     far = await startFar();
     declare({ d });
@@ -232,9 +232,9 @@ describe.runIf(has("sshd", "engine", "sudo"))("scripts", { timeout: 480_000 }, (
       ...{ CROFT_STACK: "t", CROFT_HOST: "far", CROFT_HOST_KEY: far.otherKey },
       ...{ CROFT_SCRIPT: "d", CROFT_CREATE: d.create, CROFT_UPDATE: "" },
     };
-    const words = ["dist/components/scripts/main.js", "apply"];
+    const args = ["dist/components/scripts/main.js", "apply"];
     const options = { cwd: engine.folder, env, stdio: "pipe" } as const;
-    expect(() => execFileSync(process.execPath, words, options)).toThrow("checking its host key");
+    expect(() => execFileSync(process.execPath, args, options)).toThrow("checking its host key");
     expect(ran()).toEqual([]);
   });
 });

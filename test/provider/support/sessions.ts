@@ -12,13 +12,13 @@ export interface Opened {
 }
 
 /** A session as an operation of the provider has it. */
-export function openSession(sshd: Sshd, { patient = true } = {}): Opened {
+export function openSession(sshd: Sshd, { waitForHost = true } = {}): Opened {
   const pool = new Pool(sshd.environment);
   afterFile(() => pool.close());
   const abort = new AbortController();
   const progress: string[] = [];
   const session = new HostSession(pool, new Probes(pool), {
-    patient,
+    waitForHost,
     signal: abort.signal,
     progress: (text) => progress.push(text),
   });

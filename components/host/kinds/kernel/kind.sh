@@ -35,7 +35,7 @@ read_kernel() {
 
 # Fact "without_vxlan": the release of a kernel that has no such module. It would load it by itself when flannel needs
 # it. A container does not see the modules that its kernel could load.
-look_for_vxlan() {
+check_vxlan() {
   release=$(uname -r)
   known=/lib/modules/$release/modules.dep
   if [ ! -d /sys/module/vxlan ] && [ -e "$known" ] && ! grep -q '/vxlan\.ko' "$known"; then fact without_vxlan "$release"; fi

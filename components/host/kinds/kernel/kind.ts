@@ -6,7 +6,7 @@ import type { KernelInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh");
 const READ = script("read_kernel");
-export const WITHOUT_VXLAN = script("look_for_vxlan");
+export const WITHOUT_VXLAN = script("check_vxlan");
 const APPLY = script("apply_kernel");
 const REMOVE = script("remove_settings");
 
@@ -69,7 +69,7 @@ export const kind: Kind<KernelInputs> = {
     };
   },
 
-  refuse: lackingModules,
+  refuse: missingModules,
 
   create: (session, inputs) => apply(session, inputs),
   update: (session, _olds, news) => apply(session, news),
@@ -94,7 +94,7 @@ function unitsOf({ modules, parameters }: Pick<KernelInputs, "modules" | "parame
 }
 
 /** Where containers are bridged, flannel carries their packets to the other nodes in VXLAN. */
-async function lackingModules(
+async function missingModules(
   reader: Reader,
   { access, modules }: KernelInputs,
 ): Promise<string[]> {
@@ -103,8 +103,8 @@ async function lackingModules(
   const release = facts["without_vxlan"];
   if (release === undefined) return [];
   return [
-    `${access.host}'s kernel ${release} has no module vxlan, which the pods' network needs: Ubuntu has it for the Raspberry Pi ` +
-      "in the package linux-modules-extra-raspi; install that, and reboot",
+    `${access.host}'s kernel ${release} has no module vxlan, which the pod network needs: Ubuntu has it for the ` +
+      "Raspberry Pi in the package linux-modules-extra-raspi; install that, and reboot",
   ];
 }
 

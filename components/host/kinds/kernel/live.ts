@@ -22,7 +22,8 @@ export function liveModules(
 
 /**
  * Live values, with a note where the file sets a different value at the next boot. Undeclared parameters in the file are
- * shown as well. What other files set is not looked at: this one sorts last, and what a boot has made of them is live then.
+ * shown as well. Other files are not checked: this one sorts last, and any effect that they had at boot shows in the live
+ * values.
  */
 export function liveParameters(
   names: readonly string[],

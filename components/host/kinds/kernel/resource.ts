@@ -9,12 +9,12 @@ export interface KernelInputs {
   readonly modules: readonly string[];
   /**
    * Kernel parameter to value: {"net.ipv4.ip_forward": "1"}. Both the live value and the file for the next boot are
-   * managed. The file's name makes it count more than anybody else's.
+   * managed. The file's name sorts last, so it overrides all other files.
    */
   readonly parameters: Readonly<Record<string, string>>;
   /** Files of the set that are not 0644 root:root: path to "regular file, mode 0666, owner root:root". Declared empty. */
   readonly rights: Readonly<Record<string, string>>;
-  /** Masked units of systemd's without which a boot does not apply the files. Always declared empty. */
+  /** Masked systemd units without which a boot does not apply the files. Always declared empty. */
   readonly masked: readonly string[];
 }
 

@@ -23,7 +23,7 @@ export interface MachineFacts {
   readonly commandLineFile: string;
   /** Size of a page of memory. */
   readonly pageBytes: number;
-  /** The outermost folder that must take writes and does not; "" for none. */
+  /** The outermost folder that must be writable and is not; "" for none. */
   readonly readOnly: string;
   /** Clusters it is a member of: "a Kubernetes cluster and a Ceph cluster"; "" for none. */
   readonly belongs: string;
@@ -69,7 +69,7 @@ export function machineFacts({ facts, stdout }: Answer): MachineFacts {
 
 /**
  * Why a host that is new in the inventory cannot take this name. Clusters know their members by name, so one that has
- * another name is a member that nobody remembers, or runs from a copy of a member's disk.
+ * another name is a member that the inventory no longer lists, or runs from a copy of a member's disk.
  */
 export function renamingFaults(facts: MachineFacts, { hostname }: MachineInputs): string[] {
   const now = facts.hostname.split(" ")[0] ?? "";
@@ -127,15 +127,16 @@ function readOnlyFault(folder: string): string {
   return folder === podLogs
     ? `can start no pod, since nothing can be written to ${folder}: "findmnt -T ${folder}" names the file system; ` +
         "mount it for writing again, with more room if it keeps logs in memory"
-    : `is read-only: nothing can be written to ${folder}, and its disk may be at its end ("dmesg" tells); copy what you ` +
-        'need from it before it restarts, and declare it "state: offline" to go on without it';
+    : `is read-only: nothing can be written to ${folder}, and its disk may be failing (see "dmesg"); copy what you ` +
+        'need from it before it restarts, and declare it "state: offline" to continue without it';
 }
 
-/** What may stop an application on this host, though none of Croft's own programs. */
+/** What may stop an application on this host, but does not affect Croft's own components. */
 export function machineWarnings({ pageBytes, belongs }: MachineFacts, host: string): string[] {
   if (pageBytes === USUAL_PAGE_BYTES || !belongs.includes("Kubernetes")) return [];
   return [
-    `${host}: its kernel has memory pages of ${pageBytes / 1024} KB, on which images with jemalloc may end with "Unsupported ` +
-      'system page size"; a Raspberry Pi 5 has the usual 4 KB with "kernel=kernel8.img" in /boot/firmware/config.txt, after a reboot',
+    `${host}: its kernel has memory pages of ${pageBytes / 1024} KB, on which images with jemalloc may fail with ` +
+      '"Unsupported system page size"; a Raspberry Pi 5 has the usual 4 KB with ' +
+      '"kernel=kernel8.img" in /boot/firmware/config.txt, after a reboot',
   ];
 }

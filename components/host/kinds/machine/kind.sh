@@ -22,7 +22,7 @@ read_ssh_server() {
   state=
   case $unit in
     "") ;;
-    # One process for each connection: its socket takes them.
+    # One process for each connection: its socket unit accepts them.
     *@*.service) unit=${unit%%@*}.socket state=$(at_boot "$unit") ;;
     *)
       state=$(at_boot "$unit")
@@ -38,17 +38,17 @@ read_ssh_server() {
   case $target in rescue.target | emergency.target | sysinit.target | basic.target | poweroff.target | halt.target | reboot.target)
     fact ssh_target "$target" ;;
   esac
-  program=$(readlink "/proc/$server/exe")
-  program=${program% (deleted)}
-  case $unit:$program in
+  binary=$(readlink "/proc/$server/exe")
+  binary=${binary% (deleted)}
+  case $unit:$binary in
     ?*:*/sshd)
       # It shows its arguments in its title.
       title=$(tr '\0' ' ' <"/proc/$server/cmdline")
       set --
       case $title in *" -f "*) title=${title#* -f } && set -- -f "${title%% *}" ;; esac
-      # Debian's unit gives it these words of a file that a package leaves to whoever edits it.
+      # Debian's unit passes it these options from a file that the administrator may have edited.
       options=$(sed -n 's/^SSHD_OPTS=//p' /etc/default/ssh 2>/dev/null | tail -n 1 | tr -d "\"'")
-      complaint=$("$program" -t "$@" $options 2>&1) || fact ssh_complaint "$complaint" ;;
+      complaint=$("$binary" -t "$@" $options 2>&1) || fact ssh_complaint "$complaint" ;;
   esac
 }
 
@@ -66,7 +66,8 @@ read_machine() {
   if grep -qw memory /sys/fs/cgroup/cgroup.controllers 2>/dev/null || [ -d /sys/fs/cgroup/memory ]; then
     fact cgroups yes
   fi
-  # Of a Raspberry Pi; the last one counts. Where the file has moved, one in the old place may only say so.
+  # Of a Raspberry Pi; the last one counts. Where the file has moved, one in the old place may contain only a note about
+  # that.
   for file in /boot/cmdline.txt /boot/firmware/cmdline.txt /boot/firmware/current/cmdline.txt; do
     if [ -f "$file" ]; then fact command_line "$file"; fi
   done

@@ -51,7 +51,7 @@ export const kind: Kind<MachineInputs> = {
   async read(reader, declared) {
     if (declared.access.stopped === true)
       return { inputs: { ...declared, power: await powerOf(declared) } };
-    const facts = await look(reader, declared);
+    const facts = await readFacts(reader, declared);
     return {
       inputs: {
         ...declared,
@@ -73,36 +73,36 @@ export const kind: Kind<MachineInputs> = {
   /** Checked before any change, so that a wrong host is never modified. */
   async refuse(reader, declared, live) {
     if (declared.power === "off") return stopFaults(reader, declared);
-    // Nobody can ask it before it is on.
+    // It cannot be queried before it is on.
     if (live?.power === "off") return [];
     const began = Date.now() / 1000;
-    const facts = await look(reader, declared);
-    // The host told its time at some moment since then: a slow answer is not a slow clock.
+    const facts = await readFacts(reader, declared);
+    // The host read its clock at some moment since then: a slow answer is not a slow clock.
     const now = Math.min(Math.max(facts.now, began), Date.now() / 1000);
     const faults = machineFaults(facts, declared, now);
     if (live === undefined) faults.push(...renamingFaults(facts, declared));
     return faults.map((fault) => `${declared.access.host} ${fault}`);
   },
 
-  create: take,
+  create: configure,
   async update(session, olds, news) {
     if (news.power === "off") {
-      const facts = await look(session, { ...news, access: awake(news.access) });
+      const facts = await readFacts(session, { ...news, access: awake(news.access) });
       await stop(session, news);
       return outputsOf(facts);
     }
     if (olds.power === "off") {
       await start(session, news);
-      const faults = machineFaults(await look(session, news), news, Date.now() / 1000);
+      const faults = machineFaults(await readFacts(session, news), news, Date.now() / 1000);
       if (faults.length > 0) throw new Error(`${news.access.host} ${faults.join("; ")}`);
     }
-    return take(session, news);
+    return configure(session, news);
   },
   delete: () => Promise.resolve(),
 };
 
-async function take(session: Session, inputs: MachineInputs): Promise<Properties> {
-  const facts = await look(session, inputs);
+async function configure(session: Session, inputs: MachineInputs): Promise<Properties> {
+  const facts = await readFacts(session, inputs);
   if (facts.hostname !== inputs.hostname) {
     await session.run(inputs.access, { text: NAME, vars: { hostname: inputs.hostname } });
   }
@@ -116,7 +116,7 @@ async function take(session: Session, inputs: MachineInputs): Promise<Properties
   return outputsOf(facts);
 }
 
-async function look(reader: Reader, inputs: MachineInputs): Promise<MachineFacts> {
+async function readFacts(reader: Reader, inputs: MachineInputs): Promise<MachineFacts> {
   const vars = { disks: inputs.disks.join("\n") };
   return machineFacts(await reader.probe(inputs.access, { text: READ, vars }));
 }

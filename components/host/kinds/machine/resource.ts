@@ -24,13 +24,16 @@ export interface MachineInputs {
   readonly switching: Switching;
 }
 
-/** What it takes to switch the host. */
+/** What is needed to switch the host off and on. */
 export interface Switching {
-  /** What gives it power. @default absent: a person does */
+  /** The device that controls its power. @default absent: it is switched by hand */
   readonly outlet?: Power;
-  /** Of that device; a secret. @default absent: it needs none, or the environment has it */
+  /** The password of that device; a secret. @default absent: it needs none, or the environment has it */
   readonly password?: string;
-  /** All control planes, for a node that is declared stopped: others take its pods. @default absent: it has none */
+  /**
+   * All control planes, for a node that is declared stopped: its pods are drained to other nodes.
+   * @default absent: it has none
+   */
   readonly controlPlanes?: readonly HostAccess[];
   /** The other hosts of Ceph, for one that is declared stopped. */
   readonly storage?: readonly HostAccess[];

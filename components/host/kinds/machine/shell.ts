@@ -7,7 +7,7 @@ import { podLogs } from "./facts";
  */
 const rewriter = "^ *- *update_etc_hosts";
 
-/** Folders that must take writes where they exist, the outer ones first. */
+/** Folders that must be writable where they exist, the outer ones first. */
 const WRITTEN_FOLDERS = ["/", "/etc", "/var", "/var/lib", podLogs];
 
 /**

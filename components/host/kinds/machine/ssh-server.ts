@@ -19,9 +19,9 @@ export interface SshServer {
 /** From the facts of `read_ssh_server`. A server without facts counts as one that starts. */
 export function sshServer(facts: Answer["facts"]): SshServer {
   const { ssh_unit: unit = "", ssh_state: state = "", ssh_target: target = "" } = facts;
-  const said = rows(facts["ssh_complaint"]).map((row) => row.trim());
+  const lines = rows(facts["ssh_complaint"]).map((row) => row.trim());
   // Warnings about deprecated options do not stop it, and "terminating" gives no reason.
-  const complaint = said.find((row) => !/deprecated|terminating/i.test(row)) ?? said[0] ?? "";
+  const complaint = lines.find((row) => !/deprecated|terminating/i.test(row)) ?? lines[0] ?? "";
   const lost = state === "disabled" || state.startsWith("masked");
   const reasons = [
     ...(lost ? [`${unit} is ${state}`] : []),

@@ -4,7 +4,7 @@
 apply_configuration() {
   begin_change
   locked
-  if [ ! -e "$parts/base.cfg" ] && [ -e "$whole" ]; then cp -p "$whole" "$parts/before.cfg"; fi
+  if [ ! -e "$parts/base.cfg" ] && [ -e "$config" ]; then cp -p "$config" "$parts/before.cfg"; fi
   printf '%s\n' "$strangers" | while IFS= read -r path; do
     if [ -n "$path" ]; then rm -f -- "$path"; fi
   done
@@ -14,7 +14,7 @@ apply_configuration() {
 remove_configuration() {
   begin_change
   locked
-  if [ -e "$parts/before.cfg" ]; then mv "$parts/before.cfg" "$whole"; else rm -f "$whole"; fi
+  if [ -e "$parts/before.cfg" ]; then mv "$parts/before.cfg" "$config"; else rm -f "$config"; fi
   rm -rf "$parts"
   if systemctl is-active -q haproxy.service; then reload; fi
 }

@@ -13,10 +13,10 @@ export function observeConfiguration(
   declared: HaproxyConfigurationInputs,
   facts: BalancerFacts,
 ): HaproxyConfigurationInputs | undefined {
-  const { base, whole } = facts;
+  const { base, config } = facts;
   if (base === undefined) return undefined;
-  const bare = whole === undefined ? "" : withoutServers(whole, facts.parts);
-  const digest = whole === undefined ? undefined : digestLine.exec(whole)?.[2];
+  const bare = config === undefined ? "" : withoutServers(config, facts.parts);
+  const digest = config === undefined ? undefined : digestLine.exec(config)?.[2];
   return {
     ...declared,
     text: bare === declared.text ? base : bare,
@@ -56,9 +56,9 @@ function observeServers(
 }
 
 /** Leaves out one line per server: haproxy does not start with a file that names one twice. */
-function withoutServers(whole: string, parts: readonly ServerLine[]): string {
+function withoutServers(config: string, parts: readonly ServerLine[]): string {
   const expected = [...parts];
-  return linesIn(whole.replace(digestLine, "$1@DIGEST@"))
+  return linesIn(config.replace(digestLine, "$1@DIGEST@"))
     .filter(({ server }) => {
       const at = expected.findIndex(
         (part) => part.backend === server?.backend && part.server === server.server,

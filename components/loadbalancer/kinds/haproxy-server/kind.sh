@@ -22,5 +22,5 @@ remove_server() {
   locked
   rm -f "$parts/servers/$backend/$server"
   rmdir "$parts/servers/$backend" 2>/dev/null || true
-  take changed
+  activate changed
 }

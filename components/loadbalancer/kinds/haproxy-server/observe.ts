@@ -20,30 +20,30 @@ export function observeServer(
   const mine = (row: { backend: string; server: string }) =>
     row.backend === declared.backend && row.server === declared.server;
   const part = facts.parts.find(mine);
-  const line = serversIn(facts.whole ?? "").find(mine);
+  const line = serversIn(facts.config ?? "").find(mine);
   const live = facts.servers?.find(mine);
   if (part === undefined && line === undefined && live === undefined) return undefined;
 
   const targets = [part, line].flatMap((row) => (row === undefined ? [] : [targetOf(row)]));
   if (live !== undefined) targets.push(live);
-  const whole = part !== undefined && line !== undefined;
+  const complete = part !== undefined && line !== undefined;
   const running = facts.servers === undefined ? "ready" : (live?.administration ?? "absent");
   return {
     ...declared,
-    address: odd(
+    address: firstDifferent(
       declared.address,
       targets.map((target) => target.address),
     ),
-    port: odd(
+    port: firstDifferent(
       declared.port,
       targets.map((target) => target.port),
     ),
-    administration: whole ? running : "absent",
+    administration: complete ? running : "absent",
   };
 }
 
 /** The first value that differs from the expected one, if any. */
-function odd<T>(expected: T, values: readonly T[]): T {
+function firstDifferent<T>(expected: T, values: readonly T[]): T {
   return values.find((value) => value !== expected) ?? expected;
 }
 

@@ -45,8 +45,8 @@ apply_interface() {
   answers() {
     ip link set dev "$interface" up 2>/dev/null && timeout 5 wg show "$interface" public-key >/dev/null 2>&1
   }
-  # One that is only down, or whose daemon is only stopped, is not made anew: what is built on it, the pods' network say, would
-  # go with it.
+  # An interface that is only down, or whose daemon is only stopped, is not recreated: that would also remove what is
+  # built on it, such as the pod network.
   if ! answers; then
     systemctl kill --signal=CONT "$unit" 2>/dev/null || true
     if ! answers; then

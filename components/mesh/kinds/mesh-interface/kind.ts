@@ -6,7 +6,7 @@ import { setupUnit } from "../../live/names";
 import { observeInterface } from "./observe";
 import type { MeshInterfaceInputs } from "./resource";
 
-const look = (inputs: MeshInterfaceInputs): Script => ({
+const readScript = (inputs: MeshInterfaceInputs): Script => ({
   text: READ,
   vars: { interface: inputs.interface, setup: setupUnit(inputs.interface) },
 });
@@ -44,7 +44,10 @@ export const kind: Kind<MeshInterfaceInputs> = {
   },
 
   async read(reader, declared) {
-    const inputs = observeInterface(declared, await reader.probe(declared.access, look(declared)));
+    const inputs = observeInterface(
+      declared,
+      await reader.probe(declared.access, readScript(declared)),
+    );
     return inputs && { inputs };
   },
 

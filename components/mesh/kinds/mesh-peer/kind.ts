@@ -2,7 +2,7 @@ import { differing, onEachPart, type OnHost, readParts } from "../../../../provi
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { wireguardFacts } from "../../live/wireguard-facts";
-import { type PeerFacets, renderPeerFile } from "../../live/wireguard-peer-file";
+import { type PeerSettings, renderPeerFile } from "../../live/wireguard-peer-file";
 import { observePeer } from "./observe";
 import type { MeshPeerInputs } from "./resource";
 
@@ -10,7 +10,7 @@ const script = shellScripts(__dirname, "kind.sh");
 const APPLY = script("apply_peer");
 const REMOVE = script("remove_peer");
 
-type Part = OnHost<PeerFacets>;
+type Part = OnHost<PeerSettings>;
 
 async function apply(
   session: Session,

@@ -1,12 +1,12 @@
 import { isIP } from "node:net";
 import { type InterfaceFacts, type LivePeer, sessionSeconds } from "../../live/wireguard-facts";
 import type { OnHost } from "../../../../provider/host-parts";
-import { keysIn, type PeerFacets, parsePeerFile } from "../../live/wireguard-peer-file";
+import { keysIn, type PeerSettings, parsePeerFile } from "../../live/wireguard-peer-file";
 
 /**
  * The peer as one host has it, from its file and the live interface.
  *
- * Each facet shows the live value if that differs from the declared one, else the file's. The endpoint is an exception:
+ * Each field shows the live value if that differs from the declared one, else the file's. The endpoint is an exception:
  * WireGuard sets it to the source of the last authentic packet, so a different live endpoint is drift only if there is no
  * session. If either the file or the live peer is missing, the public key is shown as empty, so that both are written again.
  * The same if another file has the peer too, since the next boot would take the last one's settings.
@@ -16,9 +16,9 @@ import { keysIn, type PeerFacets, parsePeerFile } from "../../live/wireguard-pee
  */
 export function observePeer(
   name: string,
-  declared: OnHost<PeerFacets>,
+  declared: OnHost<PeerSettings>,
   facts: InterfaceFacts,
-): OnHost<PeerFacets> | undefined {
+): OnHost<PeerSettings> | undefined {
   const text = facts.files[name];
   const file = text === undefined ? undefined : parsePeerFile(text);
   const key = declared.publicKey || file?.publicKey;
@@ -41,14 +41,14 @@ export function observePeer(
   };
 }
 
-function broken(declared: OnHost<PeerFacets>, known: PeerFacets): OnHost<PeerFacets> {
+function broken(declared: OnHost<PeerSettings>, known: PeerSettings): OnHost<PeerSettings> {
   const { endpoint, allowedIps, keepaliveSeconds } = known;
   return { ...declared, endpoint, allowedIps, keepaliveSeconds, publicKey: "" };
 }
 
-function observeEndpoint(live: LivePeer, file: PeerFacets, now: number): string {
+function observeEndpoint(live: LivePeer, file: PeerSettings, now: number): string {
   if (file.endpoint === "" || live.endpoint === file.endpoint) return file.endpoint;
-  // What a name resolves to is unknown, and nothing may be its answer for now: the interface keeps trying.
+  // What a name resolves to is unknown, and it may not resolve at all yet: the interface keeps trying.
   if (isIP(file.endpoint.replace(/:\d+$/, "").replace(/^\[|\]$/g, "")) === 0) return file.endpoint;
   if (live.endpoint === "") return "";
   return now - live.handshake <= sessionSeconds ? file.endpoint : live.endpoint;

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { HostParts, OnHost } from "../../../../provider/host-parts";
-import type { PeerFacets } from "../../live/wireguard-peer-file";
+import type { PeerSettings } from "../../live/wireguard-peer-file";
 import { type InputsOf, KindResource } from "../../../../provider/resource";
 
 export interface MeshPeerInputs {
@@ -9,7 +9,7 @@ export interface MeshPeerInputs {
   /** The peer's name in the inventory; names its file under /etc/wireguard/<interface>.d/. */
   readonly peer: string;
   /** The peer's settings on each host that has to know it. */
-  readonly hosts: HostParts<PeerFacets>;
+  readonly hosts: HostParts<PeerSettings>;
 }
 
 /**
@@ -27,7 +27,7 @@ export class MeshPeer extends KindResource<MeshPeerInputs> {
   constructor(
     name: string,
     inputs: InputsOf<Omit<MeshPeerInputs, "hosts">> & {
-      readonly hosts: Readonly<Record<string, InputsOf<OnHost<PeerFacets>>>>;
+      readonly hosts: Readonly<Record<string, InputsOf<OnHost<PeerSettings>>>>;
     },
     opts?: pulumi.CustomResourceOptions,
   ) {

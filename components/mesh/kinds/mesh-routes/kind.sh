@@ -9,11 +9,11 @@ read_taken() {
   fi
 }
 
-# Fact "shut_out": those of the interfaces $carriers through which the host's own firewall lets nothing in, and fact
-# "firewall": the program that manages it, if it is a usual one. Existing connections go on when a firewall is switched
+# Fact "shut_out": those of the interfaces $carriers through which the host's own firewall accepts nothing, and fact
+# "firewall": the tool that manages it, if it is a common one. Existing connections continue when a firewall is switched
 # on, so nothing else would show before the next reboot.
 #
-# A firewall counts if it ends by dropping or refusing what no rule of it has accepted, and an interface is let in if
+# A firewall counts if it ends by dropping or refusing what no rule of it has accepted, and an interface counts as allowed if
 # some rule or set names it. Croft's own table filters elsewhere, and is not meant here.
 read_shut_out() {
   ends_shut() {
@@ -38,7 +38,7 @@ read_shut_out() {
   fi
 }
 
-first_look() {
+read_obstacles() {
   read_taken
   read_shut_out
 }
@@ -58,7 +58,7 @@ read_routes() {
 apply_routes() {
   set -eu
   case $network in
-    # Ceph knows a network of IPv6 only by a route of this form; and such a route takes its interface's own address anyway.
+    # Ceph recognises an IPv6 network only by a route of this form, and such a route uses its interface's own address anyway.
     *:*) family=-6; host=128; way="proto static" ;;
     *) family=-4; host=32; way="src $source" ;;
   esac
@@ -76,7 +76,7 @@ apply_routes() {
   now=$(ip "$family" route show exact "$network" | sed -n '1s/.* dev \([^ ]*\).*/\1/p')
   if [ -n "$now" ] && [ "$now" != "$first" ]; then
     missing=$peers
-    for second in $(seq "$patience"); do
+    for second in $(seq "$timeout_seconds"); do
       waiting=
       while read -r name address node; do
         [ -n "$name" ] || continue
@@ -95,7 +95,8 @@ END
       sleep 1
     done
     if [ -n "$missing" ]; then
-      echo "$first did not reach $(echo "$missing" | cut -d' ' -f1 | xargs) within $patience s; traffic to them still takes $now" >&2
+      echo "$first did not reach $(echo "$missing" | cut -d' ' -f1 | xargs) within $timeout_seconds s;" \
+        "traffic to them still takes $now" >&2
       exit 1
     fi
   fi
@@ -109,14 +110,14 @@ END
   for carrier in $carriers; do
     metric=$((metric + 100))
     echo "$metric" | put 0644 "/etc/croft/mesh/$carrier"
-    for led in $network $services; do ip route replace "$led" dev "$carrier" $way metric "$metric"; done
+    for destination in $network $services; do ip route replace "$destination" dev "$carrier" $way metric "$metric"; done
   done
   for file in /etc/croft/mesh/*; do
     case " $carriers " in *" ${file##*/} "*) ;; *) rm -f "$file" ;; esac
   done
   {
     ip "$family" route show root "$network"
-    for led in $services $former; do ip "$family" route show exact "$led"; done
+    for destination in $services $former; do ip "$family" route show exact "$destination"; done
   } | while read -r route; do
     dev=$(echo "$route" | sed 's/.* dev \([^ ]*\).*/\1/')
     metric=$(echo "$route" | sed -n 's/.* metric \([^ ]*\).*/\1/p')
@@ -127,7 +128,7 @@ END
       *)
         case " $roaming " in *" ${route%%[ /]*} "*) case " $carriers " in *" $dev "*) continue ;; esac ;; esac ;;
     esac
-    # shellcheck disable=SC2046 # The words of a route.
+    # shellcheck disable=SC2046 # The route is split into arguments on purpose.
     ip "$family" route del $(echo "$route" | sed 's/ linkdown\| pref medium//g')
   done
 }

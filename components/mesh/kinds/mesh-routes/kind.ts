@@ -2,19 +2,19 @@ import type { InputFault, Kind, Script, Session } from "../../../../provider/kin
 import { shellScripts } from "../../../../provider/shell-file";
 import { meshInterfaces, tincNode } from "../../live/names";
 import { sessionSeconds } from "../../live/wireguard-facts";
-import { ledServices, observeRoutes, parseAddress } from "./observe";
+import { routedServices, observeRoutes, parseAddress } from "./observe";
 import { firewallFaults, takenFaults } from "./obstacles";
 import type { MeshRoutesInputs } from "./resource";
 import { parseRule } from "./rules";
 
 /** How long a switch waits for peers that do not answer on the new carrier. */
-const patienceSeconds = 60;
+const timeoutSeconds = 60;
 
-const look = (inputs: MeshRoutesInputs): Script => ({
+const readScript = (inputs: MeshRoutesInputs): Script => ({
   text: READ,
   vars: {
     network: inputs.network,
-    services: ledServices(inputs),
+    services: routedServices(inputs),
     carriers: inputs.carriers.join(" "),
   },
 });
@@ -22,7 +22,7 @@ const look = (inputs: MeshRoutesInputs): Script => ({
 const script = shellScripts(__dirname, "kind.sh", {
   WIREGUARD_INTERFACE: meshInterfaces.wireguard,
 });
-const FIRST_LOOK = script("first_look");
+const READ_OBSTACLES = script("read_obstacles");
 const READ = script("read_routes");
 const APPLY = script("apply_routes");
 const REMOVE = script("remove_routes");
@@ -53,17 +53,17 @@ export const kind: Kind<MeshRoutesInputs> = {
   },
 
   async read(reader, declared) {
-    const answer = await reader.probe(declared.access, look(declared));
+    const answer = await reader.probe(declared.access, readScript(declared));
     const inputs = observeRoutes(declared, answer);
     return inputs && { inputs, warnings: firewallFaults(declared.access.host, answer) };
   },
 
-  /** Asked here, since nothing else that is created with a carrier is wholly known in a site's first preview. */
+  /** Checked here, since no other resource of a carrier has all its inputs known in a site's first preview. */
   async refuse(reader, { access, carriers }, live) {
     const added = carriers.filter((carrier) => !live?.atBoot.includes(carrier));
     if (added.length === 0) return [];
     const vars = { carriers: added.join(" ") };
-    const answer = await reader.probe(access, { text: FIRST_LOOK, vars });
+    const answer = await reader.probe(access, { text: READ_OBSTACLES, vars });
     const taken = added.includes(meshInterfaces.wireguard) ? takenFaults(access.host, answer) : [];
     return [...taken, ...firewallFaults(access.host, answer)];
   },
@@ -72,7 +72,7 @@ export const kind: Kind<MeshRoutesInputs> = {
   update: (session, olds, news) => apply(session, news, olds),
 
   async delete(session, inputs) {
-    const vars = { network: inputs.network, services: ledServices(inputs) };
+    const vars = { network: inputs.network, services: routedServices(inputs) };
     await session.run(inputs.access, { text: REMOVE, vars });
   },
 };
@@ -83,7 +83,7 @@ async function apply(
   olds?: MeshRoutesInputs,
 ): Promise<void> {
   const { access, network, source, carriers, peers, roaming, services } = inputs;
-  const former = olds === undefined ? "" : ledServices(olds);
+  const former = olds === undefined ? "" : routedServices(olds);
   const exceptions = olds?.exceptions ?? [];
   const vars = {
     network,
@@ -100,7 +100,7 @@ async function apply(
       .flatMap((text) => parseRule(text) ?? [])
       .map(({ preference, from, to }) => `${preference} ${from} ${to}`)
       .join("\n"),
-    patience: String(patienceSeconds),
+    timeout_seconds: String(timeoutSeconds),
     session: String(sessionSeconds),
   };
   await session.run(access, { text: APPLY, vars });

@@ -14,19 +14,23 @@ export function observeRoutes(
     (route) => !/ proto kernel .*metric 256/.test(route),
   );
   const ofRoaming = (route: string) =>
-    roaming.includes(route.split(/[ /]/)[0]!) && declared.carriers.includes(word(route, "dev"));
-  const whole = routes.filter((route) => route.startsWith(`${network} `));
-  const carriers = inOrder(whole.map((route) => [word(route, "dev"), word(route, "metric")]));
+    roaming.includes(route.split(/[ /]/)[0]!) &&
+    declared.carriers.includes(valueAfter(route, "dev"));
+  const ofNetwork = routes.filter((route) => route.startsWith(`${network} `));
+  const carriers = inOrder(
+    ofNetwork.map((route) => [valueAfter(route, "dev"), valueAfter(route, "metric")]),
+  );
   const files = lines(facts["files"]);
   if (routes.length === 0 && files.length === 0) return undefined;
   return {
     ...declared,
-    source: whole.map((route) => sourceOf(route, source)).find((src) => src !== source) ?? source,
+    source:
+      ofNetwork.map((route) => sourceOf(route, source)).find((src) => src !== source) ?? source,
     carriers,
     services: observeServices(declared, carriers, lines(facts["services"])),
     atBoot: observeFiles(files),
     exceptions: [
-      ...routes.filter((route) => !whole.includes(route) && !ofRoaming(route)),
+      ...routes.filter((route) => !ofNetwork.includes(route) && !ofRoaming(route)),
       ...rulesInto(network, lines(facts["rules"])),
       ...strayAddresses(lines(facts["addresses"])),
     ].sort(),
@@ -51,8 +55,8 @@ export function parseAddress(exception: string): string | undefined {
   return address === undefined ? undefined : `${address} ${device}`;
 }
 
-/** The services' network, without the note that a read may add. */
-export function ledServices({ services }: Pick<MeshRoutesInputs, "services">): string {
+/** The service network, without the note that a read may add. */
+export function routedServices({ services }: Pick<MeshRoutesInputs, "services">): string {
   return /^\S+\/\d+/.exec(services)?.[0] ?? "";
 }
 
@@ -62,9 +66,11 @@ function observeServices(
   carriers: readonly string[],
   routes: readonly string[],
 ): string {
-  const services = ledServices(declared);
+  const services = routedServices(declared);
   if (services === "") return "";
-  const through = inOrder(routes.map((route) => [word(route, "dev"), word(route, "metric")]));
+  const through = inOrder(
+    routes.map((route) => [valueAfter(route, "dev"), valueAfter(route, "metric")]),
+  );
   if (through.join() === carriers.join()) return services;
   return through.length === 0 ? "no route" : `${services} through ${through.join(", ")}`;
 }
@@ -76,20 +82,20 @@ function observeFiles(files: readonly string[]): string[] {
     return [name, metric.join(" ")] as const;
   });
   // As `apply_routes` sets them.
-  const metricAt = (place: number) => String(100 * (place + 1));
-  return byMetric(entries).map(([name, metric], place) =>
-    metric === metricAt(place) ? name : `${name} with metric "${metric}"`,
+  const metricAt = (index: number) => String(100 * (index + 1));
+  return byMetric(entries).map(([name, metric], index) =>
+    metric === metricAt(index) ? name : `${name} with metric "${metric}"`,
   );
 }
 
 /** An IPv6 route without a source uses its interface's own address. */
 function sourceOf(route: string, own: string): string {
-  const source = word(route, "src");
+  const source = valueAfter(route, "src");
   return source === "" && own.includes(":") ? own : source;
 }
 
-/** What follows a word in a line of `ip route`. */
-function word(route: string, key: string): string {
+/** The value after a keyword in a line of `ip route`. */
+function valueAfter(route: string, key: string): string {
   return new RegExp(` ${key} (\\S+)`).exec(route)?.[1] ?? "";
 }
 

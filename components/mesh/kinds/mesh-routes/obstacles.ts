@@ -10,14 +10,14 @@ export function takenFaults(host: string, { facts }: Pick<Answer, "facts">): str
   return [
     `${host} has a VPN of its own called ${name}, which the mesh would overwrite: give it another name, with wg-quick by ` +
       `"systemctl disable --now wg-quick@${name}; mv /etc/wireguard/${name}.conf /etc/wireguard/own.conf; ` +
-      `systemctl enable --now wg-quick@own", and declare another mesh.port if it has the same`,
+      `systemctl enable --now wg-quick@own", and declare another mesh.port if it uses the same port`,
   ];
 }
 
 /** Interfaces of the pods, by the names that flannel gives them. A host without pods has none, and the rules do no harm. */
 const podInterfaces = ["cni0", "flannel.1"];
 
-/** What the facts of `read_shut_out` mean, and how to let the mesh in; nothing if it is let in. */
+/** What the facts of `read_shut_out` mean, and how to allow the mesh's traffic; empty if it is allowed. */
 export function firewallFaults(host: string, { facts }: Pick<Answer, "facts">): string[] {
   const carriers = words(facts["shut_out"]);
   if (carriers.length === 0) return [];
@@ -34,7 +34,7 @@ export function firewallFaults(host: string, { facts }: Pick<Answer, "facts">): 
   const rules = `iifname { ${set} } accept; tcp dport ${apiPort} accept`;
   const { firewall = "" } = facts;
   return [
-    `${host}'s firewall does not let in the mesh, so Kubernetes and Ceph would time out: ` +
+    `${host}'s firewall blocks the mesh, so Kubernetes and Ceph would time out: ` +
       (how[firewall] === undefined
         ? `add the rules "${rules}" to it`
         : `run "${how[firewall]}" there`),

@@ -17,7 +17,7 @@ export interface MeshRoutesInputs {
   /** Mesh addresses of roaming members, whose own routes come and go with them. */
   readonly roaming: readonly string[];
   /**
-   * On a node of an IPv6 cluster, the network of the services' virtual addresses. The kernel needs a route to such an
+   * On a node of an IPv6 cluster, the service network. The kernel needs a route to such an
    * address before kube-proxy can replace it by a pod's, and a host without an IPv6 default route has none. If the
    * route is not the mesh's, a read says which it is. "" on all other hosts.
    */

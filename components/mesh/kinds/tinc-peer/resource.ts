@@ -11,10 +11,10 @@ export interface TincPeerInputs {
   /** The peer's name in the inventory. */
   readonly peer: string;
   /** The peer's settings on each host that has to know it. */
-  readonly hosts: HostParts<TincPeerFacets>;
+  readonly hosts: HostParts<TincPeerSettings>;
 }
 
-export interface TincPeerFacets {
+export interface TincPeerSettings {
   /** The peer's files by path under /etc/tinc/<network>/. */
   readonly files: TincFiles;
   /** Whether the running daemon has read them. */
@@ -31,7 +31,7 @@ export class TincPeer extends KindResource<TincPeerInputs> {
   constructor(
     name: string,
     inputs: InputsOf<Omit<TincPeerInputs, "hosts">> & {
-      readonly hosts: Readonly<Record<string, InputsOf<OnHost<TincPeerFacets>>>>;
+      readonly hosts: Readonly<Record<string, InputsOf<OnHost<TincPeerSettings>>>>;
     },
     opts?: pulumi.CustomResourceOptions,
   ) {

@@ -1,6 +1,6 @@
-# Fact `unmounted` or `unwritten`, with the error; neither if root can make a file on $remote and give it away.
+# Fact `unmounted` or `unwritten`, with the error; neither if root can create a file on $remote and change its owner.
 #
-# On a mount of its own, which does not wait for ever, and has not cached what the NAS allowed before. It is outside the
+# Uses a mount of its own, which does not wait for ever, and has not cached what the NAS allowed before. It is outside the
 # script's own folder, which is deleted with all that is in it.
 try_export() {
   trial=$(mktemp -d /run/croft-nas.XXXXXX) || exit 1
@@ -13,7 +13,7 @@ try_export() {
   rmdir "$trial"
 }
 
-# A folder that is open to all takes nobody's file too, but only root can change its owner.
+# The user nobody can also create a file in a world-writable folder, but only root can change the file's owner.
 write_as_root() {
   file=$(mktemp "$1/.croft.XXXXXX") || return 1
   code=0

@@ -7,7 +7,7 @@ const TRY = script("try_export");
 const READ = script("read_export");
 
 const squashed = ({ access, nas, remote }: NasExportInputs) =>
-  `${nas} maps root of ${access.host} to nobody or another user, so programs cannot own their files in ${remote}; ` +
+  `${nas} maps root of ${access.host} to nobody or another user, so applications cannot own their files in ${remote}; ` +
   'in the NFS settings of that export, set Squash to "No mapping" (Synology) or "Squash no users" (QNAP), ' +
   '"Maproot User" to root (TrueNAS), or no_root_squash without all_squash (/etc/exports)';
 
@@ -18,13 +18,13 @@ async function prove(session: Session, inputs: NasExportInputs): Promise<void> {
     .facts;
   if (unmounted !== undefined)
     throw new Error(
-      `${host} cannot mount ${remote} (${unmounted}); see that ${nas} is on, has NFS switched on, and exports ` +
+      `${host} cannot mount ${remote} (${unmounted}); check that ${nas} is on, has NFS enabled, and exports ` +
         `nfs.directory to the address that ${host} has at home`,
     );
   if (unwritten === undefined) return;
   if (/Permission denied|not permitted/.test(unwritten)) throw new Error(squashed(inputs));
   throw new Error(
-    `${host} cannot write to ${remote} (${unwritten.split(": ").at(-1)}); see that ${nas} exports it for reading and ` +
+    `${host} cannot write to ${remote} (${unwritten.split(": ").at(-1)}); check that ${nas} exports it for reading and ` +
       "writing, and has space left",
   );
 }
@@ -40,7 +40,7 @@ export const kind: Kind<NasExportInputs> = {
   async read(reader, declared) {
     const { access, nas, mountPoint } = declared;
     const { facts } = await reader.probe(access, { text: READ, vars: { mount_point: mountPoint } });
-    const silent = `${access.host}: programs cannot use ${mountPoint}; see that ${nas} is on, and still exports it`;
+    const silent = `${access.host}: applications cannot use ${mountPoint}; check that ${nas} is on, and still exports it`;
     const warnings = [
       ...("silent" in facts ? [silent] : []),
       ...("shut_out" in facts ? [squashed(declared)] : []),

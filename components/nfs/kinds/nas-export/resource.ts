@@ -7,12 +7,13 @@ export interface NasExportInputs {
   readonly nas: string;
   /** "ADDRESS:DIRECTORY" */
   readonly remote: string;
-  /** Where the host has it, once it is accepted. */
+  /** Where the host mounts it, once it is accepted. */
   readonly mountPoint: string;
 }
 
 /**
- * The proof that a NAS lets one host write to a directory as root; its rules may differ from host to host. That takes a
- * mount and a file, so only a run can refuse it. Later reads warn of what they see without writing. Delete does nothing.
+ * Verifies that a NAS lets one host write to a directory as root; its rules may differ from host to host. This needs a
+ * mount and a file, so only a run can refuse it. Later reads warn of problems that can be detected without writing.
+ * Delete does nothing.
  */
 export class NasExport extends kindResource<NasExportInputs>("croft:nfs:NasExport") {}

@@ -20,7 +20,10 @@ export function isStarting(error: unknown): boolean {
   return error instanceof UnreachableError && error.failures.every((f) => STARTING.test(f.reason));
 }
 
-/** Whether a host that answered before is merely silent: another try may reach it. Not if another host key answers. */
+/**
+ * Whether a host that answered before has merely stopped answering: another try may reach it. Not if another host key
+ * answers.
+ */
 export function isAway(error: unknown): boolean {
   return (
     error instanceof UnreachableError && error.failures.every((f) => /^connecting/.test(f.step))
@@ -28,11 +31,11 @@ export function isAway(error: unknown): boolean {
 }
 
 /**
- * Opens one connection to a host that proves to hold the pinned key.
+ * Opens one connection to a host that proves that it holds the pinned key.
  * @param through connection to its jump host, if it has one; the jump host can neither read nor change what it forwards
  * @throws UnreachableError naming address, step and reason.
  */
-export async function dial(
+export async function openConnection(
   access: HostAccess,
   credentials: Credentials,
   through?: Client,
@@ -51,7 +54,7 @@ export async function dial(
   let seen: Buffer | undefined;
   await new Promise<void>((resolve, reject) => {
     client.once("ready", resolve);
-    // Stays for the connection's lifetime: an unhandled error event would end the process.
+    // Stays for the connection's lifetime: an unhandled error event would crash the process.
     client.on("error", (error: Error & { level?: string }) => {
       if (seen !== undefined && !seen.equals(pinned.blob)) {
         reject(failed("checking its host key", refusal(access, pinned, seen)));
