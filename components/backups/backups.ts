@@ -15,14 +15,14 @@ import {
   folderAt,
   knownHosts,
   program,
-  sizesProgram,
+  sizesScriptPath,
   sshConfiguration,
   sshKey,
   unit,
 } from "./live/places";
 import { type HostBackupPlan, planBackups, planReleaseBackups, stateKeeper } from "./plan";
 import {
-  backupProgram,
+  backupScript,
   renderBorgmatic,
   renderKeyOptions,
   renderKnownHosts,
@@ -50,7 +50,7 @@ export interface BackupsArgs {
 /**
  * Nightly backups of every host, and of the releases that are named.
  *
- * Creates, for each host: its configuration; unless it keeps the backups itself, a key that opens its own repository and
+ * Creates, for each host: its configuration; unless it is the backup server itself, a key that opens its own repository and
  * nothing else; the repository; the timer.
  *
  * Delete keeps what has been backed up.
@@ -64,7 +64,7 @@ export class Backups extends pulumi.ComponentResource {
     const plans = planBackups(site);
     const ofReleases = planReleaseBackups(site);
     for (const plan of plans) {
-      const { host, keeper, repository, hostKey } = plan;
+      const { host, server, repository, hostKey } = plan;
       const { access, ready } = hosts[host.name]!;
       const own = `${name}-${host.name}`;
       const service = renderUnit(plan);
@@ -77,24 +77,24 @@ export class Backups extends pulumi.ComponentResource {
           set: "backups",
           files: {
             [configuration]: renderBorgmatic(plan, keep),
-            [program]: backupProgram,
-            [sizesProgram]: sizesScript,
+            [program]: backupScript,
+            [sizesScriptPath]: sizesScript,
             [`/etc/systemd/system/${unit}`]: service,
             ...(releases && renderReleaseFiles(releases, keep)),
-            ...(host === keeper
+            ...(host === server
               ? {}
               : { [sshConfiguration]: renderSsh(plan), [knownHosts]: renderKnownHosts(hostKey) }),
           },
         },
         { parent: this, dependsOn: [...ready] },
       );
-      const way = host === keeper ? [] : this.wayOf(own, plan, hosts);
+      const keys = host === server ? [] : this.sshAccess(own, plan, hosts);
       const backup = new HostBackup(
         own,
         {
           access,
           repository,
-          keeper: keeper !== undefined && hosts[keeper.name]!.access,
+          keeper: server !== undefined && hosts[server.name]!.access,
           passphrase: pulumi.secret(args.passphrase),
           lastUp: plan === stateKeeper(plans) ? args.startedAt : "",
           cacheVersion: plan.readsCephfs ? 1 : 0,
@@ -104,8 +104,8 @@ export class Backups extends pulumi.ComponentResource {
           // It creates the repository, at the other end of the mesh, or on the shared filesystem.
           dependsOn: [
             files,
-            ...way,
-            ...(keeper ? mesh.between([host.name, keeper.name]) : []),
+            ...keys,
+            ...(server ? mesh.between([host.name, server.name]) : []),
             ...("folder" in to && to.host === undefined ? args.storage!.ready : []),
             // Borg's cache is discarded only when no mount can fill it with stale data again.
             ...(plan.readsCephfs ? [args.storage!.remounted] : []),
@@ -122,17 +122,17 @@ export class Backups extends pulumi.ComponentResource {
           restartOn: { service: sha256(service) },
           files: { service: `/etc/systemd/system/${unit}` },
         },
-        // A night may begin at any moment.
+        // The timer may fire at any moment, so the repository must exist first.
         { parent: this, dependsOn: [backup] },
       );
     }
     this.registerOutputs({});
   }
 
-  /** How a host reaches its repository on another one. */
-  private wayOf(
+  /** The SSH key with which a host reaches its repository on the backup server. */
+  private sshAccess(
     name: string,
-    { host, keeper, repository }: HostBackupPlan,
+    { host, server, repository }: HostBackupPlan,
     hosts: BackupsArgs["hosts"],
   ): pulumi.Resource[] {
     const from = hosts[host.name]!;
@@ -148,8 +148,8 @@ export class Backups extends pulumi.ComponentResource {
       },
       { parent: this, dependsOn: [...from.ready] },
     );
-    if (keeper === undefined) return [file];
-    const to = hosts[keeper.name]!;
+    if (server === undefined) return [file];
+    const to = hosts[server.name]!;
     const authorized = new AuthorizedKey(
       name,
       {

@@ -13,9 +13,9 @@ export interface HostBackupPlan {
   readonly host: Host;
   /** Borg's name of its repository. */
   readonly repository: string;
-  /** The managed host that has the repository, which may be the host itself. @default absent: somebody else's server */
-  readonly keeper?: Host;
-  /** Of the server with the repository. */
+  /** The managed backup server, which may be the host itself. @default absent: an external server */
+  readonly server?: Host;
+  /** SSH host key of the backup server. */
   readonly hostKey: string;
   readonly folders: readonly string[];
   /** Folders inside those that are left out. */
@@ -37,13 +37,13 @@ const transient = [
   ...["/snap", "/var/cache", "/var/lib/containerd", "/var/lib/containers/storage/overlay"],
   // Volumes are mounted here a second time.
   ...["/var/lib/kubelet/plugins", "/var/lib/kubelet/pods"],
-  // A copy of it that is made while it runs does not start. The cluster has its snapshot.
+  // A copy of a running etcd's files does not start. The cluster's snapshot is backed up instead.
   "/var/lib/etcd",
 ];
 
 /**
  * One plan for each host that has something to back up, in name order; none for a site without a `backups` section. Each
- * has a repository of its own: Borg locks one for the whole of a backup, and no host should read another one's.
+ * has a repository of its own: Borg locks one for the duration of a backup, and no host should read another one's.
  */
 export function planBackups(site: Site): readonly HostBackupPlan[] {
   const { backups } = site;
@@ -61,19 +61,19 @@ export function planBackups(site: Site): readonly HostBackupPlan[] {
 }
 
 /**
- * The plan of the host whose repository also has the backups of the state: one that keeps the repositories itself, if there
- * is any, since it needs no key for them, which would be in the state.
+ * The plan of the host whose repository also has the backups of the state: preferably a backup server, because any other
+ * host needs an SSH key to reach its repository, and that key is in the state.
  */
 export function stateKeeper(plans: readonly HostBackupPlan[]): HostBackupPlan | undefined {
   const present = plans.filter(({ host }) => host.state === "present");
-  return present.find(({ host, keeper }) => host === keeper) ?? present[0];
+  return present.find(({ host, server }) => host === server) ?? present[0];
 }
 
 /** The backups of releases. */
 export interface ReleaseBackupsPlan {
-  /** Of the host that makes them, in its own repository. */
+  /** The plan of the host that backs them up, into its own repository. */
   readonly by: HostBackupPlan;
-  /** Of all volumes. */
+  /** The directory that holds all volumes. */
   readonly directory: string;
   readonly releases: readonly ReleaseBackupPlan[];
 }
@@ -120,8 +120,8 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
   };
 }
 
-/** Hosts that have the folder itself, in name order. */
-function keepers({ hosts }: Site, { host }: OwnFolder): readonly Host[] {
+/** Hosts that have the repositories' folder locally, in name order. */
+function backupServers({ hosts }: Site, { host }: OwnFolder): readonly Host[] {
   return host === undefined ? mountingHosts(hosts) : hosts.filter(({ name }) => name === host);
 }
 
@@ -131,13 +131,13 @@ function placeOf(site: Site, host: Host, to: Target) {
     const { url, hostKey } = to.repositories[host.name]!;
     return { repository: url, hostKey };
   }
-  const all = keepers(site, to);
-  const keeper = all.includes(host) ? host : firstPresent(all)!;
-  const way = keeper === host ? "" : `ssh://${alias}`;
-  return { repository: `${way}${to.folder}/${host.name}`, keeper, hostKey: keeper.hostKey };
+  const all = backupServers(site, to);
+  const server = all.includes(host) ? host : firstPresent(all)!;
+  const prefix = server === host ? "" : `ssh://${alias}`;
+  return { repository: `${prefix}${to.folder}/${host.name}`, server, hostKey: server.hostKey };
 }
 
-/** What is on a shared filesystem is backed up by one host. */
+/** Each shared filesystem is backed up by only one host. */
 function sourcesOf(site: Site, host: Host, { folders, to }: Backups) {
   const others = shared(site).flatMap(({ mountPoint, by }) => (by === host ? [] : [mountPoint]));
   const own = folders.filter((folder) => !others.some((mount) => isWithin(folder, mount)));
@@ -150,7 +150,7 @@ function sourcesOf(site: Site, host: Host, { folders, to }: Backups) {
   return { folders: own, exclude: [...unnamed, ...others, ...kept] };
 }
 
-/** Where a host sees the folder with the repositories. What one host shares has two paths. */
+/** Where a host sees the folder with the repositories. A folder that a host exports over NFS has two paths. */
 function pathsTo(site: Site, host: Host, to: OwnFolder): string[] {
   const { folder } = to;
   for (const { origin, mountPoint } of sharedFilesOf(site)) {
@@ -162,7 +162,7 @@ function pathsTo(site: Site, host: Host, to: OwnFolder): string[] {
   return isShared || to.host === host.name ? [folder] : [];
 }
 
-/** Where hosts have the same files, and who backs these up. */
+/** The shared filesystems, and the host that backs up each. */
 function shared(site: Site): { readonly mountPoint: string; readonly by: Host | undefined }[] {
   return sharedFilesOf(site).map(({ mountPoint, hosts, origin }) => ({
     mountPoint,

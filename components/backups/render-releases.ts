@@ -5,26 +5,26 @@ import { allowAdvice } from "../releases/allowances";
 import { leaseConstants } from "../releases/live/lease";
 import { backupConstants, program, releasesProgram, resumeUnit } from "./live/places";
 import type { ReleaseBackupsPlan } from "./plan";
-import { backupProgram } from "./render";
+import { backupScript } from "./render";
 import type { Backups } from "./schema";
 
-/** What the host that backs up releases has besides, or in place of, the files of every host; by path. */
+/** The additional and replaced files of the host that backs up releases, by path. */
 export function renderReleaseFiles(
   plan: ReleaseBackupsPlan,
   keep: Backups["keep"],
 ): Record<string, string> {
   return {
-    [releasesProgram]: renderProgram(plan, keep),
+    [releasesProgram]: renderScript(plan, keep),
     [`/etc/systemd/system/${resumeUnit}`]: resumeUnitText,
     // In one run, so that no stopped release waits for the repository, and a failure is reported like any other.
-    [program]: backupProgram.replace(
+    [program]: backupScript.replace(
       "\nfiles && sizes || exit\n",
       `\nfiles && sizes\ncode=$?\nsh ${releasesProgram} && [ $code = 0 ] || exit\n`,
     ),
   };
 }
 
-/** Of the pod that looks for misplaced data on a node, without its node, image and command. */
+/** Spec of the pod that looks for misplaced data on a node, without its node, image and command. */
 const inspector = {
   automountServiceAccountToken: false,
   hostNetwork: true,
@@ -39,7 +39,7 @@ const inspector = {
   ],
 };
 
-function renderProgram({ by, directory, releases }: ReleaseBackupsPlan, keep: Backups["keep"]) {
+function renderScript({ by, directory, releases }: ReleaseBackupsPlan, keep: Backups["keep"]) {
   const script = shellScripts(__dirname, "releases.sh", {
     ...nodeConstants,
     ...backupConstants,
@@ -72,7 +72,7 @@ function renderProgram({ by, directory, releases }: ReleaseBackupsPlan, keep: Ba
   ].join("\n");
 }
 
-/** It tries until the cluster answers. */
+/** The unit retries until the cluster answers. */
 const resumeUnitText = `[Unit]
 Description=Start of releases that a backup has left stopped
 StartLimitIntervalSec=0

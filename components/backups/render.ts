@@ -11,7 +11,7 @@ import {
   passphrase,
   program,
   resumeUnit,
-  sizesProgram,
+  sizesScriptPath,
   sshConfiguration,
   sshKey,
   unit,
@@ -19,8 +19,8 @@ import {
 import type { HostBackupPlan } from "./plan";
 
 /**
- * In sections, which Debian 12's borgmatic demands and later ones still read. Without `checks`, whose frequency 1.5
- * refuses: later ones check once a month by themselves.
+ * Uses sections, which Debian 12's borgmatic requires and later versions still read. Omits `checks`, because 1.5 rejects its
+ * frequency; later versions check once a month by default.
  * @see borgmatic/config/schema.yaml of borgmatic 1.5.20, 1.7.7 and 2.1.10
  */
 export function renderBorgmatic(
@@ -38,9 +38,9 @@ export function renderBorgmatic(
       encryption_passcommand: `cat ${passphrase}`,
       ssh_command: `ssh -F ${sshConfiguration}`,
       compression: "auto,zstd",
-      // Somebody may be looking for a file in it.
+      // Somebody may be browsing the repository.
       lock_wait: 600,
-      // Otherwise Borg asks a question, for ever, when the folder has moved.
+      // Otherwise Borg would hang at a prompt once the folder has moved.
       relocated_repo_access_is_ok: true,
     },
     retention: {
@@ -52,14 +52,14 @@ export function renderBorgmatic(
 }
 
 /** @see ssh_config(5) */
-export function renderSsh({ keeper }: HostBackupPlan): string {
+export function renderSsh({ server }: HostBackupPlan): string {
   return [
-    ...(keeper === undefined
+    ...(server === undefined
       ? ["Host *"]
       : [
           `Host ${alias}`,
-          `  HostName ${keeper.meshAddress}`,
-          `  Port ${keeper.port}`,
+          `  HostName ${server.meshAddress}`,
+          `  Port ${server.port}`,
           "  User root",
         ]),
     `  HostKeyAlias ${alias}`,
@@ -68,7 +68,7 @@ export function renderSsh({ keeper }: HostBackupPlan): string {
     `  IdentityFile ${sshKey}`,
     "  IdentitiesOnly yes",
     "  BatchMode yes",
-    // Borg itself waits for ever for a keeper that has died.
+    // Borg itself waits for ever for a backup server that has died.
     "  ServerAliveInterval 30",
     "  ServerAliveCountMax 4",
     "",
@@ -80,15 +80,15 @@ export function renderKnownHosts(hostKey: string): string {
   return `${alias} ${hostKey}\n`;
 }
 
-/** What the host's key may do at the keeper. @see sshd(8), "AUTHORIZED_KEYS FILE FORMAT"; borg-serve(1) */
+/** What the host's key may do on the backup server. @see sshd(8), "AUTHORIZED_KEYS FILE FORMAT"; borg-serve(1) */
 export function renderKeyOptions({ meshAddress }: Host, folder: string): string {
   return `restrict,from="${meshAddress}",command="borg serve --restrict-to-repository ${folder}"`;
 }
 
-/** The program of the unit. */
-export const backupProgram = shellFile(__dirname, "backup.sh", { SIZES_PROGRAM: sizesProgram });
+/** The script that the unit runs. */
+export const backupScript = shellFile(__dirname, "backup.sh", { SIZES_PROGRAM: sizesScriptPath });
 
-/** What that runs after the backup of the host's files. */
+/** The script that records the backup's size after the host's files are backed up. */
 export const sizesScript = shellScripts(
   __dirname,
   "live/sizes.sh",
@@ -112,8 +112,8 @@ ExecStart=/bin/sh ${program} ${configuration}
 }
 
 /**
- * Each host has a time of its own, the same every night. A host that was off makes up for it.
- * @param releases whether it backs up any: one that it had stopped when its power failed starts with the timer, at boot
+ * Each host has its own start time, the same every night. A host that was off catches up at boot.
+ * @param releases whether the host backs up releases; if so, the timer restarts at boot any that a power cut left stopped
  */
 export function renderTimer(releases = false): string {
   return `[Unit]

@@ -28,11 +28,11 @@ export function chartFaults({ releases }: Site, { lock }: ArtifactSources): Comp
   });
 }
 
-/** Images of programs whose digest is neither written nor locked. */
+/** Container images whose digest is neither written nor locked. */
 export function imageFaults(site: Site, sources: ArtifactSources): ComponentFault[] {
   return site.releases.flatMap(({ name, programs = [] }) =>
     programs
-      .filter((program) => digestOf(site, sources, program) === undefined)
+      .filter((container) => digestOf(site, sources, container) === undefined)
       .map(({ image }) => ({
         path: `releases.${name}`,
         reason: `${taggedImage(image)} has no digest in the lock file; add it with "${command("lock")}"`,
@@ -46,13 +46,13 @@ export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundin
     hosts: site.hosts,
     shared: sharedFilesOf(site),
     shell: sources.catalogue.find(({ name }) => name === "flannel")!.source,
-    imageOf: (program) =>
-      `${taggedImage(program.image)}@sha256:${digestOf(site, sources, program)}`,
-    awaitedBy: (program) =>
+    imageOf: (container) =>
+      `${taggedImage(container.image)}@sha256:${digestOf(site, sources, container)}`,
+    awaitedBy: (container) =>
       awaitedFolders(
         site,
-        site.releases.find((one) => one.programs?.includes(program))!,
-        program,
+        site.releases.find((one) => one.programs?.includes(container))!,
+        container,
       ),
   };
 }

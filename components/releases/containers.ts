@@ -18,15 +18,15 @@ export type ContainerVolume = { readonly mountPath: string; readonly readOnly: b
 export interface Container {
   /** Also that of its Service. */
   readonly name: string;
-  /** The program whose pod it runs in: itself, unless it shares a network. */
+  /** The container whose pod it runs in: itself, unless it shares a network. */
   readonly pod: string;
   readonly image: ImageReference;
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** Texts by path. */
+  /** File contents by path. */
   readonly files: Readonly<Record<string, string>>;
-  /** Each once; that of its page is the first. */
+  /** Without duplicates; the port of `page` comes first. */
   readonly ports: readonly ContainerPort[];
   /** In the order of their paths, so a folder comes before those in it. */
   readonly volumes: readonly ContainerVolume[];
@@ -36,7 +36,7 @@ export interface Container {
   readonly readOnlyRoot: boolean;
   /** Sizes by path. */
   readonly tmpfs: Readonly<Record<string, string>>;
-  /** Empty if a port says whether it is ready. */
+  /** Empty if readiness is probed on a port. */
   readonly healthcheck: readonly string[];
   readonly hostNetwork: boolean;
   readonly replicas: number;
@@ -48,25 +48,25 @@ export interface Container {
   readonly host?: string;
 }
 
-/** The value of `network` that is no program. */
+/** The value of `network` that does not name a container. */
 export const hostNetwork = "host";
 
-/** @param pagePort that of the release's page, if this program answers there */
-export function containerOf(name: string, words: ContainerConfig, pagePort?: number): Container {
-  const { network = name, user, host } = words;
+/** @param pagePort the port of the release's `page`, if this container serves it */
+export function containerOf(name: string, config: ContainerConfig, pagePort?: number): Container {
+  const { network = name, user, host } = config;
   const [uid = 0, gid = uid] = String(user).split(":").map(Number);
   return {
     name,
     pod: network === hostNetwork ? name : network,
-    image: parseImage(words.image)!,
-    entrypoint: words.entrypoint ?? [],
-    command: words.command ?? [],
+    image: parseImage(config.image)!,
+    entrypoint: config.entrypoint ?? [],
+    command: config.command ?? [],
     environment: Object.fromEntries(
-      sortedEntries(words.environment ?? {}).map(([key, value]) => [key, String(value)]),
+      sortedEntries(config.environment ?? {}).map(([key, value]) => [key, String(value)]),
     ),
-    files: words.files ?? {},
-    ports: portsOf([pagePort, ...(words.ports ?? [])]),
-    volumes: sortedEntries(words.volumes ?? {}).map(([mountPath, written]) => {
+    files: config.files ?? {},
+    ports: portsOf([pagePort, ...(config.ports ?? [])]),
+    volumes: sortedEntries(config.volumes ?? {}).map(([mountPath, written]) => {
       const volume = typeof written === "string" ? { size: written } : written;
       const source =
         volume.path === undefined
@@ -74,15 +74,15 @@ export function containerOf(name: string, words: ContainerConfig, pagePort?: num
           : { path: volume.path };
       return { mountPath, readOnly: volume.readOnly ?? false, ...source };
     }),
-    memory: words.memory ?? containerDefaults.memory,
-    devices: [...new Set(words.devices)],
-    capabilities: { add: words.capabilities?.add ?? [], drop: words.capabilities?.drop ?? [] },
-    readOnlyRoot: words.readOnlyRoot ?? false,
-    tmpfs: words.tmpfs ?? {},
-    healthcheck: words.healthcheck ?? [],
-    hostNetwork: words.network === hostNetwork,
-    replicas: words.replicas ?? containerDefaults.replicas,
-    stopSeconds: stopSecondsOf(words),
+    memory: config.memory ?? containerDefaults.memory,
+    devices: [...new Set(config.devices)],
+    capabilities: { add: config.capabilities?.add ?? [], drop: config.capabilities?.drop ?? [] },
+    readOnlyRoot: config.readOnlyRoot ?? false,
+    tmpfs: config.tmpfs ?? {},
+    healthcheck: config.healthcheck ?? [],
+    hostNetwork: config.network === hostNetwork,
+    replicas: config.replicas ?? containerDefaults.replicas,
+    stopSeconds: stopSecondsOf(config),
     ...(user === undefined ? {} : { user: { uid, gid } }),
     ...(host === undefined ? {} : { host }),
   };
@@ -94,7 +94,7 @@ function stopSecondsOf({ stopTimeout, volumes = {} }: ContainerConfig): number {
   return writes ? dataStopSeconds : defaultStopSeconds;
 }
 
-/** Each once, in their order. */
+/** Without duplicates, in the given order. */
 export function portsOf(written: readonly (string | number | undefined)[]): ContainerPort[] {
   const texts = written.flatMap((port) => port?.toString().replace("/tcp", "") ?? []);
   return [...new Set(texts)].map((text) => ({
@@ -104,13 +104,13 @@ export function portsOf(written: readonly (string | number | undefined)[]): Cont
 }
 
 /** "db-var-lib-mysql", a DNS label. The data are found by this name, so the rule must never change. */
-export function claimName(program: string, mountPath: string): string {
-  const whole = `${program}${mountPath}`;
-  const name = whole
+export function claimName(container: string, mountPath: string): string {
+  const full = `${container}${mountPath}`;
+  const name = full
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, "-")
     .replace(/-$/, "");
-  return name.length <= 63 ? name : `${name.slice(0, 54)}-${shortHash(whole)}`;
+  return name.length <= 63 ? name : `${name.slice(0, 54)}-${shortHash(full)}`;
 }
 
 /** Eight hexadecimal digits, for a name that stands for a path. */
@@ -118,7 +118,7 @@ export function shortHash(text: string): string {
   return createHash("sha256").update(text).digest("hex").slice(0, 8);
 }
 
-/** The labels that select the pods of a program, as charts/programs sets them. */
+/** The labels that select the pod of a container, as charts/programs sets them. */
 export function podLabels(
   release: string,
   { pod }: Pick<Container, "pod">,

@@ -34,17 +34,17 @@ export function planDataUsers(releases: readonly Release[]): DataUser[] {
       const volumes = { "*": { claim: `${namespace}/*` } };
       return secrets.length === 0 ? [] : [{ key: name, release, volumes, secrets }];
     }
-    return programs.map((program) => ({
-      key: `${name}/${program.name}`,
+    return programs.map((container) => ({
+      key: `${name}/${container.name}`,
       release,
       volumes: Object.fromEntries(
-        program.volumes.flatMap((volume): [string, Source][] => {
+        container.volumes.flatMap((volume): [string, Source][] => {
           if ("claim" in volume)
             return [[volume.mountPath, { claim: `${namespace}/${volume.claim}` }]];
           return volume.readOnly ? [] : [[volume.mountPath, { path: volume.path }]];
         }),
       ),
-      secrets: named(mentionsIn([program.environment, program.files])),
+      secrets: named(mentionsIn([container.environment, container.files])),
     }));
   });
 }
@@ -70,11 +70,11 @@ const releaseOf = (key: string) => key.split("/")[0]!;
 /** A claim that is no longer declared although its application stays. */
 export interface LeftVolume {
   readonly from: ClaimMount;
-  /** The new claim in its place. @default absent: its container goes on without one */
+  /** The new claim in its place. @default absent: its container continues without one */
   readonly to?: ClaimMount | undefined;
 }
 
-/** Removing a container or a release together with its volume leaves nothing, unless a new one looks like its successor. */
+/** Removing a container or a release together with its volume is not reported, unless a new one looks like its successor. */
 export function leftVolumes(before: DataVolumes, after: DataVolumes): LeftVolume[] {
   const ofImages = (volumes: DataVolumes) =>
     claimMounts(volumes).filter(({ claim }) => !claim.endsWith("/*"));

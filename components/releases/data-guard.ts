@@ -11,12 +11,12 @@ import { ReleaseData } from "./kinds/release-data/resource";
 /**
  * The resource that every release waits for, so that a run without a preview is refused before it changes any. Undefined if
  * there are only charts without secrets.
- * @param passwords by full name
+ * @param secretValues by full name
  */
 export function dataGuard(
   name: string,
   site: Site,
-  passwords: ReadonlyMap<string, pulumi.Output<string>>,
+  secretValues: ReadonlyMap<string, pulumi.Output<string>>,
   parent: pulumi.Resource,
 ): ReleaseData | undefined {
   const users = planDataUsers(site.releases);
@@ -26,7 +26,7 @@ export function dataGuard(
       !allows(release, "secret-changes") && Object.keys(volumes).length > 0 && secrets.length > 0,
   );
   const digests = (names: readonly string[]) =>
-    Object.fromEntries(names.map((one) => [one, passwords.get(one)!.apply(sha256)]));
+    Object.fromEntries(names.map((one) => [one, secretValues.get(one)!.apply(sha256)]));
   const sizes = site.releases.flatMap(({ namespace, programs = [] }) =>
     programs
       .flatMap(({ volumes }) => volumes)

@@ -4,17 +4,17 @@ import { namespaceOf } from "./schema";
 
 export type DraftRelease = NonNullable<NonNullable<Draft["inventory"]["releases"]>[string]>;
 
-/** A program as it is written, without what the schema refused. */
+/** A container as it is written, without what the schema refused. */
 export interface DraftContainer {
   readonly name: string;
   readonly release: string;
   readonly namespace: string;
-  /** Where its fields stand. */
+  /** The path of its fields in the inventory. */
   readonly path: Path;
   readonly words: NonNullable<NonNullable<DraftRelease["programs"]>[string]>;
 }
 
-/** The programs of all releases from images, in the order of the file. */
+/** The containers of all releases from images, in the order of the file. */
 export function draftContainers({ inventory, isRefused }: Draft): DraftContainer[] {
   return Object.entries(inventory.releases ?? {}).flatMap(
     ([release, all = {}]): DraftContainer[] => {

@@ -7,8 +7,8 @@ import type { Release } from "./schema";
 
 /**
  * The folders of a container that may be on a disk or share of its node's /etc/fstab, so that its pod has to wait for that.
- * Croft mounts the shared filesystems itself, and pods wait for these in another way. Volumes on NFS count nevertheless, so that
- * no pod restarts when the only node begins to share its disk.
+ * Croft mounts the shared filesystems itself, and pods wait for these in another way. Volumes on NFS are still included, so
+ * that no pod restarts when a site's only node starts exporting its disk.
  */
 export function awaitedFolders(site: Site, release: Release, { volumes }: Container): string[] {
   if (allows(release, "unmounted-paths")) return [];
@@ -27,13 +27,16 @@ export interface AwaitedFolder {
   readonly folder: string;
 }
 
-/** Of all releases. A pod that may run on any of several workers has its volumes on shared files, so it has none. */
+/**
+ * The awaited folders of all releases. A pod that may run on any of several workers has its volumes on shared files, so it
+ * has none.
+ */
 export function planAwaitedFolders(site: Site): AwaitedFolder[] {
   return site.releases.flatMap((release) =>
-    (release.programs ?? []).flatMap((program) => {
-      const host = workerOf(site, release, program);
+    (release.programs ?? []).flatMap((container) => {
+      const host = workerOf(site, release, container);
       if (host === undefined) return [];
-      const folders = awaitedFolders(site, release, program);
+      const folders = awaitedFolders(site, release, container);
       return folders.map((folder) => ({ release: release.name, host, folder }));
     }),
   );

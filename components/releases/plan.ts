@@ -11,15 +11,15 @@ export interface ReleasePlan {
   readonly namespace: string;
   readonly chart: string;
   readonly values: Readonly<Record<string, unknown>>;
-  /** For Croft's own chart, which fills in passwords itself: the release that names them. @default absent: another chart */
+  /** For Croft's own chart, which fills in secrets itself: the release that names them. @default absent: another chart */
   readonly secretsOf?: string;
   /** Name of the release that must be installed before this one. @default absent for the first */
   readonly after?: string;
 }
 
 /**
- * Gives releases from images Croft's own chart. That also makes the Secret of another chart, in a release before it: the
- * Secret must be there first, in a namespace that Helm creates.
+ * Assigns Croft's own chart to releases from images. The same chart creates the Secret of any other chart, in a separate
+ * release before it, because the Secret must exist first, in a namespace that Helm creates.
  *
  * @param ownChart path of charts/programs
  */

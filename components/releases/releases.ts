@@ -1,5 +1,5 @@
 import { join, relative } from "node:path";
-// Imported by module: the whole package also loads code that reads and renders YAML, a third of the program's start-up time.
+// Imported by module: the whole package also loads code that reads and renders YAML, a third of Croft's start-up time.
 import { Release as HelmRelease } from "@pulumi/kubernetes/helm/v3/release";
 import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
@@ -13,7 +13,7 @@ import { ReleaseObjects } from "./kinds/release-objects/resource";
 import { surroundingsOf } from "./artifacts";
 import { chartDigest } from "./chart-digest";
 import { dataGuard } from "./data-guard";
-import { passwordsOf, type StackSecret, valuesWithSecrets } from "./secret-values";
+import { secretValuesOf, type StackSecret, valuesWithSecrets } from "./secret-values";
 import { planReleases, withCharts } from "./plan";
 import { mentionsIn } from "./secrets";
 import { helmSecondsOf, SlowImages } from "./slow-images";
@@ -27,7 +27,7 @@ export interface ReleasesArgs {
   readonly serverName: string;
   readonly site: Site;
   readonly artifacts: ArtifactSources;
-  /** Undefined only if no release has passwords. */
+  /** Undefined only if no release has secrets. */
   readonly stackSecret: StackSecret | undefined;
   /** What the first release needs: nodes that can run its pods, the storage they mount. */
   readonly standsOn: readonly pulumi.Resource[];
@@ -37,7 +37,7 @@ export interface ReleasesArgs {
  * The site's Helm releases.
  *
  * Creates: the ReleaseData; for each release, in order, the ReleaseObjects, which restore what its last
- * revision made, and the Helm release itself. A chart with passwords has another such pair before it, for their Secret.
+ * revision created, and the Helm release itself. A chart with secrets has another such pair before it, for their Secret.
  *
  * Delete uninstalls them, last one first, even if the whole site is destroyed: a release left running would write to
  * storage that is being removed, and its disruption budget would block the drain of every node.
@@ -63,11 +63,11 @@ export class Releases extends pulumi.ComponentResource {
 
     const { provider } = args;
     const made = new Map<string, HelmRelease>();
-    const passwords = passwordsOf(site, args.stackSecret);
-    const guard = dataGuard(name, site, passwords, this);
+    const secretValues = secretValuesOf(site, args.stackSecret);
+    const guard = dataGuard(name, site, secretValues, this);
     for (const plan of plans) {
       const timeout = helmSecondsOf(site.releases.find((one) => one.name === plan.name));
-      const values = valuesWithSecrets(plan, passwords);
+      const values = valuesWithSecrets(plan, secretValues);
       const before = plan.after === undefined ? undefined : made.get(plan.after);
       const objects = new ReleaseObjects(
         `${name}-${plan.name}`,
@@ -89,7 +89,7 @@ export class Releases extends pulumi.ComponentResource {
             before === undefined ? [...args.standsOn, ...(guard ? [guard] : [])] : [before],
         },
       );
-      const patience = patienceWithImages(
+      const retryOptions = retryOnSlowImages(
         `${name}-${plan.name}`,
         { namespace: plan.namespace, timeout },
         args,
@@ -105,19 +105,19 @@ export class Releases extends pulumi.ComponentResource {
           chart: plan.chart,
           values,
           // Helm's plugin only compares declared inputs with the last ones. This one changes
-          // if somebody else made a revision.
+          // if somebody else created a revision.
           description: objects.description,
           // Delete what a failed upgrade has created: nobody would own it.
           cleanupOnFail: true,
           maxHistory: 5,
           timeout,
-          // A second attempt to install finds the name taken by the first. Helm gives up only the name of a failed release.
+          // A second attempt to install finds the name taken by the first. Helm reuses only the name of a failed release.
           replace: true,
         },
         // Helm patches from one revision to the next. What was edited in between may make the patch invalid (two ports
         // with one node port), and every later run would fail on it too.
         // In another namespace, it could not have the node port that it still holds in the old one.
-        { parent: this, provider, deleteBeforeReplace: true, ...patience },
+        { parent: this, provider, deleteBeforeReplace: true, ...retryOptions },
       );
       made.set(plan.name, helm);
     }
@@ -127,17 +127,17 @@ export class Releases extends pulumi.ComponentResource {
 }
 
 /**
- * The options by which the engine has Helm try again if slow images were why it failed.
+ * Resource options that make the engine retry Helm if it failed because of slow image pulls.
  * @param dependsOn what the release waits for
  */
-function patienceWithImages(
+function retryOnSlowImages(
   name: string,
   { namespace, timeout }: { readonly namespace: string; readonly timeout: number },
   { kubeconfig }: ReleasesArgs,
   dependsOn: pulumi.Resource[],
   progress: (text: string) => unknown,
 ): pulumi.CustomResourceOptions {
-  // A preview would start a server for the hook in vain.
+  // In a preview, the hook would start a callback server that is never used.
   if (pulumi.runtime.isDryRun()) return { dependsOn };
   const images = new SlowImages(namespace, timeout, progress);
   const hook = new pulumi.ErrorHook(name, async ({ errors: [latest = ""] }) => {
@@ -146,12 +146,12 @@ function patienceWithImages(
     const api = new KubernetesApi(credentialsOf(text));
     // If the API does not answer, Helm's error is the one to show.
     return images
-      .excuse(getFrom(api))
+      .shouldRetry(getFrom(api))
       .catch(() => false)
       .finally(() => api.close());
   });
-  // An older Pulumi has no such hooks, and the release must do without. Only the answer to the registration tells, which the
-  // SDK keeps to itself; it reads the hooks when it has the dependencies.
+  // An older Pulumi has no such hooks, and the release must do without. Only the response to the hook's registration shows
+  // that, and the SDK keeps it private. The SDK reads the hooks once the dependencies have resolved.
   const onError: pulumi.ErrorHook[] = [];
   const { __registered: registered } = hook as unknown as { __registered: Promise<void> };
   const answered = registered.then(

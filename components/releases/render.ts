@@ -6,30 +6,30 @@ import type { SharedFiles } from "../shared-files";
 import { isWithin, type Container, type ContainerVolume, shortHash } from "./containers";
 import { mentionOf, mentionsIn } from "./secrets";
 
-/** What the programs' pods need to know of their site. */
+/** What rendering the pods needs to know about the site. */
 export interface Surroundings {
   readonly hosts: readonly Host[];
   readonly shared: readonly SharedFiles[];
   /** Full reference of an image with a shell that every node has. */
   readonly shell: string;
   /** Full reference, with its digest. */
-  readonly imageOf: (program: Container) => string;
+  readonly imageOf: (container: Container) => string;
   /** Folders of its node that must be mounted before it starts, if /etc/fstab lists their filesystems. */
-  readonly awaitedBy: (program: Container) => readonly string[];
+  readonly awaitedBy: (container: Container) => readonly string[];
 }
 
 type Values = Record<string, unknown>;
 
-/** The values of charts/programs, which name passwords and hold none. `texts` are the contents of Secrets, by name. */
-export function renderContainers(programs: readonly Container[], around: Surroundings): Values {
-  const volumes = programs.flatMap(({ volumes }) => volumes);
-  const leaders = programs.filter(({ name, pod }) => name === pod);
+/** The values of charts/programs, which refer to secrets but contain none. `texts` are the contents of Secrets, by name. */
+export function renderContainers(containers: readonly Container[], around: Surroundings): Values {
+  const volumes = containers.flatMap(({ volumes }) => volumes);
+  const leaders = containers.filter(({ name, pod }) => name === pod);
   return filled({
-    pods: Object.fromEntries(leaders.map((one) => [one.name, renderPod(one, programs, around)])),
+    pods: Object.fromEntries(leaders.map((one) => [one.name, renderPod(one, containers, around)])),
     claims: Object.fromEntries(
       volumes.flatMap((one) => ("claim" in one ? [[one.claim, one.size]] : [])),
     ),
-    texts: Object.fromEntries(programs.flatMap((one) => Object.entries(textsOf(one)))),
+    texts: Object.fromEntries(containers.flatMap((one) => Object.entries(textsOf(one)))),
   });
 }
 
@@ -42,7 +42,7 @@ export function renderSecret(release: string, names: readonly string[]): Values 
 function renderPod(leader: Container, all: readonly Container[], around: Surroundings): Values {
   const { replicas, host, hostNetwork } = leader;
   const members = all.filter(({ pod }) => pod === leader.name);
-  const others = writtenClaims(all.filter((program) => !members.includes(program)));
+  const others = writtenClaims(all.filter((container) => !members.includes(container)));
   const taints = around.hosts.find(({ name }) => name === host)?.taints ?? [];
   const preparation = preparationOf(members, around);
   const awaited = [...new Set(members.flatMap(around.awaitedBy))];
@@ -75,38 +75,38 @@ function renderPod(leader: Container, all: readonly Container[], around: Surroun
   });
 }
 
-function writtenClaims(programs: readonly Container[]): string[] {
-  const volumes = programs.flatMap(({ volumes }) => volumes);
+function writtenClaims(containers: readonly Container[]): string[] {
+  const volumes = containers.flatMap(({ volumes }) => volumes);
   return [...new Set(volumes.flatMap((one) => ("claim" in one && !one.readOnly ? one.claim : [])))];
 }
 
-/** Fields of a container, besides `memory`, `ports` and `environment`, which the chart spells out. */
-function renderContainer(program: Container, around: Surroundings): Values {
-  const { name, memory, ports, user, devices } = program;
-  const variables = Object.entries(program.environment);
+/** Fields of a container, besides `memory`, `ports` and `environment`, which the chart expands. */
+function renderContainer(container: Container, around: Surroundings): Values {
+  const { name, memory, ports, user, devices } = container;
+  const variables = Object.entries(container.environment);
   const plain = variables.filter((variable) => !isSecret(variable));
   return filled({
-    image: around.imageOf(program),
+    image: around.imageOf(container),
     memory,
     ports,
-    command: program.entrypoint.map(literally),
-    args: program.command.map(literally),
+    command: container.entrypoint.map(literally),
+    args: container.command.map(literally),
     environment: Object.fromEntries(plain.map(([key, value]) => [key, literally(value)])),
     envFrom: variables.some(isSecret) && [{ secretRef: { name: `${name}-environment` } }],
-    readinessProbe: probeOf(program),
+    readinessProbe: probeOf(container),
     // Without a device plugin, Kubernetes lets only a privileged container open a device.
     securityContext: filled({
       runAsUser: user?.uid,
       runAsGroup: user?.gid,
       privileged: devices.length > 0,
-      capabilities: filled(program.capabilities),
-      readOnlyRootFilesystem: program.readOnlyRoot,
+      capabilities: filled(container.capabilities),
+      readOnlyRootFilesystem: container.readOnlyRoot,
     }),
-    volumeMounts: mountsOf(program, around).map(renderMount),
+    volumeMounts: mountsOf(container, around).map(renderMount),
   });
 }
 
-/** A command costs more than a connection, so it runs less often. It has as much time as Docker gives it. */
+/** An exec probe costs more than a TCP probe, so it runs less often. Its timeout is Docker's default. */
 function probeOf({ healthcheck, ports }: Container): Values | undefined {
   if (healthcheck.length > 0)
     return { exec: { command: healthcheck.map(literally) }, periodSeconds: 10, timeoutSeconds: 30 };
@@ -116,7 +116,7 @@ function probeOf({ healthcheck, ports }: Container): Values | undefined {
 
 const isSecret = ([, value]: readonly [string, string]) => mentionsIn(value).length > 0;
 
-/** The kubelet would replace `$(NAME)`, and make one `$` of two. */
+/** The kubelet would replace `$(NAME)`, and turn `$$` into `$`. */
 const literally = (text: string) => text.replace(/\$(?=[$(])/g, "$$$$");
 
 function textsOf({ name, environment, files }: Container): Values {
@@ -148,7 +148,7 @@ const following = { mountPropagation: "HostToContainer" } as const;
 const volumeName = (source: Values) => `volume-${shortHash(JSON.stringify(source))}`;
 const renderMount = ({ source, ...mount }: Mount) => filled({ name: volumeName(source), ...mount });
 
-/** A host path has no type: it may be a file, and containerd makes a missing folder only when the container starts. */
+/** A host path has no type: it may be a file, and containerd creates a missing folder only when the container starts. */
 function sourceOf(volume: ContainerVolume): Values {
   return "claim" in volume
     ? { persistentVolumeClaim: { claimName: volume.claim } }
@@ -189,8 +189,8 @@ function mountsOf(
 }
 
 /**
- * A privileged container has its host's devices anyway. A mount adds udev's links, and has the pod wait for what is unplugged.
- * It needs the type, or containerd would make a folder in the place of a missing device.
+ * A privileged container has its host's devices anyway. A mount adds udev's links, and has the pod wait for an unplugged
+ * device. It needs the type, or containerd would create a folder in the place of a missing device.
  */
 const deviceTypes: readonly (readonly [RegExp, string])[] = [
   [/^\/dev\/(tty\w+|(serial|v4l|input)\/by-\w+\/.+)$/, "CharDevice"],
@@ -251,9 +251,9 @@ function preparationOf(members: readonly Container[], around: Surroundings) {
 
 /** Without what is absent, false or empty. Helm's plugin turns an empty list into null, and a preview reads better. */
 function filled(fields: Values): Values {
-  const says = (value: unknown) =>
+  const isSet = (value: unknown) =>
     Array.isArray(value) || isMapping(value)
       ? Object.keys(value).length > 0
       : value !== undefined && value !== false;
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => says(value)));
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => isSet(value)));
 }

@@ -15,7 +15,7 @@ import {
 /** A secret of the stack by its name after "croft:"; undefined if it is not set. */
 export type StackSecret = (setting: string) => pulumi.Output<string> | undefined;
 
-/** One for each setting that the releases' passwords need and the stack lacks. */
+/** One for each setting that the releases' secrets need and the stack lacks. */
 export function secretValueFaults({ releases }: Site, secret?: StackSecret): ComponentFault[] {
   const faults = new Map<string, ComponentFault>();
   for (const [name, setting] of secretSettings(releases)) {
@@ -24,14 +24,14 @@ export function secretValueFaults({ releases }: Site, secret?: StackSecret): Com
     const reason =
       setting === seedSetting
         ? `is generated from a secret that the stack lacks; run "openssl rand -hex 32 | ${set}", and never change it`
-        : `is not in the stack's settings; run "${set}"`;
+        : `is not in the stack's configuration; run "${set}"`;
     faults.set(setting, { path: `releases.${name.replace(".", ".secrets.")}`, reason });
   }
   return [...faults.values()];
 }
 
 /** By full name, for a site without `secretValueFaults`. */
-export function passwordsOf(
+export function secretValuesOf(
   { releases }: Site,
   secret?: StackSecret,
 ): Map<string, pulumi.Output<string>> {
@@ -46,14 +46,16 @@ export function passwordsOf(
   );
 }
 
-/** A plan's values with the passwords that they name. As little as possible is secret, so that a preview shows the rest. */
+/**
+ * A plan's values with the secrets that they refer to. As little as possible is secret, so that a preview shows the rest.
+ */
 export function valuesWithSecrets(
   { name, values, secretsOf }: ReleasePlan,
-  passwords: ReadonlyMap<string, pulumi.Output<string>>,
+  secretValues: ReadonlyMap<string, pulumi.Output<string>>,
 ): Record<string, unknown> {
   const namedIn = (value: unknown) => {
     const entries = mentionsIn(value).map(
-      (one) => [one, passwords.get(fullName(secretsOf ?? name, one))!] as const,
+      (one) => [one, secretValues.get(fullName(secretsOf ?? name, one))!] as const,
     );
     return entries.length === 0 ? undefined : pulumi.all(Object.fromEntries(entries));
   };

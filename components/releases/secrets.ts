@@ -2,15 +2,15 @@ import { createHmac } from "node:crypto";
 import { isMapping } from "../../inventory/source";
 import type { Release } from "./schema";
 
-/** The stack's setting from which all generated passwords are derived. */
+/** The stack's setting from which all generated secrets are derived. */
 export const seedSetting = "secretSeed";
 
 const mention = /\$\(secret:([^)]*)\)/g;
 
-/** What stands for a password in a text. */
+/** The placeholder for a secret in a string. */
 export const mentionOf = (name: string) => `$(secret:${name})`;
 
-/** The passwords that the texts in plain data name, each once and as written: "password", "broker.password". */
+/** The secrets that the strings in plain data refer to, each once and as written: "password", "broker.password". */
 export function mentionsIn(value: unknown): string[] {
   const inner = Array.isArray(value) || isMapping(value) ? Object.values(value) : [];
   const own =
@@ -18,17 +18,17 @@ export function mentionsIn(value: unknown): string[] {
   return [...new Set([...own, ...inner.flatMap(mentionsIn)])];
 }
 
-/** @param passwords by the names that `mentionsIn` finds */
-export function withSecrets(text: string, passwords: Readonly<Record<string, string>>): string {
-  return text.replace(mention, (_, name: string) => passwords[name]!);
+/** @param secretValues by the names that `mentionsIn` finds */
+export function withSecrets(text: string, secretValues: Readonly<Record<string, string>>): string {
+  return text.replace(mention, (_, name: string) => secretValues[name]!);
 }
 
-/** "wiki.password": a password's name in the whole site, and the stack's setting of a given one. */
+/** "wiki.password": a secret's site-wide name, which for a `given` secret is also its key in the stack's configuration. */
 export function fullName(release: string, name: string): string {
   return name.includes(".") ? name : `${release}.${name}`;
 }
 
-/** Every password of the releases by its full name, and the stack's setting that it comes from. */
+/** Every secret of the releases by its full name, and the stack's setting that it comes from. */
 export function secretSettings(
   releases: readonly Pick<Release, "name" | "secrets">[],
 ): Map<string, string> {
@@ -43,8 +43,8 @@ export function secretSettings(
 }
 
 /**
- * 32 hexadecimal digits, which need no quoting in a URL, a shell or SQL. Databases keep the password that they were made
- * with, so the rule must never change.
+ * 32 hexadecimal digits, which need no quoting in a URL, a shell or SQL. Databases keep the password that they were
+ * initialised with, so the rule must never change.
  * @param name the full one
  */
 export function generatedPassword(seed: string, name: string): string {

@@ -4,15 +4,18 @@ import { isReady, type Pod } from "../kubernetes/live/pods/pod";
 import { defaultStopSeconds } from "../kubernetes/live/pods/stopping";
 import type { Release } from "./schema";
 
-/** How long Helm waits for the pods of a release in one attempt: five minutes, and what its old pods may need more to stop. */
+/**
+ * How long Helm waits for the pods of a release in one attempt: five minutes, plus any extra time that its old pods have to
+ * stop.
+ */
 export function helmSecondsOf(release: Pick<Release, "programs"> | undefined): number {
   const longer = release?.programs?.map(({ stopSeconds }) => stopSeconds - defaultStopSeconds);
   return 300 + Math.max(0, ...(longer ?? []));
 }
 
 /** How long a release may take while its images are being pulled. */
-const patienceSeconds = 1800;
-/** A pull that has taken less than this is not why Helm's time ran out. */
+const timeoutSeconds = 1800;
+/** A pull that has taken less than this is not why Helm timed out. */
 const slowSeconds = 60;
 
 /** What a kubelet reports about a container: its reason is "Pulling", and then "Pulled" or "Failed". */
@@ -26,13 +29,13 @@ interface ContainerEvent {
 interface Pull {
   readonly pod: string;
   readonly began: number;
-  /** Undefined while it goes on. */
+  /** Undefined while it is in progress. */
   readonly ended: number | undefined;
 }
 
 /**
- * Gives a release more time if Helm has spent its own on waiting for images. Helm has one limit for all causes, and with a
- * longer one, a misspelled image or a program that crashes would hold the run for as long.
+ * Gives a release more time if Helm timed out waiting for images. Helm has one timeout for all causes; with a longer one, a
+ * misspelled image or a crashing container would block the run just as long.
  */
 export class SlowImages {
   private deadline: number | undefined;
@@ -41,14 +44,14 @@ export class SlowImages {
     private readonly namespace: string,
     private readonly helmSeconds: number,
     private readonly progress: (text: string) => void,
-    private readonly paceSeconds = 5,
+    private readonly intervalSeconds = 5,
   ) {}
 
-  /** After Helm has failed: waits until the images are there, and says whether Helm is to try again. */
-  async excuse(get: Get): Promise<boolean> {
-    // An image that came before Helm's latest attempt excuses nothing.
+  /** After Helm has failed: waits until the images are pulled, and returns whether Helm should be retried. */
+  async shouldRetry(get: Get): Promise<boolean> {
+    // A pull that finished before Helm's latest attempt does not justify a retry.
     const since = Date.now() - this.helmSeconds * 1000;
-    this.deadline ??= since + patienceSeconds * 1000;
+    this.deadline ??= since + timeoutSeconds * 1000;
     for (let waited = false; Date.now() < this.deadline; waited = true) {
       const pulls = await pullsIn(get, this.namespace);
       const pods = pulls.filter(({ ended }) => ended === undefined).map(({ pod }) => pod);
@@ -59,7 +62,7 @@ export class SlowImages {
         );
       const minutes = Math.ceil((this.deadline - Date.now()) / 60_000);
       this.progress(`pulling the images of ${pods.join(", ")}, for at most ${minutes} min more`);
-      await pause(this.paceSeconds * 1000);
+      await pause(this.intervalSeconds * 1000);
     }
     return false;
   }

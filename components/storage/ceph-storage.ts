@@ -54,7 +54,7 @@ export class CephStorage extends pulumi.ComponentResource {
   static readonly type = "croft:storage:CephStorage";
   /** What users of the filesystem need: it is healthy, mounted, and has its directories. Virtual disks are mounted too. */
   readonly ready: readonly pulumi.Resource[];
-  /** What pods and backups need besides: no running mount can serve stale data. */
+  /** What pods and backups also need: no running mount can serve stale data. */
   readonly remounted: pulumi.Resource;
   /** Files of the roaming peers that may mount the filesystem, by name and by path under /etc/ceph/; secret. */
   readonly roaming: Readonly<Record<string, pulumi.Output<ClientFiles>>>;
@@ -94,10 +94,10 @@ export class CephStorage extends pulumi.ComponentResource {
       ]),
     );
     const names = plan.hosts.map((host) => host.name);
-    // Each host has its own dependencies, although the cluster has them all. When a host leaves, its programs,
-    // the orchestrator's key and the mesh must outlast what needs them, and the engine orders deletions only by
+    // Each host lists its own dependencies, although the cluster already depends on all of them. When a host leaves, its
+    // binaries, the orchestrator's key and the mesh must outlive whatever uses them, and the engine orders deletions only by
     // the dependencies of the deleted resources.
-    const standsOn = (host: Host) => [...prepared[host.name]!.ready, ...mesh.between(names)];
+    const prerequisites = (host: Host) => [...prepared[host.name]!.ready, ...mesh.between(names)];
     const cluster = new CephCluster(
       name,
       {
@@ -117,7 +117,7 @@ export class CephStorage extends pulumi.ComponentResource {
       {
         parent: this,
         // The first monitor binds to a mesh address, and the second one contacts it there as soon as it starts.
-        dependsOn: plan.hosts.flatMap(standsOn),
+        dependsOn: plan.hosts.flatMap(prerequisites),
         protect: !erase,
       },
     );
@@ -128,7 +128,7 @@ export class CephStorage extends pulumi.ComponentResource {
     for (const host of plan.hosts) {
       const inputs = { members, fsid, ...hostInputs(plan, host, hosts[host.name]!) };
       // Storage hosts join, change and leave one at a time: two that leave at once could take the last copies.
-      const dependsOn = [cluster, ...joined.slice(-1), ...standsOn(host)];
+      const dependsOn = [cluster, ...joined.slice(-1), ...prerequisites(host)];
       joined.push(new CephHost(`${name}-${host.name}`, inputs, { ...inside, dependsOn }));
     }
 
@@ -162,12 +162,12 @@ export class CephStorage extends pulumi.ComponentResource {
               disk,
               erase: mayEraseDisk(site, disk),
             },
-            { ...inside, dependsOn: [...joined, ...standsOn(host)] },
+            { ...inside, dependsOn: [...joined, ...prerequisites(host)] },
           ),
       ),
     );
     const pool = { copies: plan.copies, minimum: plan.minimumCopies };
-    const made = new CephFilesystem(
+    const cephfs = new CephFilesystem(
       `${name}-${filesystem.name}`,
       {
         members,
@@ -196,7 +196,8 @@ export class CephStorage extends pulumi.ComponentResource {
     const client = clientOf(filesystem.name, nodesKey);
     this.roaming = Object.fromEntries(
       filesystem.peers.map((peer) => {
-        // Its access can be withdrawn alone. The dot sets its name apart from the nodes' client and Ceph's own users.
+        // Each peer has its own client, so that its access can be revoked separately. The dot sets its name apart from the
+        // nodes' client and Ceph's own users.
         const own = `${filesystem.name}.${peer}`;
         const ownKey = clientKey(`client-${peer}`);
         clientOf(own, ownKey);
@@ -209,9 +210,9 @@ export class CephStorage extends pulumi.ComponentResource {
     const healthy = new CephHealth(
       name,
       { members, gate: "storage" },
-      { ...inside, dependsOn: [made] },
+      { ...inside, dependsOn: [cephfs] },
     );
-    // Managers start again with it, and whatever came before it might need one.
+    // Enabling the metrics restarts the managers, so it comes after everything that might need one.
     if (site.monitoring !== undefined)
       new CephMetrics(name, { members }, { ...inside, dependsOn: [healthy] });
     const shared = new SharedFilesystem(
@@ -244,7 +245,7 @@ export class CephStorage extends pulumi.ComponentResource {
   }
 }
 
-/** What is one host's own among the inputs of its CephHost. */
+/** The inputs of a CephHost that are specific to its host. */
 function hostInputs(plan: StoragePlan, { name, meshAddress, disks }: Host, host: ManagedHost) {
   const admin = plan.administrators.includes(name);
   return {

@@ -9,20 +9,20 @@ function derived(purpose: string, privateKey: string): Buffer {
  * A client key in Ceph's own format, derived from a private key that is used for nothing else. It is known before
  * the cluster exists, and stays the same when the cluster is rebuilt. Little-endian: type 1 (AES), time of
  * creation (0), length 16, 16 bytes of secret.
- * @param holder gives each of several clients another key
+ * @param client derives a different key for each of several clients
  * @see CryptoKey::encode in Ceph's auth/Crypto.cc
  */
-export function cephKey(privateKey: string, holder = ""): string {
+export function cephKey(privateKey: string, client = ""): string {
   const head = Buffer.alloc(12);
   head.writeUInt16LE(1, 0);
   head.writeUInt16LE(16, 10);
   return Buffer.concat([
     head,
-    derived(`ceph client${holder}`, privateKey).subarray(0, 16),
+    derived(`ceph client${client}`, privateKey).subarray(0, 16),
   ]).toString("base64");
 }
 
-/** What a program logs in with to the object storage. */
+/** The credentials of an S3 client. */
 export interface ObjectKeys {
   /** Twenty digits and letters A-F. */
   readonly accessKey: string;
@@ -30,12 +30,12 @@ export interface ObjectKeys {
   readonly secretKey: string;
 }
 
-/** Keys in the form that programs expect, derived from a private key that is used for nothing else. */
+/** Keys in the form that S3 clients expect, derived from a private key that is used for nothing else. */
 export function objectKeys(privateKey: string): ObjectKeys {
   const secret = derived("object secret", privateKey).subarray(0, 30).toString("base64");
   return {
     accessKey: derived("object access", privateKey).toString("hex").slice(0, 20).toUpperCase(),
-    // Some programs do not quote these signs in a URL.
+    // Some clients do not escape these characters in a URL.
     secretKey: secret.replaceAll("+", "x").replaceAll("/", "y"),
   };
 }

@@ -21,11 +21,11 @@ export interface ObjectStorageArgs {
 }
 
 /**
- * Buckets for programs that speak S3.
+ * S3-compatible object storage.
  *
  * Creates: the pools; the gateways; a key and a user for each name.
  *
- * Delete stops the gateways and takes the users' keys away. The pools are kept, and with them all buckets, unless
+ * Delete stops the gateways and revokes the users' keys. The pools are kept, and with them all buckets, unless
  * `storage.erase` has the site's name.
  */
 export class ObjectStorage extends pulumi.ComponentResource {
@@ -56,7 +56,7 @@ export class ObjectStorage extends pulumi.ComponentResource {
         hosts,
         specification: renderSpecification(gateways),
       },
-      // A gateway makes the pools that it does not find.
+      // A gateway would create any missing pools itself.
       { ...inside, dependsOn: [pools] },
     );
     this.users = Object.fromEntries(

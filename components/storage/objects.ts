@@ -3,14 +3,14 @@ import { bracketed } from "../../provider/text";
 import { nearest } from "../api-endpoint";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 
-/** Of the gateways and of the balancers in front of them. It is Ceph's own default. */
+/** Port of the gateways and of the load balancers in front of them. It is Ceph's own default. */
 export const objectsPort = 7480;
 
 /** Name of the gateways' service, and of what they keep in Ceph. */
 export const store = "objects";
 
 /**
- * Pools that a gateway uses as long as nobody sets up zones. It would make them by itself, but with Ceph's defaults.
+ * Pools that a gateway uses as long as nobody sets up zones. It would create them itself, but with Ceph's defaults.
  * @see docs.ceph.com, "Pools" of the object gateway
  */
 export const objectPools = [
@@ -32,8 +32,8 @@ export function gatewayHosts(site: Site): readonly Host[] {
 }
 
 /**
- * URL for hosts, pods and the home: that of a balancer at home, or else of a gateway there. A host that faces the internet
- * serves it to the mesh only.
+ * The S3 endpoint for hosts, pods and the home network: the virtual IP or a load balancer at home, or else a gateway there.
+ * A host that faces the internet serves it to the mesh only.
  * @returns undefined for a site without object storage
  */
 export function objectsUrl(site: Site): string | undefined {
@@ -42,11 +42,12 @@ export function objectsUrl(site: Site): string | undefined {
   const atHome = (hosts: readonly Host[]) =>
     nearest(hosts.filter(({ facing }) => facing === "home"));
   const balancers = withRole(site, "load-balancer");
-  const moving = site.kubernetes?.address;
-  const holders = virtualIpHosts(site.hosts);
-  const moves = moving !== undefined && holders.every((host) => balancers.includes(host));
+  const virtualIp = site.kubernetes?.address;
+  const candidates = virtualIpHosts(site.hosts);
+  const useVirtualIp =
+    virtualIp !== undefined && candidates.every((host) => balancers.includes(host));
   const address =
-    (moves ? moving : undefined) ??
+    (useVirtualIp ? virtualIp : undefined) ??
     atHome(balancers)?.address ??
     atHome(gateways)?.address ??
     nearest(gateways)!.meshAddress;

@@ -66,9 +66,10 @@ export function planStorage(site: Site): StoragePlan | undefined {
       // A dead OSD blocks its data until it counts as down. By default two other hosts have to report it, and with fewer than
       // three hosts that takes 15 minutes.
       ...(hosts.length < 3 ? { "mon/mon_osd_min_down_reporters": "1" } : {}),
-      // Nor does it count as down once fewer than 30 % of all are up, and the larger of two hosts may have more than 70 %.
+      // By default no OSD is marked down once fewer than 30 % are up, and the larger of two hosts may have more than 70 % of
+      // them.
       ...(tiebreaker && { "mon/mon_osd_min_up_ratio": "0.000000" }),
-      // Clients name their region when they make a bucket, unless it is us-east-1, and a gateway knows only its own.
+      // Clients name their region when they create a bucket, unless it is us-east-1, and a gateway knows only its own.
       ...(storage.objects && { "global/rgw_relaxed_region_enforcement": "true" }),
       "global/mon_allow_pool_delete": "false",
       "global/osd_pool_default_min_size": String(minimumCopies),

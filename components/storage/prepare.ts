@@ -14,7 +14,10 @@ const podmanExclusion = {
   "/etc/dpkg/dpkg.cfg.d/50-croft-podman": "path-exclude=/etc/cni/net.d/87-podman-bridge.conflist\n",
 };
 
-/** needrestart would end all of Ceph's daemons on this host at once, and on others too: hosts upgrade themselves at the same hour. */
+/**
+ * needrestart would restart all of Ceph's daemons on this host at once, and on others too: hosts upgrade themselves at the
+ * same hour.
+ */
 const undisturbedCeph = {
   "/etc/needrestart/conf.d/50-croft-ceph.conf": "$nrconf{override_rc}{qr(^ceph-)} = 0;\n",
 };

@@ -75,7 +75,7 @@ export class SharedFilesystem extends pulumi.ComponentResource {
           ({ access }) => access,
         ),
       },
-      // The update of a node would uncordon it in the middle of its turn.
+      // The update of a node would uncordon it in the middle of its remount.
       { parent: this, dependsOn: [...mounts, ...args.nodes] },
     );
     const directories: CephDirectory[] = [];

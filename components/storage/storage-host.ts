@@ -53,7 +53,7 @@ export class StorageHost extends pulumi.ComponentResource {
               onHost,
             ),
           ];
-    const program = new Artifact(
+    const binary = new Artifact(
       name,
       {
         access,
@@ -89,7 +89,7 @@ export class StorageHost extends pulumi.ComponentResource {
       },
       onHost,
     );
-    this.ready = [program, pulled, key];
+    this.ready = [binary, pulled, key];
     this.registerOutputs({});
   }
 }

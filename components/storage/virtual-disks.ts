@@ -10,7 +10,7 @@ import { CephDiskImage } from "./kinds/ceph-disk-image/resource";
 import { CephDiskMount } from "./kinds/ceph-disk-mount/resource";
 import { CephDiskPool } from "./kinds/ceph-disk-pool/resource";
 import { diskPool } from "./live/disk-names";
-import { wishedPools } from "./live/kept-pools";
+import { declaredPoolDefaults } from "./live/kept-pools";
 import { mayEraseCluster, mayEraseDisk, planStorage } from "./plan";
 
 export interface VirtualDisksArgs {
@@ -51,7 +51,7 @@ export class VirtualDisks extends pulumi.ComponentResource {
     const pools = { [diskPool]: { copies, minimum: minimumCopies } };
     const pool = new CephDiskPool(
       name,
-      { members, pools, ...wishedPools(pools) },
+      { members, pools, ...declaredPoolDefaults(pools) },
       { ...inside, dependsOn: [healthy], retainOnDelete: disks.some(({ erase }) => !erase) },
     );
     this.ready = disks.map(({ name: disk, host, sizeGiB, mountPoint, erase }) => {
@@ -62,7 +62,8 @@ export class VirtualDisks extends pulumi.ComponentResource {
         { members, disk, sizeGiB, host, hostAway: access.offline === true, erase },
         { ...inside, dependsOn: [pool], retainOnDelete: !erase },
       );
-      // Each host is another client, so that one which was offline when it lost the disk cannot take it back at its next boot.
+      // Each host has its own Ceph client, so that a host that was offline when it lost the disk cannot take it back at its
+      // next boot.
       const client = `disk.${disk}.${host}`;
       const seed = new tls.PrivateKey(own, { algorithm: "ED25519" }, { parent: this });
       const key = pulumi.secret(seed.privateKeyOpenssh.apply((text) => cephKey(text, host)));
@@ -74,11 +75,11 @@ export class VirtualDisks extends pulumi.ComponentResource {
       );
       const others = site.hosts.filter((other) => other.name !== host).map(accessOf);
       // Without the mesh, it could be neither mounted nor unmounted.
-      const ways = mesh.between([host, ...members.map((member) => member.host)]);
+      const links = mesh.between([host, ...members.map((member) => member.host)]);
       return new CephDiskMount(
         own,
         { access, members, others, disk, client, key, monitors, mountPoint, sizeGiB },
-        { parent: this, dependsOn: [...ready, ...ways, image, granted] },
+        { parent: this, dependsOn: [...ready, ...links, image, granted] },
       );
     });
     this.registerOutputs({});

@@ -1,46 +1,46 @@
-/** Where a host has what its backups need. */
+/** Paths of the backup configuration on a host. */
 export const configuration = "/etc/borgmatic/croft/config.yaml";
 export const sshConfiguration = "/etc/borgmatic/croft/ssh_config";
 export const sshKey = "/etc/borgmatic/croft/ssh_key";
 export const knownHosts = "/etc/borgmatic/croft/known_hosts";
 export const passphrase = "/etc/borgmatic/croft/passphrase";
 
-/** Home folder of the programs that make the backups: Borg's cache, and what Croft notes. */
+/** Home directory of the backup scripts, with Borg's cache and Croft's status files. */
 export const home = "/var/lib/croft/backups";
 
-/** Beginning of the names of the state's backups. No host's begin like this, since no host has such a name. */
+/** Archive name prefix of the state's backups. It cannot clash with a host's archives, since it is no valid host name. */
 export const stateSeries = "state@";
 
-/** Beginning of the names of releases' backups: "release@wiki@TIME". */
+/** Archive name prefix of the releases' backups: "release@wiki@TIME". */
 export const releaseSeries = "release@";
 
-/** Which `up` the last backup of the state was made after. */
+/** Records which `up` the last backup of the state followed. */
 export const stateNote = `${home}/state`;
 
-/** What the unit runs. */
+/** The script that the unit runs. */
 export const program = "/usr/local/lib/croft/backup.sh";
 
-/** What backs up releases, on one host. */
+/** The script that backs up releases, on one host. */
 export const releasesProgram = "/usr/local/lib/croft/backup-releases.sh";
 
 /** Records the size of a backup; on every host. */
-export const sizesProgram = "/usr/local/lib/croft/backup-sizes.sh";
+export const sizesScriptPath = "/usr/local/lib/croft/backup-sizes.sh";
 
-/** Starts what a backup has stopped, if that has failed, was killed, or has lost its power. */
+/** Restarts the releases that a backup left stopped because it failed, was killed or lost power. */
 export const resumeUnit = "croft-backup-resume.service";
 
 /** The unit, which its timer starts each night. */
 export const unit = "croft-backup.service";
 
-/** What a host's SSH configuration calls the keeper. The repository keeps its name if the keeper's address changes. */
+/** The backup server's alias in a host's SSH configuration, so that the repository's URL survives a change of address. */
 export const alias = "backups";
 
-/** Path of a repository on its keeper. */
+/** Path of a repository on the backup server. */
 export function folderAt(repository: string): string {
   return repository.replace(`ssh://${alias}`, "");
 }
 
-/** How long a change of the cluster waits for it. */
+/** How long a change of the cluster waits for the backup that precedes it. */
 export const backupSeconds = 600;
 
 /** Many files take hours. */

@@ -10,7 +10,7 @@ import type { AwaitedFolder } from "../host-folders";
 const text = `set -f; IFS='\n'; set -- $folders; unset IFS
 ${shellFile(join(packageRoot(), "charts", "programs"), "wait-for-mounts.sh")}`;
 
-/** Asks a host which of these folders are on a filesystem that is not mounted. */
+/** Checks on a host which of these folders are on a filesystem that is not mounted. */
 export function unmountedProbe(awaited: readonly AwaitedFolder[]): Script {
   return { text, vars: { folders: [...new Set(awaited.map(({ folder }) => folder))].join("\n") } };
 }

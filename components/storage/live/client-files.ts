@@ -33,7 +33,8 @@ export const mountUnit = (filesystem: string): string => `croft-cephfs-${filesys
 
 /**
  * A write with O_DIRECT, as by MariaDB, bypasses ceph-fuse's object cache and leaves the old bytes in it. Other readers on that
- * machine, such as a backup, then get these. docs/benchmarks.md has the price, and the settings that do not help.
+ * machine, such as a backup, then get these. docs/benchmarks.md has the cost of disabling the cache, and the settings that
+ * do not help.
  */
 export const noObjectCache = {
   /** For managed hosts, where the command line then shows what a running mount uses. */

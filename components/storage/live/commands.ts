@@ -1,15 +1,15 @@
 import type { RunOptions, Session } from "../../../provider/kind";
-import { forgetLooks, type Look, lookAtCluster, type Members } from "./look";
+import { forgetLooks, type ClusterView, lookAtCluster, type Members } from "./look";
 import { EXECUTE } from "./session";
 import type { ClusterFacts } from "./facts";
-import { type Needed, standstill } from "./stopped-daemons";
+import { type Needed, stoppedDaemons } from "./stopped-daemons";
 
 /** One Ceph command, in the form of Ceph's own command descriptions. */
 export interface CephCommand {
   /** Who executes it: the monitors, or the manager with its orchestrator. */
   readonly to: "mon" | "mgr";
   readonly command: { readonly prefix: string; readonly [argument: string]: unknown };
-  /** What the `ceph` program would take with `-i`. */
+  /** What the `ceph` CLI would take with `-i`. */
   readonly input?: string;
   /** Retried for this long, for commands that a starting manager refuses. @default 0 */
   readonly retrySeconds?: number;
@@ -21,15 +21,15 @@ export interface CephCommand {
   readonly accept?: readonly number[];
 }
 
-/** Makes the orchestrator look at its hosts: what it knows about their daemons may be ten minutes old. */
-export const lookAgain: CephCommand = {
+/** Makes the orchestrator rescan its hosts: what it knows about their daemons may be ten minutes old. */
+export const refreshDaemons: CephCommand = {
   to: "mgr",
   command: { prefix: "orch ps", refresh: true },
   retrySeconds: 60,
 };
 
 /**
- * One command at a time: the orchestrator executes them in one thread, where a second one would spend its own time limit
+ * One command at a time: the orchestrator executes them in one thread, where a second one would spend its own timeout
  * waiting for the first.
  */
 let turn: Promise<unknown> = Promise.resolve();
@@ -65,17 +65,21 @@ export function ceph(
 
 /**
  * The cluster as it is now, or within a minute: a change that arrives during an election of the monitors waits for its end.
- * @throws Error with what the monitors said last
+ * @throws Error with the monitors' last error
  */
-export function answering(session: Session, members: Members): Promise<Look> {
+export function answering(session: Session, members: Members): Promise<ClusterView> {
   return until(session, members, 60, () => undefined);
 }
 
 /**
- * The same, once a manager answers for the orchestrator. Without one, its hosts and services are unknown, and would pass
- * for missing. The next manager may be taking over at this moment.
+ * The same, once a manager answers for the orchestrator. Without one, its hosts and services are unknown, and would seem to
+ * be missing. The next manager may be taking over at this moment.
  */
-export function orchestrated(session: Session, members: Members, seconds = 180): Promise<Look> {
+export function orchestrated(
+  session: Session,
+  members: Members,
+  seconds = 180,
+): Promise<ClusterView> {
   const needed = ["mon.*", "mgr.*"].map((daemons) => ({ on: members, daemons }));
   return until(
     session,
@@ -87,18 +91,18 @@ export function orchestrated(session: Session, members: Members, seconds = 180):
 }
 
 /**
- * Reads the cluster until nothing is lacking.
- * @param lacking what is still missing, as text for the resource's row; undefined if nothing is
- * @param needed daemons without which the wait is in vain; no facts: the monitors have not answered yet
- * @throws Error with what was missing last, and why those daemons do not run; at once if they have given up
+ * Polls the cluster until nothing is pending.
+ * @param pending what is still missing, as text for the resource's row; undefined if nothing is
+ * @param needed daemons without which the wait cannot succeed; called without facts until the monitors have answered
+ * @throws Error with what was missing last, and why those daemons do not run; at once if systemd has stopped restarting them
  */
 export async function until(
   session: Session,
   members: Members,
   seconds: number,
-  lacking: (facts: ClusterFacts) => string | undefined,
+  pending: (facts: ClusterFacts) => string | undefined,
   needed: (facts?: ClusterFacts) => readonly Needed[] = () => [],
-): Promise<Look> {
+): Promise<ClusterView> {
   const end = Date.now() + seconds * 1000;
   let last = "";
   let facts: ClusterFacts | undefined;
@@ -108,7 +112,7 @@ export async function until(
       // Resources that wait at the same time share their reads; a delay of half a second matters to none of them.
       const seen = await lookAtCluster(session, members, 500);
       facts = seen.facts;
-      const now = lacking(facts) ?? "";
+      const now = pending(facts) ?? "";
       if (now === "") return seen;
       if (now !== last) session.progress(now);
       last = now;
@@ -117,10 +121,10 @@ export async function until(
       last = error instanceof Error ? error.message : String(error);
     }
     const over = Date.now() > end;
-    const { said, final } = await standstill(session, needed(facts));
+    const { logs, final } = await stoppedDaemons(session, needed(facts));
     if (over || final)
       throw new Error(
-        [`${over ? `timed out after ${seconds} s: ` : ""}${last}`, ...said].join("; "),
+        [`${over ? `timed out after ${seconds} s: ` : ""}${last}`, ...logs].join("; "),
       );
     await new Promise((resolve) => setTimeout(resolve, 1500));
   }

@@ -24,16 +24,16 @@ function capsOf(daemon: string): Readonly<Record<string, string>> {
   return CAPS[daemon.slice(0, daemon.indexOf("."))] ?? {};
 }
 
-/** Whether the orchestrator can write the daemon's keyring anew. */
+/** Whether the orchestrator can recreate the daemon's keyring. */
 export function hasKey({ clients }: Pick<ClusterFacts, "clients">, daemon: string): boolean {
   return daemon.startsWith("mon.") || entityOf(daemon) in clients;
 }
 
 /**
- * How the monitors know a daemon's key. If they do not, the daemon keeps running but cannot restart.
+ * The status of a daemon's key at the monitors. If they do not know it, the daemon keeps running but cannot restart.
  * @param daemon "osd.1", "mgr.node1.abcdef" @returns "as made", or the difference
  */
-export function keyStanding({ clients }: Pick<ClusterFacts, "clients">, daemon: string): string {
+export function keyStatus({ clients }: Pick<ClusterFacts, "clients">, daemon: string): string {
   const known = clients[entityOf(daemon)];
   if (known === undefined) return "unknown to the monitors";
   if (sameValue(known.caps, capsOf(daemon))) return "as made";

@@ -22,21 +22,21 @@ make_folders() (
   done
 )
 
-# Fact `daemons`: a line for each of $daemons that are placed here, "STATE NAME", and what it has said last unless it
-# runs. A database that cannot be read is the cause of what a monitor says after it. Time and thread of a line are left
-# out.
+# Fact `daemons`: a line for each of $daemons that are placed here, "STATE NAME", followed by its last log lines unless it is
+# running. A corrupt database is reported instead, since it causes whatever a monitor logs afterwards. Timestamps and thread
+# IDs are removed.
 read_daemons() {
   for folder in /var/lib/ceph/*-*-*-*-*/$daemons; do
     [ -d "$folder" ] || continue
     fsid=${folder%/*}
     unit=ceph-${fsid##*/}@${folder##*/}.service
     state=$(systemctl is-active "$unit")
-    said=$(journalctl -q -n 60 --no-pager -o cat -u "$unit" | grep Corruption: | tail -n 1)
+    logged=$(journalctl -q -n 60 --no-pager -o cat -u "$unit" | grep Corruption: | tail -n 1)
     case $state in
       active | inactive) ;;
-      *) [ -n "$said" ] || said=$(last_log_lines "$unit") ;;
+      *) [ -n "$logged" ] || logged=$(last_log_lines "$unit") ;;
     esac
-    printf '%s\n' "$state ${folder##*/} $said" | sed -E 's/ (debug )?[0-9-]+T[^ ]+ [0-9a-f]+ +-?[0-9]+ / /'
+    printf '%s\n' "$state ${folder##*/} $logged" | sed -E 's/ (debug )?[0-9-]+T[^ ]+ [0-9a-f]+ +-?[0-9]+ / /'
   done | factf daemons
 }
 

@@ -9,7 +9,7 @@ export interface ImageFacts {
   readonly sizeGiB: number;
   /** Whether it has the feature `exclusive-lock`. */
   readonly lockable: boolean;
-  /** Living clients that have its lock, with addresses like "10.66.0.11:0/3853293677". */
+  /** Live clients that hold its lock, with addresses like "10.66.0.11:0/3853293677". */
   readonly holders: readonly { readonly id: number; readonly address: string }[];
 }
 
@@ -19,7 +19,7 @@ interface Subject {
   readonly sizeGiB?: number;
 }
 
-/** What the tasks of disk-images.py answer. */
+/** What the tasks of disk-images.py return. */
 interface Answers {
   readonly put: null;
   readonly remove: null;
@@ -28,24 +28,26 @@ interface Answers {
 }
 
 const PROGRAM = shellFile(__dirname, "disk-images.py");
-const ASK = shellScripts(__dirname, "disk-images.sh", { PROGRAM })("ask_images");
+const RUN_TASK = shellScripts(__dirname, "disk-images.sh", { PROGRAM })("run_image_task");
 
 function scriptOf(task: string, { disk = "", sizeGiB = 0 }: Subject, seconds: number): Script {
   const vars = { task, pool: diskPool, disk, size: String(sizeGiB), seconds: String(seconds) };
-  return { text: ASK, vars };
+  return { text: RUN_TASK, vars };
 }
 
 /**
  * @returns undefined if there is no such image
- * @throws SilentError if Ceph cannot tell
+ * @throws SilentError if Ceph does not respond
  */
 export async function readImage(reader: Reader, subject: Subject): Promise<ImageFacts | undefined> {
   const seen = await look(reader, subject.members);
   if (!seen?.facts.pools.some(({ name }) => name === diskPool)) return undefined;
   const { code, stdout, stderr } = await reader.probe(seen.via, scriptOf("read", subject, 30));
   if (code === 0) return (JSON.parse(stdout) as ImageFacts | null) ?? undefined;
-  const said = stderr.trim() || "Ceph does not answer";
-  throw new SilentError(`reading the virtual disk ${subject.disk} from ${seen.via.host}: ${said}`);
+  const message = stderr.trim() || "Ceph does not answer";
+  throw new SilentError(
+    `reading the virtual disk ${subject.disk} from ${seen.via.host}: ${message}`,
+  );
 }
 
 /** Runs a task in the pool, which must exist. */
@@ -55,7 +57,7 @@ export async function onImages<Task extends keyof Answers>(
   subject: Subject,
 ): Promise<Answers[Task]> {
   const { via } = await answering(session, subject.members);
-  // A removal asks for every 4 MiB of the image, written or not.
+  // A removal sends a request for every 4 MiB of the image, written or not.
   const timeoutSeconds = task === "remove" ? 6 * 3600 : 600;
   const script = scriptOf(task, subject, timeoutSeconds + 10);
   return JSON.parse((await session.run(via, script, { timeoutSeconds })).stdout) as Answers[Task];

@@ -14,7 +14,7 @@ export interface KeptPools {
   readonly settings: Readonly<Record<string, string>>;
 }
 
-/** The same about pools as they are. @param changedSettings of one pool, as its user needs it */
+/** The same properties of the live pools. @param changedSettings returns the settings of one pool that have drifted */
 export function keptPools(
   pools: readonly PoolFacts[],
   changedSettings: (pool: PoolFacts) => readonly ChangedSetting[],
@@ -22,7 +22,7 @@ export function keptPools(
   const settings = pools.map((pool) => [
     pool.name,
     changedSettings(pool)
-      .map(({ words }) => words)
+      .map(({ description }) => description)
       .join(", "),
   ]);
   return {
@@ -35,17 +35,17 @@ export function keptPools(
     quotas: Object.fromEntries(
       pools.filter(({ quota }) => quota !== "").map(({ name, quota }) => [name, quota]),
     ),
-    settings: Object.fromEntries(settings.filter(([, words]) => words !== "")),
+    settings: Object.fromEntries(settings.filter(([, description]) => description !== "")),
   };
 }
 
-/** The wishes about pools that are the same on every site. */
-export function wishedPools(pools: KeptPools["pools"]): Omit<KeptPools, "pools"> {
+/** The declared properties of pools that are the same on every site. */
+export function declaredPoolDefaults(pools: KeptPools["pools"]): Omit<KeptPools, "pools"> {
   const apart = Object.keys(pools).map((pool) => [pool, "host"]);
   return { failureDomains: Object.fromEntries(apart), quotas: {}, settings: {} };
 }
 
-/** Gives a pool its copies, and takes its quota away. @param found absent for one that is about to be created */
+/** Sets a pool's number of copies, and removes its quota. @param found absent for one that is about to be created */
 export function copiesCommands(
   pool: string,
   { copies, minimum }: KeptPools["pools"][string],

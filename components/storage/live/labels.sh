@@ -1,5 +1,5 @@
-# From Ceph 19 on, BlueStore keeps copies of its label further into the disk $real. wipefs leaves them, and ceph-volume takes
-# a disk with any of them for an OSD.
+# From Ceph 19 on, BlueStore keeps copies of its label further into the disk $real. wipefs leaves them, and ceph-volume
+# treats a disk with any of them as an OSD.
 # See BLUESTORE_BDEV_LABEL_OFFSETS in ceph-volume
 clear_label_copies() {
   for gibibytes in 1 10 100 1000; do

@@ -1,7 +1,7 @@
 import type { CephCommand } from "./commands";
 import type { ClusterFacts, PoolFacts } from "./facts";
 import { copiesCommands, type KeptPools } from "./kept-pools";
-import { type ChangedSetting, spreadOverHosts, unattended } from "./pools";
+import { type ChangedSetting, spreadOverHosts, maintenanceBlockers } from "./pools";
 
 /** Who uses pools that are marked for each of Ceph's applications. */
 const users = { rgw: "gateways", rbd: "virtual disks" } as const;
@@ -14,8 +14,11 @@ function marking(app: Application, pool: string): CephCommand {
 
 /** What somebody has changed about a pool of this application. */
 export function changedSettings(app: Application, pool: PoolFacts): ChangedSetting[] {
-  const unmarked = { words: `not marked for ${users[app]}`, revert: [marking(app, pool.name)] };
-  return [...unattended(pool), ...(app in pool.uses ? [] : [unmarked])];
+  const unmarked = {
+    description: `not marked for ${users[app]}`,
+    revert: [marking(app, pool.name)],
+  };
+  return [...maintenanceBlockers(pool), ...(app in pool.uses ? [] : [unmarked])];
 }
 
 /** Commands for what is missing or differs. */
@@ -25,22 +28,28 @@ export function poolCommands(
   facts: Pick<ClusterFacts, "pools" | "rules">,
 ): CephCommand[] {
   const poolOf = (name: string) => facts.pools.find((pool) => pool.name === name);
-  const perPool = Object.entries(pools).flatMap(([pool, wish]) => {
+  const perPool = Object.entries(pools).flatMap(([pool, wanted]) => {
     const found = poolOf(pool);
-    // Most of them stay almost empty. Ceph would make each with 32 placement groups, and three disks have room for
+    // Most of them stay almost empty. Ceph would create each with 32 placement groups, and three disks have room for
     // few pools of that kind; Ceph's own autoscaler adds more as data arrives.
-    const create = { prefix: "osd pool create", pool, pg_num: 8, pg_num_min: 8, size: wish.copies };
-    // One pool's name begins with a dot, which Ceph otherwise refuses with a success.
+    const create = {
+      prefix: "osd pool create",
+      pool,
+      pg_num: 8,
+      pg_num_min: 8,
+      size: wanted.copies,
+    };
+    // One pool's name begins with a dot, which Ceph otherwise refuses while reporting success.
     const sure = { yes_i_really_mean_it: true };
     return [
       ...(found === undefined
         ? [{ to: "mon", command: { ...create, ...sure } } as const, marking(app, pool)]
         : changedSettings(app, found).flatMap(({ revert }) => revert)),
-      ...copiesCommands(pool, wish, found),
+      ...copiesCommands(pool, wanted, found),
     ];
   });
-  const astray = Object.keys(failureDomains).filter(
+  const misplaced = Object.keys(failureDomains).filter(
     (pool) => poolOf(pool)?.failureDomain !== failureDomains[pool],
   );
-  return [...perPool, ...spreadOverHosts(astray, facts.rules)];
+  return [...perPool, ...spreadOverHosts(misplaced, facts.rules)];
 }

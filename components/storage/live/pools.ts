@@ -2,7 +2,9 @@ import type { CephCommand } from "./commands";
 import { hostRule, type RuleFacts } from "./crush";
 import type { PoolFacts } from "./facts";
 
-/** Sets a pool's option. Ceph wants a confirmation for a single copy, which is given here because the site declares it. */
+/**
+ * Sets a pool's option. Ceph requires a confirmation for a single copy, which is given here because the site declares it.
+ */
 export function setPool(pool: string, option: string, value: string | number): CephCommand {
   const sure = option === "size" && value === 1 ? { yes_i_really_mean_it: true } : {};
   const command = { prefix: "osd pool set", pool, var: option, val: String(value), ...sure };
@@ -26,26 +28,26 @@ export function spreadOverHosts(
   return [...make, ...pools.map((pool) => setPool(pool, "crush_rule", name))];
 }
 
-/** Flags that keep Ceph from looking after a pool, or Croft from changing it. `nodelete` protects it, and stays. */
-const hindrances = ["noscrub", "nodeep-scrub", "nopgchange", "nosizechange"];
+/** Flags that keep Ceph from maintaining a pool, or Croft from changing it. `nodelete` protects it, and stays. */
+const blockingFlags = ["noscrub", "nodeep-scrub", "nopgchange", "nosizechange"];
 
 /** A setting that somebody has changed: "noscrub" or "not marked as data of home", and the commands that revert it. */
 export interface ChangedSetting {
-  readonly words: string;
+  readonly description: string;
   readonly revert: readonly CephCommand[];
 }
 
-/** What keeps Ceph from looking after a pool, or Croft from changing it. */
-export function unattended({ name, flags, autoscaling }: PoolFacts): ChangedSetting[] {
+/** Settings that keep Ceph from maintaining a pool, or Croft from changing it. */
+export function maintenanceBlockers({ name, flags, autoscaling }: PoolFacts): ChangedSetting[] {
   return [
-    ...hindrances
+    ...blockingFlags
       .filter((flag) => flags.includes(flag))
-      .map((flag) => ({ words: flag, revert: [setPool(name, flag, "false")] })),
+      .map((flag) => ({ description: flag, revert: [setPool(name, flag, "false")] })),
     ...(autoscaling === "on"
       ? []
       : [
           {
-            words: `autoscaling ${autoscaling}`,
+            description: `autoscaling ${autoscaling}`,
             revert: [setPool(name, "pg_autoscale_mode", "on")],
           },
         ]),

@@ -1,4 +1,4 @@
-/** What a read returns when all is well, the same on every site: these inputs are declared so. */
+/** What a read returns for a healthy resource. These are also the declared values of the inputs, on every site. */
 export const settled = {
   cluster: {
     serving: "monitors and managers",

@@ -1,10 +1,10 @@
 import type { Session } from "../../../provider/kind";
 import { until } from "./commands";
 import type { ClusterFacts } from "./facts";
-import type { Look, Members } from "./look";
+import type { ClusterView, Members } from "./look";
 
-/** Ceph's own defaults. It wants them in this order of size, so they go back together. */
-const usualPercent = { full: 95, backfillfull: 90, nearfull: 85 };
+/** Ceph's own defaults. It requires them to stay in this order, so they are restored together. */
+const defaultPercent = { full: 95, backfillfull: 90, nearfull: 85 };
 
 /** Before Ceph's own warning: a disk has to be bought, and moving data there needs room too. */
 const warningPercent = 75;
@@ -27,7 +27,7 @@ function crowdedDisks({ osds, usage }: ClusterFacts): string[] {
     .map(({ id, machine, percent }) => `osd.${id} of ${machine} is ${Math.floor(percent)} % full`);
 }
 
-/** What the pools hold, by the names that their owner knows, the largest first; nothing below a hundredth of the whole. */
+/** What the pools hold, by the names that their owner knows, the largest first; nothing below 1 % of the total. */
 function contents({ pools, usage }: ClusterFacts): string[] {
   const sums = new Map<string, number>();
   for (const { name, uses } of pools) {
@@ -36,14 +36,14 @@ function contents({ pools, usage }: ClusterFacts): string[] {
     const what = filesystem === undefined ? other : `CephFS ${filesystem}`;
     sums.set(what, (sums.get(what) ?? 0) + (usage.bytesByPool[name] ?? 0));
   }
-  const whole = [...sums.values()].reduce((sum, bytes) => sum + bytes, 0);
+  const total = [...sums.values()].reduce((sum, bytes) => sum + bytes, 0);
   return [...sums]
-    .filter(([, bytes]) => bytes > whole / 100)
+    .filter(([, bytes]) => bytes > total / 100)
     .sort(([, a], [, b]) => b - a)
     .map(([what, bytes]) => `${what} holds ${describeSize(bytes)}`);
 }
 
-/** Which disks are short of space, what takes it, and what can be done. */
+/** Which disks are short of space, what uses it, and what can be done. */
 function explained(facts: ClusterFacts): string {
   const copies = Math.max(0, ...facts.pools.map(({ size }) => size));
   const hosts = new Set(facts.osds.filter((osd) => osd.in).map(({ host }) => host)).size;
@@ -57,22 +57,25 @@ function explained(facts: ClusterFacts): string {
     .join("; ");
 }
 
-/** What its owner can do about a full cluster. The limits stay the owner's: changing them is how one gets out of it. */
-export function fullAdvice({ facts, via }: Look): string {
+/**
+ * What its owner can do about a full cluster. Croft does not manage the full ratios, because raising them is how one
+ * recovers.
+ */
+export function fullAdvice({ facts, via }: ClusterView): string {
   const { fullPercent } = facts;
-  if (fullPercent >= usualPercent.full)
-    return `Ceph takes no more data, since a disk has reached ${fullPercent} %: ${explained(facts)}`;
-  const restore = Object.entries(usualPercent)
+  if (fullPercent >= defaultPercent.full)
+    return `Ceph accepts no more writes, since a disk has reached ${fullPercent} %: ${explained(facts)}`;
+  const restore = Object.entries(defaultPercent)
     .map(([limit, percent]) => `ceph osd set-${limit}-ratio ${percent / 100}`)
     .join("; ");
   return (
-    `Ceph takes no more data, since its disks count as full from ${fullPercent} % on, and not from ${usualPercent.full} %; ` +
+    `Ceph accepts no more writes, since its disks count as full at ${fullPercent} % instead of ${defaultPercent.full} %; ` +
     `to restore the limits, run on ${via.host}: cephadm shell -- sh -c '${restore}'`
   );
 }
 
 /** None while all disks have room. */
-export function spaceWarnings(seen: Look): string[] {
+export function spaceWarnings(seen: ClusterView): string[] {
   const { facts } = seen;
   if (isFull(facts)) return [fullAdvice(seen)];
   if (crowdedDisks(facts).length === 0) return [];
@@ -80,7 +83,7 @@ export function spaceWarnings(seen: Look): string[] {
 }
 
 /**
- * Whether data cannot be moved for lack of room. While no disk is nearly full, such a report may pass by itself.
+ * Whether data cannot be moved for lack of room. While no disk is nearly full, such a report may clear by itself.
  * @see docs.ceph.com, "Health checks", PG_BACKFILL_FULL
  */
 function isStuck({ health }: ClusterFacts): boolean {
@@ -91,15 +94,18 @@ function isStuck({ health }: ClusterFacts): boolean {
   );
 }
 
-/** Like `until`, for data that Ceph has to copy. @throws Error at once if there is no room for it: waiting makes none */
+/**
+ * Like `until`, for data that Ceph has to copy.
+ * @throws Error at once if there is no room for it, since waiting would not help
+ */
 export async function untilCopied(
   session: Session,
   members: Members,
   seconds: number,
-  lacking: (facts: ClusterFacts) => string | undefined,
+  pending: (facts: ClusterFacts) => string | undefined,
 ): Promise<void> {
-  const awaited = (now: ClusterFacts) => (isStuck(now) ? undefined : lacking(now));
+  const awaited = (now: ClusterFacts) => (isStuck(now) ? undefined : pending(now));
   const { facts } = await until(session, members, seconds, awaited);
-  if (lacking(facts) !== undefined)
+  if (pending(facts) !== undefined)
     throw new Error(`Ceph has no room for the data that it has to move: ${explained(facts)}`);
 }

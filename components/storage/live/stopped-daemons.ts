@@ -11,55 +11,57 @@ export interface Needed {
 }
 
 export interface StoppedDaemons {
-  /** What those say that do not run: "node3: mon.node3 does not run: ...". */
-  readonly said: readonly string[];
+  /** The last log lines of those that are not running: "node3: mon.node3 is not running: ...". */
+  readonly logs: readonly string[];
   /** True: none of the needed ones runs, and systemd has stopped restarting them. */
   readonly final: boolean;
 }
 
 const script = shellScripts(__dirname, "daemons.sh");
-const LISTEN = script("read_daemons");
+const READ = script("read_daemons");
 
 interface Daemon {
   readonly state: string;
   readonly name: string;
-  readonly said: string;
+  readonly logs: string;
 }
 
-async function listen(reader: Reader, access: HostAccess, daemons: string): Promise<Daemon[]> {
+async function readDaemons(reader: Reader, access: HostAccess, daemons: string): Promise<Daemon[]> {
   if (access.offline === true) return [];
-  const { facts } = await reader.probe(access, { text: LISTEN, vars: { daemons } });
+  const { facts } = await reader.probe(access, { text: READ, vars: { daemons } });
   return rows(facts["daemons"]).map((row) => {
-    const [state = "", name = "", ...said] = row.split(" ");
-    return { state, name, said: said.join(" ") };
+    const [state = "", name = "", ...logs] = row.split(" ");
+    return { state, name, logs: logs.join(" ") };
   });
 }
 
-/** Why needed daemons do not run. A host that cannot be reached says nothing. */
-export async function standstill(
+/** Why needed daemons do not run. Unreachable hosts are skipped. */
+export async function stoppedDaemons(
   reader: Reader,
   needed: readonly Needed[],
 ): Promise<StoppedDaemons> {
   const groups = await Promise.all(
     needed.map(async ({ on, daemons }) => {
-      const heard = on.map(async (access) => {
-        const found = await listen(reader, access, daemons).catch(() => []);
+      const perHost = on.map(async (access) => {
+        const found = await readDaemons(reader, access, daemons).catch(() => []);
         return found.map((daemon) => ({ ...daemon, host: access.host }));
       });
-      return (await Promise.all(heard)).flat();
+      return (await Promise.all(perHost)).flat();
     }),
   );
   const running = ["active", "inactive"];
   return {
-    said: groups
+    logs: groups
       .flat()
       .filter(({ state }) => !running.includes(state))
-      .map(({ host, name, said }) => `${host}: ${name} does not run: ${said}`),
+      .map(({ host, name, logs }) => `${host}: ${name} is not running: ${logs}`),
     final: groups.some((all) => all.length > 0 && all.every(({ state }) => state === "failed")),
   };
 }
 
-/** Whether the monitor of this host cannot read its database any more. It never will, while the others have all of it. */
+/** Whether the monitor of this host has a corrupt database. It will not recover, but the other monitors have a full copy. */
 export async function hasDamagedStore(reader: Reader, access: HostAccess): Promise<boolean> {
-  return (await listen(reader, access, "mon.*")).some(({ said }) => said.includes("Corruption:"));
+  return (await readDaemons(reader, access, "mon.*")).some(({ logs }) =>
+    logs.includes("Corruption:"),
+  );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { backupProgram } from "../../../components/backups/render";
+import { backupScript } from "../../../components/backups/render";
 import { access } from "../../provider/support/world";
 import { scriptFrom } from "../../support/scripts";
 import { StandInHost } from "../kubernetes/stand-in-host";
@@ -10,7 +10,7 @@ const etcd = `case $* in *" ps "*) echo 1f ;; *" exec "*) echo snapshot >"$host/
 const make = (host: StandInHost, cluster: string) =>
   host.run(access, {
     text: `set -- config.yaml; mkdir -p /var/lib/croft/backups /var/lib/etcd/member/wal; export HOME=/var/lib/croft/backups
-${backupProgram}`,
+${backupScript}`,
     vars: { cluster },
   });
 
@@ -37,7 +37,7 @@ test.each([
   expect(host.text("backups/done")).toBeUndefined();
 });
 
-test("a backup that fails is none", async () => {
+test("a failed backup does not count as a backup", async () => {
   const host = new StandInHost({ borgmatic: "echo 'Connection closed' >&2; exit 1" });
   await expect(make(host, "no")).rejects.toThrow(/Connection closed/);
   expect(host.text("backups/done")).toBeUndefined();

@@ -29,7 +29,7 @@ const backups: Backups = {
 const site = smallSite({ backups });
 const [gate1, gate2] = planBackups(site);
 
-test("each host has a repository of its own, which the keeper reaches as a folder", () => {
+test("each host has a repository of its own, which the backup server reaches as a folder", () => {
   expect(planBackups(site).map(({ repository }) => repository)).toEqual([
     "ssh://backups/srv/kept/gate1",
     "/srv/kept/gate2",
@@ -39,7 +39,7 @@ test("each host has a repository of its own, which the keeper reaches as a folde
   expect(planBackups(smallSite())).toEqual([]);
 });
 
-test("releases are backed up by a control plane that is present, and nothing runs in a stopped program", () => {
+test("releases are backed up by a control plane that is present, and nothing runs in a stopped container", () => {
   const [, , node1, node2] = site.hosts;
   const programs = [
     containerOf("db", { image: "db:1", volumes: { "/data": "1Gi" } }),
@@ -97,10 +97,10 @@ test("what a host shares over NFS is backed up there", () => {
   ]);
 });
 
-test("a folder of the shared filesystem is at hand where that is mounted", () => {
+test("a folder of the shared filesystem is accessed locally where that is mounted", () => {
   const to = { folder: "/srv/home/kept" };
   const plans = planBackups(smallSite({ storage, backups: { ...backups, to } }));
-  expect(plans.map(({ repository, keeper }) => [keeper?.name, repository])).toEqual([
+  expect(plans.map(({ repository, server }) => [server?.name, repository])).toEqual([
     ["node1", "ssh://backups/srv/home/kept/gate1"],
     ["node1", "ssh://backups/srv/home/kept/gate2"],
     ["node1", "/srv/home/kept/node1"],
@@ -108,7 +108,7 @@ test("a folder of the shared filesystem is at hand where that is mounted", () =>
   ]);
 });
 
-test("one host has the state's backups: who keeps the others, if that is one of ours", async () => {
+test("one host has the state's backups: the backup server, if it is a managed host", async () => {
   expect(stateKeeper(planBackups(site))?.host.name).toBe("gate2");
   const [gate, ...others] = site.hosts;
   const hosts = [{ ...gate!, state: "offline" as const }, ...others];
@@ -119,7 +119,7 @@ test("one host has the state's backups: who keeps the others, if that is one of 
   expect(own.map(({ inputs }) => inputs["lastUp"])).toEqual(["", "today", "", ""]);
 });
 
-test("somebody else's server gets a key of each host", async () => {
+test("an external server gets a key of each host", async () => {
   const to = { url: "ssh://u1@box.example.com:23/./home", hostKey: "ssh-ed25519 BBBB" };
   const elsewhere = smallSite({ backups: { ...backups, to } });
   const [plan] = planBackups(elsewhere);
@@ -141,19 +141,19 @@ test("a provider's own names of repositories stay as they are", () => {
     names.map((name) => [name, { url: urlOf(name), hostKey: `key of ${name}` }]),
   );
   const plans = planBackups(smallSite({ backups: { ...backups, to: { repositories } } }));
-  expect(plans.map(({ repository, hostKey, keeper }) => [repository, hostKey, keeper])).toEqual(
+  expect(plans.map(({ repository, hostKey, server }) => [repository, hostKey, server])).toEqual(
     names.map((name) => [urlOf(name), `key of ${name}`, undefined]),
   );
 });
 
 // Broken by: backups that contain the earlier ones, or /proc.
 test("a whole machine is backed up without the repositories, and what others back up", () => {
-  const whole = { ...backups, folders: ["/", "/var/cache/own"] };
+  const everything = { ...backups, folders: ["/", "/var/cache/own"] };
   const left = (of: Partial<Site>) =>
     planBackups(smallSite(of)).map(({ exclude }) =>
       exclude.filter((path) => /srv|proc|cache/.test(path)).join(" "),
     );
-  expect(left({ storage, backups: whole })).toEqual([
+  expect(left({ storage, backups: everything })).toEqual([
     "/proc /srv/home",
     "/proc /srv/home /srv/kept",
     "/proc",
@@ -161,12 +161,12 @@ test("a whole machine is backed up without the repositories, and what others bac
   ]);
   const nfs = { host: "node2", directory: "/srv/share", mountPoint: "/srv/all" };
   const to = { host: "node2", folder: "/srv/share/kept" };
-  expect(left({ nfs, backups: { ...whole, to } }).at(-1)).toBe(
+  expect(left({ nfs, backups: { ...everything, to } }).at(-1)).toBe(
     "/proc /srv/share/kept /srv/all/kept",
   );
 });
 
-test("a host finds the keeper in the mesh, and knows its key", () => {
+test("a host finds the backup server in the mesh, and knows its key", () => {
   expect(renderSsh(gate1!)).toContain("  HostName 10.9.8.12\n  Port 2212\n  User root\n");
   expect(renderKnownHosts("ssh-ed25519 AAAA")).toBe("backups ssh-ed25519 AAAA\n");
 });

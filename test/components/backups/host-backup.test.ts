@@ -40,10 +40,10 @@ case $1 in
   list)
     [ "$given" = "$(cat "$repository/config")" ] || { echo "passphrase supplied in BORG_PASSPHRASE is incorrect." >&2; exit 2; } ;;
 esac`;
-const well = { borg, systemctl: "exit 1" };
+const healthy = { borg, systemctl: "exit 1" };
 
-test("a repository is made once, and found again", async () => {
-  const host = new StandInHost(well);
+test("a repository is created once, and found again", async () => {
+  const host = new StandInHost(healthy);
   expect(await kind.read(host, declared)).toBeUndefined();
   await kind.create(host, declared);
   expect(await kind.read(host, declared)).toEqual({ inputs: declared, warnings: [] });
@@ -53,7 +53,7 @@ test("a repository is made once, and found again", async () => {
 
 // Broken by: writing the new passphrase alone. No backup would open the repository any more.
 test("the repository follows a changed passphrase", async () => {
-  const host = new StandInHost(well);
+  const host = new StandInHost(healthy);
   await kind.create(host, declared);
   const news = { ...declared, passphrase: "second" };
   expect((await kind.read(host, news))?.inputs.passphrase).toMatch(/^\[differs/);
@@ -65,7 +65,7 @@ test("the repository follows a changed passphrase", async () => {
 test.each(["echo edited >", "chmod 0644", "rm"])(
   "a passphrase that was changed by hand is restored: %s",
   async (change) => {
-    const host = new StandInHost(well);
+    const host = new StandInHost(healthy);
     await kind.create(host, declared);
     await host.run(access, { text: `${change} /etc/borgmatic/croft/passphrase` });
     const live = (await kind.read(host, declared))!.inputs;
@@ -76,7 +76,7 @@ test.each(["echo edited >", "chmod 0644", "rm"])(
 );
 
 test("a repository with an unknown passphrase is refused, and none is deleted", async () => {
-  const host = new StandInHost(well);
+  const host = new StandInHost(healthy);
   mkdirSync(folder);
   writeFileSync(join(folder, "config"), "somebody's");
   await expect(kind.create(host, declared)).rejects.toThrow(/set backupPassphrase to that one/);
@@ -84,7 +84,7 @@ test("a repository with an unknown passphrase is refused, and none is deleted", 
 });
 
 test("a deleted repository is missing, unless its host is declared offline", async () => {
-  const host = new StandInHost(well);
+  const host = new StandInHost(healthy);
   await kind.create(host, declared);
   rmSync(folder, { recursive: true });
   expect(await kind.read(host, declared)).toBeUndefined();
@@ -95,7 +95,7 @@ test("a deleted repository is missing, unless its host is declared offline", asy
 // Broken by: keeping the cache, from which Borg would take the stale chunks of unchanged files again.
 test("Borg's files cache is discarded once, and its other caches stay", async () => {
   const paths = ["files", "files.wiki", "chunks"].map((name) => `backups/.cache/borg/a/${name}`);
-  const host = new StandInHost(well, Object.fromEntries(paths.map((path) => [path, "old"])));
+  const host = new StandInHost(healthy, Object.fromEntries(paths.map((path) => [path, "old"])));
   await kind.create(host, declared);
   expect(paths.map((path) => host.text(path))).toEqual(["old", "old", "old"]);
   const news = { ...declared, cacheVersion: 1 };
@@ -108,8 +108,8 @@ test("Borg's files cache is discarded once, and its other caches stay", async ()
   expect(host.text(paths[0]!)).toBe("new\n");
 });
 
-test("a state that was not backed up after the last run is told", async () => {
-  const host = new StandInHost(well);
+test("a state that was not backed up after the last run is reported", async () => {
+  const host = new StandInHost(healthy);
   await kind.create(host, declared);
   const { warnings } = (await kind.read(host, { ...declared, lastUp: "today" }))!;
   expect(warnings).toEqual([
@@ -120,12 +120,12 @@ test("a state that was not backed up after the last run is told", async () => {
 });
 
 const log = "case $* in *UNIT=*) echo 'Connection closed by remote host' ;; esac";
-const failing = { ...well, systemctl: "exit 0", journalctl: log };
+const failing = { ...healthy, systemctl: "exit 0", journalctl: log };
 test.each([
-  ["two days", "touch -d '47 hours ago' done", well, []],
-  ["older", "touch -d '73 hours ago' done", well, ["a: its newest backup is 3 days old"]],
-  ["none yet", "touch -d '2 hours ago' repository", well, []],
-  ["none ever", "touch -d '49 hours ago' repository", well, ["a: has no backup after 2 days"]],
+  ["two days", "touch -d '47 hours ago' done", healthy, []],
+  ["older", "touch -d '73 hours ago' done", healthy, ["a: its newest backup is 3 days old"]],
+  ["none yet", "touch -d '2 hours ago' repository", healthy, []],
+  ["none ever", "touch -d '49 hours ago' repository", healthy, ["a: has no backup after 2 days"]],
   [
     "failed",
     "touch done",
@@ -140,17 +140,17 @@ test.each([
       "a: its newest backup is 3 days old, and the last attempt has failed: Connection closed by remote host",
     ],
   ],
-])("a backup that is missing is told: %s", async (_, text, programs, warnings) => {
+])("a backup that is missing is reported: %s", async (_, text, programs, warnings) => {
   const host = new StandInHost(programs);
   await kind.create(host, declared);
   await host.run(access, { text: `cd /var/lib/croft/backups && ${text}` });
   expect((await kind.read(host, declared))?.warnings).toEqual(warnings);
 });
 
-test("an older copy of the repository is told, with a command that keeps Borg's counter", async () => {
-  const said =
+test("an older copy of the repository is reported, with a command that keeps Borg's counter", async () => {
+  const message =
     "Cache, or information obtained from the security directory is newer than repository";
-  const journalctl = `case $* in *INVOCATION_ID=1f) echo '${said}' ;; *) echo 'Error running configuration file' ;; esac`;
+  const journalctl = `case $* in *INVOCATION_ID=1f) echo '${message}' ;; *) echo 'Error running configuration file' ;; esac`;
   const notes = [
     ".cache/borg/a/config",
     ".config/borg/security/a/manifest-timestamp",
@@ -165,6 +165,6 @@ test("an older copy of the repository is told, with a command that keeps Borg's 
   expect(warning).toMatch(/^a: its last backup has failed: its repository is older than the one/);
   await host.run(access, { text: warning.split("`")[1]! });
   expect(notes.map((path) => host.text(path))).toEqual([undefined, undefined, "kept"]);
-  const refusing = new StandInHost({ borg: `[ $1 = init ] || { echo '${said}' >&2; exit 2; }` });
+  const refusing = new StandInHost({ borg: `[ $1 = init ] || { echo '${message}' >&2; exit 2; }` });
   await expect(kind.create(refusing, declared)).rejects.toThrow(/is older than .* `rm -rf /);
 });

@@ -1,4 +1,7 @@
-/** Releases from images, from their words to the objects that Helm renders. That they run is shown in test/lab/5-image-releases.test.ts. */
+/**
+ * Releases from images, from their inventory fields to the objects that Helm renders. That they run is shown in
+ * test/lab/5-image-releases.test.ts.
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -47,8 +50,8 @@ test("each image is locked once, unless the inventory has its digest", () => {
   ]);
 });
 
-// Broken by: any new rule, after which programs would lose their data, or the passwords to them.
-test("names of claims and generated passwords stay as they are", () => {
+// Broken by: any new rule, after which containers would lose their data, or the passwords to them.
+test("names of claims and generated secrets stay as they are", () => {
   expect(claimName("db", "/var/lib/My_sql")).toBe("db-var-lib-my-sql");
   expect(claimName("db", `/${"a".repeat(70)}`)).toMatch(/^db-a{51}-[0-9a-f]{8}$/);
   // RFC 4231, test case 2.
@@ -74,12 +77,12 @@ test("each missing setting is refused once, with the command that sets it", () =
     },
     {
       path: "releases.wiki.secrets.smtp",
-      reason: `is not in the stack's settings; run "pulumi config set --secret croft:wiki.smtp"`,
+      reason: `is not in the stack's configuration; run "pulumi config set --secret croft:wiki.smtp"`,
     },
   ]);
 });
 
-test("passwords travel as secrets, and a chart's Secret comes before it", async () => {
+test("secret values are Pulumi secrets, and a chart's Secret comes before it", async () => {
   const releases = {
     wiki: {
       chart: "charts/visits",
@@ -111,8 +114,8 @@ describe.runIf(has("helm"))("the chart", () => {
       surroundingsOf(site, everyArtifact(site)),
     );
     const input = JSON.stringify({ ...values, secrets });
-    const words = ["template", "wiki", "charts/programs", "--namespace=wiki", "--values=-"];
-    const manifest = execFileSync(cachedTool("helm")!, words, { input, encoding: "utf8" });
+    const helmArgs = ["template", "wiki", "charts/programs", "--namespace=wiki", "--values=-"];
+    const manifest = execFileSync(cachedTool("helm")!, helmArgs, { input, encoding: "utf8" });
     return Object.fromEntries(
       releasedObjects(manifest, "wiki", "wiki").map((one) => [
         `${one.kind} ${one.metadata.name}`,
@@ -170,7 +173,7 @@ describe.runIf(has("helm"))("the chart", () => {
     expect(objects["Deployment wiki"]).toMatchObject(pod({ containers: [container] }));
   });
 
-  test("a volume has one writer at a time, unless programs share it", () => {
+  test("a volume has one writer at a time, unless containers share it", () => {
     const sharing = { image, volumes: { "/html": { size: "1Gi", name: "html" } } };
     const objects = rendered({
       programs: {
@@ -194,7 +197,7 @@ describe.runIf(has("helm"))("the chart", () => {
     ]);
   });
 
-  test("programs with one network have one pod, and only that with devices is privileged", () => {
+  test("containers with one network have one pod, and only that with devices is privileged", () => {
     const objects = rendered({
       programs: {
         app: {
@@ -224,7 +227,7 @@ describe.runIf(has("helm"))("the chart", () => {
     );
   });
 
-  test("a changed password or file restarts the programs that have it, and no other", () => {
+  test("a changed secret or file restarts the containers that have it, and no other", () => {
     const of = (word: string, text: string) => {
       const programs = {
         env: { image, environment: { URL: "me:$(secret:word)@db" } },
@@ -250,14 +253,14 @@ describe("the preparation of folders", () => {
   const script = join(process.cwd(), "charts/programs/prepare.sh");
   afterAll(() => rmSync(cwd, { recursive: true }));
 
-  test("makes nothing below a mount point without its mount", () => {
+  test("creates nothing below a mount point without its mount", () => {
     const env = { ...process.env, CEPHFS: cwd };
     const { stdout } = spawnSync("sh", [script, "-", "early"], { cwd, env, timeout: 3000 });
     expect(String(stdout)).toContain(`waiting for the host to mount ${cwd}`);
     expect(existsSync(join(cwd, "early"))).toBe(false);
   });
 
-  test.runIf(has("root"))("gives away only what is empty and root's", () => {
+  test.runIf(has("root"))("changes the owner only of empty folders that belong to root", () => {
     mkdirSync(join(cwd, "full/films"), { recursive: true });
     execFileSync("sh", [script, "7:8", "new one", "9:9", "new one", "7:8", "full", "-", "plain"], {
       cwd,

@@ -156,9 +156,9 @@ test("edited objects are restored before Helm upgrades their release, and the ne
 test.each([
   ["deployed", "Croft"],
   ["failed", "Croft, instead of revision 4"],
-])("if Croft's last revision is %s, the next one is described as %s", (status, words) => {
+])("if Croft's last revision is %s, the next one is described as %s", (status, expected) => {
   const chart = { metadata: { name: "page", version: "1.0.0" } };
   const info = { status, description: "Croft" };
   const newest = { name: "page", namespace: "web", version: 4, info, chart, manifest: "" };
-  expect(descriptionOf(newest, {})).toBe(words);
+  expect(descriptionOf(newest, {})).toBe(expected);
 });

@@ -19,7 +19,7 @@ const before = wiki({ db });
 const recorded = (releases: object, more = {}) =>
   recordingOf({ ...stackDocument("lab"), releases, ...more });
 
-/** What the kind says about a change. @param filled claims that have data; undefined if their directory is unavailable */
+/** What the kind reports for a change. @param filled claims that have data; undefined if their directory is unavailable */
 async function change(from: object, to: object, filled: string[] | undefined, more = {}) {
   const root = mkdtempSync(join(tmpdir(), "croft-volumes-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
@@ -81,11 +81,13 @@ describe("a volume with data", () => {
       wiki({ db: { image, volumes: { "/data": { path: "/srv/home/db" } } } }),
       "would run without",
     ],
-  ])("nor by %s", async (_, after, words) =>
-    expect((await change(before, after, data)).refusals).toEqual([expect.stringContaining(words)]),
+  ])("nor by %s", async (_, after, expected) =>
+    expect((await change(before, after, data)).refusals).toEqual([
+      expect.stringContaining(expected),
+    ]),
   );
 
-  test("is assumed if no host can look", async () =>
+  test("is assumed if no host can check", async () =>
     expect((await change(before, wiki({ sql: db }), undefined)).refusals).toHaveLength(1));
 
   test.each<[string, object, string[], object]>([

@@ -20,16 +20,16 @@ const revision = (description: string, config?: Record<string, unknown>): Stored
 // Broken by: a new description for each read, which would be a difference in every preview.
 test("the first revision is Croft's, and revisions of Croft's keep their description", () => {
   expect(descriptionOf(undefined, declared)).toBe("Croft");
-  for (const said of ["Croft", "Croft, instead of revision 3"])
-    expect(descriptionOf(revision(said, declared), declared)).toBe(said);
+  for (const text of ["Croft", "Croft, instead of revision 3"])
+    expect(descriptionOf(revision(text, declared), declared)).toBe(text);
 });
 
 test.each([
   ["Upgrade complete", declared],
   ["Rollback to 2", declared],
   ["Croft", { ...declared, greeting: "hello", evil: 1 }],
-])("a revision described as %j is somebody else's with the values %j", (said, config) =>
-  expect(descriptionOf(revision(said, config), declared)).toBe("Croft, instead of revision 7"),
+])("a revision described as %j is somebody else's with the values %j", (text, config) =>
+  expect(descriptionOf(revision(text, config), declared)).toBe("Croft, instead of revision 7"),
 );
 
 test.each<[Record<string, unknown> | undefined, string[]]>([

@@ -5,7 +5,7 @@ import { SlowImages } from "../../../components/releases/slow-images";
 /** Events of one container, each with the seconds since Helm began. */
 type Events = Readonly<Record<string, number>>;
 
-/** Helm fails after 300 s, and each look takes 100 more. @returns whether it may try again, and when that is known */
+/** Helm fails after 300 s, and each poll takes 100 more. @returns whether it may try again, and when that is known */
 async function verdict(events: Events): Promise<[boolean, number]> {
   vi.useFakeTimers({ now: 300_000, toFake: ["Date"] });
   onTestFinished(() => void vi.useRealTimers());
@@ -18,7 +18,7 @@ async function verdict(events: Events): Promise<[boolean, number]> {
         involvedObject: { uid: "7", fieldPath: "spec.containers{web}" },
       }));
   const images = new SlowImages("web", 300, () => vi.setSystemTime(Date.now() + 100_000), 0);
-  const again = await images.excuse(async (path) => ({
+  const again = await images.shouldRetry(async (path) => ({
     items: path.endsWith("/pods") ? [{ metadata: { name: "page", uid: "7" } }] : reported(),
   }));
   return [again, Date.now() / 1000];

@@ -34,7 +34,7 @@ const conf = [
 ].join("\n");
 const known = { key, text: conf, hostAddresses: ["10.66.0.11", "10.66.0.12", "10.66.0.14"] };
 const good = { conf, key, rights: "" };
-const word = (more: Record<string, string>, by: Known = known) => {
+const described = (more: Record<string, string>, by: Known = known) => {
   const answer = { code: 0, stdout: "", stderr: "", facts: { ...good, ...more } };
   return describeAdminFiles(inputs, answer, by);
 };
@@ -67,7 +67,7 @@ test.each([
     { rights: "the key is a regular file, mode 0644, owner root:root\n" },
     "the key is a regular file, mode 0644, owner root:root",
   ],
-])("reported: %s", (_, more, words) => expect(word(more)).toBe(words));
+])("reported: %s", (_, more, expected) => expect(described(more)).toBe(expected));
 
 test("missing files are reported, but not on a host that should have none", () => {
   const bare = { code: 0, stdout: "", stderr: "", facts: {} };
@@ -79,13 +79,13 @@ test("missing files are reported, but not on a host that should have none", () =
 test.each([
   ["fewer monitors", ours("10.66.0.12")],
   ["a monitor that has left a host", ours("10.66.0.13,10.66.0.14")],
-])("no difference: %s", (_, text) => expect(word({ conf: text })).toBe("in place"));
+])("no difference: %s", (_, text) => expect(described({ conf: text })).toBe("in place"));
 
 test("IPv6 addresses, and options that the orchestrator was told to add", () => {
   const list = "[v2:[fd00::1]:3300/0,v1:[fd00::1]:6789/0]";
   const wanted = { text: `${ours(list)}debug_ms = 1\n`, hostAddresses: [] };
-  expect(word({ conf: `${ours("fd00::1")}debug-ms = 1\n` }, wanted)).toBe("in place");
-  expect(word({ conf: ours("[fd00::2]:6789,fd00::1") }, wanted)).toBe(
+  expect(described({ conf: `${ours("fd00::1")}debug-ms = 1\n` }, wanted)).toBe("in place");
+  expect(described({ conf: ours("[fd00::2]:6789,fd00::1") }, wanted)).toBe(
     "ceph.conf names unknown monitors: fd00::2",
   );
 });
@@ -100,8 +100,8 @@ test("if the cluster is silent, they are compared with what the orchestrator del
   }
   const read = (found: string) => {
     forgetLooks();
-    const told = { stdout: conf, conf: found, key, rights: "" };
-    return kind.read(new Silent({ node1: told, node2: told }), inputs);
+    const answer = { stdout: conf, conf: found, key, rights: "" };
+    return kind.read(new Silent({ node1: answer, node2: answer }), inputs);
   };
   expect((await read(ours("10.9.8.7")))?.inputs.adminFiles).toBe(
     "ceph.conf names unknown monitors: 10.9.8.7",

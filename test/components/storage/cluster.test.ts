@@ -51,7 +51,7 @@ class Standing extends FakeSession {
     return asksForClusters ? { ...answer, stdout: `${this.cluster}\n` } : answer;
   }
 
-  /** The commands that were sent, in words. */
+  /** The commands that were sent, as text. */
   orders(): string[] {
     return this.ran.flatMap(({ stdin }) =>
       (JSON.parse(stdin) as CephCommand[]).map(({ command }) => {
@@ -87,20 +87,20 @@ test("another cluster on the hosts is refused and left alone", async () => {
 test("an orchestrator that is paused, disabled or has another SSH user is reported and repaired", async () => {
   const off = { backend: "", enabled: false, paused: null, user: null, configuration: false };
   const paused = { ...off, backend: "cephadm", enabled: true, paused: "true" };
-  const mended: string[][] = [];
-  for (const [orchestrator, word] of [
+  const repairs: string[][] = [];
+  for (const [orchestrator, description] of [
     [off, "none, module not enabled"],
     [paused, "cephadm, paused"],
     [{ ...paused, user: "evil", configuration: true }, expect.stringContaining("evil")],
   ] as const) {
     const session = new Standing([], fsid, { orchestrator });
     const live = await kind.read(session, inputs);
-    expect(live?.inputs.orchestrator).toEqual(word);
+    expect(live?.inputs.orchestrator).toEqual(description);
     expect(live?.inputs.config).toEqual(inputs.config);
     const { facts } = (await look(session, inputs.members))!;
-    mended.push(orchestratorCommands(facts.orchestrator).map(({ command }) => command.prefix));
+    repairs.push(orchestratorCommands(facts.orchestrator).map(({ command }) => command.prefix));
   }
-  expect(mended).toEqual([
+  expect(repairs).toEqual([
     ["mgr module enable", "orch set backend"],
     ["orch resume"],
     ["cephadm clear-ssh-config", "cephadm set-user", "orch resume"],
@@ -109,7 +109,7 @@ test("an orchestrator that is paused, disabled or has another SSH user is report
 });
 
 /** Hosts that have the cluster's key, but whose monitors do not answer until their units are started. */
-class Asleep extends Standing {
+class Stopped extends Standing {
   override async probe(access: HostAccess, script?: Script) {
     if (this.ran.length > 0) return super.probe(access, script);
     return { code: 4, stdout: "", stderr: "the monitors do not answer", facts: {} };
@@ -118,15 +118,15 @@ class Asleep extends Standing {
 
 // Broken by: failing the read. If the mesh cuts the monitors off, the run that would repair it could never begin.
 test("if the monitors do not answer, the cluster's resource shows it, and the others are silent", async () => {
-  const asleep = new Asleep([]);
-  const live = await kind.read(asleep, inputs);
+  const stopped = new Stopped([]);
+  const live = await kind.read(stopped, inputs);
   expect(live?.inputs).toEqual({ ...inputs, serving: "nobody" });
   const declared = { members: inputs.members } as never;
-  await expect(filesystem.read(asleep, declared)).rejects.toThrow(SilentError);
-  await kind.update(asleep, live!.inputs, inputs, ["serving"]);
+  await expect(filesystem.read(stopped, declared)).rejects.toThrow(SilentError);
+  await kind.update(stopped, live!.inputs, inputs, ["serving"]);
   // Daemons are started on every host, but the admin key is restored on one.
-  const firstOrders = asleep.ran.slice(0, 3).map((ran) => ran.host);
-  expect(firstOrders).toEqual(["node1", "node2", "node1"]);
+  const firstHosts = stopped.ran.slice(0, 3).map((ran) => ran.host);
+  expect(firstHosts).toEqual(["node1", "node2", "node1"]);
 });
 
 test("the same applies without a manager", async () => {
@@ -140,9 +140,14 @@ test("the same applies without a manager", async () => {
 test.each([
   ["_admin", true],
   ["other", false],
-])("the orchestrator is told to deliver the administrator's key: label %s", async (label, told) => {
-  const session = new Standing([]);
-  const declared = { access: access("node1"), members: inputs.members, labels: [label] } as never;
-  await host.update!(session, declared, declared, []);
-  expect(session.ran.some(({ stdin }) => stdin.includes("orch client-keyring set"))).toBe(told);
-});
+])(
+  "the orchestrator is told to deliver the administrator's key: label %s",
+  async (label, delivered) => {
+    const session = new Standing([]);
+    const declared = { access: access("node1"), members: inputs.members, labels: [label] } as never;
+    await host.update!(session, declared, declared, []);
+    expect(session.ran.some(({ stdin }) => stdin.includes("orch client-keyring set"))).toBe(
+      delivered,
+    );
+  },
+);

@@ -17,7 +17,7 @@ class Electing extends FakeSession {
   }
 }
 
-// Broken by: giving up if the read before a command fails.
+// Broken by: failing if the read before a command fails.
 test("a command waits until the monitors answer", async () => {
   const session = new Electing({ node1: { stdout: text } });
   await ceph(session, [access("node1")], [{ to: "mon", command: { prefix: "osd in" } }]);

@@ -91,9 +91,9 @@ test("an OSD that was moved in the map, by itself or with its host, is moved bac
     if (node.name === "node3") return { ...node, children: [0] };
     return { ...node, children: (node.children ?? []).filter((id) => id !== -3 && id !== 0) };
   });
-  const whole = after({ osdTree: { nodes: [...nodes, away] } });
-  expect(whole.osds[0]).toMatchObject({ location: "root=evil host=node3" });
-  expect(orders(whole)).toEqual([
+  const hostMoved = after({ osdTree: { nodes: [...nodes, away] } });
+  expect(hostMoved.osds[0]).toMatchObject({ location: "root=evil host=node3" });
+  expect(orders(hostMoved)).toEqual([
     { prefix: "osd crush move", name: "node3", args: ["root=default"] },
     back,
   ]);

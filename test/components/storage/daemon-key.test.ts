@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { forgetLooks } from "../../../components/storage/live/look";
-import { keyStanding, restoreKey } from "../../../components/storage/live/daemon-key";
+import { keyStatus, restoreKey } from "../../../components/storage/live/daemon-key";
 import { FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { text } from "./golden-cluster";
@@ -12,7 +12,7 @@ import { osdInputs } from "./osd-inputs";
 
 const caps = { osd: "allow *", mon: "allow profile osd", mgr: "allow profile osd" };
 const knows = (clients: Record<string, { caps: Record<string, string>; key: string }>) =>
-  keyStanding({ clients }, "osd.1");
+  keyStatus({ clients }, "osd.1");
 
 test("a key is as made, unknown to the monitors, or has other caps", () => {
   expect(knows({ "osd.1": { caps, key: "" } })).toBe("as made");
@@ -22,7 +22,7 @@ test("a key is as made, unknown to the monitors, or has other caps", () => {
 });
 
 /** The key comes from the host's own files; commands for the monitors go to a session that records them. */
-async function told(keyring: string): Promise<string[]> {
+async function commandsSent(keyring: string): Promise<string[]> {
   forgetLooks();
   const host = new StandInHost({}, { "ceph/F/osd.1/keyring": keyring });
   const session = new FakeSession({ node1: { stdout: text } });
@@ -36,7 +36,7 @@ async function told(keyring: string): Promise<string[]> {
 }
 
 test("the monitors get the key that the OSD has", async () => {
-  const [order] = await told("[osd.1]\n\tkey = QUJD\n");
+  const [order] = await commandsSent("[osd.1]\n\tkey = QUJD\n");
   expect(JSON.parse(order!)).toMatchObject([
     {
       command: { prefix: "auth import" },
@@ -47,5 +47,5 @@ test("the monitors get the key that the OSD has", async () => {
 });
 
 test("a host without the key is an error that names it", async () => {
-  await expect(told("")).rejects.toThrow("node1 no longer has the key of osd.1");
+  await expect(commandsSent("")).rejects.toThrow("node1 no longer has the key of osd.1");
 });

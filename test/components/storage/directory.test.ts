@@ -52,14 +52,14 @@ test.each([
   [0o000, "mode 0000", 0o755],
   [0o777, "mode 0777", 0o755],
   [0o1775, "mode 1775", 0o755],
-])("the mode %o is reported as %j, and becomes %o", async (mode, word, mended) => {
+])("the mode %o is reported as %j, and becomes %o", async (mode, description, repaired) => {
   const path = join(folder, "here");
   chmodSync(path, mode);
   const declared = declare("here", mine);
   const live = (await kind.read(session, declared))!.inputs;
-  expect(live).toEqual({ ...declared, rights: word });
+  expect(live).toEqual({ ...declared, rights: description });
   await kind.update(session, live, declared, ["rights"]);
-  expect(statSync(path).mode & 0o7777).toBe(mended);
+  expect(statSync(path).mode & 0o7777).toBe(repaired);
 });
 
 test("another group is reported besides another owner", async () => {
@@ -72,8 +72,8 @@ test.each([
   "Permission denied",
   "Stale file handle",
   "Cannot send after transport endpoint shutdown",
-])("a mount that says %j does not prove absence", async (words) => {
-  program("stat", `echo "stat: cannot statx '$3': ${words}" >&2; exit 1`);
+])("a mount that says %j does not prove absence", async (message) => {
+  program("stat", `echo "stat: cannot statx '$3': ${message}" >&2; exit 1`);
   expect(await read("here")).toBe(65532);
   rmSync(join(folder, "stat"));
 });

@@ -22,7 +22,7 @@ function disk(name: string, content: Buffer | string = ""): string {
   return path;
 }
 
-function look(path: string) {
+function inspect(path: string) {
   const env = { ...process.env, disk: path };
   return parseDisk(execFileSync("sh", ["-c", READ_DISK], { env, encoding: "utf8" }));
 }
@@ -31,19 +31,19 @@ const own = "58008053-45af-86fa-9751-e7f6148e6658";
 const other = "11111111-45af-86fa-9751-e7f6148e6658";
 
 test("an empty disk is accepted", () => {
-  const found = look(disk("empty"));
+  const found = inspect(disk("empty"));
   expect(found).toMatchObject({ holds: "" });
   expect(diskRefusal(found, "/dev/disk/by-id/a", own)).toBeUndefined();
 });
 
 test("a missing disk is refused", () => {
-  const found = look(join(folder, "none"));
+  const found = inspect(join(folder, "none"));
   expect(diskRefusal(found, "/dev/disk/by-id/a", own)).toBe("/dev/disk/by-id/a does not exist");
 });
 
 // Broken by: a traceback, which would end every preview. Reading the beginning of a process's memory is an I/O error too.
 test("a disk that answers with errors is reported", () => {
-  const found = look("/proc/self/mem");
+  const found = inspect("/proc/self/mem");
   expect(found).toMatchObject({ holds: "unreadable", error: "Input/output error" });
   expect(diskRefusal(found, "/dev/disk/by-id/a", own)).toBe(
     "/dev/disk/by-id/a cannot be read: Input/output error",
@@ -54,7 +54,7 @@ test("a disk that answers with errors is reported", () => {
 test("a disk with a filesystem is refused, with the command that empties it", () => {
   const path = disk("ext4");
   execFileSync("/sbin/mkfs.ext4", ["-q", "-F", path]);
-  const found = look(path);
+  const found = inspect(path);
   expect(found.holds).toBe("signatures ext4");
   expect(diskRefusal(found, "/dev/disk/by-id/a", own)).toBe(
     `/dev/disk/by-id/a is not empty (signatures ext4); to discard its data, run: wipefs --all ${path}`,
@@ -67,7 +67,7 @@ test("an OSD of this cluster is accepted, and one of another cluster refused", (
     resolve(__dirname, "../../golden/storage/bluestore-label.base64"),
     "utf8",
   );
-  const found = look(disk("osd", Buffer.from(label, "base64")));
+  const found = inspect(disk("osd", Buffer.from(label, "base64")));
   expect(found).toMatchObject({
     holds: "bluestore",
     osd: "539a35ad-7be2-46b8-b746-6c4b5670a767",

@@ -1,9 +1,9 @@
 /** What is parsed from Ceph's own documents. */
 import { expect, test } from "vitest";
-import { livingOn } from "../../../components/storage/kinds/ceph-service/living";
+import { hostsRunning } from "../../../components/storage/kinds/ceph-service/living";
 import { after, documents, facts } from "./golden-cluster";
 
-test("a whole cluster", () => {
+test("a healthy cluster", () => {
   expect(facts).toMatchObject({
     health: { status: "HEALTH_OK", checks: {} },
     versions: { "18.2.7": 10 },
@@ -51,21 +51,21 @@ test("a whole cluster", () => {
 });
 
 test("the running daemons of each service", () => {
-  expect(livingOn(facts, "mon")).toEqual(["node1", "node2", "node3"]);
-  expect(livingOn(facts, "mgr")).toEqual(["node1", "node2"]);
-  expect(livingOn(facts, "mds.home")).toEqual(["node1", "node2"]);
-  expect(livingOn(facts, "mds.other")).toEqual([]);
+  expect(hostsRunning(facts, "mon")).toEqual(["node1", "node2", "node3"]);
+  expect(hostsRunning(facts, "mgr")).toEqual(["node1", "node2"]);
+  expect(hostsRunning(facts, "mds.home")).toEqual(["node1", "node2"]);
+  expect(hostsRunning(facts, "mds.other")).toEqual([]);
 });
 
 test("a daemon is reported if the monitors have forgotten its key, or if the key has other caps", () => {
   const [manager = "", other = ""] = facts.managers;
   const { [`mgr.${manager}`]: known, ...rest } = facts.clients;
-  const told = { ...rest, [`mgr.${other}`]: { ...known!, caps: { mon: "allow r" } } };
-  expect(livingOn({ ...facts, clients: told }, "mgr")).toEqual([
+  const edited = { ...rest, [`mgr.${other}`]: { ...known!, caps: { mon: "allow r" } } };
+  expect(hostsRunning({ ...facts, clients: edited }, "mgr")).toEqual([
     `node1 (mgr.${manager}: unknown to the monitors)`,
     `node2 (mgr.${other}: caps mon allow r)`,
   ]);
-  expect(livingOn({ ...facts, clients: told }, "mds.home")).toEqual(["node1", "node2"]);
+  expect(hostsRunning({ ...facts, clients: edited }, "mds.home")).toEqual(["node1", "node2"]);
 });
 
 test("a pool's quotas are reported", () => {

@@ -42,8 +42,8 @@ test("a filesystem is created once, and only differences are changed", () => {
     { prefix: "osd pool set", pool: "cephfs.home.data", var: "min_size", val: "1" },
   ]);
   const failed = facts.filesystems.map((one) => ({ ...one, ranks: 2, joinable: false }));
-  const mend = filesystemCommands(wanted, { ...facts, filesystems: failed });
-  expect(mend.map(({ command }) => command)).toEqual([
+  const repair = filesystemCommands(wanted, { ...facts, filesystems: failed });
+  expect(repair.map(({ command }) => command)).toEqual([
     { prefix: "fs set", fs_name: "home", var: "max_mds", val: "1", yes_i_really_mean_it: true },
     { prefix: "fs set", fs_name: "home", var: "joinable", val: "true" },
   ]);
@@ -101,7 +101,7 @@ test("settings of a pool that somebody has changed are reported and reverted", a
   ]);
 });
 
-// Broken by: creating an empty pool of that name. The filesystem would keep the renamed one, which nobody looks after.
+// Broken by: creating an empty pool of that name. The filesystem would keep the renamed one, which nothing manages.
 test("a renamed pool gets its name back", async () => {
   const changed = dataPool({ pool_name: "evil" });
   expect(Object.keys((await read(changed)).pools)).toEqual(["evil", "cephfs.home.meta"]);

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { missingCopies } from "../../../components/storage/live/health-gate";
 import { drainRefusal } from "../../../components/storage/live/drain";
 import { kind } from "../../../components/storage/kinds/ceph-host/kind";
-import { hasStumbled } from "../../../components/storage/kinds/ceph-host/leave";
+import { orchestratorCrashed } from "../../../components/storage/kinds/ceph-host/leave";
 import { settled } from "../../../components/storage/live/settled";
 import { lastToLeave } from "../../../components/storage/kinds/ceph-service/kind";
 import { forgotten } from "../../../components/storage/kinds/ceph-service/restart";
@@ -47,19 +47,19 @@ test("an OSD may be removed only if enough hosts remain", () => {
 
 test("only missing copies delay a removal", () => {
   expect(missingCopies(facts)).toBeUndefined();
-  const ill = (checks: Record<string, string>) => ({
+  const unhealthy = (checks: Record<string, string>) => ({
     ...facts,
     health: { status: "HEALTH_WARN", checks },
   });
-  expect(missingCopies(ill({ MON_DISK_LOW: "mon a is low" }))).toBeUndefined();
-  expect(missingCopies(ill({ PG_DEGRADED: "Degraded data redundancy" }))).toBe(
+  expect(missingCopies(unhealthy({ MON_DISK_LOW: "mon a is low" }))).toBeUndefined();
+  expect(missingCopies(unhealthy({ PG_DEGRADED: "Degraded data redundancy" }))).toBe(
     "waiting for Ceph: Degraded data redundancy",
   );
 });
 
-test("an orchestrator that has crashed over a leaving host is told from one with another fault", () => {
+test("an orchestrator that has crashed over a leaving host is distinguished from one with another fault", () => {
   const over = (checks: Record<string, string>) =>
-    hasStumbled({ ...facts, health: { status: "HEALTH_ERR", checks } }, "node4");
+    orchestratorCrashed({ ...facts, health: { status: "HEALTH_ERR", checks } }, "node4");
   // As Ceph 18.2.7 reports it.
   expect(over({ MGR_MODULE_ERROR: "Module 'cephadm' has failed: 'node4'" })).toBe(true);
   expect(over({ MGR_MODULE_ERROR: "Module 'cephadm' has failed: 'node41'" })).toBe(false);

@@ -1,4 +1,4 @@
-/** The managers' metrics: where they are told, and in which order they are switched on. */
+/** The managers' metrics: where they are exposed, and the order of the steps that enable them. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeEach, expect, test } from "vitest";
 import { kind } from "../../../components/storage/kinds/ceph-metrics/kind";
@@ -20,7 +20,7 @@ const commands = (session: FakeSession) =>
     ),
   );
 
-test("a read says where the managers tell metrics, if anywhere", async () => {
+test("a read reports where the managers expose metrics, if anywhere", async () => {
   const served = async (part: object) => {
     forgetLooks();
     return (await kind.read(cluster(part), declared))?.inputs.served;
@@ -28,12 +28,12 @@ test("a read says where the managers tell metrics, if anywhere", async () => {
   expect(await served({ metrics: "http://127.0.0.1:9283/" })).toBe(declared.served);
   expect(await served({ metrics: "http://192.0.2.1:9283/" })).toBe("http://192.0.2.1:9283/");
   expect(await served({ metrics: null })).toBe("nowhere");
-  // Broken by: a manager that is away, and passes for one that has the module off.
+  // Broken by: a manager that is down and is mistaken for one with the module disabled.
   await expect(served({ hosts: null, services: null })).rejects.toThrow(SilentError);
 });
 
 // Broken by: the module before its options, with which it listens on all addresses.
-test("it is told where to listen before it is switched on", async () => {
+test("the listen address is set before the module is enabled", async () => {
   const session = cluster({});
   await begun(session, kind.create(session, declared), 1);
   expect(commands(session)).toEqual([
@@ -43,7 +43,7 @@ test("it is told where to listen before it is switched on", async () => {
   ]);
 });
 
-test("one that listens elsewhere is switched off first, and one that is as declared is left alone", async () => {
+test("a module that listens elsewhere is disabled first, and one that is as declared is left alone", async () => {
   const elsewhere = cluster({ metrics: "http://192.0.2.1:9283/" });
   await begun(elsewhere, kind.update(elsewhere, declared, declared, ["served"]), 1);
   expect(commands(elsewhere)).toEqual(["mgr module disable prometheus"]);
@@ -54,15 +54,15 @@ test("one that listens elsewhere is switched off first, and one that is as decla
 });
 
 // Broken by: going on once the first manager is back. The next preview would miss the other.
-test("it is on when all managers have started again", async () => {
+test("the update ends once all managers have restarted", async () => {
   const node1 = { stdout: "" };
-  const tell = (part: object) => (node1.stdout = JSON.stringify({ ...documents, ...part }));
-  tell({ mgrStarts: [1, 2] });
+  const report = (part: object) => (node1.stdout = JSON.stringify({ ...documents, ...part }));
+  report({ mgrStarts: [1, 2] });
   const session = new FakeSession({ node1 });
   const done = kind.create(session, declared).then(() => "on");
   await expect.poll(() => session.ran.length).toBe(1);
-  tell({ metrics: declared.served, mgrStarts: [3, 2] });
+  report({ metrics: declared.served, mgrStarts: [3, 2] });
   expect(await Promise.race([done, sleep(4000, "waiting")])).toBe("waiting");
-  tell({ metrics: declared.served, mgrStarts: [3, 4] });
+  report({ metrics: declared.served, mgrStarts: [3, 4] });
   expect(await done).toBe("on");
 });

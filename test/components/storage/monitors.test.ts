@@ -54,13 +54,13 @@ test("a tiebreaker has neither other daemons nor the admin key", () => {
 });
 
 test("the strategy changes only where it must, and a leader is allowed before another is disallowed", () => {
-  const said = (classic: boolean, disallowed: string[], wanted: string[]) =>
+  const commandsFor = (classic: boolean, disallowed: string[], wanted: string[]) =>
     electionCommands({ classic, disallowed }, wanted).map(({ command }) =>
       Object.values(command).join(" "),
     );
-  expect(said(true, [], [])).toEqual([]);
-  expect(said(false, ["edge"], ["edge"])).toEqual([]);
-  expect(said(true, ["a8"], ["edge"])).toEqual([
+  expect(commandsFor(true, [], [])).toEqual([]);
+  expect(commandsFor(false, ["edge"], ["edge"])).toEqual([]);
+  expect(commandsFor(true, ["a8"], ["edge"])).toEqual([
     "mon set election_strategy disallow",
     "mon rm disallowed_leader a8",
     "mon add disallowed_leader edge",

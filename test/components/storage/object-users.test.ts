@@ -55,7 +55,7 @@ test("a user gets its keys on stdin, and is read back", async () => {
   expect(machine.text("asked")).not.toMatch(/AAAABBBB|secretsecret/);
 });
 
-test("what somebody has changed of a user is reported, and goes back", async () => {
+test("changes to a user are reported and reverted", async () => {
   const keys = [
     { user: "photos", access_key: photos.accessKey, secret_key: "other" },
     { user: "photos", access_key: "ANOTHER", secret_key: "more" },
@@ -110,7 +110,7 @@ test("a user that leaves loses its keys, and its buckets stay", async () => {
   expect(empty.text("user-photos")).toBe(undefined);
 });
 
-test("keys have the form that programs expect, and differ", () => {
+test("keys have the form that S3 clients expect, and differ", () => {
   const [one, other] = [objectKeys("one"), objectKeys("other")];
   expect(one.accessKey).toMatch(/^[0-9A-F]{20}$/);
   expect(one.secretKey).toMatch(/^[0-9A-Za-z]{40}$/);

@@ -7,7 +7,7 @@ import {
   kind as store,
   storeCommands,
 } from "../../../components/storage/kinds/ceph-object-store/kind";
-import { livingOn } from "../../../components/storage/kinds/ceph-service/living";
+import { hostsRunning } from "../../../components/storage/kinds/ceph-service/living";
 import { liveSpecification } from "../../../components/storage/kinds/ceph-service/specification";
 import { forgetLooks } from "../../../components/storage/live/look";
 import { parseFacts } from "../../../components/storage/live/parse-facts";
@@ -48,7 +48,7 @@ test("two storage hosts have a gateway, with memory for it, behind every balance
   });
 });
 
-test("buckets can be made in any region", () =>
+test("buckets can be created in any region", () =>
   expect(planStorage(small)!.config["global/rgw_relaxed_region_enforcement"]).toBe("true"));
 
 // Broken by: a balancer that takes the port on which the gateway of the same host listens.
@@ -80,7 +80,7 @@ test.each<[string, Site, string]>([
     siteWith(stores.map((one) => ({ ...one, facing: "internet" }))),
     "http://10.9.8.31:7480",
   ],
-])("programs are given %s", (_, site, url) => expect(objectsUrl(site)).toBe(url));
+])("S3 clients are given %s", (_, site, url) => expect(objectsUrl(site)).toBe(url));
 
 // The expected text is what `ceph orch ls --export` makes of it: RGWSpec.to_json leaves out what is not set.
 test("the gateways' specification, also as a later version prints it", () => {
@@ -103,12 +103,12 @@ test("the gateways' specification, also as a later version prints it", () => {
 
 test("the monitors know which gateways run", () => {
   const seen = parseFacts(withGateways);
-  expect(livingOn(seen, "rgw.objects")).toEqual(["node1", "node2"]);
-  expect(livingOn(seen, "rgw.other")).toEqual([]);
-  expect(livingOn({ ...seen, clients: {} }, "rgw.objects")[0]).toBe(
+  expect(hostsRunning(seen, "rgw.objects")).toEqual(["node1", "node2"]);
+  expect(hostsRunning(seen, "rgw.other")).toEqual([]);
+  expect(hostsRunning({ ...seen, clients: {} }, "rgw.objects")[0]).toBe(
     "node1 (rgw.objects.node1.aaaaaa: unknown to the monitors)",
   );
-  expect(livingOn(facts, "rgw.objects")).toEqual([]);
+  expect(hostsRunning(facts, "rgw.objects")).toEqual([]);
 });
 
 const pool = { copies: 3, minimum: 2 };
@@ -159,7 +159,7 @@ test("missing pools are created for gateways, and only differences are changed",
   ]);
 });
 
-test("pools are not deleted without the word for it", async () => {
+test("pools are not deleted unless storage.erase allows it", async () => {
   forgetLooks();
   const session = new FakeSession({ node1: { stdout: withGateways } });
   await expect(store.delete(session, declaredStore)).rejects.toThrow("storage.erase");

@@ -2,7 +2,7 @@
 import { expect, test, vi } from "vitest";
 import type { HostAccess } from "../../../provider/access";
 import { forgetLooks } from "../../../components/storage/live/look";
-import { givingUpRefusal } from "../../../components/storage/kinds/ceph-host/give-up";
+import { purgeRefusal } from "../../../components/storage/kinds/ceph-host/give-up";
 import { kind as hostKind } from "../../../components/storage/kinds/ceph-host/kind";
 import { settled } from "../../../components/storage/live/settled";
 import { kind as osdKind } from "../../../components/storage/kinds/ceph-osd/kind";
@@ -13,7 +13,7 @@ import { access, FakeSession } from "../kubernetes/fake-session";
 import { documents, facts } from "./golden-cluster";
 import { osdInputs } from "./osd-inputs";
 
-// After a removal, the orchestrator is given some seconds to stumble.
+// After a removal, the orchestrator is given some seconds in which it may crash.
 vi.mock("node:timers/promises", () => ({ setTimeout: () => Promise.resolve() }));
 
 const node3 = access("node3", { offline: true });
@@ -62,8 +62,8 @@ test("a service does not miss its daemon on an offline host", async () => {
   await serviceKind.update(new Storage(), declared, declared, ["specification"]);
 });
 
-// Broken by: leaving a dead monitor in the list. It counts towards the majority, which the next one to leave would take
-// along.
+// Broken by: leaving a dead monitor in the list. It counts towards the majority, so removing the next one would break the
+// quorum.
 test("a dead monitor is removed from the list once it is no longer declared", () => {
   const configuration = "[global]\n\tmon_host = 10.66.0.11 10.66.0.12 10.66.0.13\n";
   const now = { ...facts, configuration, quorum: ["node1", "node2"] };
@@ -100,18 +100,18 @@ test("a dead host leaves the cluster together with its OSDs", async () => {
 });
 
 // Broken by: trusting the inventory alone, which may call a host offline that only the workstation cannot reach.
-test("a host is not given up while it is running or its copies are needed", () => {
-  expect(givingUpRefusal(facts, "node3")).toContain("its osd.2 is running");
+test("a host is not purged while it is running or its copies are needed", () => {
+  expect(purgeRefusal(facts, "node3")).toContain("its osd.2 is running");
   const osds = facts.osds.map((osd) => ({ ...osd, up: osd.id !== 2 }));
-  expect(givingUpRefusal({ ...facts, osds }, "node3")).toBe(
+  expect(purgeRefusal({ ...facts, osds }, "node3")).toBe(
     "without osd.2, only 2 hosts are left for 3 copies; add a host or lower storage.replicas first",
   );
-  expect(givingUpRefusal({ ...facts, osds: [] }, "node3")).toBeUndefined();
+  expect(purgeRefusal({ ...facts, osds: [] }, "node3")).toBeUndefined();
 });
 
-// Broken by: taking what no manager can tell for missing. The host was wiped, with its monitor still in the quorum, and a
+// Broken by: treating what no manager can report as missing. The host was wiped, with its monitor still in the quorum, and a
 // service stayed.
-test("while the managers change over, nothing passes for removed", async () => {
+test("during a manager failover, nothing is mistaken for removed", async () => {
   let reads = 0;
   class Changing extends Storage {
     override async probe(host: HostAccess) {
@@ -133,7 +133,7 @@ test("while the managers change over, nothing passes for removed", async () => {
   reads = 0;
   const hosts = new Changing();
   const leaving = { fsid: "", address: "", labels: [], osdMemoryTargetBytes: 1, ...settled.host };
-  // It is asked for its OSDs, so it was found.
+  // It is queried for its OSDs, so it was found.
   await expect(
     hostKind.delete(hosts, { ...leaving, access: access("node2"), members }),
   ).rejects.toThrow("node2 still has osd.");

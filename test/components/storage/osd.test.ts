@@ -12,7 +12,7 @@ import { begun, FakeSession } from "../kubernetes/fake-session";
 import { documents, facts, text } from "./golden-cluster";
 import { osdInputs } from "./osd-inputs";
 
-/** A host with this disk, and a cluster whose read ends with this exit code. */
+/** A host with this disk, and a cluster whose read exits with this code. */
 class Storage extends FakeSession {
   constructor(
     private readonly disk: object,

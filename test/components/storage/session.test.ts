@@ -75,10 +75,10 @@ function play(text: string, trouble: Trouble, input = "") {
   return { status, stdout, stderr, seconds: (Date.now() - begun) / 1000 };
 }
 
-const look = (trouble: Trouble) => play(READ, trouble);
+const readWith = (trouble: Trouble) => play(READ, trouble);
 
 test("a cluster that answers", () => {
-  const { status, stdout } = look({});
+  const { status, stdout } = readWith({});
   expect(status).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({
     services: "{}",
@@ -90,12 +90,12 @@ test("a cluster that answers", () => {
 
 // Broken by: taking a disabled orchestrator for one without services, which a preview would promise to create again.
 test("the hosts and services of a disabled orchestrator are read from the monitors", () => {
-  const { status, stdout } = look({ off: "config dump" });
+  const { status, stdout } = readWith({ off: "config dump" });
   expect(status).toBe(0);
-  const said = JSON.parse(stdout) as { services: string; hosts: object[]; orchestrator: object };
-  expect(said.orchestrator).toMatchObject({ backend: "", enabled: true });
-  expect(JSON.parse(said.services)).toEqual({ service_name: "mon" });
-  expect(said.hosts).toEqual([{ hostname: "a", addr: "10.9.8.7", labels: ["x"], status: "" }]);
+  const parsed = JSON.parse(stdout) as { services: string; hosts: object[]; orchestrator: object };
+  expect(parsed.orchestrator).toMatchObject({ backend: "", enabled: true });
+  expect(JSON.parse(parsed.services)).toEqual({ service_name: "mon" });
+  expect(parsed.hosts).toEqual([{ hostname: "a", addr: "10.9.8.7", labels: ["x"], status: "" }]);
 });
 
 // Broken by: asking the monitor of a bootstrap that failed. Its key is there, but the cluster was never completed.
@@ -103,14 +103,17 @@ test("an unfinished bootstrap is no cluster, unless there are OSDs", () => {
   const record = join(folder, "croft/ceph");
   mkdirSync(record, { recursive: true });
   writeFileSync(join(record, "bootstrapping"), "");
-  expect(look({})).toMatchObject({ status: 3, stderr: expect.stringContaining("not finished") });
+  expect(readWith({})).toMatchObject({
+    status: 3,
+    stderr: expect.stringContaining("not finished"),
+  });
   mkdirSync(join(folder, "ceph/1-2-3-4-5/osd.0"), { recursive: true });
-  expect(look({}).status).toBe(0);
+  expect(readWith({}).status).toBe(0);
   rmSync(record, { recursive: true });
 });
 
 // Broken by: asking with the host's own library, which does not know the type of this key.
-test("with a key of the new type, the program runs inside a container of Ceph", () => {
+test("with a key of the new type, the script runs inside a Ceph container", () => {
   const keyring = join(folder, "ceph.client.admin.keyring");
   writeFileSync(keyring, "[client.admin]\n\tkey = AgBnew==\n");
   const podman = join(folder, "podman");
@@ -123,29 +126,29 @@ echo "$CROFT_ADMIN_KEY" >"$0.key"
 exec "$@"`;
   writeFileSync(podman, stand, { mode: 0o755 });
   writeFileSync(`${podman}.running`, "");
-  expect(look({})).toMatchObject({
+  expect(readWith({})).toMatchObject({
     status: 4,
     stderr: "no container of Ceph runs on this host\n",
   });
   writeFileSync(`${podman}.running`, "ceph-1-mon-a\nceph-1-osd-0\nc0ffee\n");
   const order = JSON.stringify([{ to: "mon", command: { prefix: "osd in" } }]);
   expect(play(EXECUTE, {}, order).status).toBe(0);
-  expect(look({}).status).toBe(0);
+  expect(readWith({}).status).toBe(0);
   expect(readFileSync(`${podman}.key`, "utf8")).toBe("AgBnew==\n");
-  expect(look({ refuses: 1 }).status).toBe(4);
+  expect(readWith({ refuses: 1 }).status).toBe(4);
   writeFileSync(keyring, "");
 });
 
-// Broken by: trusting the library's own time limit, which it ignores.
+// Broken by: trusting the library's own timeout, which it ignores.
 test("a manager that hangs is not waited for, and its part is unknown instead of empty", () => {
-  const { status, stdout, seconds } = look({ hangs: "mgr orch ls" });
+  const { status, stdout, seconds } = readWith({ hangs: "mgr orch ls" });
   expect(status).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({ services: null, hosts: null });
   expect(seconds).toBeLessThan(20);
 });
 
 test("if the monitors stop answering, the read ends and names the command without an answer", () => {
-  const { status, stderr, seconds } = look({ hangs: "mon osd dump" });
+  const { status, stderr, seconds } = readWith({ hangs: "mon osd dump" });
   expect({ status, stderr: stderr.trim() }).toEqual({
     status: 4,
     stderr: "the monitors do not answer osd dump: no answer within 8 s",
@@ -155,18 +158,18 @@ test("if the monitors stop answering, the read ends and names the command withou
 
 // Broken by: taking a failed command for a missing object, which a preview would promise to create again.
 test("a command that fails counts as unanswered", () => {
-  const { status, stderr } = look({ fails: "mon fs dump" });
+  const { status, stderr } = readWith({ fails: "mon fs dump" });
   expect({ status, stderr: stderr.trim() }).toEqual({
     status: 4,
     stderr: "the monitors do not answer fs dump: no luck",
   });
 });
 
-// Broken by: a command that gives up while a monitor joins, which sometimes fails the bring-up of a cluster.
+// Broken by: a command that fails while a monitor joins, which sometimes fails the bring-up of a cluster.
 test("a command waits for an election to end, and a read reports it at once", () => {
   const order = JSON.stringify([{ to: "mon", command: { prefix: "osd in" } }]);
   expect(play(EXECUTE, { refuses: 2 }, order).status).toBe(0);
-  expect(look({ refuses: 1 })).toMatchObject({
+  expect(readWith({ refuses: 1 })).toMatchObject({
     status: 4,
     stderr: "the monitors do not answer: election\n",
   });

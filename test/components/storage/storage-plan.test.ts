@@ -80,8 +80,8 @@ test("pools with a single copy are allowed only where that is declared", () => {
     "global/mon_allow_pool_size_one": "true",
     "global/mon_warn_on_pool_no_redundancy": "false",
   });
-  const words = Object.keys(optionsOf(2) ?? {}).join();
-  expect(words).not.toMatch(/size_one|no_redundancy/);
+  const options = Object.keys(optionsOf(2) ?? {}).join();
+  expect(options).not.toMatch(/size_one|no_redundancy/);
 });
 
 // Broken by: Ceph's default, with which the only other host cannot report a dead one, and its data stay blocked.
@@ -116,16 +116,16 @@ test.each([
   expect(osdMemoryTargetBytes(memory, osds)).toBe(bytes),
 );
 
-// Broken by: one word that allows erasing everything.
+// Broken by: one entry that allows erasing everything.
 test("the site's name allows erasing the cluster and a disk's id that disk, nothing else", () => {
   const site = siteOf(2);
-  const words = (...erase: string[]) => ({ ...site, storage: { ...site.storage!, erase } });
-  expect(mayEraseCluster(words())).toBe(false);
-  expect(mayEraseCluster(words("/dev/disk/by-id/disk-1"))).toBe(false);
-  expect(mayEraseCluster(words("small"))).toBe(true);
-  expect(mayEraseDisk(words("small"), "/dev/disk/by-id/disk-1")).toBe(false);
-  expect(mayEraseDisk(words("/dev/disk/by-id/disk-1"), "/dev/disk/by-id/disk-1")).toBe(true);
-  expect(mayEraseDisk(words("/dev/disk/by-id/disk-1"), "/dev/disk/by-id/disk-2")).toBe(false);
+  const erasing = (...erase: string[]) => ({ ...site, storage: { ...site.storage!, erase } });
+  expect(mayEraseCluster(erasing())).toBe(false);
+  expect(mayEraseCluster(erasing("/dev/disk/by-id/disk-1"))).toBe(false);
+  expect(mayEraseCluster(erasing("small"))).toBe(true);
+  expect(mayEraseDisk(erasing("small"), "/dev/disk/by-id/disk-1")).toBe(false);
+  expect(mayEraseDisk(erasing("/dev/disk/by-id/disk-1"), "/dev/disk/by-id/disk-1")).toBe(true);
+  expect(mayEraseDisk(erasing("/dev/disk/by-id/disk-1"), "/dev/disk/by-id/disk-2")).toBe(false);
 });
 
 // Ceph's own output, byte for byte: golden/storage/SOURCES.md.

@@ -81,7 +81,7 @@ test("no two storage hosts are added or removed at once", async () => {
 });
 
 // Broken by: leaving these edges to the cluster, which stays when one host leaves. The engine would then remove the
-// orchestrator's key and the program first.
+// orchestrator's key and cephadm first.
 test("what a storage host needs outlasts its membership", async () => {
   const host = (await labGraph()).find(
     (r) => r.type === "croft:storage:CephHost" && r.name === "storage-node3",

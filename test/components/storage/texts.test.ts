@@ -6,7 +6,7 @@ import {
   configCommands,
   managerPoolCommands,
   describeManagerPool,
-  rulingConfig,
+  effectiveConfig,
   splitOption,
 } from "../../../components/storage/kinds/ceph-cluster/settings";
 import { labelCommands } from "../../../components/storage/kinds/ceph-host/kind";
@@ -39,9 +39,9 @@ test("options: new and changed ones are set, undeclared ones removed, and the re
 test("an option that overrides a declared one is removed", () => {
   const declared = { "global/a": "1", "osd/b": "2" };
   const live = { "global/a": "1", "mon/a": "3", "osd/host:n/b": "4", "global/other": "5" };
-  const ruling = { "global/a": "1", "osd/b": "(default)", "mon/a": "3", "osd/host:n/b": "4" };
-  expect(rulingConfig(declared, live)).toEqual(ruling);
-  expect(configCommands(ruling, declared).map(({ command }) => command)).toEqual([
+  const effective = { "global/a": "1", "osd/b": "(default)", "mon/a": "3", "osd/host:n/b": "4" };
+  expect(effectiveConfig(declared, live)).toEqual(effective);
+  expect(configCommands(effective, declared).map(({ command }) => command)).toEqual([
     { prefix: "config rm", who: "mon", name: "a" },
     { prefix: "config rm", who: "osd/host:n", name: "b" },
     { prefix: "config set", who: "osd", name: "b", value: "2" },

@@ -40,14 +40,14 @@ const hostWith = (
   states: Readonly<Record<string, string>>,
   more: Record<string, string> = files,
 ) => {
-  const told = Object.entries(states).map(([unit, state]) => `${unit}) echo ${state} ;;`);
+  const cases = Object.entries(states).map(([unit, state]) => `${unit}) echo ${state} ;;`);
   const systemctl = `if [ "$1" != is-enabled ]; then echo "$*" >>"$host/orders"; exit; fi
 shift 2
-for unit in "$@"; do case $unit in ${told.join(" ")} *) echo enabled ;; esac; done`;
+for unit in "$@"; do case $unit in ${cases.join(" ")} *) echo enabled ;; esac; done`;
   return new StandInHost({ systemctl }, more);
 };
 
-const word = async (host: StandInHost) =>
+const described = async (host: StandInHost) =>
   describeUnits(await host.probe(access("a"), readUnits("F")));
 
 const redeployed = ({ ran }: FakeSession) =>
@@ -58,15 +58,15 @@ const redeployed = ({ ran }: FakeSession) =>
 
 // Broken by: checking only whether daemons run. After a boot, none of them would.
 test("disabled and masked units are named", async () => {
-  expect(await word(hostWith({}))).toBe("enabled");
+  expect(await described(hostWith({}))).toBe("enabled");
   const states = { "ceph-F.target": "disabled", "ceph-F@osd.0.service": "masked" };
-  expect(await word(hostWith(states))).toBe(
+  expect(await described(hostWith(states))).toBe(
     "ceph-F.target is disabled, ceph-F@osd.0.service is masked",
   );
 });
 
 test("a host without Ceph daemons has nothing to start", async () => {
-  expect(await word(hostWith({}, {}))).toBe("enabled");
+  expect(await described(hostWith({}, {}))).toBe("enabled");
 });
 
 test("all units are enabled, the masked ones after unmasking", async () => {
@@ -82,7 +82,7 @@ test("all units are enabled, the masked ones after unmasking", async () => {
 test("units without a file are named, and nothing is enabled until they have one", async () => {
   const host = hostWith({ "ceph.target": "disabled" });
   await host.run(access("a"), { text: "rm /etc/systemd/system/ceph-*@.service" });
-  expect(await word(host)).toBe(
+  expect(await described(host)).toBe(
     "ceph-F@mon.a.service is gone, ceph-F@node-exporter.a.service is gone, ceph-F@osd.0.service is gone, " +
       "ceph.target is disabled",
   );
@@ -97,9 +97,9 @@ test("missing folders that the containers mount are named and created", async ()
   const host = hostWith({});
   const text = "rm -r /var/log/ceph /var/lib/ceph/F/crash";
   await host.run(access("a"), { text });
-  expect(await word(host)).toMatch(/^\S+\/ceph-log\/F is gone, \S+\/F\/crash is gone$/);
+  expect(await described(host)).toMatch(/^\S+\/ceph-log\/F is gone, \S+\/F\/crash is gone$/);
   await host.run(access("a"), enabling("F"));
-  expect(await word(host)).toBe("enabled");
+  expect(await described(host)).toBe("enabled");
 });
 
 // Broken by: assuming that an enabled unit will start. A drop-in may prevent that, or start something else.
@@ -107,11 +107,11 @@ test("drop-ins for one daemon or for all are undeclared, and are removed", async
   const drops = ["ceph-F@osd.0.service.d/own.conf", "ceph-F@.service.d/all.conf"];
   const dropped = Object.fromEntries(drops.map((path) => [`systemd/${path}`, "x"]));
   const host = hostWith({}, { ...files, ...dropped });
-  expect(await word(host)).toMatch(
+  expect(await described(host)).toMatch(
     /^\S+\/ceph-F@osd\.0\.service\.d\/own\.conf is undeclared, \S+\/ceph-F@\.service\.d\/all\.conf is undeclared$/,
   );
   await host.run(access("a"), enabling("F"));
-  expect(await word(host)).toBe("enabled");
+  expect(await described(host)).toBe("enabled");
 });
 
 // Broken by: checking only units. A running daemon needs none of these files, but it would not start after a boot.
@@ -120,7 +120,9 @@ test("missing and empty files of a daemon are named, and each such daemon has to
   const folder = "/var/lib/ceph/F";
   const text = `rm ${folder}/osd.0/unit.run ${folder}/mon.a/keyring; : >${folder}/mon.a/config`;
   await host.run(access("a"), { text });
-  expect(await word(host)).toBe("mon.a has no config, mon.a has no keyring, osd.0 has no unit.run");
+  expect(await described(host)).toBe(
+    "mon.a has no config, mon.a has no keyring, osd.0 has no unit.run",
+  );
   expect((await host.run(access("a"), enabling("F"))).facts).toEqual({ lost: " mon.a osd.0" });
   expect(host.text("orders")).toBeUndefined();
 });

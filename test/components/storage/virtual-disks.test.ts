@@ -1,4 +1,4 @@
-/** Virtual disks: their resources and refusals. That kernels and Ceph do as told is shown in test/kernel/virtual-disk. */
+/** Virtual disks: their resources and refusals. That kernels and Ceph apply them is shown in test/kernel/virtual-disk. */
 import { beforeEach, expect, test } from "vitest";
 import { planOff } from "../../../commands/power/plan";
 import { planBackups } from "../../../components/backups/plan";
@@ -71,7 +71,7 @@ test.each<[object, string[]]>([
   expect(await image.refuse!(new FakeSession({}), { ...live, ...edit }, live)).toEqual(refusals),
 );
 
-test("an image is not deleted without the word for it", async () => {
+test("an image is not deleted unless storage.erase allows it", async () => {
   const osdDump = { ...documents.osdDump, pools: [{ pool_name: "virtual-disks" }] };
   const session = new FakeSession({ node1: { stdout: JSON.stringify({ ...documents, osdDump }) } });
   await expect(image.delete(session, live)).rejects.toThrow("storage.erase");

@@ -23,8 +23,8 @@ read_backup() {
   fi
 }
 
-# A shared filesystem that does not answer has lost nothing.
-look_for_repository() {
+# A timeout on a shared filesystem does not mean that the repository is gone.
+check_repository() {
   within 5 test -f "$folder/config"
   if [ $? = 1 ]; then fact gone yes; fi
 }
@@ -42,20 +42,20 @@ apply_backup() {
       BORG_DISPLAY_PASSPHRASE=no env -u BORG_PASSCOMMAND setsid -w borg key change-passphrase "$repository" >/dev/null 2>&1 || :
   fi
   printf '%s' "$passphrase" | put 0600 "$PASSPHRASE_FILE"
-  if ! said=$(borg init --encryption repokey-blake2 --make-parent-dirs "$repository" 2>&1); then
-    case $said in
+  if ! output=$(borg init --encryption repokey-blake2 --make-parent-dirs "$repository" 2>&1); then
+    case $output in
       *"already exists"*) ;;
       *"Permission denied"*)
         printf '%s\n%s\n' "the server refuses this host's key; add it to the authorized_keys there:" "$(ssh-keygen -y -f "$SSH_KEY")" >&2
         exit 1 ;;
-      *) printf '%s\n' "$said" >&2; exit 1 ;;
+      *) printf '%s\n' "$output" >&2; exit 1 ;;
     esac
   fi
-  if ! said=$(borg list --last 1 "$repository" 2>&1 >/dev/null); then
-    case $said in
+  if ! output=$(borg list --last 1 "$repository" 2>&1 >/dev/null); then
+    case $output in
       *"is incorrect"*) echo "$repository was encrypted with another passphrase; set backupPassphrase to that one" >&2 ;;
       *"is newer than repository"*) printf '%s\n' "$OLDER" >&2 ;;
-      *) printf '%s\n' "$said" >&2 ;;
+      *) printf '%s\n' "$output" >&2 ;;
     esac
     exit 1
   fi

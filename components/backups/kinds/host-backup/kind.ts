@@ -15,8 +15,8 @@ import {
 import type { HostBackupInputs } from "./resource";
 
 /**
- * Only the owner knows that nobody else has put it there. Borg's other notes stay: one keeps it from encrypting twice with
- * the same counter.
+ * Only the owner can know that the older copy is not a replay attack. Borg's other security files stay: one of them prevents
+ * nonce reuse.
  */
 const OLDER = `its repository is older than the one that it knows; if you have put an older copy there, accept it as root on that host with \`rm -rf ${home}/.cache/borg ${home}/.config/borg/security/*/manifest-timestamp && systemctl start ${unit}\``;
 
@@ -30,9 +30,9 @@ const script = shellScripts(__dirname, "kind.sh", {
 const READ = script("read_backup");
 const APPLY = script("apply_backup");
 const DISCARD = script("discard_files_cache");
-const LOOK = script("look_for_repository");
+const CHECK_REPOSITORY = script("check_repository");
 
-/** Without the metric, which would grow old and cause an alert. */
+/** Also removes the metric, which would go stale and fire an alert. */
 const REMOVE = `rm -rf ${home} ${passphrase} /var/lib/prometheus/node-exporter/croft-backup.prom`;
 
 /** Two nights, one of which may have been missed. */
@@ -57,20 +57,22 @@ export const kind: Kind<HostBackupInputs> = {
   id: ({ access }) => access.host,
 
   sentence(verb, { access, repository, keeper }) {
-    const act = { create: "prepare", update: "update", delete: "end" };
+    const act = { create: "prepare", update: "update", delete: "stop" };
     return `${act[verb]} the backups of ${access.host} on ${keeper ? keeper.host : repository}`;
   },
 
   async read(reader, declared) {
     const { access, keeper } = declared;
     const vars = { folder: folderAt(declared.repository) };
-    const [own, kept] = await Promise.all([
+    const [own, onServer] = await Promise.all([
       reader.probe(access, { text: READ }),
-      // Away for a while, and missed by each night's backup.
-      keeper && !keeper.offline ? reader.probe(keeper, { text: LOOK, vars }) : undefined,
+      // An offline backup server is not checked: the failing nightly backups already report it.
+      keeper && !keeper.offline
+        ? reader.probe(keeper, { text: CHECK_REPOSITORY, vars })
+        : undefined,
     ]);
     const { repository, hash, rights } = own.facts;
-    if (repository === undefined || kept?.facts["gone"] !== undefined) return undefined;
+    if (repository === undefined || onServer?.facts["gone"] !== undefined) return undefined;
     const cacheVersion = Number(own.facts["cache_version"] ?? 0);
     const same = hash?.trim() === sha256(declared.passphrase) && rights === "";
     const live = same ? declared.passphrase : "[differs, is missing, or can be read by others]";
@@ -119,7 +121,7 @@ async function discardCache(
 const withoutState = (host: string) =>
   `${host}: its backups lack the state after the last \`pulumi up\`; add it with \`${command("backup", "state")}\``;
 
-/** What somebody has to know who relies on these backups. */
+/** Warnings about failed, outdated or missing backups. */
 function warningsOf(host: string, facts: Answer["facts"]): string[] {
   const { newest, since, now, older } = facts;
   const failed = older === undefined ? facts["failed"] : OLDER;

@@ -5,9 +5,9 @@ export interface HostBackupInputs {
   readonly access: HostAccess;
   /** Borg's name of the repository. */
   readonly repository: string;
-  /** The managed host that has the repository; false if somebody else's server has it. */
+  /** The backup server, if it is a managed host; false for an external server. */
   readonly keeper: HostAccess | false;
-  /** What encrypts the backups. Wrap it in `pulumi.secret`. */
+  /** Encrypts the backups. Wrap it in `pulumi.secret`. */
   readonly passphrase: string;
   /** When the last `up` began, for the one host that also has the backups of the state; "" for the others. */
   readonly lastUp: string;

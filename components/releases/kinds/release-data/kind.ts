@@ -43,7 +43,7 @@ export const kind: Kind<ReleaseDataInputs> = {
     );
     if (left.length === 0) return [];
     const filled = await filledClaims(reader, declared, live);
-    // A successor that has data is a way back to an earlier volume.
+    // If the new claim already has data, the release is returning to an earlier volume.
     return left
       .filter(({ from, to }) => filled.includes(from.claim) && !(to && filled.includes(to.claim)))
       .map((one) => describeLeft(one, one.to && declared.sizes[one.to.claim]));
@@ -66,7 +66,7 @@ export const kind: Kind<ReleaseDataInputs> = {
   delete: () => Promise.resolve(),
 };
 
-/** The former and the declared claims that have data. If no host can tell, the former ones are assumed to. */
+/** The former and the declared claims that have data. If no host can check, the former ones are assumed to have data. */
 async function filledClaims(
   reader: Reader,
   { directory, volumeHosts, volumes }: ReleaseDataInputs,

@@ -11,10 +11,10 @@ export interface ReleaseDataInputs {
   readonly sizes: Readonly<Record<string, string>>;
   /** Claims whose data may be left behind. */
   readonly abandoned: readonly string[];
-  /** Of all claims, and the hosts that have it. */
+  /** The directory of all claims, and the hosts that have it. */
   readonly directory: string;
   readonly volumeHosts: readonly HostAccess[];
-  /** Folders that pods wait for, and the hosts that these name. */
+  /** Folders that pods wait for, and the workers to check them on. */
   readonly awaited: readonly AwaitedFolder[];
   readonly workers: readonly HostAccess[];
 }

@@ -28,17 +28,20 @@ export async function runningWork(
   return held && (held.spec.holderIdentity === "backup" ? "a backup" : "a restore or import");
 }
 
-/** Returns when that work has ended or died. There is no timeout, since the first backup of many files takes hours. */
+/**
+ * Returns when the backup, restore or import has finished or its Lease has expired. There is no timeout, since the first
+ * backup of many files takes hours.
+ */
 export async function awaitWork(
   session: Session,
   api: Pick<KubernetesApi, "request">,
   inputs: Named,
-  paceSeconds = 2,
+  intervalSeconds = 2,
 ): Promise<void> {
-  const look = async () => {
+  const isIdle = async () => {
     const work = await runningWork(api, inputs);
     if (work !== undefined) session.progress(`waiting for ${work} of ${inputs.release}`);
     return work === undefined || undefined;
   };
-  await poll(session, Infinity, look, paceSeconds);
+  await poll(session, Infinity, isIdle, intervalSeconds);
 }

@@ -16,9 +16,9 @@ import { lasting, survey, type Surveyed } from "./survey";
 import { unreadyPods } from "./unready";
 
 /** Seconds for the API to come up, since this run may have just repaired it. */
-const patienceSeconds = 60;
-/** Seconds between two attempts, each of which asks every server that the site has. */
-const paceSeconds = 2;
+const timeoutSeconds = 60;
+/** Seconds between two attempts, each of which tries every API server of the site. */
+const intervalSeconds = 2;
 
 export const kind: Kind<ReleaseObjectsInputs> = {
   type: "croft:releases:ReleaseObjects",
@@ -45,7 +45,7 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     })[verb],
 
   async read(_reader, declared) {
-    const seen = await look(declared);
+    const seen = await readRelease(declared);
     if ("reasons" in seen) {
       const reasons = seen.reasons.map(({ message }) => message);
       return { inputs: { ...declared, comparison: `unknown: ${reasons.join("; ")}` } };
@@ -82,24 +82,24 @@ export const kind: Kind<ReleaseObjectsInputs> = {
 
   refuse: (_reader, _declared, live) =>
     Object.entries(live?.differences ?? {})
-      .filter(([, words]) => words.startsWith(lasting))
+      .filter(([, text]) => text.startsWith(lasting))
       .map(
-        ([object, words]) =>
-          `${object} ${words}; if nothing in it is needed, delete it, and Croft recreates it as released`,
+        ([object, text]) =>
+          `${object} ${text}; if nothing in it is needed, delete it, and Croft recreates it as released`,
       ),
 
   /** The release may be older than this state, and its objects may have been edited. */
-  create: mend,
+  create: restore,
 
   /** Compares everything again: earlier steps of this run may have corrected some of it. */
-  update: (session, olds, news) => mend(session, { ...news, values: olds.values }),
+  update: (session, olds, news) => restore(session, { ...news, values: olds.values }),
 
   async delete() {},
 };
 
 /** Undeclared values disappear with the release's next revision, which follows. */
-async function mend(session: Session, inputs: ReleaseObjectsInputs): Promise<Properties> {
-  const { api, ...found } = await patientLook(session, inputs);
+async function restore(session: Session, inputs: ReleaseObjectsInputs): Promise<Properties> {
+  const { api, ...found } = await readWithRetries(session, inputs);
   try {
     const waited = await awaitNamespace(session, api, inputs.namespace);
     if (found.work !== undefined) await awaitWork(session, api, inputs);
@@ -113,7 +113,7 @@ async function mend(session: Session, inputs: ReleaseObjectsInputs): Promise<Pro
       seen = await find(api, inputs);
     }
     await repair(session, api, seen.surveyed, inputs.namespace);
-    // Whatever is left, Helm has to make the release again.
+    // Whatever is left, Helm has to reinstall the release.
     if (uninstalled !== undefined) return { description: insteadOf(uninstalled) };
     return { description: descriptionOf(seen.failed ?? seen.deployed, inputs.values) };
   } finally {
@@ -121,7 +121,10 @@ async function mend(session: Session, inputs: ReleaseObjectsInputs): Promise<Pro
   }
 }
 
-/** A backup or restore starts what it has stopped. The remaining entry makes the run wait for that before Helm's turn. */
+/**
+ * A backup or restore scales up what it has stopped, so replica counts are no drift. The entry `busy` makes the run wait for
+ * it before Helm runs.
+ */
 function duringWork(work: string | undefined, differences: Record<string, string>) {
   if (work === undefined) return differences;
   const others = Object.entries(differences).filter(([path]) => !path.endsWith(" spec.replicas"));
@@ -132,25 +135,26 @@ function duringWork(work: string | undefined, differences: Record<string, string
 }
 
 function unfinished({ revision, status }: Revision): Record<string, string> {
-  const words =
+  const text =
     status === "uninstalled"
       ? "is uninstalled"
       : `is ${status}: Helm is still running, or was killed`;
-  return { revision: `${revision} ${words}` };
+  return { revision: `${revision} ${text}` };
 }
 
-async function patientLook(session: Session, inputs: ReleaseObjectsInputs): Promise<Seen> {
-  let lack = "";
+async function readWithRetries(session: Session, inputs: ReleaseObjectsInputs): Promise<Seen> {
+  let lastError = "";
   const attempt = async () => {
-    const seen = await look(inputs);
+    const seen = await readRelease(inputs);
     if (!("reasons" in seen)) return seen;
-    lack = seen.reasons.map(({ message }) => message).join("; ");
-    if (!seen.reasons.some((reason) => reason instanceof SilentApiError)) throw new Error(lack);
+    lastError = seen.reasons.map(({ message }) => message).join("; ");
+    if (!seen.reasons.some((reason) => reason instanceof SilentApiError))
+      throw new Error(lastError);
     session.progress(`waiting for the API of ${inputs.cluster}`);
     return undefined;
   };
-  const seen = await poll(session, patienceSeconds, attempt, paceSeconds);
-  if (seen === undefined) throw new Error(lack);
+  const seen = await poll(session, timeoutSeconds, attempt, intervalSeconds);
+  if (seen === undefined) throw new Error(lastError);
   return seen;
 }
 
@@ -186,13 +190,13 @@ async function find(
   };
 }
 
-/** Surveys the release through the first server that answers; if none can tell, returns why. */
-async function look(
+/** Surveys the release through the first server that answers; if none does, returns why. */
+async function readRelease(
   inputs: ReleaseObjectsInputs,
 ): Promise<Seen | { readonly reasons: readonly Error[] }> {
   const { kubeconfig, otherServers, serverName } = inputs;
   const credentials = credentialsOf(kubeconfig);
-  const said = await firstThenOthers(
+  const results = await firstThenOthers(
     [credentials.server, ...otherServers],
     async (server): Promise<Seen | { reason: Error }> => {
       const api = new KubernetesApi(credentials, server, serverName);
@@ -206,9 +210,9 @@ async function look(
     },
     (one) => "api" in one,
   );
-  const [first, ...others] = said.flatMap((one) => ("api" in one ? [one] : []));
+  const [first, ...others] = results.flatMap((one) => ("api" in one ? [one] : []));
   for (const { api } of others) api.close();
-  return first ?? { reasons: said.flatMap((one) => ("reason" in one ? [one.reason] : [])) };
+  return first ?? { reasons: results.flatMap((one) => ("reason" in one ? [one.reason] : [])) };
 }
 
 const expected = [SilentApiError, RefusedError, ManifestError];
@@ -217,16 +221,16 @@ function shown(
   surveyed: readonly Surveyed[],
   { confidential }: ReleaseObjectsInputs,
 ): Record<string, string> {
-  const told = (path: string, words: string) => {
-    if (!confidential) return words;
+  const redacted = (path: string, text: string) => {
+    if (!confidential) return text;
     if (path !== "") return "differs from what was released";
-    return words.startsWith(lasting) ? `${lasting}the API refuses it` : words;
+    return text.startsWith(lasting) ? `${lasting}the API refuses it` : text;
   };
   return Object.fromEntries(
     surveyed.flatMap(({ name, differences }) =>
-      Object.entries(differences).map(([path, words]) => [
+      Object.entries(differences).map(([path, text]) => [
         `${name} ${path}`.trimEnd(),
-        told(path, words),
+        redacted(path, text),
       ]),
     ),
   );

@@ -9,13 +9,13 @@ interface Namespace {
   };
 }
 
-/** Pods have 30 seconds to end, and some take longer. */
-const patienceSeconds = 120;
+/** Pods have 30 seconds to terminate, and some take longer. */
+const timeoutSeconds = 120;
 
 /**
  * Waits until a namespace that somebody has deleted is gone: nothing can be created in it.
  * @returns whether it had to wait
- * @throws Error with what keeps the namespace, in the API's words; SilentApiError
+ * @throws Error with the API's message on what blocks the deletion; SilentApiError
  */
 export async function awaitNamespace(
   session: Session,
@@ -24,7 +24,7 @@ export async function awaitNamespace(
 ): Promise<boolean> {
   let waited = false;
   let reasons = "";
-  const free = await poll(session, patienceSeconds, async () => {
+  const free = await poll(session, timeoutSeconds, async () => {
     const path = `/api/v1/namespaces/${encodeURIComponent(name)}`;
     const found = await api.request<Namespace>({ method: "GET", path });
     if (found?.metadata.deletionTimestamp === undefined) return true;
@@ -38,7 +38,7 @@ export async function awaitNamespace(
   });
   if (free === undefined)
     throw new Error(
-      `namespace ${name} was deleted, but is not gone after ${patienceSeconds} s: ${reasons}`,
+      `namespace ${name} was deleted, but is not gone after ${timeoutSeconds} s: ${reasons}`,
     );
   return waited;
 }

@@ -16,14 +16,14 @@ interface AccountPod extends Pod {
 }
 
 /** How long to wait for a pod's replacement. Why one does not start is reported elsewhere. */
-const patienceSeconds = 60;
+const timeoutSeconds = 60;
 
 /**
  * Names of pods that are older than the service account they run as. The API treats a recreated account as another one
  * and refuses these pods until the kubelet renews their token, up to 48 minutes later. Only pods with a token, and with
  * an owner that recreates them, count.
  *
- * The cluster's own add-ons have the same fault and another way to mend it, through a host: without them, the workstation may
+ * The cluster's own add-ons have the same problem, but are repaired through a host: without them, the workstation may
  * not reach the API at all.
  *
  * @param path of the account: "/api/v1/namespaces/web/serviceaccounts/visits"
@@ -55,7 +55,7 @@ export async function renewOutlived(
   for (const name of names) {
     session.progress(`restarting ${name}, which is older than its service account`);
     await api.request({ method: "DELETE", path: `${collectionOf(path)}/${name}` });
-    await poll(session, patienceSeconds, async () =>
+    await poll(session, timeoutSeconds, async () =>
       readyOf((await podsOf(api, path)).filter((pod) => pod.metadata.name !== name)) >= wanted
         ? true
         : undefined,

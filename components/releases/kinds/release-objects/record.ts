@@ -45,7 +45,7 @@ export async function recordsOf(
 /**
  * Deletes the record of an unfinished or uninstalled revision. A killed Helm leaves one, as does `--keep-history`, and every
  * later operation refuses: "another operation is in progress", "has no deployed releases". The previous revision counts
- * again, and the next one takes over what the unfinished one made.
+ * again, and the next one takes over what the unfinished one created.
  * @throws SilentApiError, RefusedError
  */
 export async function forget(api: KubernetesApi, { path }: Revision): Promise<void> {

@@ -7,7 +7,7 @@ import { Resources, within } from "./resources";
 import { isAccount, leaving, missing, type Surveyed } from "./survey";
 
 /** Seconds to wait for what must come or go first: a CRD's new kind, an object that is being deleted. */
-const patienceSeconds = 60;
+const timeoutSeconds = 60;
 
 /**
  * Applies the objects that differ, in the manifest's order: a CRD comes before its objects. Waits for no pods, except
@@ -30,9 +30,11 @@ export async function repair(
         new Resources(api).placeOf(object, namespace),
       ));
     const { path } = place;
-    const whole = differences[""];
-    if (whole === leaving) await awaited(session, `${name} to be gone`, () => isGone(api, path));
-    const apply = whole === missing || whole === leaving ? createReleased : applyReleased;
+    const objectState = differences[""];
+    if (objectState === leaving)
+      await awaited(session, `${name} to be gone`, () => isGone(api, path));
+    const apply =
+      objectState === missing || objectState === leaving ? createReleased : applyReleased;
     const applied = await apply(api, path, within(object, place));
     if ("refusal" in applied) throw new Error(`${name}: ${quotable(object, applied.refusal)}`);
     if (isAccount(object)) await renewOutlived(session, api, path);
@@ -47,13 +49,13 @@ async function isGone(api: KubernetesApi, path: string): Promise<true | undefine
 async function awaited<T>(
   session: Session,
   what: string,
-  look: () => Promise<T | undefined>,
+  check: () => Promise<T | undefined>,
 ): Promise<T> {
-  const found = await poll(session, patienceSeconds, async () => {
-    const found = await look();
+  const found = await poll(session, timeoutSeconds, async () => {
+    const found = await check();
     if (found === undefined) session.progress(`waiting for ${what}`);
     return found;
   });
-  if (found === undefined) throw new Error(`waited ${patienceSeconds} s for ${what}`);
+  if (found === undefined) throw new Error(`waited ${timeoutSeconds} s for ${what}`);
   return found;
 }

@@ -6,15 +6,15 @@ export interface ReleaseObjectsInputs {
   /** Name of the Helm release. */
   readonly release: string;
   readonly namespace: string;
-  /** An administrator's; secret. The API is asked from the workstation, not through a host. */
+  /** An administrator's; secret. The API is queried from the workstation, not through a host. */
   readonly kubeconfig: string;
-  /** Other URLs of the same API, asked if the kubeconfig's does not answer. */
+  /** Other URLs of the same API, tried if the kubeconfig's does not answer. */
   readonly otherServers: readonly string[];
   /** A name in every API server's certificate: "api.lab.internal". */
   readonly serverName: string;
   /** Declared values of the release. */
   readonly values: Readonly<Record<string, unknown>>;
-  /** Whether any field of its objects may hold a password, so differences quote none. */
+  /** Whether any field of its objects may hold a secret, in which case differences quote no values. */
   readonly confidential: boolean;
   /**
    * Declared empty. A read has an entry for each field that differs, by "Kind namespace/name path", and for each undeclared
@@ -22,14 +22,14 @@ export interface ReleaseObjectsInputs {
    * revision failed or is unfinished, "revision" is the only entry: no record describes the objects that it left.
    */
   readonly differences: Readonly<Record<string, string>>;
-  /** Declared "compared"; if the comparison failed, a read says why. */
+  /** Declared "compared"; if the comparison failed, a read returns the reason. */
   readonly comparison: string;
 }
 
 /**
  * The objects of a Helm release as in its newest deployed record. Helm itself compares only values and chart, and never
- * looks at the objects again. What was deleted or edited is shown field by field and restored; fields that were not
- * released are left alone. Delete does nothing: the release removes its objects.
+ * reads the objects again. What was deleted or edited is shown field by field and restored; fields that were not released
+ * are left alone. Delete does nothing: the release removes its objects.
  */
 export class ReleaseObjects extends kindResource<
   ReleaseObjectsInputs,

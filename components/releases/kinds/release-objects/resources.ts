@@ -19,7 +19,7 @@ export interface Place {
   readonly namespace?: string;
 }
 
-/** Finds the paths of objects by API discovery; each group and version is asked for once. */
+/** Finds the paths of objects by API discovery; each group and version is queried once. */
 export class Resources {
   private readonly asked = new Map<string, Promise<Discovered | undefined>>();
 

@@ -2,7 +2,7 @@ import { propertyPath } from "../../../../provider/grpc/detailed-diff";
 import { isFields } from "../../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 
-/** First word of the description, in Helm's history, of every revision that Croft makes. */
+/** First word of the description, in Helm's history, of every revision that Croft creates. */
 const mark = "Croft";
 
 type Values = Readonly<Record<string, unknown>>;
@@ -12,7 +12,7 @@ export const insteadOf = (revision: number) => `${mark}, instead of revision ${r
 
 /**
  * The description that the release is declared with. It changes if the newest revision is somebody else's, has failed
- * or has undeclared values: Helm makes a new revision only if an input changes, and this is that input.
+ * or has undeclared values: Helm creates a new revision only if an input changes, and this is that input.
  *
  * @returns "Croft", "Croft, instead of revision 7"
  */

@@ -50,23 +50,23 @@ export async function survey(
 export const isAccount = ({ apiVersion, kind }: Released) =>
   apiVersion === "v1" && kind === "ServiceAccount";
 
-function surveyedAs(object: Released, differences: Words): Surveyed {
+function surveyedAs(object: Released, differences: Differences): Surveyed {
   const { namespace, name } = object.metadata;
   const path = namespace === undefined ? name : `${namespace}/${name}`;
   return { object, name: `${object.kind} ${path}`, differences };
 }
 
-type Words = Readonly<Record<string, string>>;
+type Differences = Readonly<Record<string, string>>;
 
 /** How often to compare an object that changes during the comparison. */
-const looks = 3;
+const maxAttempts = 3;
 
 async function differencesOf(
   api: KubernetesApi,
   { path }: Place,
   object: Released,
-): Promise<Words> {
-  for (let look = 1; ; look++) {
+): Promise<Differences> {
+  for (let attempt = 1; ; attempt++) {
     const live = await api.request<Readonly<Record<string, unknown>>>({ method: "GET", path });
     if (live === undefined) return absent(object);
     if (metadata(live, "deletionTimestamp") !== undefined) return { "": leaving };
@@ -76,17 +76,18 @@ async function differencesOf(
     // A controller may have written between the two requests, which is no difference: a dry run keeps the version it
     // began with.
     const moved = metadata(live, "resourceVersion") !== metadata(applied.object, "resourceVersion");
-    if (!moved || look === looks || Object.keys(differences).length === 0) return differences;
+    if (!moved || attempt === maxAttempts || Object.keys(differences).length === 0)
+      return differences;
   }
 }
 
 /** Objects that may go once they are done do not count: Jobs (`ttlSecondsAfterFinished`), and Pods that are not restarted. */
-function absent({ kind, spec }: Released): Words {
+function absent({ kind, spec }: Released): Differences {
   const restarts = (isFields(spec) ? spec["restartPolicy"] : undefined) ?? "Always";
   return kind === "Job" || (kind === "Pod" && restarts !== "Always") ? {} : { "": missing };
 }
 
-function refused(object: Released, refusal: RefusedError): Words {
+function refused(object: Released, refusal: RefusedError): Differences {
   // A webhook with side effects refuses dry runs: then only the object's existence can be checked.
   if (refusal.status === 400 && /dry.?run/i.test(refusal.message)) return {};
   if (![400, 409, 422].includes(refusal.status)) throw refusal;

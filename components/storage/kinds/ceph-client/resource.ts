@@ -11,5 +11,5 @@ export interface CephClientInputs {
   readonly caps: Readonly<Record<string, string>>;
 }
 
-/** A client of the cluster with a key that the program knows. Delete revokes its access. */
+/** A client of the cluster with a key that the Pulumi program knows. Delete revokes its access. */
 export class CephClient extends kindResource<CephClientInputs>("croft:storage:CephClient") {}

@@ -26,7 +26,7 @@ interface Found {
 export async function bootstrap(session: Session, inputs: CephClusterInputs): Promise<void> {
   const { members, fsid, image, monitorAddresses } = inputs;
   // All members must answer: one that does not may run this cluster already, and there would be a second one.
-  const found = await Promise.all(members.map((access) => lookAtHost(session, access)));
+  const found = await Promise.all(members.map((access) => surveyHost(session, access)));
   for (const { access, clusters } of found) {
     const other = clusters.find((cluster) => cluster !== fsid);
     if (other !== undefined)
@@ -56,7 +56,7 @@ export async function bootstrap(session: Session, inputs: CephClusterInputs): Pr
   forgetLooks();
 }
 
-async function lookAtHost(session: Session, access: HostAccess): Promise<Found> {
+async function surveyHost(session: Session, access: HostAccess): Promise<Found> {
   const { stdout, facts } = await session.probe(access, { text: SURVEY });
   const osds = facts["osds"] !== undefined;
   return { access, clusters: rows(stdout), begun: facts["begun"] ?? "", osds };

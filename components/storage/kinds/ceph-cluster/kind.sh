@@ -8,8 +8,8 @@ survey_host() {
   for osd in /var/lib/ceph/*/osd.*; do if [ -d "$osd" ]; then fact osds yes; break; fi; done
 }
 
-# The record tells an unfinished bootstrap, which may be cleared because it has no data yet, from a cluster. The
-# orchestrator's SSH is set up afterwards with a key of our own, so no key is made here.
+# The record distinguishes an unfinished bootstrap, which has no data yet and may be cleared, from a real cluster. The
+# orchestrator's SSH is set up afterwards with Croft's own key, so no key is generated here.
 bootstrap_cluster() {
   set -e
   mkdir -p /var/lib/croft/ceph
@@ -21,12 +21,12 @@ bootstrap_cluster() {
   printf %s "$fsid" > "$record"
   printf %s "$settings" > "$work/ceph.conf"
   progress "bootstrapping monitor and manager"
-  # By default, it gives up on the manager within a minute, which a small or busy host needs for loading its modules. The
-  # time limit of this script still holds.
+  # By default, cephadm waits only a minute for the manager, and a small or busy host needs longer to load its modules. This
+  # script's own timeout still applies.
   cephadm --retry 300 --image "$image" bootstrap --fsid "$fsid" --mon-ip "$address" --config "$work/ceph.conf" \
     --skip-ssh --skip-pull --skip-dashboard --skip-monitoring-stack --skip-firewalld --orphan-initial-daemons >&2
-  # New clusters from 20.2.4 and 19.2.6 on refuse the keys that Debian's client and kernels before 7.0 can use. Those before
-  # have no such setting.
+  # New clusters from 20.2.4 and 19.2.6 on refuse the keys that Debian's client and kernels before 7.0 can use. Earlier
+  # versions have no such setting.
   # @see docs.ceph.com, "Upgrading and Rotating CephX Keys"
   ceph() { cephadm --image "$image" shell --fsid "$fsid" -- ceph "$@"; }
   monitors=$(ceph mon dump --format json)
@@ -36,8 +36,8 @@ bootstrap_cluster() {
   rm -f "$record"
 }
 
-# Restores ceph.conf and the administrator's keyring through this host's monitor. Monitors share a name that may do
-# everything, and find each other by their own configuration. They answer only once they have a majority.
+# Restores ceph.conf and the administrator's keyring through this host's monitor. Monitors share an identity with full
+# access, and find each other through their own configuration. They answer only once they have a quorum.
 #
 # The administrator gets all capabilities back but keeps the key, since the other hosts have it: the one that the
 # monitors know or, if they no longer know an administrator, the one on this host.

@@ -16,7 +16,7 @@ import {
   describeManagerPool,
   orchestratorCommands,
   describeOrchestrator,
-  rulingConfig,
+  effectiveConfig,
 } from "./settings";
 import { upgrade, upgradeRefusals } from "./upgrade";
 
@@ -63,7 +63,7 @@ export const kind: Kind<CephClusterInputs> = {
         ...declared,
         fsid: facts.fsid,
         version: Object.keys(facts.versions).sort().join(", "),
-        config: rulingConfig(declared.config, facts.config),
+        config: effectiveConfig(declared.config, facts.config),
         flags: maintenanceFlags(facts.flags),
         serving: describeServing(facts),
         orchestrator: describeOrchestrator(facts.orchestrator),
@@ -100,7 +100,7 @@ export const kind: Kind<CephClusterInputs> = {
   },
 
   async update(session, olds, news, changed) {
-    // No change is named if an earlier attempt failed half-way: then everything is done again.
+    // `changed` is empty if an earlier attempt failed half-way; then every step is repeated.
     const again = changed.length === 0;
     const keys = again || changed.some((c) => c === "sshPrivateKey" || c === "sshPublicKey");
     const { facts } = await served(session, news);

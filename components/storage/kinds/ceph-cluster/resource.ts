@@ -21,15 +21,15 @@ export interface CephClusterInputs {
    */
   readonly config: Readonly<Record<string, string>>;
   /**
-   * Declared for hosts that are stopped, whose data are to stay there: "noout node3". A read lists all that were set for
-   * maintenance, like "noout" for the whole cluster.
+   * Declared for stopped hosts, so that Ceph does not rebalance their data: "noout node3". A read lists every maintenance
+   * flag that is set, like "noout" for the whole cluster.
    */
   readonly flags: readonly string[];
-  /** Declared "monitors and managers"; a read may say "monitors without a manager", or "nobody". */
+  /** Declared "monitors and managers"; a read may return "monitors without a manager", or "nobody". */
   readonly serving: string;
   /** Declared "cephadm"; a read adds what keeps it from working: "cephadm, paused". */
   readonly orchestrator: string;
-  /** The managers' own pool. Declared "with the default copies"; a read may say "1 copies, at least 1". */
+  /** The managers' own pool. Declared "with the default copies"; a read may return "1 copies, at least 1". */
   readonly managerPool: string;
   /** The orchestrator's own SSH key, OpenSSH format. A secret. */
   readonly sshPrivateKey: string;

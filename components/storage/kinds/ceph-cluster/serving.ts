@@ -3,12 +3,12 @@ import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { orchestrated } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
-import { type Look, lookOrSilence } from "../../live/look";
+import { type ClusterView, lookOrSilence } from "../../live/look";
 import { settled } from "../../live/settled";
 import { wake } from "../../live/wake";
 import type { CephClusterInputs } from "./resource";
 
-/** What serves a cluster whose monitors answer. Without a manager, the orchestrator takes no commands. */
+/** Which daemons serve a cluster whose monitors answer. Without a manager, the orchestrator accepts no commands. */
 export const describeServing = ({ orchestrated }: ClusterFacts) =>
   orchestrated ? settled.cluster.serving : "monitors without a manager";
 
@@ -16,14 +16,14 @@ const script = shellScripts(__dirname, "kind.sh");
 const RESCUE = script("rescue_admin");
 
 /**
- * The cluster, once monitors and managers serve it. If they do not, starts those on every host and waits. This run may
- * have repaired already what separated them, so that nothing has to be started.
+ * Reads the cluster once its monitors and managers respond. If they do not, starts them on every host and waits. This run
+ * may already have repaired the network between them, in which case nothing has to be started.
  * @throws Error with what still does not answer after five minutes
  */
 export async function served(
   session: Session,
   { members, fsid }: CephClusterInputs,
-): Promise<Look> {
+): Promise<ClusterView> {
   const seen = await lookOrSilence(session, members, 0);
   if (seen !== undefined && "facts" in seen && seen.facts.orchestrated) return seen;
   const online = members.filter((access) => access.offline !== true);
@@ -32,7 +32,7 @@ export async function served(
   return orchestrated(session, members, 300);
 }
 
-/** The first host whose monitor can do it is enough: the resources of the others copy the files to those that need them. */
+/** Restores admin access on the first host whose monitor allows it. The other hosts' resources copy the files from there. */
 async function rescue(
   session: Session,
   members: readonly HostAccess[],

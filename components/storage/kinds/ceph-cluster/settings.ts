@@ -80,17 +80,17 @@ export function flagCommands(olds: readonly string[], news: readonly string[] = 
 }
 
 /** The effective options: those declared, and settings of the same options for fewer or more daemons. */
-export function rulingConfig(
+export function effectiveConfig(
   declared: Readonly<Record<string, string>>,
   live: Readonly<Record<string, string>>,
 ): Record<string, string> {
   const names = new Set(Object.keys(declared).map((key) => splitOption(key).name));
-  const beside = Object.entries(live).filter(([key]) => names.has(splitOption(key).name));
+  const overrides = Object.entries(live).filter(([key]) => names.has(splitOption(key).name));
   const own = Object.keys(declared).map((key) => [key, live[key] ?? "(default)"] as const);
-  return Object.fromEntries([...beside, ...own]);
+  return Object.fromEntries([...overrides, ...own]);
 }
 
-/** "cephadm" if it is set up as Croft does it; else what differs, in words. */
+/** "cephadm" if it is set up as Croft does it; otherwise a description of what differs. */
 export function describeOrchestrator(facts: OrchestratorFacts): string {
   const { backend, enabled, paused, user, ownConfiguration } = facts;
   return [
@@ -103,24 +103,24 @@ export function describeOrchestrator(facts: OrchestratorFacts): string {
 }
 
 /** A manager restarts when its list of modules changes, and takes some seconds to serve a new one. */
-const patient = { to: "mgr", retrySeconds: 60 } as const;
+const retried = { to: "mgr", retrySeconds: 60 } as const;
 
 /** Sets the orchestrator up as `describeOrchestrator` expects it. */
 export function orchestratorCommands(facts: OrchestratorFacts): CephCommand[] {
   const { backend, enabled, paused, user, ownConfiguration } = facts;
   return [
     ...(enabled && backend === "cephadm" ? [] : backendCommands),
-    ...(ownConfiguration ? [{ ...patient, command: { prefix: "cephadm clear-ssh-config" } }] : []),
+    ...(ownConfiguration ? [{ ...retried, command: { prefix: "cephadm clear-ssh-config" } }] : []),
     ...(user === "root"
       ? []
-      : [{ ...patient, command: { prefix: "cephadm set-user", user: "root" } }]),
-    ...(paused ? [{ ...patient, command: { prefix: "orch resume" } }] : []),
+      : [{ ...retried, command: { prefix: "cephadm set-user", user: "root" } }]),
+    ...(paused ? [{ ...retried, command: { prefix: "orch resume" } }] : []),
   ];
 }
 
 const backendCommands: readonly CephCommand[] = [
   { to: "mon", command: { prefix: "mgr module enable", module: "cephadm" } },
-  { ...patient, command: { prefix: "orch set backend", module_name: "cephadm" } },
+  { ...retried, command: { prefix: "orch set backend", module_name: "cephadm" } },
 ];
 
 /**
@@ -145,7 +145,7 @@ export function managerPoolCommands(
   ];
 }
 
-/** "with the default copies", or how many it has. Before the first OSD there is no such pool. */
+/** "with the default copies", or the pool's actual number of copies. Before the first OSD there is no such pool. */
 export function describeManagerPool(
   config: Readonly<Record<string, string>>,
   pools: readonly PoolFacts[],
@@ -163,13 +163,13 @@ export function describeManagerPool(
 export function keyCommands(
   inputs: Pick<CephClusterInputs, "sshPrivateKey" | "sshPublicKey">,
 ): CephCommand[] {
-  const key = (order: string, stored: string, text: string): CephCommand[] => [
+  const key = (prefix: string, stored: string, text: string): CephCommand[] => [
     {
       to: "mon",
       command: { prefix: "config-key set", key: `mgr/cephadm/${stored}` },
       input: `${text.trim()}\n`,
     },
-    { ...patient, command: { prefix: order }, input: `${text.trim()}\n` },
+    { ...retried, command: { prefix }, input: `${text.trim()}\n` },
   ];
   return [
     ...backendCommands,

@@ -3,8 +3,10 @@ import type { ClusterFacts } from "../../live/facts";
 import type { Session } from "../../../../provider/kind";
 import type { CephClusterInputs } from "./resource";
 
-/** Longer than the daemons of a home take, one after another. An upgrade goes on without us and is followed again. */
-const patienceSeconds = 4 * 3600;
+/**
+ * Enough to upgrade a small site's daemons one by one. After a timeout the upgrade continues, and the next run tracks it.
+ */
+const upgradeTimeoutSeconds = 4 * 3600;
 
 /** Negative if the first version is older. @param a "18.2.7" */
 function compared(a: string, b: string): number {
@@ -16,7 +18,8 @@ function compared(a: string, b: string): number {
 const major = (version: string) => Number(version.split(".")[0]);
 
 /**
- * Why the running daemons cannot become the declared version, one sentence each: the checks with which cephadm begins.
+ * Why the running daemons cannot be upgraded to the declared version, one sentence each. These are cephadm's own preflight
+ * checks.
  * @param running versions of the daemons; several while an upgrade is under way
  * @param managers active and standby; undefined if the cluster does not answer, or is being upgraded
  * @see `CephadmUpgrade.upgrade_start` and `_check_target_version` in Ceph's mgr/cephadm/upgrade.py
@@ -57,7 +60,7 @@ export function upgradeRefusals(
   ];
 }
 
-/** How far an upgrade has come, in words; undefined if none is under way. @throws Error if Ceph has given it up */
+/** Describes an upgrade's progress; undefined if none is under way. @throws Error if Ceph has paused it after a failure */
 export function progressOf(
   { upgrade, versions }: Pick<ClusterFacts, "upgrade" | "versions">,
   version: string,
@@ -69,8 +72,8 @@ export function progressOf(
 }
 
 /**
- * Has cephadm upgrade all daemons in its own order, each only when the others can do without it. The order for an upgrade
- * that is under way already changes nothing, and resumes one that is paused.
+ * Has cephadm upgrade all daemons in its own order, each only when it is safe to stop. The command does nothing if the
+ * upgrade is already under way, and resumes a paused one.
  */
 export async function upgrade(
   session: Session,
@@ -78,8 +81,8 @@ export async function upgrade(
 ): Promise<void> {
   const command = { prefix: "orch upgrade start", image };
   await ceph(session, members, [{ to: "mgr", command, retrySeconds: 60, timeoutSeconds: 120 }]);
-  // A pause ends the wait and is thrown after it: `until` takes an error for a daemon that restarts.
-  const { facts } = await until(session, members, patienceSeconds, (now) =>
+  // A pause ends the wait and is thrown afterwards, because `until` treats any error as a restarting daemon and retries.
+  const { facts } = await until(session, members, upgradeTimeoutSeconds, (now) =>
     now.upgrade?.error ? undefined : progressOf(now, version),
   );
   progressOf(facts, version);

@@ -12,7 +12,7 @@ function variables(inputs: CephDirectoryInputs): Record<string, string> {
   return { mount: inputs.mountPoint, path: inputs.path, owner: String(inputs.owner) };
 }
 
-/** "as made", or what bars the owner or lets others write. @param found "OWNER GROUP MODE" */
+/** "as made", or the group or mode that locks the owner out or lets others write. @param found "OWNER GROUP MODE" */
 function rightsOf(found: string, { owner }: CephDirectoryInputs): string {
   const [, group = "", mode = ""] = found.split(" ");
   const faults = [

@@ -6,9 +6,9 @@ export interface CephDiskImageInputs {
   /** Name of the image and of its namespace. */
   readonly disk: string;
   readonly sizeGiB: number;
-  /** True: it has the feature that lets one host keep others out. */
+  /** True: it has the `exclusive-lock` feature, which lets one host lock out the others. */
   readonly lockable: boolean;
-  /** The host that it is for. */
+  /** The host that mounts it. */
   readonly host: string;
   /** True: that host is declared offline or stopped. */
   readonly hostAway: boolean;
@@ -16,7 +16,9 @@ export interface CephDiskImageInputs {
   readonly erase: boolean;
 }
 
-/** The data of a virtual disk: an RBD image, which never shrinks. Delete destroys them and is refused unless `erase` is set. */
+/**
+ * The data of a virtual disk: an RBD image, which never shrinks. Delete destroys it and is refused unless `erase` is set.
+ */
 export class CephDiskImage extends kindResource<CephDiskImageInputs, "lockable">(
   "croft:storage:CephDiskImage",
   { lockable: true },

@@ -1,10 +1,10 @@
 . ./device.sh
 . ../../../../provider/systemd.sh
 
-# Later kernels go on calling a filesystem "rw" that an error has stopped.
+# Newer kernels still list a filesystem as "rw" after an error has stopped it.
 is_writable() { is_mounted && ! grep -qE "^$device .* ext4 (ro|.*,emergency_ro|.*,shutdown)" /proc/self/mounts; }
 
-# What any host has of the disk.
+# Whether this host has files of the disk, and its Ceph client ID if the disk is mapped.
 read_traces() {
   locate
   [ ! -d "$folder" ] || fact known yes
@@ -29,7 +29,7 @@ read_disk() {
     fact mounted yes
     within 10 env LC_ALL=C dumpe2fs -h "$device" | grep -E '^Block (count|size):' | factf blocks
   elif systemctl show -p ActiveState "$unit" | grep -qE 'activating|failed'; then
-    fact said "$(last_log_lines "$unit")"
+    fact log "$(last_log_lines "$unit")"
   fi
 }
 
@@ -47,16 +47,16 @@ apply_disk() {
   printf %s "$program_text" | put 0644 "$folder/program"
   progress "mapping"
   await 90 "the disk" map_image
-  # blkid ends with 2 if it finds nothing.
+  # blkid exits with 2 if it finds nothing.
   found=$(blkid --probe --output value --match-tag TYPE "$device") || [ $? = 2 ]
   if [ -z "$found" ] && [ "$blank" = yes ]; then
-    progress "making the filesystem"
+    progress "creating the filesystem"
     mkfs.ext4 -q -b 4096 -m 0 -E nodiscard "$device" </dev/null
   elif [ "$found" != ext4 ]; then
     echo "$device has ${found:-data}, but no ext4, and is left as it is; repair it with e2fsck, or discard its data with mkfs.ext4" >&2
     exit 1
   fi
-  # Not by the unit, which would unmap what the owner has to repair.
+  # Not through the unit, which on failure would unmap the device that the owner has to repair.
   attach >&2
   printf %s "$unit_text" | put 0644 "/etc/systemd/system/$unit"
   systemctl daemon-reload

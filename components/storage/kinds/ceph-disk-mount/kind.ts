@@ -15,18 +15,18 @@ const OBSTACLES = script("read_obstacles");
 export const APPLY = script("apply_disk");
 export const REMOVE = script("remove_disk");
 
-/** The host that had it last may have left the inventory. */
+/** Includes the disk's previous host, which may have left the inventory. */
 function otherHosts({ access, others }: Inputs, olds?: Inputs): readonly HostAccess[] {
   const listed = [access, ...others].some(({ host }) => host === olds?.access.host);
   return olds === undefined || listed ? others : [...others, olds.access];
 }
 
 /**
- * Those of the hosts that have files of the disk, each with its kernel's name in Ceph if it has mapped it. One that is silent,
- * as while this run switches it on, is left out: the lock protects what it may have.
+ * The hosts that have files of the disk, each with its kernel's Ceph client ID if it has mapped the disk. An unreachable
+ * host (this run may be powering it on) is skipped: if it has the disk mapped, the lock protects the data.
  */
-async function knowing(reader: Reader, hosts: readonly HostAccess[], disk: string) {
-  const asked = hosts
+async function hostsWithDisk(reader: Reader, hosts: readonly HostAccess[], disk: string) {
+  const probes = hosts
     .filter(({ offline }) => offline !== true)
     .map(async (access) => {
       try {
@@ -37,12 +37,12 @@ async function knowing(reader: Reader, hosts: readonly HostAccess[], disk: strin
         throw error;
       }
     });
-  return (await Promise.all(asked)).flat();
+  return (await Promise.all(probes)).flat();
 }
 
 async function removeFrom(session: Session, hosts: readonly HostAccess[], disk: string) {
-  for (const { access } of await knowing(session, hosts, disk)) {
-    session.progress(`taking it from ${access.host}`);
+  for (const { access } of await hostsWithDisk(session, hosts, disk)) {
+    session.progress(`unmounting it on ${access.host}`);
     await session.run(access, { text: REMOVE, vars: { disk } });
   }
 }
@@ -88,7 +88,7 @@ export const kind: Kind<Inputs> = {
     const { access, others, disk } = declared;
     const [{ facts }, former] = await Promise.all([
       reader.probe(access, { text: READ, vars: { disk } }),
-      knowing(reader, others, disk),
+      hostsWithDisk(reader, others, disk),
     ]);
     if (facts["unit"] === undefined && facts["mapping"] === undefined) return undefined;
     const edited = Object.entries(renderFiles(declared))
@@ -104,7 +104,7 @@ export const kind: Kind<Inputs> = {
         files: edited.length === 0 ? "as declared" : `edited: ${edited.join(", ")}`,
         formerHosts: former.map((one) => one.access.host),
       },
-      warnings: facts["said"] ? [`${access.host}: ${facts["said"]}`] : [],
+      warnings: facts["log"] ? [`${access.host}: ${facts["log"]}`] : [],
     };
   },
 
@@ -118,7 +118,7 @@ export const kind: Kind<Inputs> = {
         "the disk would hide what is in that folder; move that away, or write another `mountPoint`",
       ];
     const holders = (await readImage(reader, declared))?.holders ?? [];
-    const ours = await knowing(reader, [access, ...otherHosts(declared, live)], disk);
+    const ours = await hostsWithDisk(reader, [access, ...otherHosts(declared, live)], disk);
     return holders
       .filter(({ id }) => !ours.some(({ client }) => client === `client${id}`))
       .map(

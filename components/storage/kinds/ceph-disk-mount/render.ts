@@ -7,14 +7,14 @@ import type { CephDiskMountInputs } from "./resource";
 const script = shellScripts(__dirname, "device.sh", { POOL: diskPool });
 const program = script('disk=$2\nif [ "$1" = start ]; then attach; else detach; fi');
 
-/** What a host has for a disk. The mapping contains the key. */
+/** The files that a host needs for a disk. The mapping contains the key. */
 export function renderFiles(inputs: CephDiskMountInputs) {
   const place = `${inputs.mountPoint}\n`;
   return { mapping: renderMapping(inputs), place, program, unit: renderUnit(inputs) };
 }
 
 /**
- * Without `exclusive`, two hosts would hand the lock back and forth, and ruin the filesystem together.
+ * Without `exclusive`, two hosts would hand the lock back and forth, and corrupt the filesystem.
  * @see rbd(8), "Kernel rbd (krbd) options", and `rbd_add_parse_args` in Linux' drivers/block/rbd.c
  */
 function renderMapping({ disk, client, key, monitors }: CephDiskMountInputs): string {

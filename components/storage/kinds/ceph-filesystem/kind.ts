@@ -15,45 +15,50 @@ export function filesystemCommands(
   facts: ClusterFacts,
 ): CephCommand[] {
   const named = facts.filesystems.find(({ name }) => name === filesystem);
-  // A renamed filesystem still has our pools, and Ceph makes none from pools in use: it gets its name back.
+  // A renamed filesystem still has our pools, and Ceph creates no filesystem from pools in use, so it is renamed back.
   const live =
     named ?? facts.filesystems.find(({ metadataPool }) => metadataPool === metadata(filesystem));
   // A second pool under the declared name would stay empty, and the filesystem's own one unmanaged.
   const own = live === undefined ? undefined : renamed(filesystem, live, facts.pools);
   const poolOf = (name: string) => (own ?? facts).pools.find((pool) => pool.name === name);
-  const perPool = Object.entries(pools).flatMap(([pool, wish]) => {
+  const perPool = Object.entries(pools).flatMap(([pool, wantedPool]) => {
     const found = poolOf(pool);
     const create: CephCommand = {
       to: "mon",
       // Few placement groups at first; Ceph's own autoscaler adds more as data arrives.
-      command: { prefix: "osd pool create", pool, pg_num: 16, size: wish.copies },
+      command: { prefix: "osd pool create", pool, pg_num: 16, size: wantedPool.copies },
     };
     const part = pool === metadata(filesystem) ? "metadata" : "data";
     return [
       ...(found === undefined
         ? [create]
         : changedSettings(filesystem, part, found).flatMap(({ revert }) => revert)),
-      ...copiesCommands(pool, wish, found),
+      ...copiesCommands(pool, wantedPool, found),
     ];
   });
-  const astray = Object.keys(failureDomains).filter(
+  const misplaced = Object.keys(failureDomains).filter(
     (pool) => poolOf(pool)?.failureDomain !== failureDomains[pool],
   );
-  const wholePools = [...(own?.rename ?? []), ...perPool, ...spreadOverHosts(astray, facts.rules)];
+  const allPoolCommands = [
+    ...(own?.rename ?? []),
+    ...perPool,
+    ...spreadOverHosts(misplaced, facts.rules),
+  ];
   const setting = (name: string, val: string, more = {}): CephCommand => {
     return {
       to: "mon",
       command: { prefix: "fs set", fs_name: filesystem, var: name, val, ...more },
     };
   };
-  const make: CephCommand = {
+  const createFilesystem: CephCommand = {
     to: "mon",
     command: newFilesystem(filesystem),
     // EINVAL, if the pools contain a filesystem's files already: `recoveryCommands` come next.
     ...(poolOf(metadata(filesystem)) === undefined ? {} : { accept: [22] }),
   };
-  if (live === undefined) return [...wholePools, make];
-  // From Ceph 19 on, only one that is down and refuses clients can be renamed. Ours are shut out by its name anyway.
+  if (live === undefined) return [...allPoolCommands, createFilesystem];
+  // From Ceph 19 on, only a filesystem that is down and refuses clients can be renamed. The wrong name locks our clients out
+  // anyway.
   const rename: CephCommand[] = [
     { to: "mon", command: { prefix: "fs fail", fs_name: live.name, ...sure } },
     setting("refuse_client_session", "true", { fs_name: live.name }),
@@ -64,9 +69,9 @@ export function filesystemCommands(
     setting("refuse_client_session", "false"),
   ];
   return [
-    ...wholePools,
+    ...allPoolCommands,
     ...(named === undefined ? rename : []),
-    // Ceph 20 wants a confirmation while it warns of the filesystem.
+    // Ceph 20 requires a confirmation while the filesystem has a health warning.
     ...(live.ranks === ranks ? [] : [setting("max_mds", String(ranks), sure)]),
     ...(named?.joinable === joinable ? [] : [setting("joinable", String(joinable))]),
   ];
@@ -98,8 +103,8 @@ async function apply(session: Session, inputs: CephFilesystemInputs): Promise<vo
   const { facts } = await answering(session, members);
   const commands = filesystemCommands(inputs, facts);
   if (commands.length > 0) await ceph(session, members, commands);
-  const made = (await answering(session, members)).facts.filesystems;
-  if (made.some(({ name }) => name === filesystem)) return;
+  const existing = (await answering(session, members)).facts.filesystems;
+  if (existing.some(({ name }) => name === filesystem)) return;
   session.progress("recreating it from its pools, which hold its files");
   await ceph(session, members, recoveryCommands(filesystem));
 }

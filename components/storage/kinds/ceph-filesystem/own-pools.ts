@@ -1,11 +1,11 @@
 import type { CephCommand } from "../../live/commands";
 import type { ClusterFacts, FilesystemFacts, PoolFacts } from "../../live/facts";
-import { type ChangedSetting, unattended } from "../../live/pools";
+import { type ChangedSetting, maintenanceBlockers } from "../../live/pools";
 
 export const metadata = (filesystem: string) => `cephfs.${filesystem}.meta`;
 export const data = (filesystem: string) => `cephfs.${filesystem}.data`;
 
-/** The two pools that a filesystem was made of, whatever their names; not those that somebody has added to it. */
+/** The two pools that a filesystem was created from, whatever their names; not those that somebody has added to it. */
 export function ownPools(
   { metadataPool, dataPools }: FilesystemFacts,
   { pools }: Pick<ClusterFacts, "pools">,
@@ -31,7 +31,7 @@ export function renamed(
   return { rename, pools: pools.map((pool) => ({ ...pool, name: nameOf(pool.name) })) };
 }
 
-/** @param part of the filesystem that is in the pool */
+/** @param part which part of the filesystem the pool holds */
 export function changedSettings(
   filesystem: string,
   part: "metadata" | "data",
@@ -50,9 +50,9 @@ export function changedSettings(
     },
   ];
   return [
-    ...unattended(pool),
+    ...maintenanceBlockers(pool),
     ...(uses["cephfs"]?.[part] === filesystem
       ? []
-      : [{ words: `not marked as ${part} of ${filesystem}`, revert: marking }]),
+      : [{ description: `not marked as ${part} of ${filesystem}`, revert: marking }]),
   ];
 }

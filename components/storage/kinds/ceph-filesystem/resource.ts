@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { HostAccess } from "../../../../provider/access";
 import { type InputsOf, KindResource } from "../../../../provider/resource";
-import { type KeptPools, wishedPools } from "../../live/kept-pools";
+import { type KeptPools, declaredPoolDefaults } from "../../live/kept-pools";
 
 export interface CephFilesystemInputs extends KeptPools {
   readonly members: readonly HostAccess[];
@@ -14,7 +14,7 @@ export interface CephFilesystemInputs extends KeptPools {
   readonly erase: boolean;
 }
 
-type Wished = Exclude<keyof KeptPools, "pools"> | "ranks" | "joinable";
+type Fixed = Exclude<keyof KeptPools, "pools"> | "ranks" | "joinable";
 
 /**
  * A CephFS with one metadata and one data pool, "cephfs.NAME.meta" and "cephfs.NAME.data", named as by `ceph fs volume create`.
@@ -24,11 +24,11 @@ export class CephFilesystem extends KindResource<CephFilesystemInputs> {
   static readonly type = "croft:storage:CephFilesystem";
   constructor(
     name: string,
-    inputs: InputsOf<Omit<CephFilesystemInputs, "pools" | Wished>> &
+    inputs: InputsOf<Omit<CephFilesystemInputs, "pools" | Fixed>> &
       Pick<CephFilesystemInputs, "pools">,
     opts?: pulumi.CustomResourceOptions,
   ) {
-    const wished = { ...wishedPools(inputs.pools), ranks: 1, joinable: true };
-    super(CephFilesystem.type, name, { ...wished, ...inputs }, opts);
+    const fixed = { ...declaredPoolDefaults(inputs.pools), ranks: 1, joinable: true };
+    super(CephFilesystem.type, name, { ...fixed, ...inputs }, opts);
   }
 }

@@ -2,7 +2,7 @@ import type { HostAccess } from "../../../../provider/access";
 import type { Answer, Reader, Script, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows } from "../../../../provider/text";
-import type { Look } from "../../live/look";
+import type { ClusterView } from "../../live/look";
 import { settled } from "../../live/settled";
 import { configurationFaults, type Wanted } from "./configuration";
 import type { CephHostInputs } from "./resource";
@@ -17,8 +17,8 @@ export interface Known extends Wanted {
   readonly key?: string | undefined;
 }
 
-/** As the cluster knows it. */
-export function knownOf({ facts }: Look): Known {
+/** The expected key and configuration, according to the cluster. */
+export function knownOf({ facts }: ClusterView): Known {
   return {
     key: facts.clients["client.admin"]?.key,
     text: facts.configuration,
@@ -26,8 +26,10 @@ export function knownOf({ facts }: Look): Known {
   };
 }
 
-/** For a cluster that does not answer: the configuration that the orchestrator brought last, from its copy on the host. */
-export async function knownInSilence(
+/**
+ * For a cluster that does not answer: the configuration that the orchestrator last distributed, from its copy on the host.
+ */
+export async function lastKnownOnHost(
   reader: Reader,
   { access, fsid }: CephHostInputs,
 ): Promise<Known> {
@@ -57,12 +59,12 @@ export function describeAdminFiles(
 const SEND = { text: script("send_keyring") };
 
 /**
- * Gives a host the cluster's configuration, and the administrator's key from a host that the cluster answers. The
- * orchestrator would bring them too, but it compares with what it remembers having sent, not with the files on the host.
+ * Copies the cluster's configuration to a host, with the admin key from a host that can query the cluster. The orchestrator
+ * distributes both too, but compares them with what it remembers having sent, not with the files on the host.
  */
-export async function giveAdminFiles(
+export async function copyAdminFiles(
   session: Session,
-  { facts: { configuration }, via }: Look,
+  { facts: { configuration }, via }: ClusterView,
   to: HostAccess,
 ): Promise<void> {
   const { facts } = await session.probe(via, SEND);

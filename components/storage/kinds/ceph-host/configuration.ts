@@ -17,22 +17,24 @@ export interface Wanted {
   readonly hostAddresses: readonly string[];
 }
 
-/** Why a host does not find the cluster by this file, or finds it differently than by the wanted one; none if it is as good. */
+/** How this file fails to lead to the cluster, or differs from the expected one; empty if the two are equivalent. */
 export function configurationFaults(text: string, fsid: string, wanted: Wanted): string[] {
   const { fsids, monitors, options } = parse(text);
   if (fsids.length === 0 || fsids.some((other) => other !== fsid))
     return ["ceph.conf of another cluster"];
   const right = parse(wanted.text);
   if (right.monitors.length === 0) return [];
-  const strangers = monitors.filter(
+  const unknownMonitors = monitors.filter(
     (address) => !right.monitors.includes(address) && !wanted.hostAddresses.includes(address),
   );
   const own = options.filter((name) => !right.options.includes(name));
   // Some of the monitors are enough: the orchestrator adds a new one's address on its next round.
   const finds = monitors.some((address) => right.monitors.includes(address));
   return [
-    ...(strangers.length > 0 ? [`ceph.conf names unknown monitors: ${strangers.join(", ")}`] : []),
-    ...(finds || strangers.length > 0 ? [] : ["ceph.conf names no current monitor"]),
+    ...(unknownMonitors.length > 0
+      ? [`ceph.conf names unknown monitors: ${unknownMonitors.join(", ")}`]
+      : []),
+    ...(finds || unknownMonitors.length > 0 ? [] : ["ceph.conf names no current monitor"]),
     ...(own.length > 0 ? [`ceph.conf also sets ${own.join(", ")}`] : []),
   ];
 }

@@ -64,8 +64,8 @@ has_file() {
 
 name_of() { name=${1#*@}; name=${name%.service}; }
 
-# `lacks UNIT`: files that its daemon needs to start and that are missing; a running one does not notice.
-lacks() {
+# `missing_files UNIT`: prints the missing files that its daemon needs to start. A running daemon does not notice.
+missing_files() {
   name_of "$1"
   case $1 in
     *@mon.* | *@mgr.* | *@mds.* | *@osd.* | *@rgw.*) files="unit.run config keyring" ;;
@@ -86,7 +86,7 @@ report_each() {
     done
     for unit in "$@"; do
       shift
-      lacks "$unit"
+      missing_files "$unit"
       if has_file "$unit"; then set -- "$@" "$unit"; else echo "$unit is gone"; fi
     done
     for state in $(systemctl is-enabled -- "$@" 2>/dev/null); do
@@ -105,7 +105,7 @@ enable_each() {
   for unit in "$@"; do
     name_of "$unit"
     case $unit in *@*) all="$all $name" ;; esac
-    [ -z "$(lacks "$unit")" ] || lost="$lost $name"
+    [ -z "$(missing_files "$unit")" ] || lost="$lost $name"
     has_file "$unit" || gone=yes
   done
   if [ -n "$lost$gone" ]; then
@@ -120,9 +120,9 @@ enable_each() {
 # Waits until the orchestrator has written the files of $daemon, and then until it has restarted it.
 await_daemon() { with_units await_restart; }
 await_restart() {
-  whole() { [ -z "$(lacks "$1")" ] && has_file "$1"; }
+  has_all_files() { [ -z "$(missing_files "$1")" ] && has_file "$1"; }
   for unit in ceph.target "ceph-$fsid.target" "ceph-$fsid@$daemon.service"; do
-    await 120 "the orchestrator to create the files of $unit" whole "$unit" || exit 1
+    await 120 "the orchestrator to create the files of $unit" has_all_files "$unit" || exit 1
   done
   unit=ceph-$fsid@$daemon.service
   cd "$data/$daemon" || exit
@@ -141,7 +141,7 @@ remove_former_daemons() {
   done
 }
 
-# The next bootstrap on this host would take what is left for a living cluster.
+# The next bootstrap on this host would mistake the leftovers for a running cluster.
 clean_host() {
   set -e
   if [ -x /usr/local/sbin/cephadm ] && [ -d "/var/lib/ceph/$fsid" ]; then

@@ -7,8 +7,8 @@ import { lookOrSilence, noManager } from "../../live/look";
 import { settled } from "../../live/settled";
 import {
   describeAdminFiles,
-  giveAdminFiles,
-  knownInSilence,
+  copyAdminFiles,
+  lastKnownOnHost,
   knownOf,
   READ_ADMIN_FILES,
 } from "./admin-files";
@@ -68,8 +68,14 @@ const deliverKey: CephCommand = {
 const script = shellScripts(__dirname, "kind.sh");
 const AWAIT_ADMIN_KEY = script("await_admin_key");
 
-/** Waits for the files that the labels bring: without the key on a second host, losing the first would leave no way in. */
-async function labelled(session: Session, { access, labels }: CephHostInputs): Promise<void> {
+/**
+ * Waits for the files that the label `_admin` distributes: without the key on a second host, losing the first would lock
+ * Croft out.
+ */
+async function awaitAdminFiles(
+  session: Session,
+  { access, labels }: CephHostInputs,
+): Promise<void> {
   if (!labels.includes("_admin")) return;
   await session.run(access, { text: AWAIT_ADMIN_KEY }, { timeoutSeconds: 120 });
 }
@@ -97,7 +103,7 @@ export const kind: Kind<CephHostInputs> = {
       lookOrSilence(reader, declared.members),
     ]);
     if (seen instanceof SilentError) {
-      const known = await knownInSilence(reader, declared);
+      const known = await lastKnownOnHost(reader, declared);
       const adminFiles = describeAdminFiles(declared, files, known);
       const units = describeUnits(enabled);
       if (adminFiles === settled.host.adminFiles && units === settled.host.units) throw seen;
@@ -150,7 +156,7 @@ export const kind: Kind<CephHostInputs> = {
     await until(session, members, 60, ({ hosts }) =>
       hosts.some(({ name }) => name === access.host) ? undefined : "waiting for the orchestrator",
     );
-    await labelled(session, inputs);
+    await awaitAdminFiles(session, inputs);
   },
 
   async update(session, _olds, news, changed) {
@@ -159,7 +165,7 @@ export const kind: Kind<CephHostInputs> = {
     const seen = await answering(session, members);
     const { facts } = seen;
     // Before the commands, which may run on this host.
-    if (changed.includes("adminFiles")) await giveAdminFiles(session, seen, access);
+    if (changed.includes("adminFiles")) await copyAdminFiles(session, seen, access);
     const olds = facts.hosts.find(({ name }) => name === hostname);
     if (olds === undefined) throw new Error(`the orchestrator no longer knows ${hostname}`);
     const move: CephCommand = {
@@ -184,7 +190,7 @@ export const kind: Kind<CephHostInputs> = {
       ...own,
     ]);
     if (changed.includes("units")) await enableUnits(session, news);
-    await labelled(session, news);
+    await awaitAdminFiles(session, news);
   },
 
   async delete(session, inputs) {

@@ -4,7 +4,7 @@ import { shellScripts } from "../../../../provider/shell-file";
 import { answering, ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { look, type Members } from "../../live/look";
-import { giveUp } from "./give-up";
+import { purgeOfflineOsds } from "./give-up";
 import type { CephHostInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh");
@@ -26,8 +26,8 @@ export async function leave(
   const seen = cluster && (await orchestrated(session, others));
   if (seen?.facts.hosts.some(({ name }) => name === hostname) === true) {
     const offline = access.offline === true;
-    if (offline) await giveUp(session, others, hostname);
-    else await empty(session, others, hostname, seen.facts);
+    if (offline) await purgeOfflineOsds(session, others, hostname);
+    else await drainHost(session, others, hostname, seen.facts);
     await ceph(
       session,
       others,
@@ -39,8 +39,8 @@ export async function leave(
             hostname,
             ...(offline ? { offline, force: true } : {}),
           },
-          // Refused until the orchestrator looks at the host again: before, it may still count a daemon there, or take a
-          // dead host for a living one.
+          // Refused until the orchestrator rescans the host: until then, it may still count a daemon there, or consider a
+          // dead host alive.
           retrySeconds: 300,
           timeoutSeconds: 120,
         },
@@ -48,13 +48,13 @@ export async function leave(
       ],
       { timeoutSeconds: 600 },
     );
-    await orchestrating(session, others, hostname);
+    await failOverIfCrashed(session, others, hostname);
   }
   await session.run(access, { text: CLEAN, vars: { fsid } }, { timeoutSeconds: 300 });
 }
 
 /** Moves the daemons of a host elsewhere. @throws Error while it has OSDs */
-async function empty(
+async function drainHost(
   session: Session,
   others: Members,
   hostname: string,
@@ -79,26 +79,32 @@ async function empty(
   });
 }
 
-/** Longer than the orchestrator takes to look at its hosts, and Ceph to report how that ended. */
-const STUMBLE_MILLISECONDS = 10_000;
+/** Longer than the orchestrator takes to scan its hosts, and Ceph to report the result. */
+const CRASH_REPORT_MILLISECONDS = 10_000;
 
 /**
- * If a host is removed while the orchestrator is looking at its hosts, the module crashes: "Module 'cephadm' has
- * failed: 'node4'" (seen with 18.2.7). A failover to the next manager starts it again.
+ * If a host is removed while the orchestrator is scanning its hosts, the module crashes: "Module 'cephadm' has
+ * failed: 'node4'" (seen with 18.2.7). A failover to the next manager restarts it.
  */
-async function orchestrating(session: Session, members: Members, hostname: string): Promise<void> {
-  await sleep(STUMBLE_MILLISECONDS, undefined, { signal: session.signal });
+async function failOverIfCrashed(
+  session: Session,
+  members: Members,
+  hostname: string,
+): Promise<void> {
+  await sleep(CRASH_REPORT_MILLISECONDS, undefined, { signal: session.signal });
   const { facts } = await answering(session, members);
-  if (!hasStumbled(facts, hostname)) return;
+  if (!orchestratorCrashed(facts, hostname)) return;
   session.progress(`the orchestrator crashed while removing ${hostname}: failing over`);
   await ceph(session, members, [{ to: "mon", command: { prefix: "mgr fail" } }]);
   await until(session, members, 180, (now) =>
-    now.orchestrated && !hasStumbled(now, hostname) ? undefined : "waiting for the next manager",
+    now.orchestrated && !orchestratorCrashed(now, hostname)
+      ? undefined
+      : "waiting for the next manager",
   );
 }
 
 /** Whether the orchestrator has crashed because of this host, and of nothing else: a failover would hide other faults. */
-export function hasStumbled({ health }: ClusterFacts, hostname: string): boolean {
-  const said = health.checks["MGR_MODULE_ERROR"] ?? "";
-  return said.includes("'cephadm' has failed") && said.endsWith(`'${hostname}'`);
+export function orchestratorCrashed({ health }: ClusterFacts, hostname: string): boolean {
+  const message = health.checks["MGR_MODULE_ERROR"] ?? "";
+  return message.includes("'cephadm' has failed") && message.endsWith(`'${hostname}'`);
 }

@@ -4,7 +4,7 @@ import { settled } from "../../live/settled";
 
 export interface CephHostInputs {
   readonly access: HostAccess;
-  /** All storage hosts; those with the administrator's key can be asked. */
+  /** All storage hosts; those with the administrator's key can be queried. */
   readonly members: readonly HostAccess[];
   /** Identity of the cluster. */
   readonly fsid: string;
@@ -16,7 +16,10 @@ export interface CephHostInputs {
   readonly osdMemoryTargetBytes: number;
   /** Declared false; true after `ceph orch host maintenance enter`: its daemons are stopped, and the orchestrator ignores it. */
   readonly maintenance: boolean;
-  /** Declared "in place"; on a host labelled `_admin`, a read says which of the files are missing, wrong or open to others. */
+  /**
+   * Declared "in place"; on a host labelled `_admin`, a read reports which of the files are missing, wrong or open to
+   * others.
+   */
   readonly adminFiles: string;
   /**
    * Declared "enabled"; a read names units of Ceph that will not start at the next boot, and missing files that a

@@ -25,7 +25,7 @@ export function enabling(fsid: string): Script {
 }
 
 /**
- * Makes all of them start at boot, but starts none now: other resources show whether they run. If files are missing,
+ * Enables all of Ceph's units, but starts none: other resources show whether they run. If files are missing,
  * the orchestrator recreates them by redeploying the daemon, which interrupts it for a moment and keeps its data.
  */
 export async function enableUnits(session: Session, host: HostUnits): Promise<void> {
@@ -39,7 +39,10 @@ export async function enableUnits(session: Session, host: HostUnits): Promise<vo
 
 type HostUnits = Pick<CephHostInputs, "access" | "members" | "fsid">;
 
-/** One that can be redeployed, unlike a purged OSD. If none can, the units come with the next daemon that is made. */
+/**
+ * Picks one daemon that can be redeployed, which a purged OSD cannot. If none can, the units come with the next daemon that
+ * is deployed.
+ */
 async function oneOf(session: Session, { members }: HostUnits, daemons: readonly string[]) {
   const { facts } = await answering(session, members);
   return daemons.filter((daemon) => hasKey(facts, daemon)).slice(-1);
@@ -78,7 +81,7 @@ function managing(daemon: string): CephCommand[] {
     : [{ to: "mgr", command: { prefix: "orch set-managed", service_name: service } }];
 }
 
-/** Whether the cluster sees this OSD or monitor as up; other daemons have stand-ins. */
+/** Whether the cluster sees this OSD or monitor as up; true for other daemons, which have standbys. */
 function serves(daemon: string, { osds, quorum }: ClusterFacts): boolean {
   const name = daemon.slice("osd.".length);
   if (daemon.startsWith("osd.")) return osds.some(({ id, up }) => String(id) === name && up);

@@ -1,4 +1,4 @@
-# Digests of the image with this name, of its list in the registry and its own; exit code 1 if there is none.
+# Prints the digests of the image with this name (of its manifest list and its own manifest); exits with 1 if it is missing.
 read_image() {
   getent group "$CEPH_ID" >/dev/null || fact user "no group $CEPH_ID"
   getent passwd "$CEPH_ID" >/dev/null || fact user "no user $CEPH_ID"

@@ -29,7 +29,7 @@ export const kind: Kind<CephImageInputs> = {
       text: READ,
       vars: { reference },
     });
-    // 1 is "no such image". Any other code means that podman did not tell, which must not pass for a missing image.
+    // 1 is "no such image". Any other code means that podman failed, which must not be mistaken for a missing image.
     if (code > 1)
       throw new SilentError(
         `looking for ${reference} on ${access.host}: ${stderr.trim() || "podman did not answer in time"}`,
@@ -50,7 +50,7 @@ export const kind: Kind<CephImageInputs> = {
   },
   async update(session, _olds, news, changed) {
     await session.run(news.access, { text: ADD_USER });
-    // Pulling asks the registry even for an image that is there.
+    // A pull contacts the registry even if the image is present.
     if (changed.join() !== "user") await pull(session, news);
   },
   async delete(session, { access, reference }) {

@@ -8,7 +8,7 @@ export interface CephImageInputs {
   readonly reference: string;
   /** Hex SHA-256 of its manifest, by which it is pulled. */
   readonly digest: string;
-  /** Whom its daemons run as. Declared "known to the host"; a read may say "no user 167", or "no group 167". */
+  /** The user that its daemons run as. Declared "known to the host"; a read may return "no user 167", or "no group 167". */
   readonly user: string;
 }
 

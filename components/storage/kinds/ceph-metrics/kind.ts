@@ -16,10 +16,10 @@ function options(served: string): Readonly<Record<string, string>> {
 }
 
 /**
- * Managers start again when their list of modules changes. Waits until one has, and tells the metrics there, and then for the
- * others: the next preview would miss them.
+ * Managers restart when their list of modules changes. Waits until one has restarted and exposes metrics at `served`, and
+ * then for the others, which the next preview would otherwise report as missing.
  */
-async function reached(
+async function awaitManagers(
   session: Session,
   { members }: CephMetricsInputs,
   served: string,
@@ -34,10 +34,10 @@ async function reached(
       () => [{ on: members, daemons: "mgr.*" }],
     );
   await wait(300, ({ metrics }) => metrics === served);
-  const renewed = ({ managerStarts: now }: ClusterFacts) =>
+  const restarted = ({ managerStarts: now }: ClusterFacts) =>
     now.length >= before.length && !now.some((start) => before.includes(start));
-  // After a run that was cut off, their list may be right already, and none starts again.
-  await wait(120, renewed).catch(() => session.signal.throwIfAborted());
+  // After an interrupted run, the list of modules may already be right, and then no manager restarts.
+  await wait(120, restarted).catch(() => session.signal.throwIfAborted());
 }
 
 async function serve(session: Session, inputs: CephMetricsInputs): Promise<void> {
@@ -45,9 +45,9 @@ async function serve(session: Session, inputs: CephMetricsInputs): Promise<void>
   const { facts } = await orchestrated(session, members);
   if (facts.metrics === served) return;
   if (facts.metrics !== "nowhere") {
-    // An active manager follows its options. One that stands by goes on listening where it did until it starts again.
+    // An active manager follows its options. A standby keeps listening on the old address until it restarts.
     await ceph(session, members, [ofModule("disable")]);
-    await reached(session, inputs, "nowhere", facts);
+    await awaitManagers(session, inputs, "nowhere", facts);
   }
   const set = Object.entries(options(served)).map(([name, value]) =>
     toMonitors({ prefix: "config set", who: "mgr", name, value }),
@@ -55,7 +55,7 @@ async function serve(session: Session, inputs: CephMetricsInputs): Promise<void>
   const { facts: before } = await orchestrated(session, members);
   // The options first: without them, it would listen on all addresses.
   await ceph(session, members, [...set, ofModule("enable")]);
-  await reached(session, inputs, served, before);
+  await awaitManagers(session, inputs, served, before);
 }
 
 export const kind: Kind<CephMetricsInputs> = {
@@ -80,6 +80,7 @@ export const kind: Kind<CephMetricsInputs> = {
     );
     // The module first: without its options, it would listen on all addresses.
     await ceph(session, members, [ofModule("disable"), ...unset]);
-    if (seen.facts.metrics !== "nowhere") await reached(session, inputs, "nowhere", seen.facts);
+    if (seen.facts.metrics !== "nowhere")
+      await awaitManagers(session, inputs, "nowhere", seen.facts);
   },
 };

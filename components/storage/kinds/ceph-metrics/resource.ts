@@ -4,13 +4,13 @@ import { settled } from "../../live/settled";
 
 export interface CephMetricsInputs {
   readonly members: readonly HostAccess[];
-  /** Where the managers tell Ceph's metrics: "http://127.0.0.1:9283/", the same on each of their hosts; or "nowhere". */
+  /** Where the managers expose Ceph's metrics: "http://127.0.0.1:9283/", the same on each of their hosts; or "nowhere". */
   readonly served: string;
 }
 
 /**
- * The managers' module `prometheus`, which listens on its own host only: what is to reach it from elsewhere comes through
- * a relay. Delete switches it off.
+ * The managers' module `prometheus`, which listens on loopback only; other hosts reach it through a relay. Delete disables
+ * it.
  * @see docs.ceph.com, "Prometheus Module"
  */
 export class CephMetrics extends kindResource<CephMetricsInputs, "served">(

@@ -1,8 +1,9 @@
 . ../../../../provider/waiting.sh
 . ../../live/dead-mounts.sh
 
-# Which driver this host uses; the same test for all scripts. Not the kernel's beside an OSD: a host that runs out of
-# memory writes its cache back to the OSD, which needs memory for that. On arm64 there is no choice: Debian has no ceph-fuse.
+# Which driver this host uses; the same test for all scripts. The kernel driver is avoided on a host with an OSD: a host that
+# runs out of memory writes its cache back to the OSD, which needs memory for that. On arm64 there is no choice: Debian has
+# no ceph-fuse.
 # See docs.ceph.com, "Mount CephFS using Kernel Driver" and "Mount CephFS using FUSE"
 choose_driver() {
   if ls -d /var/lib/ceph/*-*-*-*-*/osd.* >/dev/null 2>&1 && { command -v ceph-fuse >/dev/null || [ "$(uname -m)" != aarch64 ]; }; then
@@ -15,7 +16,7 @@ choose_driver() {
   fact driver "$driver"
 }
 
-# `here [rw|ro]`: whether it is in the table, mounted that way.
+# `here [rw|ro]`: whether it is in the mount table, with that option.
 here() {
   within 4 findmnt --noheadings --output FSTYPE,OPTIONS --mountpoint "$mount" | tail -n 1 |
     grep -qE "^(ceph|fuse\.ceph)[^ ]* +${1-}"
@@ -40,7 +41,7 @@ read_mount() {
   lost_pods | factf lost
 }
 
-# Files travel as variables; the unit's text is that of the driver found. A mount that answers is kept unless `fresh` is
+# Files are passed as variables; the unit depends on the chosen driver. A mount that answers is kept unless `fresh` is
 # "yes": pods that use it would not see the new one.
 apply_mount() {
   choose_driver
@@ -61,19 +62,19 @@ apply_mount() {
   systemctl stop "$WATCHDOG_UNIT" 2>/dev/null || :
   printf '%s' "$watchdog_script" | put 0644 "$WATCHDOG_SCRIPT"
   printf '%s' "$watchdog_unit" | put 0644 "/etc/systemd/system/$WATCHDOG_UNIT"
-  # Pods keep a mount that is only made writable. The kernel's driver wants the key again, which the table has.
+  # Pods keep their mount if it is only remounted read-write. The kernel driver needs the key again, from the fstab.
   if here ro; then
     if [ "$driver" = kernel ]; then set -- --fstab "$table"; else set --; fi
     within 10 mount --internal-only "$@" --options remount,rw "$mount" || true
   fi
-  # What is unmounted is lost to the pods that have it, and servers that were silent take a while to hear a client again.
+  # Unmounting leaves pods with a stale mount, so wait first: servers that were down take a while to accept a client again.
   i=0
   until answers || ! here || [ "$i" -ge 6 ]; do
     i=$((i + 1))
     progress "waiting for the mount to answer"
     sleep 1
   done
-  # One that hangs would hang this as well.
+  # A hung mount would block the mkdir below.
   answers || within 10 umount --lazy --no-canonicalize "$mount" || true
   mkdir -p "$mount"
   systemctl daemon-reload

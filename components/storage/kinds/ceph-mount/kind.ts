@@ -20,7 +20,7 @@ function names(inputs: CephMountInputs): Record<string, string> {
   return { conf, keyring, table, unit: mountUnit(inputs.filesystem), mount: inputs.mountPoint };
 }
 
-/** Files that are not as the inputs make them for this driver, by path. */
+/** Paths of the files that differ from what the inputs render for this driver. */
 function wrongFor(
   driver: "kernel" | "fuse",
   inputs: CephMountInputs,
@@ -71,7 +71,7 @@ function describeWatchdog(
     : (facts["watchdog"] ?? "");
 }
 
-/** What a running mount cannot change. It learns of new monitors by itself. */
+/** Inputs that a running mount cannot change. It learns of new monitors by itself. */
 const mountedWith: readonly (keyof CephMountInputs)[] = ["fsid", "client", "key"];
 
 async function put(session: Session, inputs: CephMountInputs, fresh: boolean) {
@@ -143,7 +143,7 @@ export const kind: Kind<CephMountInputs> = {
     put(
       session,
       news,
-      changed.some((facet) => mountedWith.includes(facet)),
+      changed.some((input) => mountedWith.includes(input)),
     ),
   async delete(session, inputs) {
     await session.run(inputs.access, { text: REMOVE, vars: names(inputs) });

@@ -7,7 +7,7 @@ function folder({ filesystem }: CephMountInputs): string {
   return `/etc/croft/ceph/${filesystem}`;
 }
 
-/** By path. The keyring and the table contain the key. Only the kernel's driver needs the table. */
+/** By path. The keyring and the fstab contain the key. Only the kernel driver needs the fstab. */
 export function renderFiles(inputs: CephMountInputs): Readonly<Record<string, string>> {
   const { client, key, fsid, monitors } = inputs;
   return {
@@ -19,7 +19,8 @@ export function renderFiles(inputs: CephMountInputs): Readonly<Record<string, st
 
 /**
  * One line that passes the key to the kernel's driver without showing it on a command line, and without mount's own helper,
- * whose package brings a hundred others. That helper also translates `fs=`, which the driver itself calls `mds_namespace=`.
+ * whose package has a hundred dependencies. That helper also translates `fs=`, which the driver itself calls
+ * `mds_namespace=`.
  * @see `ceph_mount_parameters` in Linux' fs/ceph/super.c, and fstab(5)
  */
 function renderTable({ filesystem, client, key, monitors, mountPoint }: CephMountInputs): string {

@@ -27,9 +27,9 @@ export interface CephMountInputs {
 }
 
 /**
- * CephFS mounted on one host by a unit of its own: by ceph-fuse, which is restarted if it fails, beside an OSD or if the
- * kernel has no driver; else by the kernel. A running mount outlasts a change of the driver, until the next boot. A watchdog
- * repairs dead mounts. Delete unmounts it and removes the units.
+ * CephFS mounted on one host by its own systemd unit. A host that has an OSD or no kernel driver uses ceph-fuse, which is
+ * restarted if it fails; others use the kernel driver. A change of driver takes effect at the next boot. A watchdog repairs
+ * dead mounts. Delete unmounts it and removes the units.
  */
 export class CephMount extends kindResource<CephMountInputs, keyof typeof settled.mount>(
   "croft:storage:CephMount",

@@ -46,10 +46,10 @@ export const kind: Kind<CephObjectStoreInputs> = {
         `deleting the pools of ${store} loses all buckets; to allow that, add the site's name to storage.erase in the ` +
           "inventory, run `pulumi up`, then delete again",
       );
-    // A gateway that still runs would create them anew.
+    // A gateway that still runs would recreate them.
     await until(session, members, 300, ({ gateways }) =>
       gateways.some((name) => name.startsWith(`${store}.`))
-        ? `waiting for the gateways of ${store} to end`
+        ? `waiting for the gateways of ${store} to stop`
         : undefined,
     );
     await ceph(session, members, dropPools(Object.keys(pools)), { timeoutSeconds: 600 });

@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { HostAccess } from "../../../../provider/access";
 import { type InputsOf, KindResource } from "../../../../provider/resource";
-import { type KeptPools, wishedPools } from "../../live/kept-pools";
+import { type KeptPools, declaredPoolDefaults } from "../../live/kept-pools";
 
 export interface CephObjectStoreInputs extends KeptPools {
   readonly members: readonly HostAccess[];
@@ -11,7 +11,7 @@ export interface CephObjectStoreInputs extends KeptPools {
   readonly erase: boolean;
 }
 
-type Wished = Exclude<keyof KeptPools, "pools">;
+type Fixed = Exclude<keyof KeptPools, "pools">;
 
 /**
  * The pools of the object storage, with all buckets and users. Its gateways are a CephService. Delete destroys the data and is
@@ -21,10 +21,10 @@ export class CephObjectStore extends KindResource<CephObjectStoreInputs> {
   static readonly type = "croft:storage:CephObjectStore";
   constructor(
     name: string,
-    inputs: InputsOf<Omit<CephObjectStoreInputs, "pools" | Wished>> &
+    inputs: InputsOf<Omit<CephObjectStoreInputs, "pools" | Fixed>> &
       Pick<CephObjectStoreInputs, "pools">,
     opts?: pulumi.CustomResourceOptions,
   ) {
-    super(CephObjectStore.type, name, { ...wishedPools(inputs.pools), ...inputs }, opts);
+    super(CephObjectStore.type, name, { ...declaredPoolDefaults(inputs.pools), ...inputs }, opts);
   }
 }

@@ -9,13 +9,13 @@ import type { ClusterFacts } from "../../live/facts";
 import { look, type Members } from "../../live/look";
 import type { CephObjectUserInputs } from "./resource";
 
-const PROGRAM = quote(shellFile(__dirname, "user.py"));
-const scriptOf = (task: "read" | "put" | "remove") => `export user; python3 -c ${PROGRAM} ${task}`;
+const SCRIPT = quote(shellFile(__dirname, "user.py"));
+const scriptOf = (task: "read" | "put" | "remove") => `export user; python3 -c ${SCRIPT} ${task}`;
 
 const unlimited = { enabled: false, max_size: -1, max_objects: -1 };
 
-/** A user's properties as `radosgw-admin user create` makes them. Others do not concern what it may do. */
-const usual = {
+/** A user's properties as `radosgw-admin user create` sets them. The other properties do not affect its permissions. */
+const defaults = {
   suspended: 0,
   max_buckets: 1000,
   op_mask: "read, write, delete",
@@ -37,12 +37,12 @@ type Found = Readonly<Record<string, unknown>> & {
   }[];
 };
 
-/** What somebody has changed. Ceph leaves out `system` and `admin` unless they are set. */
+/** Settings that were changed by hand. Ceph leaves out `system` and `admin` unless they are set. */
 function changedSettings(found: Found): string[] {
-  const changed = Object.entries(usual).flatMap(([name, wish]) => {
-    const live = found[name] ?? wish;
-    if (wish === unlimited) return (live as typeof unlimited).enabled ? [name] : [];
-    if (isDeepStrictEqual(live, wish)) return [];
+  const changed = Object.entries(defaults).flatMap(([name, wanted]) => {
+    const live = found[name] ?? wanted;
+    if (wanted === unlimited) return (live as typeof unlimited).enabled ? [name] : [];
+    if (isDeepStrictEqual(live, wanted)) return [];
     return [typeof live === "object" ? name : `${name} ${String(live)}`];
   });
   return [
@@ -77,22 +77,22 @@ async function run(
 
 const noGateway = "no gateway to the object storage runs, so its users are unknown";
 
-/** The user as a gateway knows it, null if it does not exist; or why that one cannot tell. */
-type Said = { readonly found: Found | null } | { readonly failure: Error };
+/** The user as a gateway knows it, null if it does not exist; or why the gateway could not be queried. */
+type QueryResult = { readonly found: Found | null } | { readonly failure: Error };
 
-async function ask(reader: Reader, via: HostAccess, user: string): Promise<Said> {
+async function queryGateway(reader: Reader, via: HostAccess, user: string): Promise<QueryResult> {
   const script = { text: scriptOf("read"), vars: { user } };
   const { code, stdout, stderr } = await reader.probe(via, script);
   if (code === 0) return { found: JSON.parse(stdout) as Found | null };
-  const said = `asking the gateway of ${via.host}: ${stderr.trim()}`;
-  return { failure: code === 4 ? new SilentError(said) : new Error(said) };
+  const message = `querying the gateway of ${via.host}: ${stderr.trim()}`;
+  return { failure: code === 4 ? new SilentError(message) : new Error(message) };
 }
 
 const put = (session: Session, inputs: CephObjectUserInputs) => {
   const { user, accessKey, secretKey } = inputs;
-  // From Ceph 19 on, a key is inactive unless it says otherwise.
+  // From Ceph 19 on, a key is inactive unless `active` is set.
   const keys = [{ user, access_key: accessKey, secret_key: secretKey, active: true }];
-  return run(session, inputs, "put", JSON.stringify({ ...usual, keys }));
+  return run(session, inputs, "put", JSON.stringify({ ...defaults, keys }));
 };
 
 export const kind: Kind<CephObjectUserInputs> = {
@@ -111,15 +111,15 @@ export const kind: Kind<CephObjectUserInputs> = {
     const { members, user } = declared;
     const seen = await look(reader, members);
     if (seen === undefined) return undefined;
-    const said = await firstThenOthers(
+    const results = await firstThenOthers(
       gatewaysIn(seen.facts, members),
-      (via) => ask(reader, via, user),
+      (via) => queryGateway(reader, via, user),
       (one) => "found" in one,
     );
-    const last = said.at(-1) ?? { failure: new SilentError(noGateway) };
-    const told = said.find((one) => "found" in one) ?? last;
-    if ("failure" in told) throw told.failure;
-    const { found } = told;
+    const last = results.at(-1) ?? { failure: new SilentError(noGateway) };
+    const result = results.find((one) => "found" in one) ?? last;
+    if ("failure" in result) throw result.failure;
+    const { found } = result;
     if (found === null) return undefined;
     const own = found.keys.find(({ access_key: key }) => key === sha256(declared.accessKey));
     const secret = own?.secret_key === sha256(declared.secretKey);

@@ -13,8 +13,8 @@ export interface CephObjectUserInputs {
 }
 
 /**
- * A user of the object storage with keys that the program knows. Delete takes the keys away; if the user has buckets, they are
- * kept, and are its own again once it is created anew.
+ * A user of the object storage with keys that the Pulumi program knows. Delete revokes the keys. The user's buckets are
+ * kept, and belong to it again if it is recreated.
  */
 export class CephObjectUser extends kindResource<CephObjectUserInputs, "settings">(
   "croft:storage:CephObjectUser",

@@ -7,7 +7,7 @@ import type { ClusterFacts } from "../../live/facts";
  *
  * Unless the command names a service that exists, Ceph 20 stores one for the device. That would race the command with an OSD
  * on LVM, and later take any empty disk that gets the device's name. So an unmanaged service exists meanwhile. It cannot stay:
- * the orchestrator neither redeploys the daemons of such a service nor tells them of new monitors.
+ * the orchestrator neither redeploys the daemons of such a service nor updates their list of monitors.
  *
  * @param device its current name and not the stable path: the orchestrator splits its argument at every colon. The daemon
  * finds its disk again by the label on it.
@@ -25,9 +25,9 @@ export function addCommands(
       svc_arg: `${host}:data_devices=${device}${more}`,
       method: "raw",
     },
-    // Refused until the orchestrator has looked at the disks of a new host.
+    // Refused until the orchestrator has scanned the disks of a new host.
     retrySeconds: 120,
-    // It reports success but does nothing if it has not looked at the host's daemons yet (no output), or at the disk
+    // It reports success but does nothing if it has not scanned the host's daemons yet (no output), or the disk
     // since its manager was replaced ("Created no osd(s)").
     doneText: "Created osd(s)",
     timeoutSeconds: 240,
@@ -43,13 +43,13 @@ export function addCommands(
     },
     { version: "1.1" },
   );
-  const patient = { to: "mgr", retrySeconds: 60 } as const;
+  const retried = { to: "mgr", retrySeconds: 60 } as const;
   const named = add(",service_id=croft");
   return [
-    { ...patient, command: { prefix: "orch apply" }, input },
+    { ...retried, command: { prefix: "orch apply" }, input },
     // The orchestrator would judge the disk by a list that may be half an hour old. Croft has just read the disk, and
     // ceph-volume does so again.
     { ...named, command: { ...named.command, skip_validation: true } },
-    { ...patient, command: { prefix: "orch rm", service_name: "osd.croft", force: true } },
+    { ...retried, command: { prefix: "orch rm", service_name: "osd.croft", force: true } },
   ];
 }

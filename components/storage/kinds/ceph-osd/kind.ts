@@ -3,9 +3,9 @@ import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silence";
 import { OfflineError } from "../../../../provider/ssh/errors";
-import { answering, ceph, type CephCommand, lookAgain, until } from "../../live/commands";
+import { answering, ceph, type CephCommand, refreshDaemons, until } from "../../live/commands";
 import { ROOT, weightBySize, describeWeight } from "../../live/crush";
-import { keyStanding, restoreKey } from "../../live/daemon-key";
+import { keyStatus, restoreKey } from "../../live/daemon-key";
 import { diskRefusal, failure } from "../../live/disk";
 import type { ClusterFacts, OsdFacts } from "../../live/facts";
 import { oneAtATime } from "../../live/health-gate";
@@ -21,7 +21,7 @@ const script = shellScripts(__dirname, "kind.sh");
 const START = script("start_osd");
 export const CLEAR_LABELS = script("clear_label_copies");
 
-/** Starts the OSD's daemon. If the host has lost it, the orchestrator recreates it from what the disk says. */
+/** Starts the OSD's daemon. If the host has lost it, the orchestrator recreates it from the disk's label. */
 async function start(
   session: Session,
   { access, members, fsid }: CephOsdInputs,
@@ -32,11 +32,11 @@ async function start(
   if (facts["none"] === undefined) return;
   session.progress(`recreating the daemon of osd.${id}`);
   const commands: CephCommand[] = [
-    lookAgain,
+    refreshDaemons,
     {
       to: "mgr",
       command: { prefix: "cephadm osd activate", host: [access.host] },
-      // It skips a daemon that it still remembers, until it has looked at the host's daemons.
+      // It skips a daemon that it still remembers, until it has rescanned the host's daemons.
       doneText: "Created osd(s)",
       retrySeconds: 120,
       timeoutSeconds: 240,
@@ -49,7 +49,7 @@ function daemonOf(access: HostAccess, osd: OsdFacts | undefined): Needed[] {
   return osd === undefined ? [] : [{ on: [access], daemons: `osd.${osd.id}` }];
 }
 
-/** Back under its own host, and that host under the root, if somebody has moved the whole host away. */
+/** Moves an OSD back under its own host in the CRUSH map, and that host back under the root if it was moved too. */
 export function moveCommands(
   { id, size }: Pick<OsdFacts, "id" | "size">,
   host: string,
@@ -104,7 +104,7 @@ export const kind: Kind<CephOsdInputs> = {
     // The daemon of a failed disk may run until it next needs the disk.
     const up = osd.up && failure(disk, declared.disk) === undefined;
     const weight = describeWeight(osd);
-    const key = keyStanding(seen.facts, `osd.${id}`);
+    const key = keyStatus(seen.facts, `osd.${id}`);
     return {
       inputs: { ...declared, uuid, up, in: placed, reweight, weight, location, key },
       outputs: { osd: osd.id },
@@ -162,10 +162,10 @@ export const kind: Kind<CephOsdInputs> = {
     const { facts } = await answering(session, members);
     const osd = osdOf(facts, disk);
     if (osd === undefined) throw new Error(`${news.disk} of ${access.host} is no longer an OSD`);
-    // No change is named if an earlier attempt failed half-way: what differs now is what counts.
-    const differs = (facet: keyof CephOsdInputs, now: boolean) =>
-      changed.includes(facet) || (changed.length === 0 && now);
-    if (differs("key", keyStanding(facts, `osd.${osd.id}`) !== news.key))
+    // `changed` is empty if an earlier attempt failed half-way; then the current differences count.
+    const differs = (input: keyof CephOsdInputs, now: boolean) =>
+      changed.includes(input) || (changed.length === 0 && now);
+    if (differs("key", keyStatus(facts, `osd.${osd.id}`) !== news.key))
       await restoreKey(session, members, access, facts.fsid, `osd.${osd.id}`);
     if (differs("up", !osd.up)) await start(session, news, osd);
     const ids = [String(osd.id)];
@@ -210,7 +210,7 @@ export const kind: Kind<CephOsdInputs> = {
     if (osd === undefined) return;
     const zap = inputs.erase && failure(disk, inputs.disk) === undefined;
     const work = () => leave(session, members, osd.id, zap);
-    // One that is down takes no copies with it: its removal is what makes Ceph replace them.
+    // Removing a down OSD loses no available copies, so it need not wait: the removal is what makes Ceph replace them.
     await (osd.up ? oneAtATime(session, members, work) : work());
   },
 };

@@ -5,7 +5,7 @@ import type { CephOsdInputs } from "./resource";
 
 /**
  * What is on the disk. One that has failed or is gone still counts as the OSD that an earlier read found on it.
- * @throws Error if the host cannot tell
+ * @throws Error if the probe fails
  */
 export async function readDisk(reader: Reader, inputs: CephOsdInputs): Promise<DiskFacts> {
   const { access, disk, uuid } = inputs;

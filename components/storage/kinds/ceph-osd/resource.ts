@@ -10,7 +10,7 @@ export interface CephOsdInputs {
   readonly fsid: string;
   /** /dev/disk/by-id/... */
   readonly disk: string;
-  /** Of the OSD, as the last read found it on the disk: the disk may fail. Declared "". */
+  /** The OSD's UUID as last read from the disk, kept in case the disk fails. Declared "". */
   readonly uuid: string;
   /** True: its daemon runs, and the disk can be read. */
   readonly up: boolean;
@@ -22,7 +22,7 @@ export interface CephOsdInputs {
   readonly weight: string;
   /** Its place in the CRUSH map, by which Ceph spreads copies over hosts: "root=default host=node1", its own host. */
   readonly location: string;
-  /** Declared "as made"; a read says if the monitors do not know its key, or give it other capabilities. */
+  /** Declared "as made"; a read reports if the monitors do not know its key, or give it other capabilities. */
   readonly key: string;
   /** True: the inventory allows delete to empty the disk as well. */
   readonly erase: boolean;
@@ -43,7 +43,7 @@ export class CephOsd extends KindResource<CephOsdInputs> {
     opts?: pulumi.CustomResourceOptions,
   ) {
     const location = pulumi.output(inputs.access).apply(({ host }) => place(ROOT, host));
-    const wished = {
+    const fixed = {
       uuid: "",
       up: true,
       in: true,
@@ -52,6 +52,6 @@ export class CephOsd extends KindResource<CephOsdInputs> {
       location,
       key: "as made",
     };
-    super(CephOsd.type, name, { ...wished, ...inputs }, opts, ["osd"]);
+    super(CephOsd.type, name, { ...fixed, ...inputs }, opts, ["osd"]);
   }
 }

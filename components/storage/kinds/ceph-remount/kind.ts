@@ -55,7 +55,7 @@ export const kind: Kind<CephRemountInputs> = {
   delete: () => Promise.resolve(),
 };
 
-/** A host that is declared offline has its turn when it is back. */
+/** A host that is declared offline is remounted once it is back. */
 async function cachedHosts(reader: Reader, inputs: CephRemountInputs): Promise<HostAccess[]> {
   const online = inputs.hosts.filter(({ offline }) => offline !== true);
   const vars = { unit: mountUnit(inputs.filesystem) };

@@ -4,7 +4,7 @@ import { kindResource } from "../../../../provider/resource";
 export interface CephRemountInputs {
   readonly filesystem: string;
   readonly mountPoint: string;
-  /** The hosts that mount it, in the order of their turns. */
+  /** The hosts that mount it, in the order in which they are remounted. */
   readonly hosts: readonly HostAccess[];
   /** Names of those that are Kubernetes nodes. */
   readonly nodes: readonly string[];

@@ -4,10 +4,10 @@ import type { ClusterFacts } from "../../live/facts";
 type Election = ClusterFacts["election"];
 
 /** Each of these starts an election, which the next one has to wait for. */
-const patient = { to: "mon", retrySeconds: 60 } as const;
+const retried = { to: "mon", retrySeconds: 60 } as const;
 
 /**
- * Makes exactly these monitors never lead. The classic strategy refuses any change of their list.
+ * Sets the list of monitors that may not become leader. The classic election strategy refuses any change to that list.
  * @see docs.ceph.com, "Configuring Monitor Election Strategies"
  */
 export function electionCommands(
@@ -23,7 +23,7 @@ export function electionCommands(
     ...(classic ? [{ prefix: "mon set election_strategy", strategy: "disallow" }] : []),
     ...disallowed.filter((name) => !wanted.includes(name)).map(change("rm")),
     ...wanted.filter((name) => !disallowed.includes(name)).map(change("add")),
-  ].map((command) => ({ ...patient, command }));
+  ].map((command) => ({ ...retried, command }));
 }
 
 /** The monitors that cannot lead now. */

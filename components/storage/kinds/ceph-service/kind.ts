@@ -3,9 +3,9 @@ import { SilentError } from "../../../../provider/silence";
 import { answering, ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { look, noManager } from "../../live/look";
-import { type Needed, standstill } from "../../live/stopped-daemons";
+import { type Needed, stoppedDaemons } from "../../live/stopped-daemons";
 import { electionCommands, neverLeading } from "./election";
-import { livingOn } from "./living";
+import { hostsRunning } from "./living";
 import type { CephServiceInputs } from "./resource";
 import { dead, listed, removal, restart } from "./restart";
 import { liveSpecification } from "./specification";
@@ -14,13 +14,13 @@ import { liveSpecification } from "./specification";
 function runningOn(facts: ClusterFacts, { members, service, hosts }: CephServiceInputs): string[] {
   const offline = members.filter((access) => access.offline === true).map(({ host }) => host);
   const assumed = hosts.filter((host) => offline.includes(host));
-  return [...new Set([...livingOn(facts, service), ...assumed])].sort();
+  return [...new Set([...hostsRunning(facts, service), ...assumed])].sort();
 }
 
 /** Hosts that should run it and do not. */
 function missingOn(facts: ClusterFacts, inputs: CephServiceInputs): string[] {
-  const living = runningOn(facts, inputs);
-  return inputs.hosts.filter((host) => !living.includes(host));
+  const running = runningOn(facts, inputs);
+  return inputs.hosts.filter((host) => !running.includes(host));
 }
 
 /** Its daemons on those hosts, each of which is needed. */
@@ -32,19 +32,19 @@ function missingDaemons(facts: ClusterFacts, inputs: CephServiceInputs): Needed[
     .map((access) => ({ on: [access], daemons: `${service}.*` }));
 }
 
-/** Hosts that a service has yet to start on or to leave, in words; undefined if it runs exactly where it should. */
-function lacking(facts: ClusterFacts, inputs: CephServiceInputs): string | undefined {
+/** Describes the hosts that a service has yet to start on or to leave; undefined if it runs exactly where it should. */
+function pendingPlacement(facts: ClusterFacts, inputs: CephServiceInputs): string | undefined {
   const { service, hosts } = inputs;
-  const living = runningOn(facts, inputs);
+  const running = runningOn(facts, inputs);
   const missing = missingOn(facts, inputs);
   if (missing.length > 0) return `starting ${service} on ${missing.join(", ")}`;
-  const leaving = living.filter((host) => !hosts.includes(host));
+  const leaving = running.filter((host) => !hosts.includes(host));
   return leaving.length > 0 ? `removing ${service} from ${leaving.join(", ")}` : undefined;
 }
 
 /**
- * The host whose monitor the orchestrator never removes by itself: of two monitors, neither may stop, since one is no
- * majority of two. Its forced removal takes it out of the list of monitors first, which leaves a majority of one.
+ * The host whose monitor the orchestrator never removes by itself: of two monitors, neither may stop, since one of two is no
+ * quorum. A forced removal takes it out of the monitor map first, which leaves a quorum of one.
  */
 export function lastToLeave(
   { quorum }: Pick<ClusterFacts, "quorum">,
@@ -57,23 +57,26 @@ export function lastToLeave(
 }
 
 /** Waits until exactly the declared hosts run it, so that what depends on the service finds it complete. */
-async function settled(session: Session, inputs: CephServiceInputs): Promise<void> {
+async function awaitPlacement(session: Session, inputs: CephServiceInputs): Promise<void> {
   const { members } = inputs;
   const { facts } = await until(
     session,
     members,
     300,
-    (now) => (lastToLeave(now, inputs) === undefined ? lacking(now, inputs) : undefined),
+    (now) => (lastToLeave(now, inputs) === undefined ? pendingPlacement(now, inputs) : undefined),
     (now) => (now === undefined ? [] : missingDaemons(now, inputs)),
   );
   const last = lastToLeave(facts, inputs);
   if (last === undefined) return;
   await ceph(session, members, [removal(last)]);
-  await until(session, members, 120, (now) => lacking(now, inputs));
+  await until(session, members, 120, (now) => pendingPlacement(now, inputs));
 }
 
-/** Takes dead monitors that are to leave out of the monitors' list. */
-async function strike(session: Session, { members, hosts }: CephServiceInputs): Promise<void> {
+/** Removes monitors that are down and no longer declared from the monitor map. */
+async function removeDeadMonitors(
+  session: Session,
+  { members, hosts }: CephServiceInputs,
+): Promise<void> {
   const { facts } = await answering(session, members);
   const commands = dead(facts, hosts).map((name): CephCommand => {
     return { to: "mon", command: { prefix: "mon rm", name } };
@@ -116,7 +119,7 @@ export const kind: Kind<CephServiceInputs> = {
     if (!facts.orchestrated) throw new SilentError(noManager);
     const live = facts.services[declared.service];
     if (live === undefined) return undefined;
-    const { said } = await standstill(reader, missingDaemons(facts, declared));
+    const { logs } = await stoppedDaemons(reader, missingDaemons(facts, declared));
     return {
       inputs: {
         ...declared,
@@ -124,28 +127,28 @@ export const kind: Kind<CephServiceInputs> = {
         hosts: runningOn(facts, declared),
         disallowedLeaders: declared.service === "mon" ? neverLeading(facts.election) : [],
       },
-      warnings: said,
+      warnings: logs,
     };
   },
 
   async create(session, inputs) {
     await ceph(session, inputs.members, [apply(inputs)]);
-    await settled(session, inputs);
+    await awaitPlacement(session, inputs);
     await restrictLeaders(session, inputs);
   },
 
   async update(session, olds, news, changed) {
     const { members, hosts } = news;
     const missing = hosts.filter((host) => !olds.hosts.includes(host));
-    const asleep = members.filter(({ host, offline }) => missing.includes(host) && !offline);
-    if (asleep.length > 0) await restart(session, news, asleep);
+    const stopped = members.filter(({ host, offline }) => missing.includes(host) && !offline);
+    if (stopped.length > 0) await restart(session, news, stopped);
     // Before monitors leave: one of those that stay must be able to lead.
     await restrictLeaders(session, news);
-    if (news.service === "mon") await strike(session, news);
-    // No change is named if an earlier attempt failed half-way: then everything is done again.
+    if (news.service === "mon") await removeDeadMonitors(session, news);
+    // `changed` is empty if an earlier attempt failed half-way; then every step is repeated.
     const respecify = changed.length === 0 || changed.includes("specification");
     if (respecify) await ceph(session, members, [apply(news)]);
-    await settled(session, news);
+    await awaitPlacement(session, news);
     await restrictLeaders(session, news);
   },
 

@@ -1,4 +1,4 @@
-import { keyStanding } from "../../live/daemon-key";
+import { keyStatus } from "../../live/daemon-key";
 import type { ClusterFacts } from "../../live/facts";
 
 /**
@@ -6,7 +6,7 @@ import type { ClusterFacts } from "../../live/facts";
  * "<filesystem>.<host>.<six letters>", gateways likewise, and managers "<host>.<six letters>". A daemon that could not restart is shown in
  * full: "node1 (mgr.node1.abcdef: unknown to the monitors)".
  */
-export function livingOn(facts: ClusterFacts, service: string): string[] {
+export function hostsRunning(facts: ClusterFacts, service: string): string[] {
   const [type = "", filesystem] = service.split(".");
   // Monitors share one key, which is not in the list.
   if (type === "mon") return [...facts.quorum].sort();
@@ -19,7 +19,7 @@ export function livingOn(facts: ClusterFacts, service: string): string[] {
       const own = name.slice(prefix.length);
       // A host's name is a DNS label, so what follows its first dot is not part of it.
       const host = own.split(".")[0] ?? own;
-      const key = keyStanding(facts, `${type}.${name}`);
+      const key = keyStatus(facts, `${type}.${name}`);
       return key === "as made" ? host : `${host} (${type}.${name}: ${key})`;
     });
   return [...new Set(names)].sort();

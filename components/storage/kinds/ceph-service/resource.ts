@@ -9,7 +9,7 @@ export interface CephServiceInputs {
   readonly specification: string;
   /** Hosts that must run a daemon of it, sorted. */
   readonly hosts: readonly string[];
-  /** Of monitors: those that never lead, sorted. */
+  /** For the service "mon": the monitors that may not become leader, sorted. */
   readonly disallowedLeaders: readonly string[];
 }
 
