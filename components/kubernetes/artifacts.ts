@@ -1,7 +1,7 @@
 import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import type { Architecture, Host, Site } from "../../inventory/site";
 import type { Download } from "../../provider/kinds/artifact/resource";
-import { binaryFolder, programs } from "./live/node/binaries";
+import { binaryFolder, binaries } from "./live/node/binaries";
 import { layerArtifactFaults } from "../artifact-faults";
 import type { ComponentFault } from "../refuse";
 import { clusterHosts } from "./plan";
@@ -22,10 +22,10 @@ const imagesOf = ({ roles }: Host) =>
   roles.includes("control-plane") ? [...nodeImages, ...controlPlaneImages] : nodeImages;
 
 /** Each version has its own folder, so a node can switch to it when its turn in the upgrade comes. */
-function programFiles(version: string) {
+function binaryFiles(version: string) {
   const folder = binaryFolder(version);
   return Object.fromEntries(
-    programs.map((program) => [program, { path: `${folder}/${program}`, strip: -1 }]),
+    binaries.map((binary) => [binary, { path: `${folder}/${binary}`, strip: -1 }]),
   );
 }
 
@@ -43,12 +43,12 @@ export function clusterArtifactFaults(site: Site, sources: ArtifactSources): Com
   return layerArtifactFaults(
     sources,
     clusterHosts(site),
-    (host) => [...files, ...programs, ...imagesOf(host)],
+    (host) => [...files, ...binaries, ...imagesOf(host)],
     { path: "kubernetes.version", version: kubernetes.version, artifact: "kubelet" },
   );
 }
 
-/** containerd. The set has its version. */
+/** containerd. The set has containerd's version. */
 export function runtimeArtifacts(sources: ArtifactSources, host: Host): ArtifactSet {
   return setOf(sources, host.architecture, runtimeFiles, "containerd");
 }
@@ -59,12 +59,12 @@ export function nodeArtifacts(sources: ArtifactSources, host: Host): ArtifactSet
 }
 
 /** @param version "v1.36.2" */
-export function programArtifacts(
+export function binaryArtifacts(
   sources: ArtifactSources,
   host: Host,
   version: string,
 ): ArtifactSet {
-  return setOf(sources, host.architecture, programFiles(version), "kubelet");
+  return setOf(sources, host.architecture, binaryFiles(version), "kubelet");
 }
 
 /** Digests of the images that the cluster's own pods on a host use, by full reference. */

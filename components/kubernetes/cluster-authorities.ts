@@ -29,7 +29,7 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
   readonly authority: pulumi.Output<string>;
   /** Files by path below /etc/kubernetes/pki; secret. */
   readonly files: pulumi.Output<Authorities>;
-  /** For people. Without its role binding, it has no rights. */
+  /** For people. Without its role binding, it has no permissions. */
   readonly administrator: Client;
   /** For Croft itself: repairing a cluster must not depend on a role binding that somebody may have deleted. */
   readonly superAdministrator: Client;
@@ -82,7 +82,7 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
     return { key, certPem: certificate.certPem };
   }
 
-  /** Key and certificate, valid for a year, of somebody whom the API knows by this name and group. */
+  /** A key and a client certificate for this user and group, valid for a year. */
   client(name: string, user: string, group: string): Client {
     const { ca } = this;
     const key = this.key(name);
@@ -101,7 +101,7 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
         caPrivateKeyPem: ca.key,
         caCertPem: ca.certPem,
         validityPeriodHours: hoursOfYear,
-        // The same period as for kubeadm's own certificates, so that a site renews all of them in one season.
+        // The same period as for kubeadm's own certificates, so that a site renews all of them at about the same time.
         earlyRenewalHours: renewalDays * 24,
         allowedUses: ["digital_signature", "key_encipherment", "client_auth"],
       },

@@ -40,23 +40,23 @@ export interface KubernetesClusterArgs {
   readonly balancers: readonly LoadBalancer[];
   /** Must have passed `clusterArtifactFaults`. */
   readonly artifacts: ArtifactSources;
-  /** What CoreDNS needs to ask the site's DNS servers. @default absent: the site has none */
+  /** What CoreDNS needs to forward queries to the site's DNS servers. @default absent: the site has none */
   readonly nameServers?: readonly pulumi.Resource[];
 }
 
 /**
  * A kubeadm cluster on the site's control planes and workers.
  *
- * Creates: the authorities; a NodeRuntime per host; the Cluster, initialised once; the ControlPlanes, one after
+ * Creates: the certificate authorities; a NodeRuntime per host; the Cluster, initialised once; the ControlPlanes, one after
  * another; flannel; the Workers, all at once.
  *
- * Delete removes the workers, then the control planes one after another; the cluster ends with the last one.
+ * Delete removes the workers, then the control planes one after another; the cluster ceases to exist with the last one.
  */
 export class KubernetesCluster extends pulumi.ComponentResource {
   static readonly type = "croft:kubernetes:KubernetesCluster";
-  /** Administrator's kubeconfig for people on the workstation; secret. Depends on the authorities and the site alone. */
+  /** Administrator's kubeconfig for people on the workstation; secret. Depends only on the CAs and the site. */
   readonly kubeconfig: pulumi.Output<string>;
-  /** The same with a super-administrator's rights, for Croft itself. */
+  /** The same with a super-administrator's permissions, for Croft itself. */
   readonly superKubeconfig: pulumi.Output<string>;
   /** Other URLs at which the workstation may reach the API, and the name that all API certificates hold. */
   readonly otherServers: readonly string[];
@@ -73,7 +73,7 @@ export class KubernetesCluster extends pulumi.ComponentResource {
     if (plan === undefined) throw new Error("a site without a cluster");
     super(KubernetesCluster.type, name, {}, opts);
     const count = plan.controlPlanes.length;
-    // Not refused: a control plane is removed, or replaced, by way of an even number.
+    // Only a warning: removing or replacing a control plane passes through an even number of them.
     if (count % 2 === 0) {
       const text = `${count} control planes survive no more failures than ${count - 1}: add or remove one when you can`;
       void pulumi.log.warn(text, this);
@@ -107,7 +107,7 @@ export class KubernetesCluster extends pulumi.ComponentResource {
       labels: node.labels,
       taints: node.taints,
     });
-    const standsOn = (node: NodePlan) => [
+    const prerequisitesOf = (node: NodePlan) => [
       ...runtimes[node.name]!.ready,
       // The mesh between this node and the control planes must last until the node has left.
       ...args.mesh.between([node.name, ...members.map(({ host }) => host)]),
@@ -135,7 +135,7 @@ export class KubernetesCluster extends pulumi.ComponentResource {
         parent: this,
         // Any control plane may be the one that runs `kubeadm init`, which contacts the API by its name at once,
         // through a balancer that must already know that control plane. CoreDNS must not be sent to servers that do not run yet.
-        dependsOn: [...plan.controlPlanes.flatMap(standsOn), ...(args.nameServers ?? [])],
+        dependsOn: [...plan.controlPlanes.flatMap(prerequisitesOf), ...(args.nameServers ?? [])],
       },
     );
 
@@ -148,13 +148,13 @@ export class KubernetesCluster extends pulumi.ComponentResource {
           `${name}-${node.name}`,
           {
             ...inputs,
-            // Unknown in a preview that creates the cluster: nobody is in it yet through whom others could join.
+            // Unknown in a preview that creates the cluster: it has no member yet through which others could join.
             peers: this.cluster.id.apply(() => inputs.peers),
             configuration: renderKubeadm(plan, node),
             authorities: authorities.files,
           },
-          // One after another: etcd admits one learner at a time, and two that change at once could cost the quorum.
-          { parent: this, dependsOn: [before, ...standsOn(node)] },
+          // One after another: etcd admits one learner at a time, and changing two at once could lose the quorum.
+          { parent: this, dependsOn: [before, ...prerequisitesOf(node)] },
         ),
       );
     }
@@ -165,7 +165,7 @@ export class KubernetesCluster extends pulumi.ComponentResource {
         new Worker(`${name}-${node.name}`, nodeInputs(node), {
           parent: this,
           // A worker contacts the API through any control plane, so all must exist. Without flannel it never becomes Ready.
-          dependsOn: [...controlPlanes, flannel, ...standsOn(node)],
+          dependsOn: [...controlPlanes, flannel, ...prerequisitesOf(node)],
         }),
     );
 

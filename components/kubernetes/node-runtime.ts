@@ -8,7 +8,7 @@ import {
   imageDigests,
   imageReference,
   nodeArtifacts,
-  programArtifacts,
+  binaryArtifacts,
   runtimeArtifacts,
 } from "./artifacts";
 import { Images } from "./kinds/images/resource";
@@ -28,7 +28,7 @@ export interface NodeRuntimeArgs extends HostPartArgs {
  *
  * Creates: containerd with its configuration, its service, and the registry mirror if the site has one; the kubelet's
  * drop-in configuration; the units that keep the pods' resolv.conf up to date; crictl and the
- * CNI plugins; the images of the cluster's own pods; Kubernetes' programs. A new version of these is installed beside
+ * CNI plugins; the images of the cluster's own pods; the Kubernetes binaries. A new version of these is installed beside
  * the running one, which the engine removes last, after every node has switched.
  *
  * Delete stops containerd and removes what was downloaded and written.
@@ -81,7 +81,7 @@ export class NodeRuntime extends pulumi.ComponentResource {
         files: { configuration: "/etc/containerd/config.toml" },
         programs: { version: "/usr/local/bin/containerd" },
       },
-      // Without its programs or configuration, containerd would fail to start or run pods with other settings.
+      // Without its binaries or configuration, containerd would fail to start or run pods with other settings.
       { parent: this, dependsOn: [containerd, files] },
     );
     const images = new Images(
@@ -95,13 +95,13 @@ export class NodeRuntime extends pulumi.ComponentResource {
       onHost,
     );
     const { version } = args;
-    const programs = new Artifact(
+    const binaries = new Artifact(
       `${name}-${version}`,
-      { access, set: `kubernetes-${version}`, ...programArtifacts(artifacts, host, version) },
+      { access, set: `kubernetes-${version}`, ...binaryArtifacts(artifacts, host, version) },
       onHost,
     );
 
-    this.ready = [images, tools, programs];
+    this.ready = [images, tools, binaries];
     this.registerOutputs({});
   }
 }

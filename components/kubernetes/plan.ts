@@ -35,7 +35,7 @@ export interface ClusterPlan {
   readonly serviceNetwork: string;
   /** CoreDNS's configuration; "" for kubeadm's own. */
   readonly corefile: string;
-  /** How many hosts CoreDNS's two copies are spread over. */
+  /** How many hosts the two CoreDNS replicas are spread over. */
   readonly dnsHosts: number;
   /** Names and addresses in the API's certificate besides those of the control plane it belongs to, sorted. */
   readonly certificateNames: readonly string[];
@@ -104,11 +104,11 @@ function planNode(host: Host): NodePlan {
  */
 function planCertificateNames(site: Site): string[] {
   const balancers = apiBalancers(site);
-  const fronts =
+  const apiAddresses =
     balancers.length > 0
       ? balancers.flatMap((host) => [host.address, host.meshAddress])
       : withRole(site, "control-plane").map((host) => host.address);
-  return [...new Set([apiName(site), ...fronts])].sort();
+  return [...new Set([apiName(site), ...apiAddresses])].sort();
 }
 
 /** How long a node that shuts down waits for its pods: the longest stop timeout of the site's containers. */

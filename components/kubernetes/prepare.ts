@@ -2,7 +2,10 @@ import { isNode, type Site } from "../../inventory/site";
 import { forwardingOf, isIpv6 } from "../host/forwarding";
 import type { PreparationOf } from "../layer";
 
-/** What containerd, the kubelet, kube-proxy and kubeadm's preflight checks look for on a node. The kubelet reaches logind by D-Bus. */
+/**
+ * What containerd, the kubelet, kube-proxy and kubeadm's preflight checks need on a node. The kubelet reaches logind by
+ * D-Bus.
+ */
 const packages = ["conntrack", "dbus", "ebtables", "ethtool", "iptables", "kmod", "runc", "socat"];
 
 /** kubeadm's minimum, 1700 MB, is for the whole machine. A Raspberry Pi 4 with 2 GB reports 1845 MiB. */

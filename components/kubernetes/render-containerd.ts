@@ -1,10 +1,10 @@
 /**
  * /etc/containerd/config.toml.
  *
- * - Containers may not get a lower OOM score than containerd itself. Normally that is -999, and no pod asks for less.
+ * - Containers may not get a lower OOM score than containerd itself. Normally that is -999, and no pod requests less.
  *   On a machine that forbids lowering scores, pods start nevertheless.
  * - The cgroup driver is in a file of its own, since only the running host knows it: see
- *   `cgroupFile`. The kubelet asks containerd for it.
+ *   `cgroupFile`. The kubelet gets it from containerd.
  *
  * @param pauseImage image of every pod's sandbox, pinned so that the kubelet's image clean-up keeps it
  * @see containerd 2.2 docs/cri/config.md

@@ -109,7 +109,7 @@ function configuration(plan: ClusterPlan) {
   };
 }
 
-/** @param digest of the configuration: a daemon reads it only when it starts, so a change must replace the pods */
+/** @param digest of the configuration: a flannel daemon reads it only when it starts, so a change must replace the pods */
 function daemons(plan: ClusterPlan, image: string, digest: string) {
   const field = (path: string) => ({ valueFrom: { fieldRef: { fieldPath: path } } });
   // The daemon takes about 45 MiB, and each iptables that it starts reads all rules of the node on top of that.

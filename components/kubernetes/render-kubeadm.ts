@@ -4,7 +4,7 @@ import { apiPort } from "../../inventory/api-port";
 import type { ClusterPlan, NodePlan } from "./plan";
 
 /**
- * How often etcd's leader reports, and after how long without a report the others elect a new one, in milliseconds.
+ * etcd's heartbeat interval and election timeout, in milliseconds.
  * With etcd's defaults (100 and 1000), a host that writes to an SD card, or is busy for a second, loses its leadership. No API
  * server answers during an election.
  * @see etcd.io, "Tuning"
@@ -46,7 +46,7 @@ function cluster(plan: ClusterPlan) {
     clusterName: plan.name,
     kubernetesVersion: plan.version,
     controlPlaneEndpoint: plan.endpoint,
-    // The same algorithm as the authorities' keys.
+    // The same algorithm as the CAs' keys.
     encryptionAlgorithm: "ECDSA-P256",
     networking: {
       dnsDomain: "cluster.local",
@@ -63,7 +63,7 @@ function cluster(plan: ClusterPlan) {
   };
 }
 
-/** With less on its disk, the kubelet evicts pods. */
+/** With less free disk space, the kubelet evicts pods. */
 export const leastFreeGibibytes = 4;
 
 const kubelet = {

@@ -33,14 +33,15 @@ export function renderKubeletFiles(stopSeconds: number): Record<string, string> 
   return {
     [`${dropInFolder}/50-croft.conf`]: renderDropIn(stopSeconds),
     // The last name in alphabetical order wins. unattended-upgrades-logind-maxdelay.conf sets 30 seconds and beats the kubelet's
-    // own 99-kubelet.conf, after which the kubelet gives up its graceful shutdown. The kubelet makes logind reload this.
+    // own 99-kubelet.conf, after which the kubelet disables graceful node shutdown. The kubelet makes logind reload this.
     "/etc/systemd/logind.conf.d/zz-croft-kubelet.conf": `[Login]\nInhibitDelayMaxSec=${shutdownSeconds(stopSeconds)}\n`,
   };
 }
 
 /**
  * kubelet.service: upstream's unit and kubeadm's drop-in in one. The node's address is its mesh address,
- * which does not change with the local network. The kubelet asks logind for its shutdown inhibitor only once, when it starts.
+ * which does not change with the local network. The kubelet requests its shutdown inhibitor from logind only once, when
+ * it starts.
  *
  * @param address the node's mesh address
  * @param stopSeconds as for {@link renderKubeletFiles}

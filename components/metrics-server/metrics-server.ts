@@ -18,7 +18,7 @@ export interface MetricsServerArgs {
 }
 
 /**
- * What `kubectl top` and autoscalers ask for the CPU and memory in use.
+ * metrics-server, from which `kubectl top` and autoscalers get CPU and memory usage.
  *
  * Creates: an Addon with metrics-server.
  *

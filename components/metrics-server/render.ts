@@ -7,15 +7,15 @@ const group = "metrics.k8s.io";
 const rbac = "rbac.authorization.k8s.io";
 
 /**
- * metrics-server. Its entry in the API comes last and goes first: while that leads nowhere, no namespace can be deleted.
+ * metrics-server. Its APIService is created last and deleted first: while that has no backend, no namespace can be deleted.
  *
  * @param image full reference, with its digest
- * @see metrics-server v0.8.1: the flags in cmd/metrics-server/app/options, and the rights in manifests/base
+ * @see metrics-server v0.8.1: the flags in cmd/metrics-server/app/options, and the RBAC rules in manifests/base
  */
 export function renderMetricsServer(image: string) {
   return [
     { apiVersion: "v1", kind: "ServiceAccount", metadata },
-    ...rights(),
+    ...rbacObjects(),
     deployment(image),
     {
       apiVersion: "v1",
@@ -40,7 +40,7 @@ export function renderMetricsServer(image: string) {
   ];
 }
 
-function rights() {
+function rbacObjects() {
   const apiVersion = `${rbac}/v1`;
   const reading = { resources: ["nodes", "pods"], verbs: ["get", "list", "watch"] };
   const binding = (own: string, kind: "Role" | "ClusterRole", role: string) => ({
@@ -61,14 +61,14 @@ function rights() {
       ],
     },
     {
-      // Who may see pods may see what they use.
+      // Whoever may view pods may view their resource usage.
       apiVersion,
       kind: "ClusterRole",
       metadata: { name: `${name}-view`, labels: { [`${rbac}/aggregate-to-view`]: "true" } },
       rules: [{ apiGroups: [group], ...reading }],
     },
     binding(name, "ClusterRole", name),
-    // With these two it asks the API who its callers are, and what they may do.
+    // With these two, it delegates authentication and authorisation to the API server.
     binding(`${name}-callers`, "ClusterRole", "system:auth-delegator"),
     binding(`${name}-callers`, "Role", "extension-apiserver-authentication-reader"),
   ];
@@ -83,7 +83,7 @@ function deployment(image: string) {
       // Keeps its key in memory.
       "--cert-dir=",
       "--metric-resolution=15s",
-      // That is the mesh address, where the mesh proves which host answers. A kubelet signs its own certificate.
+      // That is the mesh address, and the mesh authenticates the host. A kubelet signs its own certificate.
       "--kubelet-preferred-address-types=InternalIP",
       "--kubelet-insecure-tls",
     ],
@@ -95,8 +95,8 @@ function deployment(image: string) {
     },
     resources: { requests: { cpu: "10m", memory: "32Mi" }, limits: { memory: "256Mi" } },
   };
-  // It leaves a lost node after half a minute, not after five.
-  const impatient = ["not-ready", "unreachable"].map((taint) => ({
+  // It is evicted from a lost node after 30 seconds instead of five minutes.
+  const fastEviction = ["not-ready", "unreachable"].map((taint) => ({
     key: `node.kubernetes.io/${taint}`,
     operator: "Exists",
     effect: "NoExecute",
@@ -116,7 +116,7 @@ function deployment(image: string) {
           priorityClassName: "system-cluster-critical",
           tolerations: [
             { key: "node-role.kubernetes.io/control-plane", operator: "Exists" },
-            ...impatient,
+            ...fastEviction,
           ],
           securityContext: { runAsNonRoot: true, runAsUser: 65534 },
           containers: [container],

@@ -14,26 +14,26 @@ interface Alert {
 /** Disks of the host itself. What cannot be written, such as a CD, is always full. */
 const free = `(node_filesystem_avail_bytes{fstype!~"tmpfs|ceph|nfs.*|fuse.*"} / node_filesystem_size_bytes and node_filesystem_readonly == 0)`;
 
-/** In each of the last three hours, which the restarts after a power cut do not span. The hours overlap by one reading. */
+/** In each of the last three hours, which the restarts after a power cut do not span. The hours overlap by one scrape. */
 const restarting = ["", " offset 1h", " offset 2h"]
   .map((then) => `increase(croft_pod_restarts_total[61m]${then}) > 0`)
   .join(" and ");
 
 /**
- * What somebody at home has to act on, and nothing else. A rule about something that a site does not have stays silent.
+ * Only alerts that the operator has to act on. A rule about something that a site does not have never fires.
  * @see prometheus.io, "Alerting rules"
  */
 const alerts: Readonly<Record<string, Alert>> = {
   HostAway: {
     expr: `up{job="host"} == 0`,
-    // Collecting, evaluating and grouping take another 40 seconds at most: it is told within two minutes.
+    // Scraping, evaluation and grouping take another 40 seconds at most, so the alert is sent within two minutes.
     for: "45s",
     summary: "{{ $labels.instance }} does not answer",
     description:
       "Look at its power and network. If it has to stay away, declare it `state: offline`, so that it stops no run of Croft.",
   },
   PageDown: {
-    // The status is 0 without an answer. A page that wants a login, or has nothing at "/", does answer.
+    // The status is 0 without a response. A web app that requires a login, or has nothing at "/", does answer.
     expr: "count by (instance) (probe_http_status_code) unless on (instance) (probe_http_status_code > 0 < 500)",
     for: "5m",
     summary: "The page {{ $labels.instance }} does not answer",
@@ -56,7 +56,7 @@ const alerts: Readonly<Record<string, Alert>> = {
       "`du -xhd2 {{ $labels.mountpoint }} | sort -h | tail` shows there what takes the space.",
   },
   DiskFailing: {
-    // Debian's collector also prints 0 for a disk without SMART. NVMe has it always, and never says that it is enabled.
+    // Debian's collector also prints 0 for a disk without SMART. NVMe disks always have it, but never report it as enabled.
     expr: 'smartmon_device_smart_healthy == 0 and (smartmon_device_smart_enabled == 1 or smartmon_device_smart_enabled{type=~"nvme.*|snt.*"})',
     for: "20m",
     summary: "{{ $labels.disk }} of {{ $labels.instance }} says that it fails",
@@ -64,7 +64,8 @@ const alerts: Readonly<Record<string, Alert>> = {
       "Save what is on this disk only, and replace it. If it is Ceph's, remove it from the inventory first: `pulumi up` then moves its data to the others.",
   },
   CephUnhealthy: {
-    // Keys of an old type are no fault: the hosts' own clients know no other. Without a manager, nobody tells what is wrong.
+    // Keys of an old type are no fault: the hosts' own clients support no other. Without a manager, there are no health
+    // metrics.
     expr: `count(max by (name) (ceph_health_detail{name!~"AUTH_INSECURE_.+"}) > 0) > 0 and max(ceph_health_status) > 0 or max(up{job="ceph"}) == 0`,
     for: "1h",
     summary: "Ceph has not been healthy for an hour",
@@ -72,7 +73,7 @@ const alerts: Readonly<Record<string, Alert>> = {
       "`pulumi preview` says why, as does `cephadm shell ceph health detail` on a storage host.",
   },
   EtcdWithoutSpare: {
-    // Three members need two, and so do two. A single one never had a spare.
+    // The quorum of three members is two, and so is that of two. A single one never had a spare.
     expr: 'sum(up{job="etcd"}) <= floor(count(up{job="etcd"}) / 2) + 1 and count(up{job="etcd"}) > 2',
     for: "5m",
     summary: "If one more control plane fails, the cluster's API stands still",
@@ -92,7 +93,7 @@ const alerts: Readonly<Record<string, Alert>> = {
     description: "`pulumi preview` says why. `systemctl start croft-backup` there makes one now.",
   },
   TooHot: {
-    // A Raspberry Pi slows down from 80 degrees on.
+    // A Raspberry Pi throttles at 80 degrees.
     expr: "max by (instance) (node_hwmon_temp_celsius or node_thermal_zone_temp) > 80",
     for: "10m",
     summary: `{{ $labels.instance }} has {{ printf "%.0f" $value }} °C`,

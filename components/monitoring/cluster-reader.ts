@@ -5,7 +5,7 @@ import type { ManagedHost } from "../host/managed-host";
 import { Addon } from "../kubernetes/kinds/kubernetes-addon/resource";
 import type { KubernetesCluster } from "../kubernetes/kubernetes-cluster";
 import { keyedTexts } from "../kubernetes/render-flannel";
-import { renderPodsRights } from "./pods";
+import { renderPodsRbac } from "./pods";
 import { clusterIdentity } from "./render";
 
 export interface ClusterReaderArgs {
@@ -25,12 +25,12 @@ const user = "croft-monitoring";
 /**
  * Lets Prometheus read the cluster's metrics and list its pods.
  *
- * Creates: a certificate, which the API's clients have to have; a file with it on each monitoring host; an Addon with its
- * right to list pods.
+ * Creates: a client certificate for the API; a file with it on each monitoring host; an Addon with the RBAC objects that
+ * let it list pods.
  */
 export class ClusterReader extends pulumi.ComponentResource {
   static readonly type = "croft:monitoring:ClusterReader";
-  /** The files. Prometheus leaves out what it has none for, until it starts again. */
+  /** The certificate files. If Prometheus starts without one, it skips the jobs that need it until it is restarted. */
   readonly identities: readonly pulumi.Resource[];
 
   constructor(name: string, args: ClusterReaderArgs, opts?: pulumi.ComponentResourceOptions) {
@@ -40,8 +40,8 @@ export class ClusterReader extends pulumi.ComponentResource {
     const { certificate, key } = authorities.client(name, user, group);
     const content = pulumi.secret(pulumi.concat(certificate, key, authorities.authority));
     const file = { path: clusterIdentity, content, mode: "0400", sensitive: true };
-    const watchers = withRole(site, "monitoring").map((host) => hosts[host.name]!);
-    this.identities = watchers.map(
+    const monitoringHosts = withRole(site, "monitoring").map((host) => hosts[host.name]!);
+    this.identities = monitoringHosts.map(
       ({ access, host, ready }) =>
         new File(
           `${name}-${host.name}`,
@@ -51,7 +51,7 @@ export class ClusterReader extends pulumi.ComponentResource {
         ),
     );
     const members = withRole(site, "control-plane").map((host) => hosts[host.name]!.access);
-    const objects = Object.fromEntries(keyedTexts(renderPodsRights(user)));
+    const objects = Object.fromEntries(keyedTexts(renderPodsRbac(user)));
     new Addon(
       name,
       { cluster: site.name, addon: "monitoring", members, objects, order: Object.keys(objects) },

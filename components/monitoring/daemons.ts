@@ -3,14 +3,14 @@ import { sharedFilesOf } from "../shared-files";
 import { renderAlerts } from "./alerts";
 import { cephManagers, planJobs, planProbes } from "./plan";
 import { inMesh, ports } from "../metrics-ports";
-import { withPodsReader } from "./pods";
+import { withPodsExporter } from "./pods";
 import { relay } from "./relay";
 import { renderAlertmanager, renderProbes, renderPrometheus } from "./render";
-import { socketsReader } from "./smart-plugs";
+import { smartPlugExporter } from "./smart-plugs";
 
-/** A program on one host. */
+/** A monitoring daemon on one host. */
 export interface Daemon {
-  /** Name of its unit, and of Debian's package that brings it unless there is a `unitText`. */
+  /** Name of its unit, and of the Debian package that provides it unless there is a `unitText`. */
   readonly name: string;
   readonly unitText?: string;
   /** Added to a packaged unit, by file name. @default {} */
@@ -36,7 +36,7 @@ export function daemonsOf(site: Site, host: Host): readonly Daemon[] {
     ...(cephManagers(site).includes(host) ? [relay(host, "Ceph", ports.ceph)] : []),
   ];
   // The server of a shared directory would count its disk a second time there.
-  const again = sharedFilesOf(site)
+  const duplicates = sharedFilesOf(site)
     .filter(
       ({ hosts, origin, mountPoint }) =>
         origin?.host.name === host.name &&
@@ -48,18 +48,18 @@ export function daemonsOf(site: Site, host: Host): readonly Daemon[] {
   const exporter = packaged("prometheus-node-exporter", [
     `--web.listen-address=${inMesh(host, ports.exporter)}`,
     // Containers and pods come and go, and say nothing about the host's own disks and network.
-    `--collector.filesystem.mount-points-exclude=^/(dev|proc|run|sys|var/lib/(containerd|containers|kubelet))/.+${again}`,
+    `--collector.filesystem.mount-points-exclude=^/(dev|proc|run|sys|var/lib/(containerd|containers|kubelet))/.+${duplicates}`,
     "--collector.netclass.ignored-devices=^veth.+",
     "--collector.netdev.device-exclude=^veth.+",
-    // Five numbers for each unit of the host.
+    // It would expose five series for each unit of the host.
     "--no-collector.systemd",
   ]);
   if (!host.roles.includes("monitoring")) return [exporter, ...relays];
   return [
     exporter,
     ...relays,
-    ...socketsReader(site, host),
-    withPodsReader(
+    ...smartPlugExporter(site, host),
+    withPodsExporter(
       site,
       host,
       packaged(
@@ -93,7 +93,7 @@ export function daemonsOf(site: Site, host: Host): readonly Daemon[] {
       [
         `--config.file=${configuration.alertmanager}`,
         `--web.listen-address=${inMesh(host, ports.alertmanager)}`,
-        // It has no other to share silences with.
+        // There is no other Alertmanager to share silences with.
         "--cluster.listen-address=",
       ],
       { [configuration.alertmanager]: renderAlertmanager(monitoring) },

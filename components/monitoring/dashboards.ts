@@ -1,20 +1,20 @@
-/** One panel of a page in Grafana. */
+/** One panel of a Grafana dashboard. */
 export interface Panel {
   readonly title: string;
-  /** Grafana's name of it. @see grafana.com, "Standard options definitions" */
+  /** Grafana's ID of the unit. @see grafana.com, "Standard options definitions" */
   readonly unit: "short" | "percentunit" | "bytes" | "Bps" | "s" | "celsius" | "watt";
   /** PromQL by legend, which may name labels: "{{instance}}". */
   readonly queries: Readonly<Record<string, string>>;
-  /** What it shows. @default "course": a line for each answer */
-  readonly as?: "course" | "number";
+  /** The visualisation. @default "timeseries": a line for each series */
+  readonly as?: "timeseries" | "number";
 }
 
-/** One page. */
+/** One Grafana dashboard. */
 export interface Dashboard {
-  /** Its address below /d/, and its file. */
+  /** Its UID, which is its path below /d/, and the name of its file. */
   readonly name: string;
   readonly title: string;
-  /** What a person chooses at its top. Queries contain it as "$host" or "$price". */
+  /** The dashboard variable at its top. Queries contain it as "$host" or "$price". */
   readonly choice?: "host" | "price";
   readonly panels: readonly Panel[];
 }
@@ -26,7 +26,7 @@ const disks = (where: string) =>
   `1 - (node_filesystem_avail_bytes{${where}} / node_filesystem_size_bytes and node_filesystem_readonly == 0)`;
 const chosen = 'instance="$host"';
 
-/** The pages that come with a site. Each query is asked in test/lab/5-monitoring.test.ts. */
+/** The dashboards that come with a site. Each query is run in test/lab/5-monitoring.test.ts. */
 export const dashboards: readonly Dashboard[] = [
   {
     name: "croft-site",

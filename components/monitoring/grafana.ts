@@ -19,11 +19,11 @@ export interface GrafanaArgs {
 }
 
 /**
- * Grafana's own package on the monitoring host, with the site's pages.
+ * Grafana's own package on the monitoring host, with the site's dashboards.
  *
- * Creates: its package source; the package; the pages; the password's file; the service.
+ * Creates: its package source; the package; the dashboards; the password's file; the service.
  *
- * Delete stops it, and keeps the package and what somebody has made in Grafana.
+ * Delete stops it, and keeps the package and whatever users have created in Grafana.
  * @see grafana.com, "Install Grafana on Debian or Ubuntu"
  */
 export class Grafana extends pulumi.ComponentResource {
@@ -51,14 +51,14 @@ export class Grafana extends pulumi.ComponentResource {
       { access, set: "grafana", packages: { grafana: "" } },
       { parent: this, dependsOn: [source] },
     );
-    // The package gives everything in /etc/grafana to its group, again with each new version.
+    // The package assigns everything in /etc/grafana to its group, and does so again on each upgrade.
     const own = { owner: "root:grafana", mode: "0640" };
     const onPackage = { parent: this, dependsOn: [packages] };
     const texts = renderGrafana(host);
     const files = Object.fromEntries(
       Object.entries(texts).map(([path, content]) => [path, { ...own, content }]),
     );
-    const pages = new Files(name, { access, set: "grafana", files }, onPackage);
+    const dashboards = new Files(name, { access, set: "grafana", files }, onPackage);
     const secret = new File(
       name,
       { access, path: grafanaPassword, content: password, sensitive: true, ...own },
@@ -72,9 +72,9 @@ export class Grafana extends pulumi.ComponentResource {
         dropIns: { "10-croft.conf": renderGrafanaUnit() },
         restartOn: pulumi
           .unsecret(password)
-          .apply((text) => ({ pages: sha256(JSON.stringify(texts)), password: changeOf(text) })),
+          .apply((text) => ({ pages: sha256(JSON.stringify(texts)), password: shortHash(text) })),
       },
-      { parent: this, dependsOn: [pages, secret] },
+      { parent: this, dependsOn: [dashboards, secret] },
     );
     const address = host.facing === "internet" ? host.meshAddress : host.address;
     this.url = `http://${bracketed(address)}:${ports.grafana}/`;
@@ -82,7 +82,10 @@ export class Grafana extends pulumi.ComponentResource {
   }
 }
 
-/** Tells that a password has changed, and nothing of it: it stands open on the host, and millions have the same. */
-function changeOf(password: string): string {
+/**
+ * Detects a changed password without revealing it. The hash is readable on the host, so it is short: millions of
+ * passwords share it.
+ */
+function shortHash(password: string): string {
   return scryptSync(password, "grafana", 3).toString("hex");
 }

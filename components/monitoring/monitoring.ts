@@ -22,29 +22,29 @@ export interface MonitoringArgs {
   readonly grafanaPassword?: pulumi.Output<string>;
 }
 
-/** At boot, the mesh may come up after the program, which ends without its address. */
-const patient = "[Service]\nRestartSec=5\n";
+/** At boot, the mesh may come up after the daemon, which exits if it cannot bind to its address. */
+const restartDelay = "[Service]\nRestartSec=5\n";
 
 /**
- * Prometheus and Alertmanager on the monitoring host, and on every host what they measure it by. Their packages and files
+ * Prometheus and Alertmanager on the monitoring host, and exporters on every host. Their packages and files
  * come with the hosts' own.
  *
- * Creates: the ClusterReader; a service for each program on each host; the Grafana, if the site has it.
+ * Creates: the ClusterReader; a service for each daemon on each host; the Grafana, if the site has it.
  *
- * Delete stops the programs, and keeps their packages and what has been measured.
+ * Delete stops the daemons, and keeps their packages and the collected metrics.
  */
 export class Monitoring extends pulumi.ComponentResource {
   static readonly type = "croft:monitoring:Monitoring";
-  /** Prometheus's page, which only members of the mesh can open. */
+  /** URL of Prometheus's web UI, which only members of the mesh can open. */
   readonly url: string;
-  /** Grafana's page. @default absent: the site has no Grafana */
+  /** Grafana's URL. @default absent: the site has no Grafana */
   readonly grafana?: string;
 
   constructor(name: string, args: MonitoringArgs, opts?: pulumi.ComponentResourceOptions) {
     super(Monitoring.type, name, {}, opts);
     const { site, hosts, mesh, kubernetes } = args;
-    const watchers = withRole(site, "monitoring");
-    // Without its mesh address, a program has nothing to listen on.
+    const monitoringHosts = withRole(site, "monitoring");
+    // Without its mesh address, a daemon has nothing to listen on.
     const on = (host: Host, more: readonly pulumi.Resource[] = []) => ({
       parent: this,
       dependsOn: [...hosts[host.name]!.ready, ...mesh.between([host.name]), ...more],
@@ -55,31 +55,35 @@ export class Monitoring extends pulumi.ComponentResource {
       new ClusterReader(`${name}-kubernetes`, { site, hosts, kubernetes }, { parent: this });
     for (const host of site.hosts) {
       const { access } = hosts[host.name]!;
-      for (const { name: program, unitText = "", dropIns, files } of daemonsOf(site, host)) {
+      for (const { name: daemon, unitText = "", dropIns, files } of daemonsOf(site, host)) {
         const paths = Object.keys(files);
         new Service(
-          `${name}-${host.name}.${program}`,
+          `${name}-${host.name}.${daemon}`,
           {
             access,
-            unit: `${program}.service`,
+            unit: `${daemon}.service`,
             ...(unitText === ""
-              ? { dropIns: { "10-croft.conf": patient, ...dropIns } }
+              ? { dropIns: { "10-croft.conf": restartDelay, ...dropIns } }
               : { unitText }),
             restartOn: Object.fromEntries(paths.map((path) => [path, sha256(files[path]!)])),
             files: Object.fromEntries(paths.map((path) => [path, path])),
           },
-          on(host, program === "prometheus" ? reader?.identities : []),
+          on(host, daemon === "prometheus" ? reader?.identities : []),
         );
       }
     }
 
-    const [watcher] = watchers;
+    const [monitoringHost] = monitoringHosts;
     if (site.monitoring?.grafana) {
-      const managed = hosts[watcher!.name]!;
-      const own = { host: watcher!, managed, password: pulumi.secret(args.grafanaPassword!) };
+      const managed = hosts[monitoringHost!.name]!;
+      const own = {
+        host: monitoringHost!,
+        managed,
+        password: pulumi.secret(args.grafanaPassword!),
+      };
       this.grafana = new Grafana(`${name}-grafana`, own, { parent: this }).url;
     }
-    this.url = `http://${inMesh(watcher!, ports.prometheus)}/`;
+    this.url = `http://${inMesh(monitoringHost!, ports.prometheus)}/`;
     this.registerOutputs({ url: this.url });
   }
 }

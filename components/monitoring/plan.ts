@@ -7,7 +7,7 @@ import type { ComponentFault } from "../refuse";
 import { planStorage } from "../storage/plan";
 import { pageHosts } from "../web/plan";
 
-/** Programs of one kind, which Prometheus reads in the same way. */
+/** A scrape job: targets of one kind, which Prometheus scrapes in the same way. */
 export interface Job {
   readonly name:
     | "host"
@@ -24,26 +24,26 @@ export interface Job {
   readonly targets: Readonly<Record<string, string>>;
 }
 
-/** Whether it tells its watts. */
+/** Whether it is a smart plug with power metering. */
 export function isMeter(
   power: Power | undefined,
 ): power is Extract<Power, { kind: "shelly" | "tasmota" | "json" }> {
   return power !== undefined && ["shelly", "tasmota", "json"].includes(power.kind);
 }
 
-/** Hosts with a manager of Ceph. One of them tells the metrics of the whole cluster, and the other none. */
+/** Hosts with a Ceph manager. The active one exposes the metrics of the entire cluster, and the standby exposes none. */
 export function cephManagers(site: Site): readonly Host[] {
   const managers = planStorage(site)?.services.find(({ service }) => service === "mgr");
   return site.hosts.filter(({ name }) => managers?.hosts.includes(name));
 }
 
-/** Everything that is measured on a site. */
+/** All scrape jobs of a site. */
 export function planJobs(site: Site): readonly Job[] {
   const job = (name: Job["name"], hosts: readonly Host[], port: number): Job => ({
     name,
     targets: Object.fromEntries(hosts.map((host) => [host.name, inMesh(host, port)])),
   });
-  const watchers = withRole(site, "monitoring");
+  const monitoringHosts = withRole(site, "monitoring");
   const neighbours = (site.neighbours ?? []).flatMap(({ name, address, exporter }) =>
     exporter === undefined ? [] : [[name, `${bracketed(address)}:${exporter}`] as const],
   );
@@ -54,35 +54,39 @@ export function planJobs(site: Site): readonly Job[] {
     job("etcd", withRole(site, "control-plane"), ports.etcd),
     job("api", withRole(site, "control-plane"), apiPort),
     job("kubelet", site.hosts.filter(isNode), ports.kubelet),
-    job("pods", site.kubernetes ? watchers : [], ports.pods),
+    job("pods", site.kubernetes ? monitoringHosts : [], ports.pods),
     job("ceph", cephManagers(site), ports.ceph),
-    job("power", site.hosts.some(({ power }) => isMeter(power)) ? watchers : [], ports.power),
-    job("prometheus", watchers, ports.prometheus),
-    job("alertmanager", watchers, ports.alertmanager),
+    job(
+      "power",
+      site.hosts.some(({ power }) => isMeter(power)) ? monitoringHosts : [],
+      ports.power,
+    ),
+    job("prometheus", monitoringHosts, ports.prometheus),
+    job("alertmanager", monitoringHosts, ports.alertmanager),
   ].filter(({ targets }) => Object.keys(targets).length > 0);
 }
 
-/** A program whose answer and certificate are looked at from outside, through Debian's blackbox exporter. */
+/** An endpoint whose response and certificate are probed by Debian's blackbox exporter. */
 export interface Probe {
-  /** What an alert calls it: the name of a host, a page or a release. */
+  /** What an alert calls it: the name of a host, a web app or a release. */
   readonly instance: string;
-  /** The host that passes the request on. @default absent: none does */
+  /** The host that proxies the request. @default absent: none does */
   readonly through?: string;
   /** Parameters of the exporter's request, by name. */
   readonly parameters: Readonly<Record<string, string>>;
 }
 
-/** The API servers, the pages with a name, and the one on port 80. */
+/** The API servers, the web apps with a hostname, and the one on port 80. */
 export function planProbes(site: Site): readonly Probe[] {
   const servers = withRole(site, "control-plane").map((host) => ({
     instance: host.name,
     parameters: { module: "tls", target: inMesh(host, apiPort) },
   }));
   const balancers = withRole(site, "load-balancer");
-  const fronts = balancers.length > 0 ? balancers : withRole(site, "worker");
-  const pages = pageHosts(site).flatMap((hostname) =>
-    pageProbes(hostname, fronts, (front) => ({
-      target: `https://${inMesh(front, 443)}/`,
+  const proxies = balancers.length > 0 ? balancers : withRole(site, "worker");
+  const apps = pageHosts(site).flatMap((hostname) =>
+    httpProbes(hostname, proxies, (proxy) => ({
+      target: `https://${inMesh(proxy, 443)}/`,
       hostname,
     })),
   );
@@ -90,23 +94,23 @@ export function planProbes(site: Site): readonly Probe[] {
     .flatMap((release) => exposedPorts(release.name, release))
     .filter(({ port }) => port === 80)
     .flatMap((exposed) =>
-      pageProbes(exposed.release, frontsOf(site.hosts, exposed), (front) => ({
-        target: `http://${inMesh(front, 80)}/`,
+      httpProbes(exposed.release, frontsOf(site.hosts, exposed), (proxy) => ({
+        target: `http://${inMesh(proxy, 80)}/`,
       })),
     );
-  return [...servers, ...pages, ...plain];
+  return [...servers, ...apps, ...plain];
 }
 
-/** Through two hosts, so that one that is away is not taken for all pages. */
-function pageProbes(
+/** Probes through two hosts, so that one host being down does not look like an outage of all web apps. */
+function httpProbes(
   instance: string,
-  fronts: readonly Host[],
-  request: (front: Host) => Probe["parameters"],
+  proxies: readonly Host[],
+  request: (proxy: Host) => Probe["parameters"],
 ): Probe[] {
-  return fronts.slice(0, 2).map((front) => ({
+  return proxies.slice(0, 2).map((proxy) => ({
     instance,
-    through: front.name,
-    parameters: { module: "page", ...request(front) },
+    through: proxy.name,
+    parameters: { module: "page", ...request(proxy) },
   }));
 }
 

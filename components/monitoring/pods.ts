@@ -5,7 +5,7 @@ import { inMesh, ports } from "../metrics-ports";
 import type { Daemon } from "./daemons";
 import { clusterIdentity } from "./render";
 
-const program = "/usr/local/lib/croft/pods.py";
+const script = "/usr/local/lib/croft/pods.py";
 const settings = "/etc/prometheus/croft/pods.json";
 const unit = "croft-pods.service";
 
@@ -16,7 +16,7 @@ PartOf=prometheus.service
 [Service]
 User=prometheus
 NoNewPrivileges=yes
-ExecStart=/usr/bin/python3 ${program} ${settings}
+ExecStart=/usr/bin/python3 ${script} ${settings}
 Restart=always
 RestartSec=5
 `;
@@ -25,11 +25,11 @@ RestartSec=5
 const together = `[Unit]\nUpholds=${unit}\nPropagatesStopTo=${unit}\n`;
 
 /**
- * Prometheus with the program that asks the API about pods, if there is a cluster. Kubelets tell only of containers that run,
- * and Debian's Prometheus is built without discovery in Kubernetes. systemd keeps that program running as long as Prometheus
- * does, so it needs no resource of its own.
+ * Prometheus with the exporter that queries the API for pods, if there is a cluster. Kubelets report only running
+ * containers, and Debian's Prometheus is built without Kubernetes service discovery. systemd keeps that exporter running
+ * as long as Prometheus does, so it needs no resource of its own.
  */
-export function withPodsReader(site: Site, host: Host, prometheus: Daemon): Daemon {
+export function withPodsExporter(site: Site, host: Host, prometheus: Daemon): Daemon {
   if (site.kubernetes === undefined) return prometheus;
   const servers = withRole(site, "control-plane").map((one) => inMesh(one, apiPort));
   const values = {
@@ -44,14 +44,14 @@ export function withPodsReader(site: Site, host: Host, prometheus: Daemon): Daem
     files: {
       ...prometheus.files,
       [`/etc/systemd/system/${unit}`]: unitText,
-      [program]: shellFile(__dirname, "pods.py"),
+      [script]: shellFile(__dirname, "pods.py"),
       [settings]: `${JSON.stringify(values, null, 2)}\n`,
     },
   };
 }
 
-/** What lets this user of the API list pods. */
-export function renderPodsRights(user: string) {
+/** The RBAC objects that let this user list pods. */
+export function renderPodsRbac(user: string) {
   const apiGroup = "rbac.authorization.k8s.io";
   const named = { apiVersion: `${apiGroup}/v1`, metadata: { name: user } };
   return [

@@ -1,7 +1,7 @@
 import type { PreparationOf } from "../layer";
 import { daemonsOf } from "./daemons";
 
-/** Timers of these collectors tell the node exporter about SMART, pending updates and reboots. */
+/** Timers of these collectors give the node exporter metrics on SMART, pending updates and reboots. */
 const collectors = ["prometheus-node-exporter-collectors", "smartmontools"];
 
 const collectorFiles = {
@@ -13,19 +13,19 @@ const collectorFiles = {
 };
 
 export const prepareMonitoring: PreparationOf = (site, host) => {
-  const programs = daemonsOf(site, host);
+  const daemons = daemonsOf(site, host);
   const watches = host.roles.includes("monitoring");
   return {
     ...(watches ? { memoryMiB: site.monitoring?.grafana ? 768 : 512 } : {}),
     packages: [
-      ...programs.flatMap(({ name, unitText }) => (unitText === undefined ? [name] : [])),
-      ...(programs.length > 0 ? collectors : []),
-      ...(programs.some(({ name }) => name.endsWith("-metrics")) ? ["socat"] : []),
+      ...daemons.flatMap(({ name, unitText }) => (unitText === undefined ? [name] : [])),
+      ...(daemons.length > 0 ? collectors : []),
+      ...(daemons.some(({ name }) => name.endsWith("-metrics")) ? ["socat"] : []),
     ],
-    // A package starts its program at once: with its own files, it would listen on all addresses.
+    // A package starts its daemon at once, and with the packaged configuration it would listen on all addresses.
     files: Object.assign(
       {},
-      ...programs.map(({ files }) => files),
+      ...daemons.map(({ files }) => files),
       site.monitoring && collectorFiles,
     ),
   };

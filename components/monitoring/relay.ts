@@ -3,7 +3,7 @@ import { bracketed } from "../../provider/text";
 import type { Daemon } from "./daemons";
 
 /**
- * A unit that passes connections in the mesh on to the port at which a program tells its metrics to its own host only.
+ * A unit that forwards connections from the mesh to a daemon that exposes its metrics only on localhost.
  * Its host needs socat.
  * @param whose "etcd"
  */

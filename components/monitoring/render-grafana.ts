@@ -9,7 +9,7 @@ const folder = "/etc/grafana/croft";
 export const grafanaPassword = `${folder}/password`;
 
 /**
- * Drop-in of Grafana's unit. Grafana itself looks at the password only when it creates its database, so each start sets it.
+ * Drop-in of Grafana's unit. Grafana itself reads the password only when it creates its database, so each start resets it.
  * @see grafana.com, "Configure Grafana", "Variable expansion"; "Grafana CLI", "Reset admin password"
  */
 export function renderGrafanaUnit(): string {
@@ -27,7 +27,7 @@ ExecStartPre=-/bin/sh -c 'test ! -e ${data}/grafana.db || ${reset} <${grafanaPas
 }
 
 /**
- * Files that Grafana reads when it starts, by path: where Prometheus is, and the pages.
+ * Files that Grafana reads when it starts, by path: the Prometheus data source and the dashboards.
  * @see grafana.com, "Provision Grafana"; "Dashboard JSON model"
  */
 export function renderGrafana(host: Host): Record<string, string> {
@@ -45,7 +45,10 @@ export function renderGrafana(host: Host): Record<string, string> {
       providers: [{ name: "Croft", folder: "Croft", options: { path: folder } }],
     }),
     ...Object.fromEntries(
-      dashboards.map((page) => [`${folder}/${page.name}.json`, json(renderDashboard(page))]),
+      dashboards.map((dashboard) => [
+        `${folder}/${dashboard.name}.json`,
+        json(renderDashboard(dashboard)),
+      ]),
     ),
   };
 }
@@ -88,7 +91,7 @@ export function renderDashboard({ name, title, choice, panels }: Dashboard): obj
   };
 }
 
-/** From left to right and top to bottom on Grafana's 24 columns: numbers in thirds, courses in halves. */
+/** From left to right and top to bottom on Grafana's 24 columns: numbers in thirds, time series in halves. */
 function placesOf(panels: readonly Panel[]): { x: number; y: number; w: number; h: number }[] {
   let [x, y, last] = [0, 0, 0];
   return panels.map(({ as }) => {

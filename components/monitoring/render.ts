@@ -5,7 +5,7 @@ import { inMesh, ports } from "../metrics-ports";
 import type { Monitoring } from "./schema";
 
 /**
- * @param alerts path of the rules
+ * @param alerts path of the alerting rules
  * @see prometheus.io, "Configuration"
  */
 export function renderPrometheus(
@@ -29,7 +29,7 @@ export function renderPrometheus(
     })),
   };
   return stringify({
-    // A host that is away is noticed after one of these, whatever else waits.
+    // These intervals limit how soon a host that is down can be noticed.
     global: { scrape_interval: "15s", evaluation_interval: "15s" },
     rule_files: [alerts],
     alerting: {
@@ -38,7 +38,7 @@ export function renderPrometheus(
     scrape_configs: [
       ...jobs.map(({ name, targets }) => ({
         job_name: name,
-        ...ways[name],
+        ...scrapeSettings[name],
         static_configs: Object.entries(targets).map(([instance, target]) => ({
           targets: [target],
           labels: { instance },
@@ -49,34 +49,34 @@ export function renderPrometheus(
   });
 }
 
-/** Certificate and key that the cluster knows Prometheus by, and the certificate of the cluster's authority. */
+/** Prometheus's client certificate and key for the cluster, and the cluster's CA certificate. */
 export const clusterIdentity = "/etc/prometheus/croft/kubernetes.pem";
 
 const asClient = { cert_file: clusterIdentity, key_file: clusterIdentity };
 
 /**
- * How to read what does not answer with plain HTTP at /metrics. Of the thousands of numbers that Kubernetes has, these are
- * the health of the API servers' parts, and what each pod uses.
+ * Scrape settings of the jobs that need more than plain HTTP at /metrics. Of the thousands of series that Kubernetes
+ * exposes, only the API servers' health checks and each pod's resource usage are scraped.
  */
-const ways: Readonly<Partial<Record<Job["name"], object>>> = {
+const scrapeSettings: Readonly<Partial<Record<Job["name"], object>>> = {
   api: {
     scheme: "https",
     metrics_path: "/metrics/slis",
     tls_config: { ...asClient, ca_file: clusterIdentity },
   },
-  // Each reading lists all pods, and may have to wait for API servers that are away.
+  // Each scrape lists all pods, and may have to wait for API servers that are down.
   pods: { scrape_interval: "1m", scrape_timeout: "30s" },
   kubelet: {
     scheme: "https",
     metrics_path: "/metrics/resource",
-    // A kubelet signs its own certificate, and the mesh has proved which host it is.
+    // A kubelet signs its own certificate, and the mesh has authenticated the host.
     tls_config: { ...asClient, insecure_skip_verify: true },
   },
 };
 
 /**
- * How the blackbox exporter looks at pages and certificates. Of those, only their end counts here: who signed them is between
- * the programs that use them.
+ * The blackbox exporter's modules for web apps and certificates. Only a certificate's expiry matters here: verifying its
+ * issuer is up to the clients.
  */
 export function renderProbes(): string {
   const tls_config = { insecure_skip_verify: true };
@@ -94,7 +94,7 @@ export function renderAlertmanager({ webhook }: Monitoring): string {
     route: {
       receiver: "home",
       group_by: ["alertname"],
-      // What fails together is told together, but a host that is away has to be known within two minutes.
+      // Alerts that fire together are sent together, but a host that is down must be reported within two minutes.
       group_wait: "10s",
       group_interval: "1m",
       repeat_interval: "3d",

@@ -6,37 +6,37 @@ import { ports } from "../metrics-ports";
 import type { Daemon } from "./daemons";
 
 /**
- * Where each kind of socket tells its watts.
+ * Where each kind of smart plug reports its power draw.
  * @see shelly-api-docs.shelly.cloud, Gen2, Switch.GetStatus; tasmota.github.io, Commands, Status 8
  */
-const ways = {
+const endpoints = {
   shelly: { page: "rpc/Switch.GetStatus?id=0", watts: "apower" },
   tasmota: { page: "cm?cmnd=Status%208", watts: "StatusSNS.ENERGY.Power" },
 };
 
-/** What `sockets.py` asks for the watts of each host, JSON. */
+/** The exporter's configuration, as JSON: the URL and field from which it reads each host's power draw. */
 export function renderSmartPlugs({ hosts }: Site): string {
-  const sockets = hosts.flatMap(({ name, power }) => {
+  const plugs = hosts.flatMap(({ name, power }) => {
     if (!isMeter(power)) return [];
-    const { page, watts } = power.kind === "json" ? power : ways[power.kind];
+    const { page, watts } = power.kind === "json" ? power : endpoints[power.kind];
     const url = `http://${bracketed(power.address)}/${page}`;
     return [[name, { url, path: watts.split(".") }] as const];
   });
-  return `${JSON.stringify(Object.fromEntries(sockets), null, 2)}\n`;
+  return `${JSON.stringify(Object.fromEntries(plugs), null, 2)}\n`;
 }
 
-const program = "/usr/local/lib/croft/sockets.py";
+const script = "/usr/local/lib/croft/sockets.py";
 const list = "/etc/prometheus/croft/sockets.json";
 
-/** The program that asks the sockets for Prometheus; none on a site without sockets. */
-export function socketsReader(site: Site, { meshAddress }: Host): Daemon[] {
+/** The exporter that queries the smart plugs for Prometheus; none on a site without power metering. */
+export function smartPlugExporter(site: Site, { meshAddress }: Host): Daemon[] {
   if (!site.hosts.some(({ power }) => isMeter(power))) return [];
   const unitText = `[Unit]
 Description=Watts of power sockets for Prometheus
 
 [Service]
 DynamicUser=yes
-ExecStart=/usr/bin/python3 ${program} ${meshAddress} ${ports.power} ${list}
+ExecStart=/usr/bin/python3 ${script} ${meshAddress} ${ports.power} ${list}
 Restart=always
 RestartSec=5
 
@@ -44,7 +44,7 @@ RestartSec=5
 WantedBy=multi-user.target
 `;
   const files = {
-    [program]: shellFile(__dirname, "smart-plugs.py"),
+    [script]: shellFile(__dirname, "smart-plugs.py"),
     [list]: renderSmartPlugs(site),
   };
   return [{ name: "croft-sockets", unitText, files }];

@@ -10,16 +10,16 @@ interface Written {
   readonly atAddress?: readonly (string | undefined)[] | undefined;
 }
 
-/** A port that a release takes for its clients. */
+/** A port that a release exposes to its clients. */
 export interface ExposedPort {
   readonly release: string;
   readonly port: number;
   readonly from: "home" | "internet";
-  /** Where the nodes take it. Undefined: at `port` of their mesh addresses, which leads to the Service. */
+  /** The port on the nodes. If undefined, `port` on their mesh addresses is routed to the Service. */
   readonly nodePort: number | undefined;
   readonly service: string;
   readonly servicePort: number;
-  /** The entry as it is written, where it stands, and its field that takes the port. */
+  /** The entry as written, its path in the inventory, and the field that claims the port. */
   readonly entry: Entry;
   readonly path: Path;
   readonly field: "port" | "tlsNodePort";
@@ -42,7 +42,7 @@ export function exposedPorts(release: string, { expose }: Written = {}): Exposed
   });
 }
 
-/** The hosts at which clients find a port: the balancers that may have it, or else the nodes that may. */
+/** The hosts at which clients reach a port: the balancers that may expose it, or else the nodes that may. */
 export function frontsOf<Some extends Pick<Host, "roles" | "facing">>(
   hosts: readonly Some[],
   { from }: Pick<ExposedPort, "from">,

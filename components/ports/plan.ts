@@ -3,10 +3,10 @@ import { sha256 } from "../../provider/text";
 import type { ComponentFault } from "../refuse";
 import { exposedPorts, servicesAtAddress } from "./exposed-ports";
 
-/** A Service of Croft's, which leads from outside the cluster to the pods of one of the release's own. */
-export type Entrance = { readonly service: string } & (
+/** A Service that Croft adds to route traffic from outside the cluster to the pods behind one of the release's own. */
+export type ServicePlan = { readonly service: string } & (
   | {
-      /** The Service's TCP ports, by the port that leads to each. */
+      /** The Service's TCP ports, by exposed port. */
       readonly ports: Readonly<Record<string, number>>;
       /** Mesh addresses. */
       readonly nodes: readonly string[];
@@ -14,24 +14,24 @@ export type Entrance = { readonly service: string } & (
   | { readonly address: string }
 );
 
-/** A release's entrances, by name. A port with a `nodePort` needs none. */
-export function planEntrances(
+/** The Services that Croft adds for a release, by name. A port with a `nodePort` needs none. */
+export function planServices(
   site: Site,
   release: Site["releases"][number],
-): Record<string, Entrance> {
+): Record<string, ServicePlan> {
   const { name, address } = release;
   const nodes = site.hosts.filter(isNode).map(({ meshAddress }) => meshAddress);
   const exposed = exposedPorts(name, release).filter(({ nodePort }) => nodePort === undefined);
-  const entrances: Record<string, Entrance> = {};
+  const planned: Record<string, ServicePlan> = {};
   for (const { service } of exposed) {
     const its = exposed.filter((other) => other.service === service);
     const ports = Object.fromEntries(its.map(({ port, servicePort }) => [port, servicePort]));
-    entrances[nameOf("ports", service)] = { service, ports, nodes };
+    planned[nameOf("ports", service)] = { service, ports, nodes };
   }
   if (address !== undefined)
     for (const service of servicesAtAddress(name, release))
-      entrances[nameOf("address", service)] = { service, address };
-  return entrances;
+      planned[nameOf("address", service)] = { service, address };
+  return planned;
 }
 
 /** A DNS label, however long the Service's is. */
@@ -41,26 +41,26 @@ function nameOf(purpose: string, service: string): string {
 }
 
 /**
- * Entrances to Services that the chart does not have, which is known once Helm has rendered it.
+ * Faults for exposed Services that the chart does not have, which is known once Helm has rendered it.
  * @param objects names by kind and version, as the release reports them: `{ "Service/v1": ["wiki/wiki"] }`
  */
-export function entranceFaults(
+export function missingServiceFaults(
   release: string,
-  entrances: Readonly<Record<string, Entrance>>,
+  planned: Readonly<Record<string, ServicePlan>>,
   objects: Readonly<Record<string, readonly string[]>>,
 ): ComponentFault[] {
   const services = (objects["Service/v1"] ?? []).map((name) => name.slice(name.indexOf("/") + 1));
-  return Object.values(entrances).flatMap((entrance) => {
-    if (services.includes(entrance.service)) return [];
+  return Object.values(planned).flatMap((one) => {
+    if (services.includes(one.service)) return [];
     const [field, line] =
-      "address" in entrance
+      "address" in one
         ? ["address", `atAddress: [${services[0]}]`]
         : ["expose", `service: ${services[0]}`];
     const known =
       services.length === 0
         ? "none; remove this"
         : `only ${services.join(" and ")}; write one like \`${line}\``;
-    const reason = `${entrance.service} is no Service of the release's chart, which has ${known}`;
+    const reason = `${one.service} is not a Service of the release's chart, which has ${known}`;
     return [{ path: `releases.${release}.${field}`, reason }];
   });
 }

@@ -6,7 +6,7 @@ import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
 import { chartDigest } from "../releases/chart-digest";
 import { Entrances } from "./kinds/entrances/resource";
-import { entranceFaults, planEntrances } from "./plan";
+import { missingServiceFaults, planServices } from "./plan";
 
 export interface PortsArgs {
   readonly site: Site;
@@ -17,18 +17,18 @@ export interface PortsArgs {
 }
 
 /**
- * The ways into the cluster for the releases' ports and addresses.
+ * The Services that expose the releases' ports and addresses outside the cluster.
  *
- * Creates: the Entrances of each release that has some.
+ * Creates: an `Entrances` resource with the Services of each release that needs any.
  *
- * Delete closes them and keeps the releases.
+ * Delete removes these Services and keeps the releases.
  */
 export class Ports extends pulumi.ComponentResource {
   static readonly type = "croft:ports:Ports";
 
   /** Whether it would create anything. */
   static isNeeded(site: Site): boolean {
-    return site.releases.some((release) => Object.keys(planEntrances(site, release)).length > 0);
+    return site.releases.some((release) => Object.keys(planServices(site, release)).length > 0);
   }
 
   constructor(name: string, args: PortsArgs, opts?: pulumi.ComponentResourceOptions) {
@@ -36,14 +36,14 @@ export class Ports extends pulumi.ComponentResource {
     const { site, hosts } = args;
     const members = withRole(site, "control-plane").map((host) => hosts[host.name]!.access);
     for (const release of site.releases) {
-      const entrances = planEntrances(site, release);
+      const entrances = planServices(site, release);
       if (Object.keys(entrances).length === 0) continue;
       const helm = args.releases.get(release.name)!;
       const { namespace, chart } = release;
       const follows = sha256(JSON.stringify([release, chart && chartDigest(chart)])).slice(0, 12);
       // They copy from the release's Services.
       const dependsOn = helm.resourceNames.apply((objects) => {
-        refuse(`${Ports.type} "${name}"`, entranceFaults(release.name, entrances, objects));
+        refuse(`${Ports.type} "${name}"`, missingServiceFaults(release.name, entrances, objects));
         return [helm];
       });
       new Entrances(

@@ -4,7 +4,7 @@ import { type Host, isNode, type Site } from "../../inventory/site";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import type { ComponentFault } from "../refuse";
 
-/** Of the speakers, on their hosts: where they watch each other, and where the kubelet watches them. */
+/** Host ports of MetalLB's speakers: for memberlist, and for the kubelet's readiness probe. */
 export const speakerPorts = { members: 7946, health: 17472 } as const;
 
 export interface AddressesPlan {
@@ -19,8 +19,8 @@ export interface AddressesPlan {
 type Placed = Pick<Host, "roles" | "facing"> & Partial<Pick<Host, "address" | "behind">>;
 
 /**
- * The nodes in the network of the addresses. One that is known by a name may be. Two homes can have the same numbers; then
- * that with more nodes counts.
+ * The nodes on the same subnet as the addresses. A node whose `address` is a hostname is assumed to be on it. Two homes
+ * can use the same subnet; then the one with more nodes is chosen.
  * @param stem "192.168.1"
  */
 export function announcers<Some extends Placed>(hosts: readonly Some[], stem: string): Some[] {
@@ -49,12 +49,12 @@ export function planAddresses(site: Site): AddressesPlan | undefined {
 export function sharedAddressesOf(site: Site): { addresses: string[]; hosts: Host[] } {
   const virtual = site.kubernetes?.address;
   const plan = planAddresses(site);
-  const holders = virtual === undefined ? [] : virtualIpHosts(site.hosts);
+  const virtualHosts = virtual === undefined ? [] : virtualIpHosts(site.hosts);
   const announces = (host: Host) =>
     plan !== undefined && isNode(host) && !plan.away.includes(host.name);
   return {
     addresses: [virtual ?? [], plan?.named ?? [], plan?.free ?? []].flat(),
-    hosts: site.hosts.filter((host) => holders.includes(host) || announces(host)),
+    hosts: site.hosts.filter((host) => virtualHosts.includes(host) || announces(host)),
   };
 }
 

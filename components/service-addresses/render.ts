@@ -1,13 +1,13 @@
 import { type AddressesPlan, speakerPorts } from "./plan";
 
-/** Previews quote the last words of pods only in namespaces that begin with "kube-". */
+/** Previews quote the last log lines of pods only in namespaces that begin with "kube-". */
 export const namespace = "kube-metallb";
 
 type Workload = "controller" | "speaker";
 
 /**
- * MetalLB for layer 2. It has no webhook, which would only check what Croft writes, and would fail every preview while its pod
- * is away.
+ * MetalLB for layer 2. It has no webhook, which would only validate what Croft writes, and would fail every preview while
+ * its pod is down.
  *
  * @param images full references, with their digests
  * @see MetalLB v0.16.2: the flags in controller/main.go and speaker/main.go, and what internal/k8s watches
@@ -25,7 +25,7 @@ export function renderMetalLb({ away }: AddressesPlan, images: Readonly<Record<W
   ];
 }
 
-/** The addresses that MetalLB has, and that it announces all of them. It refuses a pool without any. */
+/** MetalLB's address pools, and an L2Advertisement for all of them. MetalLB rejects an empty pool. */
 export function renderPools({ named, free }: AddressesPlan) {
   const object = (kind: string, name: string) => ({
     apiVersion: "metallb.io/v1beta1",
@@ -42,7 +42,7 @@ export function renderPools({ named, free }: AddressesPlan) {
   ];
 }
 
-/** Both programs start only if the API knows all their kinds, also those of BGP. */
+/** The controller and the speakers start only if all their CRDs exist, including those for BGP. */
 const plurals = {
   IPAddressPool: "ipaddresspools",
   L2Advertisement: "l2advertisements",
@@ -89,8 +89,8 @@ const reports = (...kinds: string[]) =>
     ["create", "delete", "patch", "update"],
   );
 
-/** In the whole cluster, and in MetalLB's namespace. */
-const rights = {
+/** RBAC rules, cluster-wide and in MetalLB's namespace. */
+const rbacRules = {
   ClusterRole: {
     both: [
       rule("", ["namespaces", "nodes", "services"]),
@@ -111,17 +111,17 @@ const rights = {
   },
 };
 
-function account(program: Workload) {
+function account(component: Workload) {
   const apiGroup = "rbac.authorization.k8s.io";
-  const name = `${namespace}-${program}`;
+  const name = `${namespace}-${component}`;
   return [
-    { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: program, namespace } },
-    ...Object.entries(rights).flatMap(([kind, rules]) => {
+    { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: component, namespace } },
+    ...Object.entries(rbacRules).flatMap(([kind, rules]) => {
       const apiVersion = `${apiGroup}/v1`;
       const metadata = { name, ...(kind === "Role" && { namespace }) };
-      const subjects = [{ kind: "ServiceAccount", name: program, namespace }];
+      const subjects = [{ kind: "ServiceAccount", name: component, namespace }];
       return [
-        { apiVersion, kind, metadata, rules: [...rules.both, ...rules[program]] },
+        { apiVersion, kind, metadata, rules: [...rules.both, ...rules[component]] },
         {
           apiVersion,
           kind: `${kind}Binding`,
@@ -134,7 +134,7 @@ function account(program: Workload) {
   ];
 }
 
-/** Otherwise a speaker answers ARP in the pods' network too. */
+/** Otherwise a speaker answers ARP on the pod network too. */
 const quietInterfaces = {
   apiVersion: "v1",
   kind: "ConfigMap",
@@ -142,7 +142,7 @@ const quietInterfaces = {
   data: { "excludel2.yaml": 'announcedInterfacesToExclude: ["^cni", "^flannel", "^veth"]\n' },
 };
 
-/** The speakers' common key. The controller makes it, so it is in no state. */
+/** The speakers' common key. The controller generates it, so it is not in the Pulumi state. */
 const keySecret = "memberlist";
 
 const label = "app.kubernetes.io/name";
@@ -153,12 +153,12 @@ const fromPod = (name: string, fieldPath: string) => ({
 const podName = fromPod("METALLB_POD_NAME", "metadata.name");
 const confined = { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true };
 const resources = { requests: { cpu: "10m", memory: "32Mi" }, limits: { memory: "256Mi" } };
-/** Nobody reads its metrics, and their port would be open on every node. */
+/** Nothing scrapes its metrics, and their port would be open on every node. */
 const noMetrics = "--port=0";
 
 function workload(kind: string, name: Workload, away: readonly string[], pod: object) {
   const labels = { [label]: name };
-  // By those that are away, so that one more node at home restarts nothing.
+  // Lists the excluded nodes, so that adding a node at home restarts nothing.
   const atHome = { key: "kubernetes.io/hostname", operator: "NotIn", values: away };
   const nodeAffinity = {
     requiredDuringSchedulingIgnoredDuringExecution: {

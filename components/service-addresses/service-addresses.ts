@@ -19,11 +19,11 @@ export interface ServiceAddressesArgs {
 }
 
 /**
- * Addresses of the home's network for Services of type LoadBalancer.
+ * Addresses on the home network for Services of type LoadBalancer.
  *
  * Creates: an Addon with MetalLB, and one with its addresses.
  *
- * After delete, nobody answers at them.
+ * After delete, the addresses are no longer announced.
  */
 export class ServiceAddresses extends pulumi.ComponentResource {
   static readonly type = "croft:addresses:ServiceAddresses";
@@ -51,9 +51,9 @@ export class ServiceAddresses extends pulumi.ComponentResource {
       return `${url}@sha256:${sha256}`;
     };
     const images = { controller: image("metallb-controller"), speaker: image("metallb-speaker") };
-    const programs = addon("metallb", renderMetalLb(plan, images), args.kubernetes.ready);
-    // kubectl looks up all kinds before it applies the first object, so these cannot come with their definitions.
-    this.ready = [addon("pools", renderPools(plan), [programs])];
+    const metallb = addon("metallb", renderMetalLb(plan, images), args.kubernetes.ready);
+    // kubectl looks up all kinds before it applies the first object, so these cannot be applied together with their CRDs.
+    this.ready = [addon("pools", renderPools(plan), [metallb])];
     this.registerOutputs({});
   }
 }

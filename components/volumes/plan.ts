@@ -8,9 +8,9 @@ import { volumesDefaults } from "./schema";
 export interface VolumesPlan {
   /** Name of the StorageClass. */
   readonly className: string;
-  /** Who has the files: "nas:/volume1/home". */
+  /** The host and directory that hold the files: "nas:/volume1/home". */
   readonly source: string;
-  /** The site's only node, if they are on its own disk. @default absent: they are on shared files */
+  /** The site's only node, if they are on its own disk. @default absent: they are on a shared filesystem */
   readonly node?: string;
   /** Directory of all volumes, the same on every node. */
   readonly directory: string;
@@ -18,7 +18,7 @@ export interface VolumesPlan {
   readonly erase: readonly string[];
 }
 
-/** Whether the site asks for volumes on demand: by the section, or by a release from images. */
+/** Whether the site needs dynamic provisioning: it has a `volumes` section, or a release from images claims a volume. */
 export function hasVolumes({ volumes, releases }: Site): boolean {
   return volumes !== undefined || releases.some(claimsVolumes);
 }
@@ -56,7 +56,7 @@ export function volumesArtifactFaults(site: Site, sources: ArtifactSources): Com
   );
 }
 
-/** Whether one of its programs has a volume with a size. What a chart claims is unknown. */
+/** Whether one of its containers has a volume with a size. What a chart claims is unknown. */
 export function claimsVolumes({ programs = [] }: Site["releases"][number]): boolean {
   return programs.some(({ volumes }) => volumes.some((volume) => "claim" in volume));
 }

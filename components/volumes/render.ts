@@ -3,13 +3,13 @@ import { shellFile } from "../../provider/shell-file";
 import { sharingLine } from "./live/own-disk";
 import type { VolumesPlan } from "./plan";
 
-/** The provisioner's objects. */
+/** Name of the provisioner's objects. */
 export const provisioner = "croft-volumes";
 
-/** Of every pod here. Without a request, each would reserve its whole limit. */
+/** Resources of every pod in this file. Without a request, each would reserve its whole limit. */
 const resources = { requests: { cpu: "10m", memory: "32Mi" }, limits: { memory: "128Mi" } };
 
-/** What every run says about volumes on the disk of a site's only node. */
+/** The notice that every run prints about volumes on the disk of a site's only node. */
 export function renderNotice(node: string, directory: string): string {
   return (
     `volumes are folders in ${directory} on the disk of ${node}, and stay there after \`pulumi destroy\`. A second node ` +
@@ -19,13 +19,13 @@ export function renderNotice(node: string, directory: string): string {
 }
 
 /**
- * What the provisioner makes volumes with. Its scripts run in a pod of their own, on any node.
+ * The provisioner's configuration. Its scripts run in a pod of their own, on any node.
  *
  * @param image full reference of an image with a shell that every node has
  * @see github.com/rancher/local-path-provisioner, README.md, "Configuration"
  */
 export function renderConfiguration({ directory, erase }: VolumesPlan, image: string) {
-  // By this name of the container, the provisioner finds what the scripts print.
+  // The provisioner reads the scripts' output from the container of this name.
   const containers = [{ name: "helper-pod", image, resources }];
   const helper = {
     apiVersion: "v1",
@@ -56,10 +56,10 @@ export function renderProvisioner({ directory }: VolumesPlan, image: string) {
   return {
     replicas: 1,
     selector: { matchLabels: labels },
-    // Two at once would make the same volumes.
+    // Two at once would provision the same volumes.
     strategy: { type: "Recreate" },
     template: {
-      // A running one would go on making volumes in the former directory for a minute.
+      // Forces a restart: a running provisioner would keep creating volumes in the former directory for a minute.
       metadata: { labels, annotations: { "croft.internal/directory": directory } },
       spec: {
         securityContext: {
@@ -127,16 +127,16 @@ export function renderClass({ className }: VolumesPlan) {
       annotations: { "storageclass.kubernetes.io/is-default-class": "true" },
     },
     provisioner: provisionerName,
-    // A claim that is made again, by a release or a whole cluster that was built anew, finds its data by this path.
+    // A claim that is recreated, after a release was reinstalled or the cluster rebuilt, finds its data by this path.
     parameters: { pathPattern: "{{ .PVC.Namespace }}/{{ .PVC.Name }}/data" },
     // Every node has the filesystem, so there is no pod to wait for. Helm waits for claims that no pod uses yet.
     volumeBindingMode: "Immediate",
-    // Of the object alone: the teardown script keeps the data.
+    // Deletes only the PersistentVolume object: the teardown script keeps the data.
     reclaimPolicy: "Delete",
   };
 }
 
-/** Erases what claims have left that the inventory gives up. @param image as for the configuration */
+/** The Job that erases the leftover data of the claims listed in `erase`. @param image as for the configuration */
 export function renderErasure({ directory, erase }: VolumesPlan, image: string) {
   const name = "volumes";
   return {

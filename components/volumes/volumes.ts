@@ -37,11 +37,11 @@ export interface VolumesArgs {
 }
 
 /**
- * Volumes on demand, as folders of the shared filesystem, or of the only node's disk.
+ * Dynamically provisioned volumes, as folders of the shared filesystem, or of the only node's disk.
  *
- * Creates: upstream's local-path-provisioner with its namespace, rights and configuration; the
- * StorageClass that is the cluster's default; a Job that erases what the inventory gives up; a GivenUpNode for each node that
- * is declared offline; the VolumesPlace.
+ * Creates: upstream's local-path-provisioner with its namespace, RBAC objects and configuration; the
+ * StorageClass that is the cluster's default; a Job that erases the data of the claims listed in `erase`; a GivenUpNode
+ * for each node that is declared offline; the VolumesPlace.
  *
  * Delete keeps the volumes that exist, and their data.
  */
@@ -63,7 +63,7 @@ export class Volumes extends pulumi.ComponentResource {
     if (plan.node !== undefined) void pulumi.log.info(renderNotice(plan.node, directory), this);
     const members = withRole(site, "control-plane").map(accessOf);
     const nodes = site.hosts.filter(isNode).map(accessOf);
-    // It waits for nothing: a run without a preview is to end before a node has joined or a mount hides the data.
+    // It depends on nothing: a run without a preview must fail before a node has joined or a mount hides the data.
     const place = new VolumesPlace(name, { nodes, members, source, directory }, { parent: this });
 
     const within = { parent: this, provider: args.provider };
@@ -92,7 +92,8 @@ export class Volumes extends pulumi.ComponentResource {
     const configuration = new ConfigMap(
       name,
       { ...own, data: renderConfiguration(plan, shell) },
-      // All pods wait for this, and would make their folders beneath the mount point of a filesystem that is not there yet.
+      // All pods wait for this, and would create their folders beneath the mount point of a filesystem that is not there
+      // yet.
       { ...within, dependsOn: [namespace, place, ...args.standsOn] },
     );
     const deployment = new Deployment(
@@ -107,7 +108,7 @@ export class Volumes extends pulumi.ComponentResource {
           metadata: { name: `${provisioner}-erase`, namespace: provisioner },
           spec: renderErasure(plan, shell),
         },
-        // Whatever is released from now on, the teardown script erases.
+        // Once the configuration is in place, the teardown script erases the volumes that are released later.
         { ...within, dependsOn: [configuration] },
       );
     for (const { name: node } of site.hosts.filter((h) => isNode(h) && h.state === "offline"))

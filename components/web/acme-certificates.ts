@@ -12,13 +12,13 @@ import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import { Certificate } from "./kinds/certificate/resource";
 import type { WebPlan } from "./plan";
-import { certificateName, type CertifiedPage, outsidePages, traefik, wildcardName } from "./render";
+import { certificateName, type CertifiedApp, outsideApps, traefik, wildcardName } from "./render";
 import {
-  certifierUnit,
+  renewalUnit,
   legoFolder,
-  renderCertifier,
+  renderRenewalFiles,
   renderVariables,
-  renderVisits,
+  renderChallengeRoute,
   variablesFile,
 } from "./render-acme";
 
@@ -28,24 +28,24 @@ export interface AcmeCertificatesArgs {
   /** Every managed host of the site, by name. */
   readonly hosts: Readonly<Record<string, ManagedHost>>;
   readonly provider: Provider;
-  /** Traefik, in the namespace of what is made here. */
+  /** Traefik, in the namespace of the objects created here. */
   readonly traefik: pulumi.Resource;
-  /** The releases that the pages belong to, by name. */
+  /** The releases that the web apps belong to, by name. */
   readonly releases: ReadonlyMap<string, Release>;
   /** Must have passed `webArtifactFaults`. */
   readonly artifacts: ArtifactSources;
-  /** Of the DNS provider, by name; secret. Must have passed `dnsVariableFaults`. */
+  /** The DNS provider's variables, by name; secret. Must have passed `dnsVariableFaults`. */
   readonly dnsVariables: Readonly<Record<string, pulumi.Input<string>>>;
 }
 
 /**
- * The pages' certificates from an authority that speaks ACME, such as Let's Encrypt.
+ * The web apps' certificates from an ACME CA, such as Let's Encrypt.
  *
- * Creates: on each control plane, the service that renews them; a Service and an Ingress for the authority's visits; a
- * Certificate for each page. With a DNS provider there are no visits: each control plane gets lego and the provider's variables,
- * and one Certificate is for all pages.
+ * Creates: on each control plane, the service that renews them; a Service and an Ingress for HTTP-01 challenges; a
+ * Certificate for each web app. With a DNS provider, DNS-01 is used instead: each control plane gets lego and the
+ * provider's variables, and one wildcard Certificate covers all web apps.
  *
- * Delete removes them. The authority keeps the account.
+ * Delete removes them. The CA keeps the account.
  */
 export class AcmeCertificates extends pulumi.ComponentResource {
   static readonly type = "croft:web:AcmeCertificates";
@@ -59,14 +59,14 @@ export class AcmeCertificates extends pulumi.ComponentResource {
     const { site, plan, hosts, provider, releases } = args;
     const controlPlanes = withRole(site, "control-plane").map((host) => hosts[host.name]!);
 
-    const certifiers = controlPlanes.map(({ host, access, ready }) => {
-      const files = Object.entries(renderCertifier(plan, host));
+    const renewers = controlPlanes.map(({ host, access, ready }) => {
+      const files = Object.entries(renderRenewalFiles(plan, host));
       return new Service(
         `${name}-${host.name}`,
         {
           access,
           unit: "croft-certificates.service",
-          unitText: certifierUnit,
+          unitText: renewalUnit,
           restartOn: Object.fromEntries(files.map(([path, text]) => [path, sha256(text)])),
           files: Object.fromEntries(files.map(([path]) => [path, path])),
         },
@@ -80,25 +80,25 @@ export class AcmeCertificates extends pulumi.ComponentResource {
       this.wildcard = new Certificate(
         name,
         { ...common, secret: `${traefik}/${wildcardName}`, hostname: `*.${site.web!.domain}` },
-        { parent: this, dependsOn: [...certifiers, ...clients, args.traefik] },
+        { parent: this, dependsOn: [...renewers, ...clients, args.traefik] },
       );
     } else {
-      const visits = renderVisits(plan);
+      const challenges = renderChallengeRoute(plan);
       const inCluster = { parent: this, provider, dependsOn: [args.traefik] };
-      const service = new KubernetesService(name, visits.service, inCluster);
-      const ingress = new Ingress(name, visits.ingress, { ...inCluster, dependsOn: [service] });
-      const certify = (page: CertifiedPage, namespaceOwner: pulumi.Resource) => {
-        const secret = `${page.namespace}/${certificateName(page)}`;
+      const service = new KubernetesService(name, challenges.service, inCluster);
+      const ingress = new Ingress(name, challenges.ingress, { ...inCluster, dependsOn: [service] });
+      const certify = (app: CertifiedApp, namespaceOwner: pulumi.Resource) => {
+        const secret = `${app.namespace}/${certificateName(app)}`;
         const certificate = new Certificate(
-          `${name}-${page.release}`,
-          { ...common, secret, hostname: page.host },
-          { parent: this, dependsOn: [...certifiers, ingress, namespaceOwner] },
+          `${name}-${app.release}`,
+          { ...common, secret, hostname: app.host },
+          { parent: this, dependsOn: [...renewers, ingress, namespaceOwner] },
         );
-        return [page.release, certificate] as const;
+        return [app.release, certificate] as const;
       };
       this.pages = Object.fromEntries([
-        ...plan.pages.map((page) => certify(page, releases.get(page.release)!)),
-        ...outsidePages(plan).map((page) => certify(page, args.traefik)),
+        ...plan.pages.map((app) => certify(app, releases.get(app.release)!)),
+        ...outsideApps(plan).map((app) => certify(app, args.traefik)),
       ]);
     }
     this.registerOutputs({});

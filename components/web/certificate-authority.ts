@@ -1,20 +1,20 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import { renewalDays } from "../kubernetes/live/node/certificates";
-import type { CertifiedPage } from "./render";
+import type { CertifiedApp } from "./render";
 
 const hoursOfYear = 8760;
 
-/** Certificate and key of a page, PEM; the key is secret. */
-export interface PageCertificate {
+/** Certificate and key of a web app, PEM; the key is secret. */
+export interface AppCertificate {
   readonly certificate: pulumi.Output<string>;
   readonly key: pulumi.Output<string>;
 }
 
 /**
- * The site's own authority for the pages.
+ * The site's own CA for the web apps.
  *
- * Creates: its key and root certificate, valid for ten years; for each page a key and a certificate, valid for one year
+ * Creates: its key and root certificate, valid for ten years; for each web app a key and a certificate, valid for one year
  * and renewed in the last month.
  *
  * Delete removes them from the state.
@@ -24,11 +24,11 @@ export class PageAuthority extends pulumi.ComponentResource {
   /** The root certificate, PEM. */
   readonly certificate: pulumi.Output<string>;
   /** By release. */
-  readonly pages: Readonly<Record<string, PageCertificate>>;
+  readonly pages: Readonly<Record<string, AppCertificate>>;
 
   constructor(
     name: string,
-    args: { readonly site: string; readonly pages: readonly CertifiedPage[] },
+    args: { readonly site: string; readonly pages: readonly CertifiedApp[] },
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super(PageAuthority.type, name, {}, opts);
@@ -41,7 +41,7 @@ export class PageAuthority extends pulumi.ComponentResource {
       name,
       {
         privateKeyPem: key,
-        // What browsers and phones show in their lists of authorities.
+        // What browsers and phones show in their lists of trusted CAs.
         subject: { commonName: `Croft ${args.site}` },
         isCaCertificate: true,
         setSubjectKeyId: true,

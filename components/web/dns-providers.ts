@@ -24,7 +24,7 @@ export const dnsProviders: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-/** Of providers that are common in homes: the sets of variables that each can log in with, the usual one first. */
+/** For providers that are common in homes: the sets of variables that each can authenticate with, the usual one first. */
 export const logins: Readonly<Record<string, readonly (readonly string[])[]>> = {
   cloudflare: [
     ["CLOUDFLARE_DNS_API_TOKEN"],

@@ -6,8 +6,8 @@ import type { ComponentFault } from "../refuse";
 import { logins, providersManual } from "./dns-providers";
 import type { Acme, OutsidePage } from "./schema";
 
-/** A release's page. */
-export interface PagePlan {
+/** A release's web app, from its `page`. */
+export interface WebAppPlan {
   readonly release: string;
   readonly namespace: string;
   /** "wiki.home.internal" */
@@ -16,26 +16,29 @@ export interface PagePlan {
   readonly port: number;
 }
 
-/** The pages of programs outside the cluster. */
+/** The web apps outside the cluster, from `web.pages`. */
 export interface OutsidePlan {
-  /** In name order, each with its whole name: "files.home.internal". */
+  /** In name order, each with its fully qualified name: "files.home.internal". */
   readonly pages: readonly (OutsidePage & { readonly host: string })[];
-  /** Networks whose visitors are not from the internet. */
+  /** Networks whose clients are not from the internet. */
   readonly home: readonly string[];
 }
 
 export interface WebPlan {
-  /** Where visitors go: the address that moves, or that of a balancer, or of a worker on a site without balancers. */
+  /**
+   * The address that clients connect to: the virtual IP, or the address of a balancer, or of a worker on a site without
+   * balancers.
+   */
   readonly front: string;
-  /** Mesh addresses of the balancers, which tell Traefik who their visitors are. */
+  /** Mesh addresses of the balancers, which pass their clients' addresses to Traefik by the PROXY protocol. */
   readonly balancers: readonly string[];
   /** In the releases' order. */
-  readonly pages: readonly PagePlan[];
+  readonly pages: readonly WebAppPlan[];
   /** @default absent: there are none */
   readonly outside?: OutsidePlan;
-  /** Who certifies the pages, and where its visits come in. @default absent: the site's own authority */
+  /** The ACME CA that issues the certificates, and where its challenges come in. @default absent: the site's own CA */
   readonly acme?: Acme & {
-    /** Mesh address of the front. */
+    /** Mesh address of the first balancer, or of the first worker on a site without balancers. */
     readonly through: string;
   };
 }
@@ -45,14 +48,15 @@ export function planWeb(site: Site): WebPlan | undefined {
   const { web } = site;
   if (web === undefined) return undefined;
   const balancers = withRole(site, "load-balancer");
-  // The first also while it is off: another one would restart every Traefik.
-  const front = [...balancers, ...withRole(site, "worker")][0]!;
+  // The first one, even while it is off: switching to another would restart every Traefik.
+  const entryHost = [...balancers, ...withRole(site, "worker")][0]!;
   const { address } = site.kubernetes ?? {};
   const role = balancers.length > 0 ? "load-balancer" : "worker";
-  const holders = virtualIpHosts(site.hosts);
-  const moves = holders.length > 0 && holders.every(({ roles }) => roles.includes(role));
+  const virtualHosts = virtualIpHosts(site.hosts);
+  const usesVirtualIp =
+    virtualHosts.length > 0 && virtualHosts.every(({ roles }) => roles.includes(role));
   return {
-    front: (moves ? address : undefined) ?? front.address,
+    front: (usesVirtualIp ? address : undefined) ?? entryHost.address,
     balancers: balancers.map(({ meshAddress }) => meshAddress),
     pages: site.releases.flatMap(({ name, namespace, page }) => {
       if (page === undefined) return [];
@@ -65,11 +69,11 @@ export function planWeb(site: Site): WebPlan | undefined {
         home: homeNetworks(site),
       },
     }),
-    ...(web.acme && { acme: { ...web.acme, through: front.meshAddress } }),
+    ...(web.acme && { acme: { ...web.acme, through: entryHost.meshAddress } }),
   };
 }
 
-/** Whole names of all pages, those of programs outside the cluster too: "wiki.home.internal". */
+/** Fully qualified names of all web apps, including those outside the cluster: "wiki.home.internal". */
 export function pageHosts(site: Site): string[] {
   const { pages = [], outside } = planWeb(site) ?? {};
   return [...pages, ...(outside?.pages ?? [])].map(({ host }) => host);
@@ -97,12 +101,14 @@ export function dnsVariableFaults({ web }: Site, known: readonly string[]): Comp
         `lego's variables have only A-Z, digits and _ in their names; run \`pulumi config rm lego:${name}\``,
     );
   const set = (name: string) => `\`pulumi config set --secret lego:${name}\``;
-  const lacking = logins[provider]?.map((login) => login.filter((name) => !known.includes(name)));
-  if (lacking?.every(({ length }) => length > 0))
-    reasons.push(`there is no login for ${provider}; run ${lacking[0]!.map(set).join(" and ")}`);
+  const missing = logins[provider]?.map((login) => login.filter((name) => !known.includes(name)));
+  if (missing?.every(({ length }) => length > 0))
+    reasons.push(
+      `there are no credentials for ${provider}; run ${missing[0]!.map(set).join(" and ")}`,
+    );
   else if (known.length === 0)
     reasons.push(
-      `there is no login for ${provider}; run ${set("VARIABLE")} for each of its credentials, which ${providersManual} lists`,
+      `there are no credentials for ${provider}; run ${set("VARIABLE")} for each of those that ${providersManual} lists`,
     );
   return reasons.map((reason) => ({ path: "web.dnsProvider", reason }));
 }
@@ -121,11 +127,11 @@ export function webArtifactFaults(site: Site, sources: ArtifactSources): Compone
 }
 
 /**
- * A page whose chart does not have its Service, which is known once Helm has rendered the chart.
+ * A fault if a web app's chart does not have its Service, which is known once Helm has rendered the chart.
  * @param objects names by kind and version, as the release reports them: `{ "Service/v1": ["wiki/wiki"] }`
  */
 export function serviceFaults(
-  { release, service }: PagePlan,
+  { release, service }: WebAppPlan,
   objects: Readonly<Record<string, readonly string[]>>,
 ): ComponentFault[] {
   const services = (objects["Service/v1"] ?? []).map((name) => name.slice(name.indexOf("/") + 1));
@@ -135,7 +141,7 @@ export function serviceFaults(
   return [
     {
       path: `releases.${release}.page.service`,
-      reason: `${service} is no Service of the release's chart, ${known}`,
+      reason: `${service} is not a Service of the release's chart, ${known}`,
     },
   ];
 }

@@ -2,14 +2,14 @@ import { parseAddress } from "../../inventory/network";
 import type { Host } from "../../inventory/site";
 import { quote, shellFile } from "../../provider/shell-file";
 import { bracketed } from "../../provider/text";
-import { certificateLabel, certificateList, certifierFolder as folder } from "./live/certificates";
+import { certificateLabel, certificateList, renewalFolder as folder } from "./live/certificates";
 import type { WebPlan } from "./plan";
 import { traefik } from "./render";
 
-/** The Service behind which the control plane is that asks for a certificate right now. */
+/** The Service that routes challenges to whichever control plane is requesting a certificate. */
 const service = "certificates";
 
-/** At the mesh address of that host, and only for that moment. */
+/** lego listens here, on that host's mesh address and only during the request. */
 const port = 8406;
 
 /** Where lego's own release is unpacked. Debian's builds lack many DNS providers, Cloudflare among them. */
@@ -25,11 +25,14 @@ export function renderVariables(variables: Readonly<Record<string, string>>): st
   return `${lines.join("")}secrets=${quote(names.join(" "))}\n`;
 }
 
-/** What `certificates.sh` reads, and the script itself, by path. None for a site with an authority of its own. */
-export function renderCertifier({ acme }: WebPlan, { meshAddress }: Host): Record<string, string> {
+/** What `certificates.sh` reads, and the script itself, by path. None for a site with its own CA. */
+export function renderRenewalFiles(
+  { acme }: WebPlan,
+  { meshAddress }: Host,
+): Record<string, string> {
   if (acme === undefined) return {};
   const { server, email, authority, through, dns } = acme;
-  const proof: Record<string, string> = dns
+  const challenge: Record<string, string> = dns
     ? {
         lego: `${legoFolder}/lego`,
         provider: dns.provider,
@@ -48,7 +51,7 @@ export function renderCertifier({ acme }: WebPlan, { meshAddress }: Host): Recor
   const settings = {
     server,
     email,
-    ...proof,
+    ...challenge,
     accounts: "/var/lib/croft/acme",
     // In memory, since keys pass through it.
     work: "/run",
@@ -65,8 +68,8 @@ export function renderCertifier({ acme }: WebPlan, { meshAddress }: Host): Recor
   };
 }
 
-/** It waits for its next turn by itself, so a start never waits for one. */
-export const certifierUnit = `[Unit]
+/** A long-running service that sleeps between renewals, so starting it never waits for one. */
+export const renewalUnit = `[Unit]
 Description=Renewal of the certificates of the site's pages
 Wants=network-online.target
 After=network-online.target
@@ -81,12 +84,13 @@ WantedBy=multi-user.target
 `;
 
 /**
- * Lets an ACME server's visit to any page through to the Service, which has no pods: `certificates.sh` says where it leads.
+ * Routes HTTP-01 challenges for any hostname to the Service, which has no pods: `certificates.sh` sets its endpoint.
  * @see doc.traefik.io, "Traefik & Kubernetes with Ingress", "Annotations"
  */
-export function renderVisits({ pages }: WebPlan) {
-  // The priority of other routes is the length of their rule: 27 more than its name for a page, which must come later, and
-  // at least 91 more for cert-manager's route to one proof, which must come first.
+export function renderChallengeRoute({ pages }: WebPlan) {
+  // The priority of other routes is the length of their rule. For a web app, which must rank lower, that is the length of
+  // its hostname plus 27. For cert-manager's route to a challenge, which must rank higher, it is the length plus at least
+  // 91.
   const priority = Math.max(90, ...pages.map(({ host }) => host.length + 28));
   const metadata = { name: service, namespace: traefik };
   const backend = { service: { name: service, port: { number: 80 } } };
@@ -100,7 +104,7 @@ export function renderVisits({ pages }: WebPlan) {
         annotations: {
           [`${router}.entrypoints`]: "http",
           [`${router}.priority`]: String(priority),
-          // Nobody is behind it most of the time.
+          // It has no endpoints most of the time.
           "pulumi.com/skipAwait": "true",
         },
       },

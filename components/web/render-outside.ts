@@ -3,16 +3,16 @@ import type { OutsidePlan } from "./plan";
 import { outsideRoutes, traefik } from "./render";
 
 /**
- * The ConfigMap with Traefik's routes to programs outside the cluster. An Ingress can say neither who may visit, nor that any
- * certificate will do.
+ * The ConfigMap with Traefik's routes to web apps outside the cluster. An Ingress can neither restrict client addresses
+ * nor skip the verification of a backend's certificate.
  * @see doc.traefik.io, "Routing Configuration", "File"
  */
 export function renderOutside({ pages, home }: OutsidePlan) {
-  const each = (entry: (page: OutsidePlan["pages"][number]) => object) =>
-    Object.fromEntries(pages.map((page) => [page.name, entry(page)]));
+  const each = (entry: (app: OutsidePlan["pages"][number]) => object) =>
+    Object.fromEntries(pages.map((app) => [app.name, entry(app)]));
   const http = {
     routers: each(({ name, host, from }) => ({
-      // Only there does Traefik know a visitor from the balancer that passes it on.
+      // Only on this entry point does Traefik get the client's address, and not that of the balancer in between.
       entryPoints: ["https"],
       rule: `Host(\`${host}\`)`,
       service: name,
@@ -22,7 +22,7 @@ export function renderOutside({ pages, home }: OutsidePlan) {
       loadBalancer: { servers: [{ url }], serversTransport: "device" },
     })),
     middlewares: { home: { ipAllowList: { sourceRange: home } } },
-    // No public authority certifies an address at home.
+    // No public CA issues certificates for private addresses.
     serversTransports: { device: { insecureSkipVerify: true } },
   };
   return {

@@ -1,14 +1,14 @@
 import { parseAddress } from "../../inventory/network";
-import type { PagePlan, WebPlan } from "./plan";
+import type { WebAppPlan, WebPlan } from "./plan";
 
-/** Traefik's objects, and the class of the Ingresses that it serves. */
+/** Name of Traefik's objects, and the class of the Ingresses that it serves. */
 export const traefik = "croft-web";
 
 const labels = { "app.kubernetes.io/name": traefik };
-/** Inside its pods, where it is an ordinary user. */
+/** Ports inside its pods, where it runs as an unprivileged user. */
 const ports = { http: 8000, https: 8443, health: 8080 };
 
-/** The ConfigMap with the routes to programs outside the cluster, and where the pods have it. */
+/** The ConfigMap with the routes to web apps outside the cluster, and where the pods mount it. */
 export const outsideRoutes = { name: "outside", mountPath: "/outside" };
 
 /**
@@ -19,7 +19,7 @@ export const outsideRoutes = { name: "outside", mountPath: "/outside" };
  */
 export function renderTraefik({ front, balancers, acme, outside }: WebPlan, image: string) {
   return {
-    // A node that is off counts as one whose pod is not ready yet. What waits for a working Traefik are the Ingresses.
+    // Pulumi would wait for the pod of a node that is off. The Ingresses wait for a working Traefik instead.
     metadata: {
       name: traefik,
       namespace: traefik,
@@ -46,28 +46,28 @@ export function renderTraefik({ front, balancers, acme, outside }: WebPlan, imag
               name: "traefik",
               image,
               args: [
-                // Otherwise it asks a server of its makers once a day.
+                // Otherwise it contacts its vendor's server once a day.
                 "--global.checknewversion=false",
                 "--ping=true",
                 "--providers.kubernetesingress=true",
                 `--providers.kubernetesingress.ingressclass=${traefik}`,
                 `--providers.kubernetesingress.ingressendpoint.${parseAddress(front) ? "ip" : "hostname"}=${front}`,
-                // A page whose pods are away is "unavailable" and not "not found".
+                // A web app whose pods are down returns 503 and not 404.
                 "--providers.kubernetesingress.allowemptyservices=true",
                 ...(outside ? [`--providers.file.directory=${outsideRoutes.mountPath}`] : []),
                 `--entrypoints.http.address=:${ports.http}`,
                 "--entrypoints.http.http.redirections.entrypoint.to=:443",
-                // An ACME server asks for its proof by HTTP.
+                // HTTP-01 challenges arrive over plain HTTP.
                 ...(acme === undefined ? [] : ["--entrypoints.http.allowacmebypass=true"]),
                 `--entrypoints.https.address=:${ports.https}`,
                 "--entrypoints.https.http.tls=true",
-                // For a whole request. The default of a minute cuts off the upload of a video.
+                // Applies to an entire request. The default of a minute cuts off the upload of a video.
                 "--entrypoints.https.transport.respondingtimeouts.readtimeout=12h",
                 ...(balancers.length === 0
                   ? []
                   : [`--entrypoints.https.proxyprotocol.trustedips=${balancers.join(",")}`]),
               ],
-              // Ports of the host and not of a Service: kube-proxy would put its own address in place of the visitor's.
+              // Ports of the host and not of a Service: kube-proxy would put its own address in place of the client's.
               ports: [
                 { name: "http", containerPort: ports.http, hostPort: 80 },
                 { name: "https", containerPort: ports.https, hostPort: 443 },
@@ -92,7 +92,10 @@ export function renderTraefik({ front, balancers, acme, outside }: WebPlan, imag
 
 const read = ["get", "list", "watch"];
 
-/** What Traefik reads of the cluster. It needs the Secrets of all namespaces, since certificates stand beside their Ingress. */
+/**
+ * What Traefik reads of the cluster. It needs the Secrets of all namespaces, since a certificate is in the namespace of
+ * its Ingress.
+ */
 export const rules = [
   { apiGroups: [""], resources: ["nodes", "secrets", "services"], verbs: read },
   { apiGroups: ["discovery.k8s.io"], resources: ["endpointslices"], verbs: read },
@@ -100,11 +103,11 @@ export const rules = [
   { apiGroups: ["networking.k8s.io"], resources: ["ingresses/status"], verbs: ["update"] },
 ];
 
-/** What a certificate has to know of a page. That of a program outside the cluster has its own name for `release`. */
-export type CertifiedPage = Pick<PagePlan, "release" | "namespace" | "host">;
+/** What is needed to issue a web app's certificate. For an app outside the cluster, `release` is the app's own name. */
+export type CertifiedApp = Pick<WebAppPlan, "release" | "namespace" | "host">;
 
-/** The pages of programs outside the cluster, whose certificates stand beside Traefik. */
-export function outsidePages({ outside }: WebPlan): CertifiedPage[] {
+/** The web apps outside the cluster, whose certificates are in Traefik's namespace. */
+export function outsideApps({ outside }: WebPlan): CertifiedApp[] {
   return (outside?.pages ?? []).map(({ name, host }) => ({
     release: name,
     namespace: traefik,
@@ -112,25 +115,31 @@ export function outsidePages({ outside }: WebPlan): CertifiedPage[] {
   }));
 }
 
-/** The Secret beside Traefik with the certificate of all pages, on a site with a DNS provider. */
+/** The Secret in Traefik's namespace with the wildcard certificate, on a site with a DNS provider. */
 export const wildcardName = "wildcard";
 
-/** Name of a page's Ingress and own certificate. The chart may have an Ingress with the release's own name. */
-export function pageName({ release }: CertifiedPage): string {
+/**
+ * Name of a web app's Ingress, and of the Secret with its certificate from the site's CA. The chart may have an Ingress
+ * with the release's own name.
+ */
+export function ingressName({ release }: CertifiedApp): string {
   return `${release}-page`;
 }
 
-/** Where a page's certificate by ACME is. It has another name, since the own one is deleted after this is made. */
-export function certificateName({ release }: CertifiedPage): string {
+/**
+ * Name of the Secret with a web app's ACME certificate. It differs from `ingressName`, since the Secret from the site's
+ * CA is deleted only after this one is created.
+ */
+export function certificateName({ release }: CertifiedApp): string {
   return `${release}-certificate`;
 }
 
 /** @param secretName where its certificate is; undefined for the wildcard, which Traefik finds by the name */
-export function renderIngress(page: PagePlan, secretName: string | undefined) {
-  const { namespace, host, service, port } = page;
+export function renderIngress(app: WebAppPlan, secretName: string | undefined) {
+  const { namespace, host, service, port } = app;
   const backend = { service: { name: service, port: { number: port } } };
   return {
-    metadata: { name: pageName(page), namespace },
+    metadata: { name: ingressName(app), namespace },
     spec: {
       ingressClassName: traefik,
       rules: [{ host, http: { paths: [{ path: "/", pathType: "Prefix", backend }] } }],
@@ -140,9 +149,9 @@ export function renderIngress(page: PagePlan, secretName: string | undefined) {
 }
 
 /**
- * An Ingress that leads nowhere. Traefik loads only the certificates that some Ingress of their namespace names, and then uses
- * them for all routes.
- * @param secrets names of Secrets beside Traefik, by the name that each certifies
+ * An Ingress without a backend. Traefik loads only the certificates that some Ingress of their namespace names, and then
+ * uses them for all routes.
+ * @param secrets names of Secrets in Traefik's namespace, by the hostname of their certificate
  */
 export function renderKeyring(secrets: Readonly<Record<string, string>>) {
   return {

@@ -19,9 +19,9 @@ import { PageAuthority } from "./certificate-authority";
 import { planWeb, serviceFaults } from "./plan";
 import {
   certificateName,
-  type CertifiedPage,
-  outsidePages,
-  pageName,
+  type CertifiedApp,
+  outsideApps,
+  ingressName,
   renderIngress,
   renderKeyring,
   renderTraefik,
@@ -39,32 +39,32 @@ export interface WebArgs {
   /** Must have passed `webArtifactFaults`. */
   readonly artifacts: ArtifactSources;
   readonly provider: Provider;
-  /** The releases that the pages belong to, by name. */
+  /** The releases that the web apps belong to, by name. */
   readonly releases: ReadonlyMap<string, Release>;
-  /** Of the DNS provider, by name; secret. Must have passed `dnsVariableFaults`. */
+  /** The DNS provider's variables, by name; secret. Must have passed `dnsVariableFaults`. */
   readonly dnsVariables: Readonly<Record<string, pulumi.Input<string>>>;
 }
 
 /**
- * Names and HTTPS for releases, and for programs outside the cluster.
+ * Hostnames and HTTPS for releases, and for web apps outside the cluster.
  *
- * Creates: Traefik on every worker, with its rights and its IngressClass; the site's authority with a
- * certificate and a Secret for each page, or else the AcmeCertificates; an Ingress for each release's page; a ConfigMap with the
- * other pages; an Ingress for their certificates, or for the wildcard.
+ * Creates: Traefik on every worker, with its RBAC objects and its IngressClass; the site's CA with a certificate and a
+ * Secret for each web app, or else the AcmeCertificates; an Ingress for each release's `page`; a ConfigMap with the
+ * routes to the other web apps; an Ingress for their certificates, or for the wildcard.
  *
- * Delete takes the pages away and keeps the releases.
+ * Delete removes the ingress routes and keeps the releases.
  */
 export class Web extends pulumi.ComponentResource {
   static readonly type = "croft:web:Web";
-  /** Root certificate of the site's authority, PEM; undefined if somebody else certifies the pages. */
+  /** Root certificate of the site's CA, PEM; undefined if an ACME CA issues the certificates. */
   readonly authority: pulumi.Output<string> | undefined;
-  /** URLs of the pages, by release or by their name in `web.pages`. */
+  /** URLs of the web apps, by release or by their name in `web.pages`. */
   readonly pages: Readonly<Record<string, string>>;
 
   constructor(name: string, args: WebArgs, opts?: pulumi.ComponentResourceOptions) {
     const { site } = args;
     const plan = planWeb(site);
-    if (plan === undefined) throw new Error("a site without pages");
+    if (plan === undefined) throw new Error("a site without a web section");
     super(Web.type, name, {}, opts);
     const { provider } = args;
     const within = { parent: this, provider };
@@ -103,7 +103,7 @@ export class Web extends pulumi.ComponentResource {
 
     const { acme, pages } = plan;
     const { releases } = args;
-    const outside = outsidePages(plan);
+    const outside = outsideApps(plan);
     const all = [...pages, ...outside];
     const certificates =
       acme &&
@@ -116,20 +116,20 @@ export class Web extends pulumi.ComponentResource {
       acme === undefined
         ? new PageAuthority(name, { site: site.name, pages: all }, { parent: this })
         : undefined;
-    const certificateOf = (page: CertifiedPage, namespaceOwner: pulumi.Resource) => {
-      if (certificates) return certificates.pages[page.release]!;
-      const { certificate, key } = authority!.pages[page.release]!;
+    const certificateOf = (app: CertifiedApp, namespaceOwner: pulumi.Resource) => {
+      if (certificates) return certificates.pages[app.release]!;
+      const { certificate, key } = authority!.pages[app.release]!;
       return new Secret(
-        `${name}-${page.release}`,
+        `${name}-${app.release}`,
         {
-          metadata: { name: pageName(page), namespace: page.namespace },
+          metadata: { name: ingressName(app), namespace: app.namespace },
           type: "kubernetes.io/tls",
           stringData: { "tls.crt": certificate, "tls.key": key },
         },
         { ...within, dependsOn: [namespaceOwner] },
       );
     };
-    const secretOf = acme === undefined ? pageName : certificateName;
+    const secretOf = acme === undefined ? ingressName : certificateName;
     const keyring = (secrets: Record<string, string>, made: readonly pulumi.Resource[]) =>
       new Ingress(`${name}.keyring`, renderKeyring(secrets), {
         ...within,
@@ -141,26 +141,26 @@ export class Web extends pulumi.ComponentResource {
       keyring({ [`*.${site.web!.domain}`]: wildcardName }, [certificates.wildcard]);
     if (wildcard === undefined && outside.length > 0)
       keyring(
-        Object.fromEntries(outside.map((page) => [page.host, secretOf(page)])),
-        outside.map((page) => certificateOf(page, namespace)),
+        Object.fromEntries(outside.map((app) => [app.host, secretOf(app)])),
+        outside.map((app) => certificateOf(app, namespace)),
       );
 
-    for (const page of pages) {
-      const certificate = wildcard ?? certificateOf(page, releases.get(page.release)!);
+    for (const app of pages) {
+      const certificate = wildcard ?? certificateOf(app, releases.get(app.release)!);
       // Without its Service, an Ingress never becomes ready. What a chart has is known once Helm has rendered it.
-      const after = releases.get(page.release)!.resourceNames.apply((objects) => {
-        refuse(`${Web.type} "${name}"`, serviceFaults(page, objects));
+      const after = releases.get(app.release)!.resourceNames.apply((objects) => {
+        refuse(`${Web.type} "${name}"`, serviceFaults(app, objects));
         return [daemons, certificate];
       });
       new Ingress(
-        `${name}-${page.release}`,
-        renderIngress(page, wildcard ? undefined : secretOf(page)),
+        `${name}-${app.release}`,
+        renderIngress(app, wildcard ? undefined : secretOf(app)),
         { ...within, dependsOn: after },
       );
     }
 
     this.authority = authority?.certificate;
-    this.pages = Object.fromEntries(all.map((page) => [page.release, `https://${page.host}/`]));
+    this.pages = Object.fromEntries(all.map((app) => [app.release, `https://${app.host}/`]));
     this.registerOutputs({ authority: this.authority, pages: this.pages });
   }
 }

@@ -12,7 +12,7 @@ export interface NodeInputs {
   readonly address: string;
   /** "api.lab.internal:6443": where nodes find the API. */
   readonly endpoint: string;
-  /** PEM of the cluster's authority; a join trusts no other. */
+  /** PEM of the cluster's CA certificate; a join trusts no other. */
   readonly authority: string;
   /** The other control planes: the node joins and leaves through one of them. */
   readonly peers: readonly HostAccess[];
@@ -30,11 +30,11 @@ export interface NodeInputs {
   readonly kubelet: string;
   /** Declared "as made"; a read names the kubelet's files that were edited or are missing, and foreign static pods. */
   readonly kubeletFiles: string;
-  /** Declared "as made"; a read names kubeconfigs that point to another server or trust another authority. */
+  /** Declared "as made"; a read names kubeconfigs that point to another server or trust another CA. */
   readonly kubeconfigs: string;
   /** Declared "root's alone"; a read names the files that others may write, or whose keys they may read. */
   readonly permissions: string;
-  /** Declared "in the cluster"; a read says what else it has found. */
+  /** Declared "in the cluster"; otherwise a read describes what is wrong. */
   readonly membership: string;
   /** Declared true; false after a cordon. */
   readonly schedulable: boolean;
@@ -68,7 +68,7 @@ export const nodeOnChange = {
   programs: "update",
 } as const satisfies Readonly<Record<keyof NodeInputs, OnChange>>;
 
-/** What the read of a healthy node returns: the declared values of inputs that the program does not choose. */
+/** What the read of a healthy node returns: the declared values of inputs that the Pulumi program does not choose. */
 export const settled = {
   kubelet: "enabled, active",
   kubeletFiles: "as made",

@@ -3,8 +3,8 @@ import { shellScripts } from "../../../provider/shell-file";
 import { kubeletCertificate } from "./node/certificates";
 import { cniFile, subnetFile } from "./network/cni";
 import { kubeconfigs } from "./node/kubeconfig-files";
-import { kubeletFiles, manifests, rootsFolders, rootsPlaces } from "./node/node-files";
-import { binaryFolders, programs } from "./node/binaries";
+import { kubeletFiles, manifests, rootOwnedFolders, rootOwnedPaths } from "./node/node-files";
+import { binaryFolders, binaries } from "./node/binaries";
 
 /** Constants of the shell functions in this folder, for every script that includes some. */
 export const nodeConstants = {
@@ -14,10 +14,10 @@ export const nodeConstants = {
   KUBELET_CERTIFICATE: kubeletCertificate,
   KUBELET_FILES: kubeletFiles,
   MANIFESTS: manifests,
-  PROGRAMS: programs,
+  PROGRAMS: binaries,
   PROGRAM_FOLDERS: binaryFolders,
-  ROOTS_FOLDERS: rootsFolders,
-  ROOTS_PLACES: rootsPlaces,
+  ROOT_OWNED_FOLDERS: rootOwnedFolders,
+  ROOT_OWNED_PATHS: rootOwnedPaths,
   SUBNET_FILE: subnetFile,
 };
 

@@ -1,9 +1,15 @@
-/** What stands in for the shared filesystem on a site's only node. It is no system folder, so that `nfs` can share it later. */
+/**
+ * The directory that is used instead of a shared filesystem on a single-node site. It is not a system directory, so that
+ * `nfs` can share it later.
+ */
 export const ownFolder = "/srv/croft";
 
-/** The same as the `source` of shared files. */
+/** That directory, in the format of a shared filesystem's `source`. */
 export const ownSource = (node: string) => `${node}:${ownFolder}`;
 
-/** The line by which other nodes get a node's volumes at the paths that they have: nothing moves, and no pod stops. */
+/**
+ * The inventory line that shares a node's volumes with other nodes at their current paths: nothing moves, and no pod
+ * stops.
+ */
 export const sharingLine = (node: string) =>
   `nfs: { host: ${node}, directory: ${ownFolder}, mountPoint: ${ownFolder} }`;

@@ -1,7 +1,7 @@
-/** Files of a control plane that get and renew certificates. */
-export const certifierFolder = "/usr/local/lib/croft/web";
+/** Folder on a control plane with the files that obtain and renew certificates. */
+export const renewalFolder = "/usr/local/lib/croft/web";
 
-/** Marks the Secrets that hold certificates by ACME. Annotations that begin in the same way say more. */
+/** Marks the Secrets that hold ACME certificates. Annotations with the same prefix hold the details. */
 export const certificateLabel = "croft.internal/certificate";
 
 const annotation = (what: string) =>

@@ -89,8 +89,8 @@ test("an addition that applying would remove is shown", () => {
   ]);
 });
 
-// Broken by: applying at once. Nothing can be created in a namespace that is going, and it takes what is there with it.
-test("objects are applied once the namespace that somebody has deleted is gone, whatever else is going", async () => {
+// Broken by: applying at once. Nothing can be created in a terminating namespace, and its objects are deleted with it.
+test("objects are applied once the namespace that somebody has deleted is gone, whatever else is terminating", async () => {
   const kubectl = `shift 2; case "$*" in
     "get namespaces"*) printf 'namespace/other\\nnamespace/kube-flannel\\n' ;;
     apply*) cat >/dev/null; echo apply >>"$host/said" ;;

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { serving } from "./cluster-inputs";
 import { FakeSession } from "./fake-session";
-import { type Addon, addon, complete, deployment, list, nameOf, noteOf } from "./kubeadm-addons";
+import { type Addon, addon, complete, deployment, list, nameOf, recordOf } from "./kubeadm-addons";
 import { addonsOfA, restoreAddonsOfA } from "./one-control-plane";
 
 /** kubeadm's Service has annotations with which Prometheus finds it. */
@@ -16,7 +16,7 @@ const lent = { "example.com/owner": "somebody" };
 /** The API's list after an addon has changed from the first into the second. */
 async function turned(made: Addon, now: Addon): Promise<string> {
   const rest = complete.filter((it) => nameOf(it) !== nameOf(made));
-  return list([...rest, now, await noteOf([...rest, made])]);
+  return list([...rest, now, await recordOf([...rest, made])]);
 }
 
 const standingOf = async (found: string) => await addonsOfA(new FakeSession({ a: { found } }));
@@ -36,10 +36,10 @@ test.each([
   ],
   ["gone", { "prometheus.io/port": "9153" }, '["prometheus.io/scrape"]: absent, created as "true"'],
   ["all gone", {}, `: absent, created as ${JSON.stringify(scraped)}`],
-])("annotations are compared with the created ones: %s", async (_, annotations, words) => {
+])("annotations are compared with the created ones: %s", async (_, annotations, description) => {
   const found = await turned(annotated(scraped), annotated(annotations));
   const place = "edited: Service/kube-dns metadata.annotations";
-  expect(await standingOf(found)).toBe(`${place}${words}`);
+  expect(await standingOf(found)).toBe(`${place}${description}`);
   expect((await sentOf(found)).metadata["annotations"]).toEqual(scraped);
 });
 
@@ -63,7 +63,7 @@ test.each([
   expect(await standingOf(await turned(counted("1"), deployment(2)))).toBe("in place");
 });
 
-// Broken by: showing every annotation on a site whose record was made before annotations were kept.
+// Broken by: showing every annotation on a site whose record was written before annotations were kept.
 test("a record without annotations has none to compare, and a repair from it removes none", async () => {
   const old = addon("Service", "kube-dns", { spec: { clusterIP: "10.41.0.10" } });
   const now = annotated({ ...scraped, ...lent }, old);

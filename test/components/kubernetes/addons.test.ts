@@ -7,24 +7,24 @@ import type { HostAccess } from "../../../provider/access";
 import type { Answer, Script } from "../../../provider/kind";
 import { kind } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
 import { joinConfiguration, parts } from "../../../components/kubernetes/live/addons/addon-objects";
-import { noteAddons } from "../../../components/kubernetes/live/addons/addons";
+import { recordAddons } from "../../../components/kubernetes/live/addons/addons";
 import { inputs, member, serving } from "./cluster-inputs";
 import { access, FakeSession } from "./fake-session";
-import { type Addon, addon, complete, deployment, list, nameOf, noteOf } from "./kubeadm-addons";
+import { type Addon, addon, complete, deployment, list, nameOf, recordOf } from "./kubeadm-addons";
 import { addonsOfA, restoreAddonsOfA } from "./one-control-plane";
 
 /** What is reported if addons that were created complete have changed into these. */
 async function standing(...changed: readonly Addon[]): Promise<string> {
   const names = changed.map(nameOf);
   const items = [...complete.filter((it) => !names.includes(nameOf(it))), ...changed];
-  const found = list([...items, await noteOf(complete)]);
+  const found = list([...items, await recordOf(complete)]);
   const session = new FakeSession({ a: { ...member, found }, b: member, c: member });
   return (await kind.read(session, inputs()))!.inputs.addons;
 }
 
 test("missing addons are named, and only those are created again and recorded", async () => {
   const rest = complete.filter((it) => it.kind !== "DaemonSet");
-  const found = list([...rest, await noteOf(complete)]);
+  const found = list([...rest, await recordOf(complete)]);
   const reader = new FakeSession({ a: { ...member, found }, b: member, c: member });
   const live = (await kind.read(reader, inputs()))!.inputs;
   expect(live.addons).toBe("missing: DaemonSet/kube-proxy");
@@ -44,7 +44,7 @@ test("an edited addon is reported field by field, and restored as recorded", asy
   const found = list([
     ...complete.filter((it) => it.kind !== "Deployment"),
     deployment(0),
-    await noteOf(complete),
+    await recordOf(complete),
   ]);
   const session = new FakeSession({ a: { ...serving, found }, b: {}, c: {} });
   await kind.update(session, inputs(), inputs(), ["addons"]);
@@ -65,7 +65,7 @@ test("the objects that later joins use are compared and restored too", async () 
     'edited: ConfigMap/kubelet-config data.kubelet: "maxPods: 5\\n", created as "maxPods: 110\\n"',
   );
   const rest = complete.filter((it) => nameOf(it) !== "ClusterRole/kubeadm:get-nodes");
-  const found = list([...rest, await noteOf(complete)]);
+  const found = list([...rest, await recordOf(complete)]);
   const session = new FakeSession({ a: { ...serving, found } });
   await restoreAddonsOfA(session);
   expect(session.ran[0]?.script.vars).toEqual({ faulty: "bootstrap-token --skip-token-print" });
@@ -77,8 +77,8 @@ test("a control plane that uploads its configuration to the cluster records that
     (it) => !["Deployment/coredns", nameOf(kubelets(0))].includes(nameOf(it)),
   );
   const now = [...rest, deployment(0), kubelets(200)];
-  const session = new FakeSession({ a: { found: list([...now, await noteOf(complete)]) } });
-  await noteAddons(session, access("a"), joinConfiguration);
+  const session = new FakeSession({ a: { found: list([...now, await recordOf(complete)]) } });
+  await recordAddons(session, access("a"), joinConfiguration);
   const noted = JSON.parse(session.ran[0]!.stdin) as Addon;
   const reader = new FakeSession({ a: { found: list([...now, noted]) } });
   expect(await addonsOfA(reader)).toBe("edited: Deployment/coredns spec.replicas: 0, created as 2");
@@ -110,7 +110,7 @@ test.each([
 });
 
 // Broken by: taking silence for success, since the next preview would show the same difference.
-test("if no API server answers, the addons cannot be restored, and the run says so", async () => {
+test("if no API server answers, the addons cannot be restored, and the run reports that", async () => {
   const session = new FakeSession({ a: serving, b: {}, c: {} });
   await expect(kind.update(session, inputs(), inputs(), ["addons"])).rejects.toThrow(
     "no API server returned kubeadm's objects",
@@ -119,7 +119,7 @@ test("if no API server answers, the addons cannot be restored, and the run says 
 });
 
 test("another member reports the addons if the first cannot; if none can, there is no difference", async () => {
-  const found = list([...complete.slice(1), await noteOf(complete)]);
+  const found = list([...complete.slice(1), await recordOf(complete)]);
   const without = { ...member, found };
   const second = await kind.read(new FakeSession({ a: member, b: without, c: {} }), inputs());
   expect(second?.inputs.addons).toBe("missing: ServiceAccount/coredns");
@@ -138,7 +138,7 @@ class Serving extends FakeSession {
 
 test("an adopted cluster gets its missing addons back", async () => {
   const rest = complete.filter((it) => it.kind !== "Service");
-  const found = list([...rest, await noteOf(complete)]);
+  const found = list([...rest, await recordOf(complete)]);
   const session = new Serving({ a: { ...member, found }, b: member, c: {} });
   await kind.create(session, inputs());
   expect(session.ran.map(({ script }) => script.vars)).toEqual([

@@ -22,13 +22,13 @@ test.each([
   ["not Ready", { node: node.replaceAll('"True"', '"False"'), network: "network" }],
   ["not v1.36.2 yet", { node: node.replace("v1.36.2", "v1.35.1"), network: "network" }],
   ["its Node object is missing", { node: "{}\n404", network: "network" }],
-])("a node does not count: %s", async (lack, facts) => {
-  await expect(waits(facts)).rejects.toThrow(` s: ${lack}`);
+])("a node does not count: %s", async (unmet, facts) => {
+  await expect(waits(facts)).rejects.toThrow(` s: ${unmet}`);
 });
 
-// Broken by: trusting the API, which still takes a node for Ready whose kubelet has just ended; or waiting on for one that
-// ends after each start.
-test("a kubelet that does not stay up is named with its last words", async () => {
+// Broken by: trusting the API, which still takes a node for Ready whose kubelet has just exited; or continuing to wait
+// for one that is crash-looping.
+test("a kubelet that does not stay up is named with its last log lines", async () => {
   const facts = { node, network: "network", ended: "the kubelet does not run: no such file" };
   await expect(waits(facts)).rejects.toThrow(" s: the kubelet does not run: no such file");
   const patient = { ready: true, seconds: 60 };

@@ -13,9 +13,9 @@ import {
 import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
 import {
   certificateEnds,
-  certificateStanding,
+  certificateStatus,
   dueCertificates,
-  firstEnd,
+  firstExpiry,
 } from "../../../components/kubernetes/live/node/certificates";
 import { renderBootstrap } from "../../../components/kubernetes/live/node/kubeconfig-files";
 import { sha256 } from "../../../provider/text";
@@ -36,7 +36,7 @@ const end = Date.parse(new X509Certificate(authority).validTo);
 const daysBefore = (days: number) => new Date(end - days * 86_400_000);
 const all = certificateEnds(`# a.conf\n${authority}# b.conf\n${authority}# c.crt\n`);
 
-test("a missing or invalid certificate has no end", () =>
+test("a missing or invalid certificate has no expiry", () =>
   expect(
     certificateEnds("# a\n# b\n-----BEGIN CERTIFICATE-----\nAA==\n-----END CERTIFICATE-----\n"),
   ).toEqual([
@@ -47,17 +47,17 @@ test("a missing or invalid certificate has no end", () =>
 test.each([
   [31, "valid", []],
   [30, "valid", []],
-  [29.9, `expires in 29 days (${firstEnd(all)}): a.conf, b.conf`, ["a.conf", "b.conf"]],
-  [0.5, `expires in 0 days (${firstEnd(all)}): a.conf, b.conf`, ["a.conf", "b.conf"]],
-  [-1, `expired (${firstEnd(all)}): a.conf, b.conf`, ["a.conf", "b.conf"]],
-])("%s days before the end: %s", (days, standing, due) => {
+  [29.9, `expires in 29 days (${firstExpiry(all)}): a.conf, b.conf`, ["a.conf", "b.conf"]],
+  [0.5, `expires in 0 days (${firstExpiry(all)}): a.conf, b.conf`, ["a.conf", "b.conf"]],
+  [-1, `expired (${firstExpiry(all)}): a.conf, b.conf`, ["a.conf", "b.conf"]],
+])("%s days before expiry: %s", (days, standing, due) => {
   const ends = all.slice(0, 2);
-  expect(certificateStanding(ends, daysBefore(days))).toBe(standing);
+  expect(certificateStatus(ends, daysBefore(days))).toBe(standing);
   expect(dueCertificates(ends, daysBefore(days))).toEqual(due);
 });
 
 test("a missing certificate is reported, valid ones are not", () =>
-  expect(certificateStanding(all, daysBefore(100))).toBe("missing: c.crt"));
+  expect(certificateStatus(all, daysBefore(100))).toBe("missing: c.crt"));
 
 /** Certificates and keys of a control plane, created by the real openssl. */
 const pki = (orders: string) => `cd "$etc/pki"
@@ -82,17 +82,13 @@ test.each([
     "without its key: apiserver.crt",
   ],
   ["with a damaged key", "sed -i 5d apiserver.key", "without its key: apiserver.crt"],
-  [
-    "signed by another authority",
-    "issue apiserver other",
-    "signed by another authority: apiserver.crt",
-  ],
+  ["signed by another CA", "issue apiserver other", "signed by another CA: apiserver.crt"],
   ["that is missing, while its key is there", "rm apiserver.crt", "missing: apiserver.crt"],
 ])("a server's certificate %s", async (_, orders, shown) => {
   const host = new StandInHost({}, { "etc/pki/none": "" });
   const text = onNode(pki(orders));
   const { facts } = await host.probe(access("a"), { text });
-  expect(certificateStanding(certificateEnds(facts["servers"]!, { "ca.crt": facts["ca"]! }))).toBe(
+  expect(certificateStatus(certificateEnds(facts["servers"]!, { "ca.crt": facts["ca"]! }))).toBe(
     shown,
   );
 });
@@ -103,15 +99,15 @@ test.each([
   [
     "controller-manager.conf",
     "system:kube-scheduler",
-    "made out to system:kube-scheduler: controller-manager.conf",
+    "issued to system:kube-scheduler: controller-manager.conf",
   ],
   ["kubelet", "system:node:node3", "valid"],
-  ["kubelet", "system:node:node2", "made out to system:node:node2: kubelet"],
-])("the certificate of %s, made out to %s", async (name, holder, shown) => {
+  ["kubelet", "system:node:node2", "issued to system:node:node2: kubelet"],
+])("the certificate of %s, issued to %s", async (name, user, shown) => {
   const host = new StandInHost({}, { "etc/pki/none": "" });
-  const make = `openssl req -x509 -newkey rsa:1024 -nodes -subj "/O=some/CN=$holder" -keyout /dev/null -days 400 2>/dev/null`;
-  const { stdout } = await host.probe(access("a"), { text: make, vars: { holder } });
-  expect(certificateStanding(certificateEnds(`# ${name}\n${stdout}`, {}, "node3"))).toBe(shown);
+  const make = `openssl req -x509 -newkey rsa:1024 -nodes -subj "/O=some/CN=$user" -keyout /dev/null -days 400 2>/dev/null`;
+  const { stdout } = await host.probe(access("a"), { text: make, vars: { user } });
+  expect(certificateStatus(certificateEnds(`# ${name}\n${stdout}`, {}, "node3"))).toBe(shown);
 });
 
 // Broken by: leaving a file without a certificate to kubeadm, which keeps it and then cannot renew it.
@@ -193,10 +189,10 @@ test("if kubeadm cannot renew a certificate, the old one and its key stay", asyn
   for (const [path, text] of Object.entries(pki)) expect(host.text(path)).toBe(text);
 });
 
-// Broken by: restoring the file alone. An etcd that was started with another authority would refuse everybody.
+// Broken by: restoring the file alone. An etcd that was started with another CA would refuse everybody.
 test.each([
-  ["before somebody changed an authority", "2026-01-01T00:00:00Z", false],
-  ["with an authority of somebody's", "2099-01-01T00:00:00.123456789Z", true],
+  ["before somebody changed a CA", "2026-01-01T00:00:00Z", false],
+  ["with a foreign CA", "2099-01-01T00:00:00.123456789Z", true],
 ])("servers that were started %s", async (_, startedAt, misled) => {
   const crictl = `case "$*" in *ps*) echo id ;; *inspect*) echo ${startedAt} ;; esac`;
   const host = new StandInHost(
@@ -238,7 +234,7 @@ test("a worker's kubelet gets its certificate with a token, which is deleted", a
   expect(session.ran[1]?.stdin).toMatch(/^600 \/etc\/kubernetes\/bootstrap-kubelet.conf /);
 });
 
-test("the kubelet's bootstrap kubeconfig has the API's name, the declared authority and the token", () =>
+test("the kubelet's bootstrap kubeconfig has the API's name, the declared CA and the token", () =>
   expect(parse(renderBootstrap(nodeInputs, "abcdef.0123456789abcdef"))).toMatchObject({
     clusters: [
       {

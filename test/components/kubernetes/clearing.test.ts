@@ -9,12 +9,12 @@ const clear = { text: onNode("cleanup_node") };
 
 /**
  * A node with one volume, whose data are a folder of its own while it is mounted.
- * @param umount the program's text @param programs others
+ * @param umount shell text of the stand-in for umount @param commands other stand-ins
  */
-const nodeWith = (umount: string, programs: Readonly<Record<string, string>> = {}) =>
+const nodeWith = (umount: string, commands: Readonly<Record<string, string>> = {}) =>
   new StandInHost(
     {
-      ...programs,
+      ...commands,
       awk: '[ ! -e "$host/kubelet/pods/a/volumes/nfs" ] || echo "$host/kubelet/pods/a/volumes/nfs"',
       umount,
       // The machine that runs the test keeps its own.

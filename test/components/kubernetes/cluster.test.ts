@@ -4,10 +4,10 @@ import { kind } from "../../../components/kubernetes/kinds/kubernetes-cluster/ki
 import { sha256 } from "../../../provider/text";
 import { inputs, member, own } from "./cluster-inputs";
 import { FakeSession, type Hosts } from "./fake-session";
-import { complete, list, noteOf } from "./kubeadm-addons";
+import { complete, list, recordOf } from "./kubeadm-addons";
 
 /** What kubeadm has created, recorded already. */
-const found = async () => list([...complete, await noteOf(complete)]);
+const found = async () => list([...complete, await recordOf(complete)]);
 
 test("bare hosts: initialised once, with the chosen host's configuration", async () => {
   const session = new FakeSession({ a: { found: await found() }, b: {}, c: {} });
@@ -24,8 +24,8 @@ test("bare hosts: initialised once, with the chosen host's configuration", async
   );
 });
 
-// Broken by: asking only the hosts that are on. If they were reinstalled, they would form a second cluster with the same
-// authority.
+// Broken by: querying only the hosts that are on. If they were reinstalled, they would form a second cluster with the
+// same CA.
 test("no cluster is initialised while a host that may hold it is declared offline", async () => {
   const refusals = (hosts: Hosts, ...offline: readonly string[]) =>
     kind.refuse!(new FakeSession(hosts), inputs(...offline));
@@ -74,7 +74,7 @@ test.each([
 
 // Broken by: leaving the check to kubeadm, which fails halfway, after the preview has promised a cluster.
 test("files of a node without a record are refused", async () => {
-  const session = new FakeSession({ a: {}, b: { strange: "/var/lib/etcd/member\n" }, c: {} });
+  const session = new FakeSession({ a: {}, b: { foreign_files: "/var/lib/etcd/member\n" }, c: {} });
   expect(await kind.refuse!(session, inputs())).toEqual([
     "b has files of a cluster node that Croft has no record of (/var/lib/etcd/member); save what you need, then reset that " +
       "host by hand (kubeadm reset)",
@@ -86,12 +86,12 @@ test("neither bare hosts nor the cluster itself are refused", async () => {
   expect(await kind.refuse!(new FakeSession({ a: {}, b: member, c: {} }), inputs())).toEqual([]);
 });
 
-test("the cluster exists if one member says so, whoever else is down", async () => {
+test("the cluster exists if one member reports it, whoever else is down", async () => {
   const live = await kind.read(new FakeSession({ c: member }), inputs());
   expect(live?.inputs).toEqual(inputs());
 });
 
-test("the cluster is missing only if every host says so", async () => {
+test("the cluster is missing only if every host reports that", async () => {
   expect(await kind.read(new FakeSession({ a: {}, b: {}, c: {} }), inputs())).toBe(undefined);
   await expect(kind.read(new FakeSession({ a: {}, b: {} }), inputs())).rejects.toThrow(
     "c cannot be reached",
@@ -111,13 +111,13 @@ test("networks of a running cluster are read, and a change is refused", async ()
 });
 
 // Broken by: identifying a cluster by its live files, since a single edited one would then stop every run.
-test("an edited authority file on one control plane is no difference of the cluster", async () => {
+test("an edited CA file on one control plane is no difference of the cluster", async () => {
   const facts = { ...member, authority: `${own}# evil` };
   const live = await kind.read(new FakeSession({ a: facts, b: {}, c: {} }), inputs());
   expect(live?.inputs).toEqual(inputs());
 });
 
-test("a member under another authority is a difference", async () => {
+test("a member with another CA is a difference", async () => {
   const facts = { ...member, member: "another", authority: "another" };
   const live = await kind.read(new FakeSession({ a: facts, b: {}, c: {} }), inputs());
   expect(live?.inputs.authority).toBe("another");

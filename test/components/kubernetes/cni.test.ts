@@ -1,4 +1,4 @@
-/** The pods' network on a node. The scripts run in the real shell, on stand-in files and programs. */
+/** The pod network on a node. The scripts run in the real shell, on stand-in files and commands. */
 import { expect, test } from "vitest";
 import { cniFile, flannelSubnets } from "../../../components/kubernetes/live/network/cni";
 import { onNode } from "../../support/scripts";
@@ -99,17 +99,17 @@ test.each<[string, Record<string, string>, string | undefined]>([
     { ...flannels, "cni/00-evil.conf": "" },
     "[cni/00-evil.conf takes precedence]",
   ],
-])("the pods' network: %s", async (_, files, shown) => {
+])("the pod network: %s", async (_, files, shown) => {
   const ways = { routes: "10.9.0.0\n", neighbours: "10.9.0.0\n" };
   const host = new StandInHost({ crictl, ip }, { ...ways, ...files });
-  const look = async () => {
+  const read = async () => {
     const { facts } = await host.probe(here, script("read_cni"));
     return facts["network"]?.replace(/\[\S*\/(cni|flannel)\//, "[$1/");
   };
-  expect(await look()).toBe(shown);
+  expect(await read()).toBe(shown);
   if (shown === undefined) return;
   await host.run(here, write);
-  expect(await look()).toBe("{}");
+  expect(await read()).toBe("{}");
   if ("net/veth1a/flags" in files) expect(host.text("net/cni0/addresses")).toBe("10.9.1.1/24\n");
   // Nobody's file is lost, and one that sorts later is left alone.
   const others = Object.keys(files).filter(
@@ -132,17 +132,17 @@ test("if no address is left, those of pods that do not exist are released", asyn
     routes: "",
     neighbours: "",
   };
-  const programs = { crictl: `echo ${running}`, ctr: `printf 'ID\n${created}\n'`, ip };
-  const look = async (host: StandInHost) =>
+  const commands = { crictl: `echo ${running}`, ctr: `printf 'ID\n${created}\n'`, ip };
+  const read = async (host: StandInHost) =>
     (await host.probe(here, script("read_cni"))).facts["network"];
-  expect(await look(new StandInHost(programs, files))).toBe("{}");
-  const full = new StandInHost(programs, {
+  expect(await read(new StandInHost(commands, files))).toBe("{}");
+  const full = new StandInHost(commands, {
     ...files,
     ...Object.fromEntries([5, 6].map((n) => reserved(gone!, n))),
   });
-  expect(await look(full)).toBe("[no address is left for new pods]");
+  expect(await read(full)).toBe("[no address is left for new pods]");
   await full.run(here, { ...write, vars: { ...write.vars, subnets_due: "10.9.1.1/29" } });
-  expect(await look(full)).toBe("{}");
+  expect(await read(full)).toBe("{}");
   const left = [2, 3, 4, 5, 6].filter((n) => full.text(`cni-state/networks/cbr0/10.9.1.${n}`));
   expect(left).toEqual([2, 3]);
 });
@@ -160,8 +160,8 @@ printf 'FLANNEL_SUBNET=10.9.1.1/24\\nFLANNEL_MTU=1370\\n' >$host/flannel/subnet.
     routes: "",
     neighbours: "",
   };
-  const programs = { crictl: waiting, ip, kubectl, sleep: ":" };
-  const host = new StandInHost(programs, { "cni/10-flannel.conflist": "{}", ...files });
+  const commands = { crictl: waiting, ip, kubectl, sleep: ":" };
+  const host = new StandInHost(commands, { "cni/10-flannel.conflist": "{}", ...files });
   await host.run(here, write);
   expect(host.text("asked")).toBe(
     "-n kube-flannel delete pod --field-selector spec.nodeName=a --wait=false\n",

@@ -6,7 +6,7 @@ import { kind } from "../../../components/kubernetes/kinds/kubernetes-cluster/ki
 import type { ClusterInputs } from "../../../components/kubernetes/kinds/kubernetes-cluster/resource";
 import { inputs, member, serving } from "./cluster-inputs";
 import { FakeSession } from "./fake-session";
-import { type Addon, addon, complete, list, nameOf, noteOf } from "./kubeadm-addons";
+import { type Addon, addon, complete, list, nameOf, recordOf } from "./kubeadm-addons";
 
 const corefile = (text: string) => addon("ConfigMap", "coredns", { data: { Corefile: text } });
 const rest = complete.filter((it) => nameOf(it) !== "ConfigMap/coredns");
@@ -14,7 +14,7 @@ const declared = (text: string): ClusterInputs => ({ ...inputs(), corefile: text
 
 /** A cluster whose Corefile was created as "." and is this one now. */
 const found = async (text?: string) =>
-  list([...rest, ...(text === undefined ? [] : [corefile(text)]), await noteOf(complete)]);
+  list([...rest, ...(text === undefined ? [] : [corefile(text)]), await recordOf(complete)]);
 
 async function live(text: string | undefined, wanted: string) {
   const session = new FakeSession({ a: { ...member, found: await found(text) } });

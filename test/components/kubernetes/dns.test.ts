@@ -1,10 +1,10 @@
-/** CoreDNS's copies on several hosts. That the scheduler obeys the rule is tested in the lab. */
+/** CoreDNS replicas on several hosts. That the scheduler obeys the rule is tested in the lab. */
 import { expect, test } from "vitest";
 import { kind } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
 import { hostsOfDns, spreadOver } from "../../../components/kubernetes/live/addons/dns";
 import { inputs, member, serving } from "./cluster-inputs";
 import { FakeSession } from "./fake-session";
-import { type Addon, complete, deployment, list, nameOf, noteOf } from "./kubeadm-addons";
+import { type Addon, complete, deployment, list, nameOf, recordOf } from "./kubeadm-addons";
 
 const spread = spreadOver(deployment(2), 2) as Addon;
 const loose = deployment(2);
@@ -15,7 +15,7 @@ const withDeployment = (one: Addon) =>
   complete.map((it) => (nameOf(it) === "Deployment/coredns" ? one : it));
 /** A cluster whose Deployment is this one. @param noted the one at the time of the record */
 const found = async (one: Addon, noted = loose) =>
-  list([...withDeployment(one), await noteOf(withDeployment(noted))]);
+  list([...withDeployment(one), await recordOf(withDeployment(noted))]);
 
 const declared = { ...inputs(), dnsHosts: 2 };
 
@@ -23,7 +23,7 @@ test.each([
   ["as kubeadm creates them", loose, { dnsHosts: 1, addons: "in place" }],
   ["spread", spread, { dnsHosts: 2, addons: "in place" }],
   ["spread by another rule", edited, { dnsHosts: 2, addons: expect.stringMatching(/^edited: /) }],
-])("copies of CoreDNS: %s", async (_, live, expected) => {
+])("CoreDNS replicas: %s", async (_, live, expected) => {
   const session = new FakeSession({ a: { ...member, found: await found(live) } });
   expect((await kind.read(session, declared))!.inputs).toMatchObject(expected);
 });
@@ -32,7 +32,7 @@ test.each([
   ["on a cluster with a second node", loose, 2, [2]],
   ["after the second node has left", spread, 1, [1]],
   ["when they are right", spread, 2, []],
-])("copies of CoreDNS are spread anew: %s", async (_, live, dnsHosts, expected) => {
+])("the spread of CoreDNS replicas is updated: %s", async (_, live, dnsHosts, expected) => {
   const session = new FakeSession({ a: { ...serving, found: await found(live) } });
   await kind.update(session, inputs(), { ...inputs(), dnsHosts }, ["dnsHosts"]);
   const written = session.ran.map(({ stdin }) => JSON.parse(stdin.replace(/^\S+ /, "")) as Addon);
@@ -41,5 +41,5 @@ test.each([
 
 // Broken by: an upgrade, after which the record is made from the live object.
 test("the record holds the Deployment as kubeadm creates it", async () => {
-  expect(await noteOf(withDeployment(spread))).toEqual(await noteOf(withDeployment(loose)));
+  expect(await recordOf(withDeployment(spread))).toEqual(await recordOf(withDeployment(loose)));
 });

@@ -1,4 +1,4 @@
-/** How a control plane names the server that does not run on it. The programs are stand-ins; df prints as coreutils do. */
+/** How a control plane names the server that does not run on it. The commands are stand-ins; df prints as coreutils do. */
 import { expect, test } from "vitest";
 import { kind } from "../../../components/kubernetes/kinds/control-plane/kind";
 import { mended } from "../../../components/kubernetes/kinds/control-plane/gate";
@@ -42,7 +42,7 @@ test.each([
   expect(live?.warnings).toEqual(warnings);
 });
 
-// Broken by: taking its last words for damaged data. It would join anew, and run out of space again.
+// Broken by: taking its last log lines for a sign of damaged data. It would rejoin, and run out of space again.
 test("the data of an etcd whose disk is full are left alone, and nobody waits for it", async () => {
   const serving = { member: "yes", ready: "yes", list: golden("kubernetes/members.json") };
   const peers = new FakeSession({ node1: { ...serving, stdout: others }, node2: {} });

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import {
   announcementOf,
-  misleading,
+  wrongAnnotation,
 } from "../../../components/kubernetes/live/network/flannel-node";
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
@@ -51,11 +51,11 @@ test.each<[string, Record<string, string>, string | undefined]>([
     `[the node announces backend-data null, not {"VNI":1,"VtepMAC":"${mac}"}]`,
   ],
 ])("wrong announcement: %s", (_, annotations, expected) =>
-  expect(misleading(annotations, four)).toBe(expected),
+  expect(wrongAnnotation(annotations, four)).toBe(expected),
 );
 
 test("an address may be spelled differently", () =>
-  expect(misleading({ ...six, [`${prefix}public-ipv6`]: "fd66:0::13" }, six)).toBeUndefined());
+  expect(wrongAnnotation({ ...six, [`${prefix}public-ipv6`]: "fd66:0::13" }, six)).toBeUndefined());
 
 // Broken by: a space or quote in a value, at which the shell would split it.
 test("a node reports its interfaces, and annotates itself with the announcement", async () => {

@@ -47,7 +47,7 @@ test("what containerd remembers but its folder has lost is missing, and containe
   const snapshots = "containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/1/fs/etcd";
   const blob = (digest: string) =>
     `containerd/io.containerd.content.v1.content/blobs/sha256/${digest}`;
-  const whole = { [meta]: "", [snapshots]: "", [blob(one)]: "", [blob(other)]: "" };
+  const complete = { [meta]: "", [snapshots]: "", [blob(one)]: "", [blob(other)]: "" };
   const list = Object.entries(inputs.images).map(
     ([name, digest]) =>
       `echo ${name} t sha256:${digest} 1 MiB linux/amd64 a=b,io.cri-containerd.pinned=pinned`,
@@ -59,28 +59,28 @@ esac`;
   const systemctl = 'echo "$*" >>"$host/orders"';
   const hostWith = (files: Record<string, string>) => new StandInHost({ ctr, systemctl }, files);
   const without = (path: string) =>
-    hostWith(Object.fromEntries(Object.entries(whole).filter(([name]) => name !== path)));
+    hostWith(Object.fromEntries(Object.entries(complete).filter(([name]) => name !== path)));
   const seen = async (host: StandInHost) => (await kind.read(host, inputs))?.inputs.images;
 
-  expect(await seen(hostWith(whole))).toEqual(inputs.images);
+  expect(await seen(hostWith(complete))).toEqual(inputs.images);
   expect(await seen(without(meta))).toBe(undefined);
   expect(await seen(without(snapshots))).toBe(undefined);
   expect(await seen(without(blob(other)))).toEqual({ "registry.k8s.io/pause:3.10.2": one });
 
-  const anew =
+  const reset =
     "-q is-enabled kubelet.service\nstop kubelet.service\n" +
     "stop containerd.service\nstart containerd.service\nstart kubelet.service\n";
   const process = (container: string) => ({
     [`cgroup/kubepods/burstable/pod1/${container}/cgroup.procs`]: `${nobody}\n`,
   });
-  const afresh = anew
+  const afresh = reset
     .split("\n")
     .filter((line) => !line.includes("containerd"))
     .join("\n");
   for (const [host, orders] of [
-    [hostWith({ ...whole, ...process(one) }), undefined],
-    [without(blob(other)), anew],
-    [hostWith({ ...whole, ...process(other) }), afresh],
+    [hostWith({ ...complete, ...process(one) }), undefined],
+    [without(blob(other)), reset],
+    [hostWith({ ...complete, ...process(other) }), afresh],
   ] as const) {
     await kind.create(host, inputs);
     expect(host.text("orders")).toBe(orders);
@@ -96,14 +96,14 @@ test.each([
   ["whose database is damaged", "active", bolt("invalid database"), true],
   ["that finds no room", "active", bolt("no space left on device"), false],
   ["that was stopped", "inactive", "Stopped containerd", undefined],
-])("a containerd %s", async (_, state, said, damaged) => {
-  const log = `${said}\n`;
-  const programs = {
+])("a containerd %s", async (_, state, logged, damaged) => {
+  const log = `${logged}\n`;
+  const commands = {
     ctr: `[ -e $host/mended ] || exit 1; case "$*" in *" containers ls"*) ;; *) echo HEAD ;; esac`,
     journalctl: "cat $host/log",
     systemctl: `case "$*" in "is-active "*) echo ${state} ;; "start containerd.service") : >$host/mended ;; esac`,
   };
-  const host = new StandInHost(programs, {
+  const host = new StandInHost(commands, {
     log,
     "containerd/io.containerd.metadata.v1.bolt/meta.db": "?",
   });
@@ -114,8 +114,8 @@ test.each([
       ? { "registry.k8s.io/pause:3.10.2": lost, "registry.k8s.io/etcd:3.6.8-0": lost }
       : inputs.images,
   );
-  const words = damaged === undefined ? [] : [`a: containerd does not answer: ${said}`];
-  expect(live?.warnings).toEqual(words);
+  const warnings = damaged === undefined ? [] : [`a: containerd does not answer: ${logged}`];
+  expect(live?.warnings).toEqual(warnings);
   if (!damaged) return;
   await kind.update(host, live!.inputs, inputs, ["images"]);
   expect(host.text("containerd/meta.db.old")).toBe("?");
@@ -127,7 +127,7 @@ test("only one host at a time restarts its containers", async () => {
   const events: string[] = [];
   class Slow extends FakeSession {
     override async run(...[host, script]: Parameters<FakeSession["run"]>) {
-      if (script.vars?.["anew"] !== "yes") return super.run(host, script);
+      if (script.vars?.["reset"] !== "yes") return super.run(host, script);
       events.push(`${host.host} begins`);
       await new Promise((resolve) => setTimeout(resolve, 20));
       events.push(`${host.host} ends`);
@@ -146,7 +146,7 @@ test("images that are no longer declared are left to garbage collection", async 
   const news = { ...inputs, images: { "registry.k8s.io/pause:3.10.2": one } };
   await kind.update(session, inputs, news, ["images"]);
   expect(session.ran.map(({ script }) => script.vars)).toEqual([
-    { wanted: `registry.k8s.io/pause:3.10.2 ${one}`, anew: "no" },
+    { wanted: `registry.k8s.io/pause:3.10.2 ${one}`, reset: "no" },
     { references: "registry.k8s.io/etcd:3.6.8-0" },
   ]);
 });

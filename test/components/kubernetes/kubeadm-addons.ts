@@ -1,6 +1,6 @@
 /** kubeadm's addons as an API returns them. None of this is recorded: what a real API returns is tested in the lab. */
 import { objects } from "../../../components/kubernetes/live/addons/addon-objects";
-import { noteAddons } from "../../../components/kubernetes/live/addons/addons";
+import { recordAddons } from "../../../components/kubernetes/live/addons/addons";
 import { access, FakeSession } from "./fake-session";
 
 export interface Addon {
@@ -44,8 +44,8 @@ export const complete = objects.map(
 export const list = (items: readonly Addon[]) => JSON.stringify({ kind: "List", items });
 
 /** The record that a session makes of these addons. */
-export async function noteOf(items: readonly Addon[]): Promise<Addon> {
+export async function recordOf(items: readonly Addon[]): Promise<Addon> {
   const session = new FakeSession({ a: { found: list(items) } });
-  await noteAddons(session, access("a"));
+  await recordAddons(session, access("a"));
   return JSON.parse(session.ran[0]!.stdin) as Addon;
 }

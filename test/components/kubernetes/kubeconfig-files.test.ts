@@ -1,6 +1,6 @@
 /**
  * What a node's kubeconfigs contain, in the texts of kubeadm 1.36.2 (`kubeadm init phase kubeconfig`) and of a kubelet
- * that has joined with a token. That the programs read them the same way is shown on machines.
+ * that has joined with a token. That the real binaries read them the same way is shown on machines.
  */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
@@ -8,7 +8,7 @@ import { restoreKubeconfigs } from "../../../components/kubernetes/kinds/control
 import { activeCluster } from "../../../components/kubernetes/live/api/kubeconfig";
 import {
   kubeconfigFaults,
-  kubeconfigStanding,
+  kubeconfigStatus,
   renderKubeletConf,
 } from "../../../components/kubernetes/live/node/kubeconfig-files";
 import { onNode } from "../../support/scripts";
@@ -71,7 +71,7 @@ async function standing(files: Files, server?: string): Promise<string> {
   expect(answer.stdout + answer.stderr).toBe("");
   expect(JSON.stringify(answer.facts)).not.toContain(base64("the key"));
   expect(JSON.stringify(answer.facts)).not.toContain("open-sesame");
-  return kubeconfigStanding(kubeconfigFaults(answer, nodeInputs, server));
+  return kubeconfigStatus(kubeconfigFaults(answer, nodeInputs, server));
 }
 
 /** As written by a kubelet that has joined: pkg/kubelet/certificate/bootstrap, writeKubeconfigFromBootstrapping. */
@@ -117,16 +117,12 @@ test.each([
   ["that is missing", "", "is missing or broken"],
   ["that is cut off", joined.slice(0, joined.indexOf("users:")), "is missing or broken"],
   ["of a control plane", kubelet(own), `server https://${own}`],
-  [
-    "with another authority",
-    joined.replace(base64(authority), base64("another")),
-    "trusts another authority",
-  ],
+  ["with another CA", joined.replace(base64(authority), base64("another")), "trusts another CA"],
   ["with another certificate", path("client-certificate"), "uses another certificate"],
   // Broken by: checking only the certificate.
   ["with another key", path("client-key"), "uses another key"],
-])("a worker's kubeconfig %s", async (_, text, words) =>
-  expect(await standing({ "kubelet.conf": text })).toBe(`kubelet.conf: ${words}`),
+])("a worker's kubeconfig %s", async (_, text, reason) =>
+  expect(await standing({ "kubelet.conf": text })).toBe(`kubelet.conf: ${reason}`),
 );
 
 test("every wrong kubeconfig of a control plane is named", async () => {
@@ -174,9 +170,9 @@ test.each([
     `{"users":[{"user":{"token":"open-sesame"}}]}`,
     "is missing or broken",
   ],
-])("a scheduler's kubeconfig with %s", async (_, text, words) => {
+])("a scheduler's kubeconfig with %s", async (_, text, reason) => {
   const files = { ...servers, "kubelet.conf": kubelet(own), "scheduler.conf": text };
-  expect(await standing(files, own)).toBe(`scheduler.conf: ${words}`);
+  expect(await standing(files, own)).toBe(`scheduler.conf: ${reason}`);
 });
 
 test("a second cluster that no context uses is no difference", async () => {

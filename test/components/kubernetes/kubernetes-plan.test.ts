@@ -90,7 +90,7 @@ test("kubeadm's configuration for node1", () =>
     golden("kubernetes/node1.kubeadm.yaml"),
   ));
 
-test("kubeadm is told which etcd to run if it names an older one itself", () => {
+test("kubeadm's configuration sets the etcd version if kubeadm's default is older", () => {
   const later = smallSite({ kubernetes: { ...site.kubernetes!, version: "v1.36.8" } });
   const expected = golden("kubernetes/node1.kubeadm.yaml")
     .replace("v1.36.2", "v1.36.8")

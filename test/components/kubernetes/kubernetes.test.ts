@@ -100,7 +100,7 @@ test("certificate authorities are secret, and no plain input has a private key",
 });
 
 // Broken by: giving one of these certificates a renewal window of its own.
-test("administrators' certificates are renewed in their last 30 days, authorities never automatically", async () => {
+test("administrators' certificates are renewed in their last 30 days, CAs never automatically", async () => {
   const { resources } = await graph();
   const early = resources
     .filter((r) => /Cert$/.test(r.type))
@@ -146,15 +146,15 @@ test("one more worker adds its own resources and changes no other member of the 
   expect(ofCluster([...Object.keys(changed), ...Object.keys(edges)])).toEqual([]);
 });
 
-// Broken by: replacing the programs of the old version while nodes still run them.
-test("an upgrade installs the new programs beside the old, and changes each node's own resource", async () => {
+// Broken by: replacing the binaries of the old version while nodes still run them.
+test("an upgrade installs the new binaries beside the old, and changes each node's own resource", async () => {
   const before = await graph();
   const after = await graph(smallSite({ kubernetes: { ...site.kubernetes!, version: "v1.36.4" } }));
-  const programs = (version: string) =>
+  const binaries = (version: string) =>
     ["node1", "node2"].map((node) => `croft:host:Artifact kubernetes-${node}-${version}`);
   expect(difference(before.resources, after.resources)).toMatchObject({
-    added: programs("v1.36.4"),
-    removed: programs("v1.36.2"),
+    added: binaries("v1.36.4"),
+    removed: binaries("v1.36.2"),
     changed: {
       "croft:kubernetes:Cluster kubernetes": ["candidates", "version"],
       [`${controlPlane} kubernetes-node1`]: ["configuration", "version"],
@@ -171,8 +171,8 @@ test("an upgrade installs the new programs beside the old, and changes each node
   ]);
 });
 
-// Broken by: telling the peers at once. The preview of a new cluster would refuse its first control plane, since none of them
-// could let it join.
+// Broken by: passing the peers as known values. The preview of a new cluster would refuse its first control plane, since
+// none of them could let it join.
 test("who lets a control plane join is unknown until there is a cluster", async () => {
   const peers = async (missing: string) => {
     const artifacts = everyArtifact(site);

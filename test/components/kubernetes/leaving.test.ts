@@ -1,4 +1,4 @@
-/** What a control plane does to take another node out. Its scripts run in the real shell, with stand-ins for programs. */
+/** What a control plane does to take another node out. Its scripts run in the real shell, with stand-ins for commands. */
 import { expect, test } from "vitest";
 import type { Session } from "../../../provider/kind";
 import { joinCluster } from "../../../components/kubernetes/live/membership/joining";
@@ -8,7 +8,7 @@ import { FakeSession } from "./fake-session";
 import { member, nodeInputs } from "./node-inputs";
 import { StandInHost } from "./stand-in-host";
 
-/** A control plane that records what it tells the API and etcd. @param node shell text that answers `kubectl get node` */
+/** A control plane that records its requests to the API and etcd. @param node shell text that answers `kubectl get node` */
 const peer = (node: string, members = golden("kubernetes/members.json")) =>
   new StandInHost(
     {
@@ -44,16 +44,16 @@ const others = [
 
 test.each([
   ["one that works", "printf True", ["cordon node3", drain, ...others]],
-  // Broken by: waiting for a kubelet that has stopped, on a host that still answers SSH, to end its pods.
+  // Broken by: waiting for a kubelet that has stopped, on a host that still answers SSH, to terminate its pods.
   ["one whose kubelet is silent", "printf Unknown", ["cordon node3", ...others]],
   ["one without a Node object", ":", others],
-])("a node leaves: %s", async (_, node, said) => {
+])("a node leaves: %s", async (_, node, requests) => {
   const host = peer(node);
   await leaveCluster(withPeer(host), nodeInputs);
-  expect(host.text("said")?.trim().split("\n")).toEqual(said);
+  expect(host.text("said")?.trim().split("\n")).toEqual(requests);
 });
 
-// Broken by: taking every error for "no such node". Its pods would end without a drain.
+// Broken by: taking every error for "no such node". Its pods would be killed without a drain.
 test("a node stays while the API does not say whether it exists", async () => {
   const host = peer("echo 'etcdserver: request timed out' >&2; exit 1");
   await expect(leaveCluster(withPeer(host), nodeInputs)).rejects.toThrow("request timed out");

@@ -58,18 +58,14 @@ test("a control plane cannot become a worker in the same run: clearing the one w
 });
 
 test.each([
-  [
-    "of another cluster",
-    { member: "another" },
-    "node3 belongs to a cluster with another authority",
-  ],
+  ["of another cluster", { member: "another" }, "node3 belongs to a cluster with another CA"],
   [
     "with a node's files but no record",
-    { strange: "/etc/kubernetes/kubelet.conf" },
+    { foreign_files: "/etc/kubernetes/kubelet.conf" },
     "node3 has files of a cluster node",
   ],
-])("a host %s is left alone, and the preview says so", async (_, node3, words) => {
-  expect(await faults({ node3 })).toEqual([expect.stringContaining(words)]);
+])("a host %s is left alone, and the preview reports that", async (_, node3, message) => {
+  expect(await faults({ node3 })).toEqual([expect.stringContaining(message)]);
 });
 
 // Broken by: leaving it to the run, which first sends all workers to an API server that is not there.
@@ -110,7 +106,7 @@ test("a bare host may join, and an existing member may be changed", async () => 
 
 // Broken by: letting kubeadm find the cluster by its token. Whoever has deleted the ConfigMap `cluster-info`, or closed it to
 // the public, could add no host any more.
-test("a joining node needs nothing but what it is sent, and trusts only the declared authority", () => {
+test("a joining node needs nothing but what it is sent, and trusts only the declared CA", () => {
   const token = "abcdef.0123456789abcdef";
   const sent = joinLines(inputs, token, part)
     .split("\n")
@@ -173,11 +169,11 @@ test("the last member can be forgotten if it is declared offline", async () => {
   await expect(leaveCluster(new FakeSession({}), last)).rejects.toThrow(OfflineError);
 });
 
-test("without a control plane that serves, the error says what each lacks and what can be done", async () => {
+test("without a ready control plane, the error gives the reason for each and what can be done", async () => {
   const session = new FakeSession({ node1: { member: "yes" } });
   await expect(sponsor(session, inputs.peers, 0)).rejects.toThrow(
     "no control plane available: node2 cannot be reached, the API of node1 is not ready; if most of them are lost for good, " +
-      'follow "When most control planes are lost" in docs/operating.md',
+      'follow "When most control planes are lost" in docs/troubleshooting.md',
   );
   await expect(sponsor(session, [access("node1")], 0)).rejects.toThrow(/is not ready$/);
 });

@@ -1,4 +1,4 @@
-/** How a host tells whether it is a member of a cluster. The scripts run in the real shell, on stand-in files. */
+/** How a host determines whether it is a member of a cluster. The scripts run in the real shell, on stand-in files. */
 import { expect, test } from "vitest";
 import { kind as controlPlane } from "../../../components/kubernetes/kinds/control-plane/kind";
 import { kind as cluster } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
@@ -57,24 +57,22 @@ test.each([
   ["a node's files", "etc/kubelet.conf"],
   ["etcd's data", "data/member"],
 ])("a join leaves files without a record alone: %s", async (_, path) => {
-  const strange = host({ [path]: "somebody's" });
-  await expect(strange.run(access("a"), begin)).rejects.toThrow("kubeadm reset to delete them");
-  expect(strange.text(path)).toBe("somebody's");
+  const foreign = host({ [path]: "somebody's" });
+  await expect(foreign.run(access("a"), begin)).rejects.toThrow("kubeadm reset to delete them");
+  expect(foreign.text(path)).toBe("somebody's");
 });
 
 test.each([
-  ["its own authority", authority, sha256(authority)],
+  ["its own CA", authority, sha256(authority)],
   ["another one", "another", undefined],
-])(
-  "a member without a record gets one only under the declared authority: %s",
-  async (_, live, record) => {
-    const member = host({ ...joined, "etc/pki/ca.crt": live });
-    await recordMember(member, { ...nodeInputs, authority });
-    expect(member.text("own/member")?.trim()).toBe(record);
-  },
-);
+])("a member without a record gets one only under the declared CA: %s", async (_, live, record) => {
+  const member = host({ ...joined, "etc/pki/ca.crt": live });
+  await recordMember(member, { ...nodeInputs, authority });
+  expect(member.text("own/member")?.trim()).toBe(record);
+});
 
-// Broken by: taking an unfinished answer for that of a bare host. A node with a failing disk would be cleared, and joined anew.
+// Broken by: taking an unfinished answer for that of a bare host. A node with a failing disk would be cleared, and joined
+// again.
 test("a host that cannot read its record is not taken for one without", async () => {
   const cat = `case "$*" in
     */own/member) echo "cat: $1: Input/output error" >&2; exit 1 ;;
@@ -90,8 +88,8 @@ test("a host that cannot read its record is not taken for one without", async ()
   expect(await standings(broken, [access("a")])).toEqual({ found: [], unreachable: ["a"] });
 });
 
-// Broken by: asking once. On a slow host, a busy API would show as drift.
-test("an API that is busy for a moment is asked again", async () => {
+// Broken by: querying only once. On a slow host, a busy API would show as drift.
+test("an API that is busy for a moment is queried again", async () => {
   const busyOnce = new StandInHost(
     {
       systemctl: ":",

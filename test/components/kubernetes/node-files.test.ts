@@ -4,9 +4,9 @@
 import { expect, test } from "vitest";
 import { restoreManifests } from "../../../components/kubernetes/kinds/control-plane/repairing";
 import {
-  kubeletStanding,
+  kubeletFilesStatus,
   staticPods,
-  permissionsStanding,
+  permissionsStatus,
 } from "../../../components/kubernetes/live/node/node-files";
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
@@ -27,7 +27,7 @@ const nodeFiles = [
 ];
 const standing = async (host: StandInHost) => {
   const { facts } = await host.probe(here, script("read_permissions"));
-  return permissionsStanding(facts["permissions"]).replace(/\S*\/etc\//g, "");
+  return permissionsStatus(facts["permissions"]).replace(/\S*\/etc\//g, "");
 };
 
 test.each([
@@ -51,7 +51,7 @@ test.each([
   );
   await host.run(here, script(`cd "$etc"; ${tampering}`));
   expect(await standing(host)).toBe(shown);
-  await host.run(here, script("close_files"));
+  await host.run(here, script("restrict_permissions"));
   expect(await standing(host)).toBe("root's alone");
   expect(host.text("etc/pki/ca.key")).toBe("text");
 });
@@ -72,14 +72,14 @@ test.each([
 ])("static pods: %s", async (_, names, foreign) => {
   const files = Object.fromEntries(names.map((name) => [`etc/manifests/${name}`, name]));
   const host = new StandInHost({}, { ...kubelets, ...files });
-  const look = async () => {
+  const read = async () => {
     const { facts } = await host.probe(here, script("read_kubelet_files"));
-    return kubeletStanding(facts).replace(/\S*\/etc\//g, "");
+    return kubeletFilesStatus(facts).replace(/\S*\/etc\//g, "");
   };
   const shown = foreign.map((name) => `manifests/${name} is undeclared`).join(", ");
-  expect(await look()).toBe(shown || "as made");
+  expect(await read()).toBe(shown || "as made");
   await host.run(here, script("restore_kubelet"));
-  expect(await look()).toBe("as made");
+  expect(await read()).toBe("as made");
   for (const name of names) {
     const folder = foreign.includes(name) ? "manifests.off" : "manifests";
     expect(host.text(`etc/${folder}/${name}`)).toBe(name);
@@ -96,7 +96,7 @@ test.each([
   ["all are gone", {}, copies],
   ["a folder took the place of one", { "etc/manifests/etcd.yaml/kept": "somebody's" }, copies],
   ["the copies are gone", manifestsIn("etc"), {}],
-])("static pods are as kubeadm made them again after %s", async (_, live, kept) => {
+])("static pods are as kubeadm created them again after %s", async (_, live, kept) => {
   const host = new StandInHost({}, { ...live, ...kept });
   await restoreManifests(host, controlPlaneInputs);
   for (const [path, text] of Object.entries({ ...manifestsIn("etc"), ...manifestsIn("own") }))

@@ -6,7 +6,7 @@ import { access, type Hosts } from "./fake-session";
 
 export const authority = golden("kubernetes/ca.crt");
 
-/** The record on a host that has joined under this authority. */
+/** The record on a host that has joined a cluster with this CA. */
 export const member = sha256(authority);
 
 /** node3 of three. */

@@ -17,11 +17,11 @@ test.each([
   ["another cannot be reached", { node1: {}, node3: runs }, true],
   ["a majority runs, so the fault is its own", { node1: runs, node2: {}, node3: runs }, false],
   ["it does not run itself", { node1: {}, node2: {}, node3: {} }, false],
-])("standstill or not: %s", async (_, hosts, standstill) => {
-  expect(await isOutage(new FakeSession(hosts), controlPlaneInputs)).toBe(standstill);
+])("outage or not: %s", async (_, hosts, outage) => {
+  expect(await isOutage(new FakeSession(hosts), controlPlaneInputs)).toBe(outage);
 });
 
-const words = { given_up: "permanently removed from the cluster\n" };
+const fatal = { fatal_error: "permanently removed from the cluster\n" };
 const serving = {
   member: "yes",
   ready: "yes",
@@ -29,11 +29,11 @@ const serving = {
   list: golden("kubernetes/members.json"),
 };
 
-// Broken by: giving up data that the others do not have, or the data of a member that is only slow.
+// Broken by: discarding data that the others do not have, or the data of a member that is only slow.
 test.each([
-  ["it cannot start with its data", words, others, ["node1", "node3", "node1"]],
+  ["it cannot start with its data", fatal, others, ["node1", "node3", "node1"]],
   ["it is only slow", {}, others, []],
-  ["the others have no quorum", words, "https://10.66.0.11:2379\n", []],
+  ["the others have no quorum", fatal, "https://10.66.0.11:2379\n", []],
 ])("whether an etcd member is recreated: %s", async (_, node3, stdout, hosts) => {
   const session = new FakeSession({ node1: { ...serving, stdout }, node2: {}, node3 });
   await rejoinEtcd(session, controlPlaneInputs);

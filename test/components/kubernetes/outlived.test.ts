@@ -46,7 +46,7 @@ test("a host without a cluster, or with a silent API, reports none", async () =>
   expect(await outlivedPods(silent, [access("a")])).toEqual({});
 });
 
-test("if one control plane is silent, another one is asked", async () => {
+test("if one control plane does not answer, another one is queried", async () => {
   const [silent, tells] = [new StandInHost({ kubectl: "exit 1" }, joined), hostWith(listed)];
   const reader = {
     signal: silent.signal,

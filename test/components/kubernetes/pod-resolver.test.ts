@@ -26,7 +26,7 @@ test.each([
   ["# *\n\nsearch plain.example\n", "# *\n\nsearch plain.example\n"],
 ])("%j becomes %j", async (text, expected) => expect(await written(node(), text)).toBe(expected));
 
-// Broken by: asking each time. After a power cut, nodes boot before the router.
+// Broken by: querying DNS each time. After a power cut, nodes boot before the router.
 test("a wildcard is remembered while the DNS server is down", async () => {
   const host = node();
   await written(host, "search wild.example\n");

@@ -12,21 +12,21 @@ import { renderProbes, renderRun } from "../../../provider/ssh/script";
 /**
  * A folder in place of a node. Scripts run in the real shell, with their files below `etc`, `own`, `data`, `kubelet`,
  * `cgroup`, `cni`, `cni-state`, `containerd`, `net`, `flannel`, `ceph`, `ceph-log`, `ceph-etc`, `default`, `mesh`,
- * `systemd`, `local`, `ssh`, `haproxy`, `borgmatic`, `backups`, `sysctl`, `modules`, `apt` and `croft`, and with stand-ins for
- * programs. What the real programs make of their arguments is not proved.
+ * `systemd`, `local`, `ssh`, `haproxy`, `borgmatic`, `backups`, `sysctl`, `modules`, `apt` and `croft`, and with
+ * stand-ins for commands. What the real commands make of their arguments is not proved.
  */
 export class StandInHost implements Session {
   readonly signal = new AbortController().signal;
   private readonly folder = mkdtempSync(join(tmpdir(), "croft-host-"));
 
-  /** @param programs shell texts by name, each called with the real program's arguments; `$host` is the folder */
+  /** @param commands shell texts by name, each called with the real command's arguments; `$host` is the folder */
   constructor(
-    programs: Readonly<Record<string, string>> = {},
+    commands: Readonly<Record<string, string>> = {},
     files: Readonly<Record<string, string>> = {},
   ) {
     onTestFinished(() => rmSync(this.folder, { recursive: true, force: true }));
     for (const [path, text] of Object.entries(files)) this.write(path, text);
-    for (const [name, text] of Object.entries(programs))
+    for (const [name, text] of Object.entries(commands))
       this.write(`bin/${name}`, `#!/bin/sh\nhost=${this.folder}\n${text}\n`, 0o755);
   }
 
@@ -100,10 +100,10 @@ export class StandInHost implements Session {
     );
   }
 
-  private play(program: string, input: string): { answer: Answer; stderr: string } {
+  private play(shellText: string, input: string): { answer: Answer; stderr: string } {
     const PATH = `${this.folder}/bin:${process.env["PATH"]}`;
     const env = { ...process.env, PATH, LC_ALL: "C" };
-    const { stdout, stderr } = spawnSync("sh", ["-c", program], { env, input });
+    const { stdout, stderr } = spawnSync("sh", ["-c", shellText], { env, input });
     const reader = new FrameReader(() => undefined);
     reader.push(stdout);
     const answer = answerOf(reader.files(), 0);

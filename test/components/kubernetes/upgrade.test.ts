@@ -7,8 +7,8 @@ import { kind as controlPlane } from "../../../components/kubernetes/kinds/contr
 import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
 import {
   binaryFolder,
-  programs,
-  binaryStanding,
+  binaries,
+  binaryStatus,
 } from "../../../components/kubernetes/live/node/binaries";
 import { upgradeControlPlane } from "../../../components/kubernetes/live/upgrade/upgrading";
 import { Turns } from "../../../components/kubernetes/live/upgrade/turns";
@@ -109,7 +109,7 @@ test("servers of the kubelet's version are no difference", async () => {
   expect(live.version).toBe("v1.36.2");
 });
 
-const links = (version: string) => programs.map((p) => `${binaryFolder(version)}/${p}`).join("\n");
+const links = (version: string) => binaries.map((p) => `${binaryFolder(version)}/${p}`).join("\n");
 
 test.each([
   [links("v1.36.2"), "in place"],
@@ -117,7 +117,7 @@ test.each([
   [links("v1.36.2").replace(/^.*$/m, ""), "not v1.36.2: kubeadm"],
   ["", "not v1.36.2: kubeadm, kubectl, kubelet"],
 ])("commands that link to %j are %s", (found, standing) =>
-  expect(binaryStanding(found, "v1.36.2")).toBe(standing),
+  expect(binaryStatus(found, "v1.36.2")).toBe(standing),
 );
 
 /** The step of each script, by what it calls. */

@@ -15,7 +15,7 @@ const earlier = { ...all, lock: all.lock.filter(({ name }) => name !== "metrics-
 const run = (site: Site, artifacts = all) =>
   record(() => new Datacentre("small", { site, artifacts }).outputs);
 
-test("the word adds an Addon, with the image by its digest and the API's entry last", async () => {
+test("`metricsServer` adds an Addon, with the image by its digest and the APIService last", async () => {
   const { inputs } = (await run(measured)).one("croft:kubernetes:Addon", "usage-metrics-server");
   expect(JSON.stringify(inputs["objects"])).toMatch(/metrics-server:v0\.8\.1@sha256:[0-9a-f]{64}/);
   expect((inputs["order"] as string[]).at(-1)).toBe("APIService v1beta1.metrics.k8s.io");
@@ -26,7 +26,7 @@ test("a site without it has no such resource, and needs no hash", async () => {
   expect(resources.filter(({ name }) => name.startsWith("usage"))).toEqual([]);
 });
 
-test("a site with it is told how to get the hash", async () => {
+test("on a site with it, the fault explains how to get the hash", async () => {
   await expect(run(measured, earlier)).rejects.toThrow(
     /metrics-server\/0\.8\.1\/\w+: has no hash in the lock file; add it with/,
   );

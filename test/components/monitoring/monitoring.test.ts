@@ -1,5 +1,5 @@
 /**
- * Monitoring: what is measured, and what each host gets for it. That the programs understand their options and files is
+ * Monitoring: what is scraped, and what each host gets for it. That the daemons understand their options and files is
  * shown in test/lab/5-monitoring.test.ts.
  */
 import * as pulumi from "@pulumi/pulumi";
@@ -23,7 +23,7 @@ const monitoring = { keep: "12w", webhook: "https://ntfy.example.org/home", graf
 const site = smallSite({ hosts: [...smallSite().hosts, watch], monitoring });
 const [, , node1] = site.hosts;
 
-test("every host and program of the site is measured, at its mesh address", () => {
+test("every host and daemon of the site is scraped, at its mesh address", () => {
   const targets = Object.fromEntries(planJobs(site).map((job) => [job.name, job.targets]));
   expect(targets).toEqual({
     host: {
@@ -43,7 +43,7 @@ test("every host and program of the site is measured, at its mesh address", () =
   });
 });
 
-test("Ceph is measured through the hosts of its managers, which answer in the mesh only", () => {
+test("Ceph is scraped through the hosts of its managers, which answer in the mesh only", () => {
   const hosts = ["a", "b", "c"].map((name, n) => host(name, 41 + n, ["storage"]));
   const filesystem = { name: "home", mountPoint: "/srv/home", directories: {}, peers: [] };
   const storage = { version: "20.2.4", replicas: 3, erase: [], filesystem };
@@ -58,7 +58,7 @@ test("Ceph is measured through the hosts of its managers, which answer in the me
   expect(planHost(layers, stored, hosts[0]!).packages).toContain("socat");
 });
 
-test("a neighbour that tells metrics is measured like a host", () => {
+test("a neighbour that exposes metrics is scraped like a host", () => {
   const neighbours = [
     { name: "nas", address: "192.0.2.5", exporter: 9100 },
     { name: "router", address: "192.0.2.1" },
@@ -67,13 +67,13 @@ test("a neighbour that tells metrics is measured like a host", () => {
   expect(Object.entries(hosts!.targets).at(-1)).toEqual(["nas", "192.0.2.5:9100"]);
 });
 
-test("certificates are looked at where they are used", () => {
+test("certificates are probed where they are used", () => {
   const [release] = smallSite().releases;
   const { expose, ...wiki } = release!;
   expect(expose).not.toBe(undefined);
   const page = { name: "wiki", service: "wiki", port: 80 };
-  const pages = { ...site, web: { domain: "home.internal" }, releases: [{ ...wiki, page }] };
-  expect(planProbes(pages).map(({ parameters }) => parameters)).toEqual([
+  const withApp = { ...site, web: { domain: "home.internal" }, releases: [{ ...wiki, page }] };
+  expect(planProbes(withApp).map(({ parameters }) => parameters)).toEqual([
     { module: "tls", target: "10.9.8.21:6443" },
     { module: "tls", target: "10.9.8.22:6443" },
     { module: "page", target: "https://10.9.8.11:443/", hostname: "wiki.home.internal" },
@@ -81,7 +81,7 @@ test("certificates are looked at where they are used", () => {
   ]);
 });
 
-test("the page on port 80 is loaded through both balancers, under its release's name", () => {
+test("the web app on port 80 is probed through both balancers, under its release's name", () => {
   const instance = site.releases[0]!.name;
   expect(planProbes(site).slice(2)).toEqual([
     { instance, through: "gate1", parameters: { module: "page", target: "http://10.9.8.11:80/" } },
@@ -127,8 +127,8 @@ test("alerts go to the webhook, if there is one", () => {
   expect(receivers({ keep: "1d", grafana: false })).toEqual([{ name: "home" }]);
 });
 
-// Broken by: packages without these files, which start their programs on all addresses.
-test("no program listens outside the mesh, from its first start on", () => {
+// Broken by: packages without these files, which start their daemons on all addresses.
+test("no daemon listens outside the mesh, from its first start on", () => {
   const addresses = (name: string) =>
     Object.entries(
       planHost(
@@ -207,7 +207,7 @@ const grafanaOf = (password?: string) =>
     return new Datacentre("small", { site: shown, artifacts: everyArtifact(), ...secret }).outputs;
   });
 
-test("Grafana comes from its own source, whose key is pinned, and begins with the site's pages", async () => {
+test("Grafana comes from its own source, whose key is pinned, and comes with the site's dashboards", async () => {
   const recording = await grafanaOf("correct horse");
   const parent = "croft:monitoring:Grafana monitoring-grafana";
   const children = recording.resources.filter((r) => r.parent === parent);

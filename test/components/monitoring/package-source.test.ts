@@ -42,11 +42,11 @@ test("another address or key shows as such, and is restored", async () => {
   expect(await kind.read(host, declared)).toBe(undefined);
 });
 
-// Broken by: a page of a portal or proxy, taken for a key. apt would say that nothing is signed.
-test("a page that is no key is refused", async () => {
+// Broken by: the HTML of a captive portal or proxy, taken for a key. apt would say that nothing is signed.
+test("a response that is not a key is refused", async () => {
   const host = new StandInHost({ curl: curl("<html>Please log in</html>") });
   await expect(kind.create(host, declared)).rejects.toThrow(
-    "https://apt.example.org/keys.asc answers something else than a key",
+    "https://apt.example.org/keys.asc did not return a PGP key",
   );
   expect(host.text("apt/keyrings/croft-vendor.asc")).toBe(undefined);
 });

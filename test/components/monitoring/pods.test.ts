@@ -1,16 +1,16 @@
-/** Which pods count as failing. That the reader gets them from the API is shown in test/lab/5-monitoring.test.ts. */
+/** Which pods count as failing. That the exporter gets them from the API is shown in test/lab/5-monitoring.test.ts. */
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 
 /** @param minutes the pod's age */
-function told(minutes: number, status: object, more = {}): string {
+function metrics(minutes: number, status: object, more = {}): string {
   const creationTimestamp = new Date(Date.now() - minutes * 60_000)
     .toISOString()
     .replace(/\.\d+/, "");
   const metadata = { namespace: "home", name: "wiki", creationTimestamp, ...more };
   const input = JSON.stringify({ metadata, status: { phase: "Running", ...status } });
-  const program = "import json, sys, pods; sys.stdout.write(pods.lines(json.load(sys.stdin)))";
-  return execFileSync("python3", ["-Bc", program], {
+  const code = "import json, sys, pods; sys.stdout.write(pods.lines(json.load(sys.stdin)))";
+  return execFileSync("python3", ["-Bc", code], {
     cwd: "components/monitoring",
     input,
     encoding: "utf8",
@@ -39,12 +39,12 @@ test.each([
   ["fits on no node", 31, { phase: "Pending" }, 1, 0],
 ])("a pod that %s", (_, minutes, status, failing, restarts) => {
   const labels = '{namespace="home",pod="wiki"}';
-  expect(told(minutes, status)).toBe(
+  expect(metrics(minutes, status)).toBe(
     `croft_pod_failing${labels} ${failing}\ncroft_pod_restarts_total${labels} ${restarts}\n`,
   );
 });
 
-test("pods that have ended or are being deleted do not count", () => {
-  expect(told(99, { phase: "Failed" })).toBe("");
-  expect(told(99, of(crashing), { deletionTimestamp: "2026-01-01T00:00:00Z" })).toBe("");
+test("pods that have terminated or are being deleted do not count", () => {
+  expect(metrics(99, { phase: "Failed" })).toBe("");
+  expect(metrics(99, of(crashing), { deletionTimestamp: "2026-01-01T00:00:00Z" })).toBe("");
 });

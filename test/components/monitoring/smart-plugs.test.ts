@@ -1,5 +1,6 @@
 /**
- * Watts of power sockets, from small simulators of their documented interfaces. No real socket has been asked.
+ * Power metering with smart plugs, against small simulators of their documented interfaces. No real smart plug has been
+ * queried.
  * @see shelly-api-docs.shelly.cloud, Gen2, Switch; tasmota.github.io, Commands, Status 8; Shelly's first generation, /meter/0
  */
 import { spawn } from "node:child_process";
@@ -16,7 +17,7 @@ import { eventually } from "../../lab/support/site";
 import { host, smallSite } from "../../support/site";
 
 /** Answers by path and query. */
-const pages: Readonly<Record<string, unknown>> = {
+const responses: Readonly<Record<string, unknown>> = {
   "/rpc/Switch.GetStatus?id=0": {
     id: 0,
     source: "init",
@@ -34,14 +35,14 @@ const pages: Readonly<Record<string, unknown>> = {
 };
 
 let simulator: Server;
-/** Something else than a socket, at its address: it speaks no HTTP. */
+/** Another device at a smart plug's address, which does not speak HTTP. */
 const stranger = createConnections((connection) => connection.end("SSH-2.0-OpenSSH_9.2\r\n"));
 const folder = mkdtempSync(join(tmpdir(), "croft-sockets-"));
 beforeAll(async () => {
   simulator = createServer((request, response) => {
     if (request.url?.startsWith("/cm?") && !isFromOwnPage(request)) return void response.destroy();
-    const page = pages[request.url ?? ""];
-    response.writeHead(page === undefined ? 404 : 200).end(JSON.stringify(page));
+    const body = responses[request.url ?? ""];
+    response.writeHead(body === undefined ? 404 : 200).end(JSON.stringify(body));
   });
   for (const server of [simulator, stranger])
     await new Promise<void>((done) => server.listen(0, "127.0.0.1", done));
@@ -52,12 +53,12 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-test("each socket's watts are told by its host, and a socket that answers something else is left out", async () => {
+test("power draw is exposed by host, and a smart plug with an unexpected response is left out", async () => {
   const [at, elsewhere] = [simulator, stranger].map(
     (server) => `http://localhost:${(server.address() as AddressInfo).port}/`,
   ) as [string, string];
   const address = "plug.lan";
-  const sockets: Readonly<Record<string, Power>> = {
+  const plugs: Readonly<Record<string, Power>> = {
     nas: { kind: "shelly", address },
     pc: { kind: "tasmota", address },
     pi: { kind: "json", address, page: "status", watts: "meters.0.power" },
@@ -66,7 +67,7 @@ test("each socket's watts are told by its host, and a socket that answers someth
     other: { kind: "json", address: "other.lan", page: "", watts: "power" },
     gone: { kind: "json", address, page: "nothing", watts: "power" },
   };
-  const hosts = Object.entries(sockets).map(([name, power], n) => ({
+  const hosts = Object.entries(plugs).map(([name, power], n) => ({
     ...host(name, n, []),
     power,
   }));
@@ -74,10 +75,10 @@ test("each socket's watts are told by its host, and a socket that answers someth
   const text = renderSmartPlugs(smallSite({ hosts })).replaceAll("http://plug.lan/", at);
   writeFileSync(list, text.replaceAll("http://other.lan/", elsewhere));
   const port = 20000 + Math.floor(Math.random() * 10000);
-  const program = ["components/monitoring/smart-plugs.py", "127.0.0.1", String(port), list];
-  const reader = spawn("python3", program, { stdio: ["ignore", "ignore", "pipe"] });
-  let said = "";
-  reader.stderr.on("data", (part) => (said += String(part)));
+  const args = ["components/monitoring/smart-plugs.py", "127.0.0.1", String(port), list];
+  const reader = spawn("python3", args, { stdio: ["ignore", "ignore", "pipe"] });
+  let logged = "";
+  reader.stderr.on("data", (part) => (logged += String(part)));
   try {
     const metrics = await eventually("the metrics", 60, async () =>
       fetch(`http://127.0.0.1:${port}/metrics`).then(
@@ -88,12 +89,12 @@ test("each socket's watts are told by its host, and a socket that answers someth
     expect(metrics).toBe(
       'power_watts{host="nas"} 8.9\npower_watts{host="pc"} 5.0\npower_watts{host="pi"} 12.25\n',
     );
-    expect(said).toContain(`cold: ${at}cold answers no watts`);
-    expect(said).toContain("HTTPError 404");
-    expect(said).toContain("on: ");
-    expect(said).toContain("True is no number");
-    // Broken by: an error that ends the whole answer, and with it the watts of every other socket.
-    expect(said).toContain(`other: ${elsewhere} answers no watts: BadStatusLine`);
+    expect(logged).toContain(`cold: ${at}cold answers no watts`);
+    expect(logged).toContain("HTTPError 404");
+    expect(logged).toContain("on: ");
+    expect(logged).toContain("True is no number");
+    // Broken by: an error that aborts the entire response, and with it the readings of every other smart plug.
+    expect(logged).toContain(`other: ${elsewhere} answers no watts: BadStatusLine`);
   } finally {
     reader.kill();
   }

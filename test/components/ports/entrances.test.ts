@@ -23,9 +23,9 @@ const source = (spec = {}) => ({
   spec: { selector: { app: "dns" }, ports: [udp, tcp], ...spec },
 });
 const [ports, own] = renderServices(declared, [source()]);
-const cluster = (items: readonly unknown[], holders = "") =>
+const cluster = (items: readonly unknown[], others = "") =>
   new FakeSession({
-    one: { member: "yes", ready: "yes", services: JSON.stringify({ items }), holders },
+    one: { member: "yes", ready: "yes", services: JSON.stringify({ items }), others },
   });
 
 test("a port leads to the target of the Service's TCP port, and an address to all", () => {
@@ -45,11 +45,11 @@ test.each([
     "ports differs in selector; own differs in selector",
     [source({ selector: { app: "new" } }), ports, own],
   ],
-])("a read says: %s", async (state, items) =>
+])("a read reports: %s", async (state, items) =>
   expect((await kind.read(cluster(items), declared))?.inputs.state).toBe(state),
 );
 
-test("a silent cluster is not an empty one", () =>
+test("an unreachable cluster is not an empty one", () =>
   expect(kind.read(new FakeSession({ one: {} }), declared)).rejects.toThrow(SilentError));
 
 test.each([

@@ -6,7 +6,7 @@ import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
 import { pageUrl, planListeners, proxyHosts } from "../../../components/loadbalancer/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
-import { entranceFaults, planEntrances } from "../../../components/ports/plan";
+import { missingServiceFaults, planServices } from "../../../components/ports/plan";
 import { Ports } from "../../../components/ports/ports";
 import { deadEndFindings } from "../../../components/ports/validate-containers";
 import { layers } from "../../../components/layers";
@@ -23,8 +23,8 @@ const vps: Part = { roles: ["load-balancer"], facing: "internet" };
 const kubernetes = { version: "v1.36.2", serviceAddresses: ["192.168.1.240-192.168.1.242"] };
 const address = "192.168.1.241";
 
-const siteOf = (hosts: Record<string, Part>, words: object, more = {}) =>
-  inventoryOf(hosts, { releases: { app: { chart: "charts/visits", ...words } }, ...more });
+const siteOf = (hosts: Record<string, Part>, fields: object, more = {}) =>
+  inventoryOf(hosts, { releases: { app: { chart: "charts/visits", ...fields } }, ...more });
 const portsOf = (site: Site) =>
   Object.fromEntries(
     proxyHosts(site).map((it) => [it.name, planListeners(site, it).map(({ port }) => port)]),
@@ -59,7 +59,7 @@ test("a node port behind a balancer on the internet needs nothing else", () => {
   expect(Ports.isNeeded(site)).toBe(false);
 });
 
-test("a single machine has its page, and its haproxy never calls itself", () => {
+test("a single machine serves its web app, and its haproxy never calls itself", () => {
   const site = siteOf({ node }, { expose });
   const host = site.hosts[0]!;
   expect(pageUrl(site)).toBe("http://192.168.1.10/");
@@ -69,36 +69,36 @@ test("a single machine has its page, and its haproxy never calls itself", () => 
   ).toHaveLength(3);
 });
 
-test("beside pages, a node's haproxy leaves 80 and 443 to Traefik", () => {
+test("on a site with web apps, a node's haproxy leaves 80 and 443 to Traefik", () => {
   const web = { domain: "home.internal", certificates: "own" };
   expect(portsOf(siteOf({ node }, { expose: { port: 1883 } }, { web }))).toEqual({ node: [1883] });
 });
 
-test("each Service has an entrance for its ports and one for the address, if the chart has it", () => {
-  const words = { address, expose: { port: 2222, service: "git", servicePort: 22 } };
-  const site = siteOf({ gate, node }, words, { kubernetes });
-  const entrances = planEntrances(site, site.releases[0]!);
-  expect(entrances).toEqual({
+test("each exposed Service gets a LoadBalancer Service for its ports and one for the address, if the chart has it", () => {
+  const fields = { address, expose: { port: 2222, service: "git", servicePort: 22 } };
+  const site = siteOf({ gate, node }, fields, { kubernetes });
+  const services = planServices(site, site.releases[0]!);
+  expect(services).toEqual({
     "croft-ports-git": { service: "git", ports: { 2222: 22 }, nodes: ["10.66.0.11"] },
     "croft-address-git": { service: "git", address },
   });
-  expect(entranceFaults("app", entrances, { "Service/v1": ["default/git"] })).toEqual([]);
-  expect(entranceFaults("app", entrances, { "Service/v1": ["default/ssh"] })[0]).toEqual({
+  expect(missingServiceFaults("app", services, { "Service/v1": ["default/git"] })).toEqual([]);
+  expect(missingServiceFaults("app", services, { "Service/v1": ["default/ssh"] })[0]).toEqual({
     path: "releases.app.expose",
     reason:
-      "git is no Service of the release's chart, which has only ssh; write one like `service: ssh`",
+      "git is not a Service of the release's chart, which has only ssh; write one like `service: ssh`",
   });
 });
 
 test.each([
   [{ image: "a:1", ports: ["25/tcp"], expose: { port: 25 }, address }, []],
   [{ image: "a:1", expose: { port: 25 } }, ["app has no port 25; add it to its `ports`"]],
-  [{ image: "a:1", address }, ["app has no ports to answer at; add them as its `ports`"]],
+  [{ image: "a:1", address }, ["app has no ports to expose; add them as its `ports`"]],
   [
     { programs: { cron: {}, db: { ports: [25] } }, address },
-    ["app is no program of this release; write one like `atAddress: [db]`"],
+    ["app is not a container of this release; write one like `atAddress: [db]`"],
   ],
-])("the ports of images are checked in the inventory (%#)", (app, reasons) =>
+])("the ports of images are validated in the inventory (%#)", (app, reasons) =>
   expect(deadEndFindings(draftOf({ releases: { app } }, [])).map(({ reason }) => reason)).toEqual(
     reasons,
   ),
@@ -125,7 +125,7 @@ test("a twin has the addresses in its own network", () => {
   });
 });
 
-test("MetalLB, its addresses, the release and its entrances come in this order", async () => {
+test("MetalLB, its addresses, the release and its Services come in this order", async () => {
   const site = siteOf({ node }, { address, expose }, { kubernetes });
   const recording = await record(
     () => new Datacentre("home", { site, artifacts: everyArtifact() }).outputs,

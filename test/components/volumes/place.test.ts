@@ -47,7 +47,7 @@ test("an image's volume is a folder on the only node, without any section", () =
 
 test("sharing that folder moves nothing", () => expect(inPlace).toEqual(own));
 
-test("no volume is made before its place is accepted", async () => {
+test("no volume is created before its location is accepted", async () => {
   const { resources } = await recordingOf({ ...smallest, volumes: {} });
   const before = ancestors(resources).get("kubernetes:core/v1:ConfigMap volumes");
   expect([...before!]).toContain("croft:volumes:VolumesPlace volumes");
@@ -60,8 +60,8 @@ class Node extends StandInHost {
   }
 }
 const kubectl = `cat "$host/volumes"`;
-const node = (files: Record<string, string>, programs = {}) =>
-  new Node({ kubectl, ...programs }, { "own/member": "digest", volumes: "", ...files });
+const node = (files: Record<string, string>, commands = {}) =>
+  new Node({ kubectl, ...commands }, { "own/member": "digest", volumes: "", ...files });
 const data = { "croft/wiki/pages/data/index": "text" };
 const left = /^pi has the data of wiki\/pages in \/srv\/croft\/volumes, .*host: pi, directory/;
 const onNas = "croft.internal/volumes wiki/pages /srv/home/volumes/wiki/pages/data\n";

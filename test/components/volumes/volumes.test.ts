@@ -1,6 +1,6 @@
 /**
- * Volumes on demand: their plan, the scripts that make them, and the graph. That the provisioner understands its configuration is
- * shown in test/lab/5-volumes.test.ts, with a substitute for upstream's image.
+ * Dynamically provisioned volumes: their plan, the scripts that create them, and the graph. That the provisioner
+ * understands its configuration is shown in test/lab/5-volumes.test.ts, with a substitute for upstream's image.
  */
 import { execFileSync } from "node:child_process";
 import {
@@ -105,7 +105,7 @@ describe("the scripts", () => {
     execFileSync(command[0]!, command.slice(1), { env: { ...process.env, ...variables } });
   };
 
-  test("a folder is writable for everybody inside it, and keeps data and rights for the next claim", () => {
+  test("a folder is writable for everybody inside it, and keeps data and permissions for the next claim", () => {
     const mode = (path: string) => (statSync(path).mode & 0o777).toString(8);
     claimed("wiki/pages");
     expect([mode(join(directory, "wiki/pages")), mode(folder("wiki/pages"))]).toEqual([
@@ -119,7 +119,7 @@ describe("the scripts", () => {
   });
 
   // Broken by: erasing what is in use, or the claims whose names begin in the same way.
-  test("data go by a word, and only once their claim is gone", () => {
+  test("data are erased only if listed in `erase`, and only once their claim is gone", () => {
     for (const claim of ["wiki/pages", "wiki/pages-2", "wiki/db"]) claimed(claim);
     for (const claim of ["wiki/pages", "wiki/pages-2"]) run("teardown", claim);
     erase("wiki/db", "wiki/none", "wiki/pages");
@@ -157,7 +157,7 @@ test("children, and what waits for them", async () => {
 });
 
 // Broken by: a StatefulSet that waits for ever for its pod on a dead host.
-test("a node that is declared offline is given up", async () => {
+test("a node that is declared offline gets the out-of-service taint", async () => {
   const off = stackDocument("lab");
   off.hosts["node2"]!["state"] = "offline";
   const given = (await recordingOf(off)).resources.filter((r) => r.type === GivenUpNode.type);

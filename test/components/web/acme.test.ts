@@ -1,4 +1,4 @@
-/** Certificates by ACME. That an authority issues them is shown in test/lab/5-acme.test.ts. */
+/** Certificates by ACME. That a CA issues them is shown in test/lab/5-acme.test.ts. */
 import { execFileSync } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,7 +9,7 @@ import { planHost } from "../../../components/host/plan";
 import { layers } from "../../../components/layers";
 import { observeCertificate } from "../../../components/web/kinds/certificate/observe";
 import { planWeb } from "../../../components/web/plan";
-import { renderCertifier, renderVisits } from "../../../components/web/render-acme";
+import { renderRenewalFiles, renderChallengeRoute } from "../../../components/web/render-acme";
 import { webSection } from "../../../components/web/schema";
 import { everyArtifact } from "../../support/artifacts";
 import { certifiedFor } from "../../support/certificate";
@@ -37,11 +37,11 @@ const certified = { ...site, web: { domain: "example.org", acme } };
 const folder = mkdtempSync(join(tmpdir(), "croft-acme-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** A page's certificate, in base64. */
+/** A web app's certificate, in base64. */
 const lasting = (begin: number, end: number) =>
   Buffer.from(certifiedFor("read.example.org", begin, end).certificate).toString("base64");
 
-test("every control plane has what gets them, and no other host", () => {
+test("every control plane has the files that obtain certificates, and no other host", () => {
   const of = (name: string) =>
     planHost(
       layers,
@@ -61,11 +61,13 @@ test("without an email address, the account has the domain's", () =>
   }));
 
 test.each(["a", "a".repeat(63)])(
-  "visits come before the page %s, and after cert-manager's",
+  "the challenge route ranks above the web app %s, and below cert-manager's",
   (name) => {
     const host = `${name}.example.org`;
-    const { annotations } = renderVisits({ ...planWeb(certified)!, pages: [{ ...page, host }] })
-      .ingress.metadata;
+    const { annotations } = renderChallengeRoute({
+      ...planWeb(certified)!,
+      pages: [{ ...page, host }],
+    }).ingress.metadata;
     const priority = Number(annotations["traefik.ingress.kubernetes.io/router.priority"]);
     const proof = `/.well-known/acme-challenge/${"t".repeat(43)}`;
     expect(priority).toBeGreaterThan(`Host("${host}") && PathPrefix("/")`.length);
@@ -98,7 +100,7 @@ test("what a read finds", () => {
   expect(observeCertificate(other, row(lasting(-1, 89)))).toEqual({ ...other, ...declared });
 });
 
-// The programs that the script calls are substitutes: test/lab/5-acme.test.ts has the real ones.
+// The commands that the script calls are stand-ins: test/lab/5-acme.test.ts has the real ones.
 test.each([
   [4, "--no-bundle", /^--accept-tos .* --http\.port 10\.9\.8\.21:8406 --domains \S+ run\n$/],
   [5, "--http.address", /^run --accept-tos .* --http\.address 10\.9\.8\.21:8406 --domains \S+\n$/],
@@ -106,14 +108,14 @@ test.each([
   "each hour, one control plane renews what has less than a third of its life left: lego %i",
   (_, help, call) => {
     const host = { ...site.hosts[2]!, name: "leader" };
-    const files = renderCertifier(planWeb(certified)!, host);
+    const files = renderRenewalFiles(planWeb(certified)!, host);
     for (const [path, text] of Object.entries(files))
       writeFileSync(
         join(folder, path.slice(path.lastIndexOf("/") + 1)),
         text.replace("/var/lib/croft/acme", join(folder, "acme")).replace("'/run'", `'${folder}'`),
       );
     const rows = [row(lasting(-61, 29), "a/old"), row(lasting(-59, 31), "a/new")].join("");
-    const programs = {
+    const commands = {
       uname: "echo $NAME",
       // Ends the loop.
       sleep: `echo $1 >${folder}/slept; kill $PPID`,
@@ -128,7 +130,7 @@ test.each([
       lego: `case "$*" in *--help) echo ${help} ;; *) echo "$*" >${folder}/asked ;; esac`,
     };
     mkdirSync(join(folder, "bin"), { recursive: true });
-    for (const [name, text] of Object.entries(programs)) {
+    for (const [name, text] of Object.entries(commands)) {
       writeFileSync(join(folder, "bin", name), `#!/bin/sh\n${text}\n`);
       chmodSync(join(folder, "bin", name), 0o755);
     }
@@ -167,7 +169,7 @@ test("children, and no root certificate", async () => {
   expect(outputs["webAuthority"]).toBe(undefined);
   const ingress = one("kubernetes:networking.k8s.io/v1:Ingress", "web-wiki");
   expect(JSON.stringify(ingress.inputs)).toContain('"secretName":"wiki-certificate"');
-  // Broken by: a certificate before the Ingress that lets its authority's visits in.
+  // Broken by: a certificate before the Ingress that routes its CA's challenges.
   const before = ancestors(resources).get("croft:web:Certificate web-wiki");
   expect([...before!]).toEqual(
     expect.arrayContaining([

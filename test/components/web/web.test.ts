@@ -1,6 +1,6 @@
 /**
- * Pages with a name and HTTPS: their plan, the balancers' part in it, and the graph. That Traefik understands its options
- * and serves them is shown in test/lab/5-web.test.ts.
+ * Web apps with a hostname and HTTPS: their plan, the balancers' part in it, and the graph. That Traefik understands its
+ * options and serves them is shown in test/lab/5-web.test.ts.
  */
 import { expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";
@@ -31,7 +31,7 @@ const page = {
 };
 const withoutBalancers: Site = { ...site, hosts: site.hosts.slice(2) };
 
-test("pages are behind the first balancer, or the first worker on a site without balancers", () => {
+test("web apps are behind the first balancer, or the first worker on a site without balancers", () => {
   expect(planWeb(site)).toEqual({
     front: "192.0.2.11",
     balancers: ["10.9.8.11", "10.9.8.12"],
@@ -41,7 +41,7 @@ test("pages are behind the first balancer, or the first worker on a site without
   expect(planWeb(smallSite())).toBe(undefined);
 });
 
-test("balancers pass ports 80 and 443 to the workers, with the visitor's address ahead of the TLS", () => {
+test("balancers pass ports 80 and 443 to the workers, with the client's address ahead of the TLS", () => {
   const listeners = planListeners(site).filter(({ traffic }) => traffic !== "api");
   const workers = (port: number) => [
     { name: "node1", address: "10.9.8.21", port },
@@ -49,7 +49,7 @@ test("balancers pass ports 80 and 443 to the workers, with the visitor's address
   ];
   expect(listeners).toEqual([
     { name: "web", port: 80, traffic: "http", servers: workers(80) },
-    { name: "web.tls", port: 443, traffic: "pages", servers: workers(443) },
+    { name: "web.tls", port: 443, traffic: "ingress", servers: workers(443) },
   ]);
   expect(renderBalancer(listeners.slice(1)).split("\n").slice(-5)).toEqual([
     "backend web.tls",
@@ -61,7 +61,7 @@ test("balancers pass ports 80 and 443 to the workers, with the visitor's address
 });
 
 // Broken by: trusting everybody, who could then claim any address.
-test("Traefik believes only the balancers about a visitor's address", () => {
+test("Traefik trusts only the balancers about a client's address", () => {
   const trusted = (of: Site) =>
     renderTraefik(planWeb(of)!, "traefik").spec.template.spec.containers[0]!.args.filter((arg) =>
       arg.includes("proxyprotocol"),
@@ -77,7 +77,7 @@ test("an upload may take hours", () =>
     "--entrypoints.https.transport.respondingtimeouts.readtimeout=12h",
   ));
 
-test("the Ingress of a page", () =>
+test("the Ingress of a web app", () =>
   expect(renderIngress(page, "wiki-page")).toEqual({
     metadata: { name: "wiki-page", namespace: "notes" },
     spec: {
@@ -105,11 +105,11 @@ test.each([
   [{ "Service/v1": ["notes/wiki-db", "notes/wiki-http"] }, undefined],
   [
     { "Service/v1": ["notes/wiki", "notes/wiki-db"] },
-    "wiki-http is no Service of the release's chart, which has only wiki and wiki-db",
+    "wiki-http is not a Service of the release's chart, which has only wiki and wiki-db",
   ],
   [
     { "Deployment.apps/apps/v1": ["wiki-http"] },
-    "wiki-http is no Service of the release's chart, which has none",
+    "wiki-http is not a Service of the release's chart, which has none",
   ],
 ])("a chart with %j", (objects, reason) =>
   expect(serviceFaults(page, objects)).toEqual(
@@ -117,7 +117,7 @@ test.each([
   ),
 );
 
-test("Traefik's image must be locked on a site with pages", () => {
+test("Traefik's image must be locked on a site with web apps", () => {
   const { lock, ...others } = everyArtifact();
   const without = { ...others, lock: lock.filter(({ name }) => name !== "traefik") };
   expect(webArtifactFaults(site, without).map(({ path }) => path)).toEqual([

@@ -1,4 +1,7 @@
-/** The wildcard certificate, and programs outside the cluster. test/lab/5-wildcard-certificate.test.ts has the real lego and Traefik. */
+/**
+ * The wildcard certificate, and web apps outside the cluster. test/lab/5-wildcard-certificate.test.ts has the real lego
+ * and Traefik.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,7 +17,7 @@ import {
   webArtifactFaults,
 } from "../../../components/web/plan";
 import { renderTraefik } from "../../../components/web/render";
-import { renderCertifier, renderVariables } from "../../../components/web/render-acme";
+import { renderRenewalFiles, renderVariables } from "../../../components/web/render-acme";
 import { renderOutside } from "../../../components/web/render-outside";
 import { webSection } from "../../../components/web/schema";
 import type { Site } from "../../../inventory/site";
@@ -37,12 +40,12 @@ const siteWith = (certificates: "own" | "letsencrypt", dnsProvider?: string) =>
   });
 const site = siteWith("letsencrypt", "cloudflare");
 
-test("the names of all pages", () => {
+test("the hostnames of all web apps", () => {
   expect(pageHosts(site)).toEqual(["read.example.org", "files.example.org", "router.example.org"]);
   expect(pageHosts(smallSite())).toEqual([]);
 });
 
-test("a program is for the home, unless it is named for the internet", () => {
+test("an app outside the cluster is reachable only from home, unless it is opened to the internet", () => {
   const [one, other, ...rest] = site.hosts;
   const hosts = [
     { ...one!, address: "2001:db8:1::5" },
@@ -75,7 +78,7 @@ test.each([
   ["ovh", ["OVH_ACCESS_TOKEN"], undefined],
   ["cloudflare", [], "run `pulumi config set --secret lego:CLOUDFLARE_DNS_API_TOKEN`"],
   ["porkbun", ["PORKBUN_API_KEY"], "run `pulumi config set --secret lego:PORKBUN_SECRET_API_KEY`"],
-  ["ovh", [], "run `pulumi config set --secret lego:VARIABLE` for each of its credentials"],
+  ["ovh", [], "run `pulumi config set --secret lego:VARIABLE` for each of those that"],
   ["exec", ["EXEC_PATH", "my-token"], "run `pulumi config rm lego:my-token`"],
 ])("%s with the variables %j", (provider, known, advice) =>
   expect(dnsVariableFaults(siteWith("letsencrypt", provider), known)).toEqual(
@@ -92,10 +95,10 @@ test("lego must be locked only with a provider", () => {
   expect(webArtifactFaults(siteWith("letsencrypt"), without)).toEqual([]);
 });
 
-test("lego asks public resolvers, and its failure is told without the token", () => {
+test("lego queries public resolvers, and its failure is reported without the token", () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-wildcard-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const files = renderCertifier(planWeb(site)!, site.hosts[2]!);
+  const files = renderRenewalFiles(planWeb(site)!, site.hosts[2]!);
   files["/usr/local/lib/croft/web/settings"] +=
     "accounts=. work=. lego=./lego variables=./variables\n";
   files["variables"] = renderVariables({ TOKEN: "it's $a (token)", TTL: "1" });
@@ -122,7 +125,7 @@ const built = (of: Site) =>
     return new Datacentre("small", { site: of, artifacts: everyArtifact(), dnsVariables }).outputs;
   });
 
-test("one certificate is for all pages, and the token is secret", async () => {
+test("one certificate covers all web apps, and the token is secret", async () => {
   const { resources, outputs, one } = await built(site);
   const children = resources
     .filter((r) => r.parent === "croft:web:AcmeCertificates web")
@@ -134,7 +137,7 @@ test("one certificate is for all pages, and the token is secret", async () => {
   expect(children).toEqual([...onHosts, "croft:web:Certificate web"]);
   const before = ancestors(resources);
   expect([...before.get("croft:web:Certificate web")!]).toEqual(expect.arrayContaining(onHosts));
-  // Broken by: a page that gives up its former certificate before Traefik has the wildcard.
+  // Broken by: a web app that drops its former certificate before Traefik has the wildcard.
   expect([...before.get(`${ingress} web-wiki`)!]).toContain(`${ingress} web.keyring`);
   expect(JSON.stringify(one(ingress, "web-wiki").inputs)).not.toContain("secretName");
   const file = one("croft:host:File", "web-node1");
@@ -150,13 +153,16 @@ test("one certificate is for all pages, and the token is secret", async () => {
 test.each([
   ["own", "kubernetes:core/v1:Secret", "page"],
   ["letsencrypt", "croft:web:Certificate", "certificate"],
-] as const)("without a provider, each program has a certificate: %s", async (by, type, suffix) => {
-  const { resources, one } = await built(siteWith(by));
-  const tls = ["files", "router"].map((name) => ({
-    hosts: [`${name}.example.org`],
-    secretName: `${name}-${suffix}`,
-  }));
-  expect(one(ingress, "web.keyring").inputs).toMatchObject({ spec: { tls } });
-  expect(JSON.stringify(one(type, "web-files").inputs)).toContain(`files-${suffix}`);
-  expect([...ancestors(resources).get(`${ingress} web.keyring`)!]).toContain(`${type} web-files`);
-});
+] as const)(
+  "without a provider, each outside app has a certificate: %s",
+  async (by, type, suffix) => {
+    const { resources, one } = await built(siteWith(by));
+    const tls = ["files", "router"].map((name) => ({
+      hosts: [`${name}.example.org`],
+      secretName: `${name}-${suffix}`,
+    }));
+    expect(one(ingress, "web.keyring").inputs).toMatchObject({ spec: { tls } });
+    expect(JSON.stringify(one(type, "web-files").inputs)).toContain(`files-${suffix}`);
+    expect([...ancestors(resources).get(`${ingress} web.keyring`)!]).toContain(`${type} web-files`);
+  },
+);

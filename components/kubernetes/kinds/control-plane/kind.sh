@@ -8,13 +8,13 @@ read_control_plane() {
     ready=$(ask /readyz || :) members=$(ask_etcd "$local_etcd/v3/cluster/member/list" '{}' || :)
     case $ready in ok*) [ -n "$members" ] ;; *) return 1 ;; esac
   }
-  await "$left" "the servers" servers_answer 2>/dev/null || [ -z "$digest" ] || [ -n "$ended" ] || look_for_ended
+  await "$left" "the servers" servers_answer 2>/dev/null || [ -z "$digest" ] || [ -n "$ended" ] || find_exited_server
   fact ended "$ended"
-  # What its files have room for, it can still write.
-  if [ -n "$digest" ] && etcd_full; then fact ending "the disk of /var/lib/etcd is full, and etcd will soon end"; fi
+  # etcd keeps working until its preallocated files are full.
+  if [ -n "$digest" ] && etcd_full; then fact ending "the disk of /var/lib/etcd is full, and etcd will soon exit"; fi
   fact ready "$ready"
   fact etcd "$members"
-  fact manifests "$(unlike_copies "$etc/manifests" "$own/manifests" $MANIFESTS)"
+  fact manifests "$(compare_with_copies "$etc/manifests" "$own/manifests" $MANIFESTS)"
   [ ! -e "$own/reconfiguring" ] && [ -f "$own/kubeadm.yaml" ] && factf configuration <"$own/kubeadm.yaml"
   # From the live manifest: an upgrade that was killed has changed it before its copy.
   fact server_version "$(sed -n 's/.*image: .*:\(v.*\)/\1/p' "$etc/manifests/kube-apiserver.yaml" 2>/dev/null || :)"
@@ -28,8 +28,8 @@ read_control_plane() {
   [ ! -e "$own/renewing" ] || fact renewing yes
 }
 
-# Reads the lines of `receive_files`. Fact `misled`: a server has started since one of the files was changed, and most
-# files are read only then. As after a renewal, the file `renewing` stays until all have started again.
+# Reads the lines of `receive_files`. Fact `misled`: a server has started since one of the files was changed, and servers
+# read most files only at start-up. As after a renewal, the file `renewing` stays until all servers have restarted.
 receive_authorities() {
   on_node
   scratch
@@ -50,7 +50,7 @@ receive_authorities() {
 }
 
 # kubeadm keeps an existing kubeconfig even if it points to another server, so the file has to be out of the way.
-remake_kubeconfigs() {
+recreate_kubeconfigs() {
   on_node
   receive_files
   own_server
@@ -62,7 +62,7 @@ remake_kubeconfigs() {
   rm -f $ORDER_FILE
 }
 
-# Leaves out etcd's manifest: it lists the members at the time it was made, which no configuration has. The file
+# Leaves out etcd's manifest: it lists the members at the time of its creation, which no configuration records. The file
 # `reconfiguring` stays until all is done, so that the next preview shows a run that was killed in between.
 reconfigure_servers() {
   on_node
@@ -83,7 +83,7 @@ end_reconfiguring() {
 }
 
 # Moves the files in from outside the directory: the kubelet must never see half a manifest, or two of them. A manifest
-# that has lost its copy counts as it is, as on a node that has lost its whole record.
+# whose saved copy is missing is accepted as it is, as on a node that has lost its entire membership record.
 restore_manifests() {
   on_node
   # shellcheck disable=SC2174 # Its parent exists.
@@ -100,8 +100,8 @@ restore_manifests() {
   done
 }
 
-# kubeadm's procedure for expired certificates: renews all of them with the authorities on this host, then restarts
-# every static pod, since not all of them reload the files. Nothing here asks the API, so a cluster that was off until
+# kubeadm's procedure for expired certificates: renews all of them with the CAs on this host, then restarts
+# every static pod, since not all of them reload the files. Nothing here needs the API, so a cluster that was off until
 # its certificates expired recovers as well. The file `renewing` stays until the last pod uses the new ones, so that the
 # next preview shows a run that was killed in between.
 #
@@ -113,15 +113,15 @@ renew_certificates() {
   touch "$own/renewing"
   step() { kubeadm_step "$@" --config $ORDER_FILE; }
   progress "renewing certificates"
-  # kubeadm keeps what is there: a file without a certificate in it, over which it then fails, and one of somebody else's. Where
-  # a container was started without its file, containerd has made a folder of that name.
+  # kubeadm keeps existing files, even one without a certificate (on which it then fails) or with another identity's. If a
+  # container was started without its file, containerd has created a directory of that name.
   for f in $useless; do
     for path in "$etc/$f" "$etc/pki/$f"; do
       aside "$path"
       rm -f "$path"
     done
   done
-  # Only what is there is renewed, and half a pair is worse than none.
+  # kubeadm renews only existing certificates, and fails on a certificate without its key or a key without its certificate.
   missing=
   for f in $SERVER_CERTIFICATES; do
     case $f in
@@ -141,7 +141,7 @@ renew_certificates() {
     rm -f $KUBELET_CERTIFICATE
     systemctl restart kubelet.service
     await 60 "the kubelet to use its new certificate" test -s $KUBELET_CERTIFICATE
-    # With the first certificate inside it the file would be worth nothing a year from now.
+    # Otherwise the kubeconfig would keep its embedded first certificate, which expires in a year.
     step init phase kubelet-finalize enable-client-cert-rotation
   fi
   own_server
@@ -149,17 +149,17 @@ renew_certificates() {
   rm -f $ORDER_FILE "$own/renewing"
 }
 
-# Fact `given_up`: the error with which etcd exited, if it exited because of its data. An etcd that was stopped by a
-# boot, a person or a full disk, or that waits for its peers, gives none.
+# Fact `fatal_error`: the error with which etcd exited, if it exited because of its data. An etcd that was stopped by a
+# boot, a person or a full disk, or that waits for its peers, yields no fact.
 #
 # See etcd, server/etcdserver: "the member has been permanently removed", and raft's "tocommit is out of range"
-read_given_up() {
+read_fatal_error() {
   on_node
   if [ -z "$(running etcd)" ] && ! etcd_full; then
     id=$(cri ps --all --quiet --latest --name '^etcd$')
     [ -z "$id" ] || cri logs --tail 60 "$id" 2>&1 |
       grep -oE 'permanently removed from the cluster|raft log corrupted, truncated, or lost|crc mismatch|"level":"(panic|fatal)".*' |
-      head -n 1 | cut -c1-200 | factf given_up
+      head -n 1 | cut -c1-200 | factf fatal_error
   fi
 }
 
@@ -177,8 +177,8 @@ rejoin_etcd() {
   rm -f "$etc/manifests/etcd.yaml"
   stopped_etcd() { [ -z "$(running etcd)" ]; }
   await 60 "etcd to stop" stopped_etcd
-  # A kubelet that remembers how often etcd has ended, or that waits for an API server which waits for etcd, would not start
-  # the new one for minutes. An API server that is started without etcd refuses to be asked.
+  # A kubelet that has etcd in crash-loop back-off, or that waits for an API server which waits for etcd, would not start
+  # the new one for minutes. An API server that is started without etcd refuses connections.
   servers=$(running kube-apiserver)
   [ -z "$servers" ] || cri stop --timeout 5 $servers >/dev/null
   systemctl restart kubelet.service
@@ -187,15 +187,15 @@ rejoin_etcd() {
     mkdir -m 700 /var/lib/etcd.given-up
     mv /var/lib/etcd/member /var/lib/etcd.given-up/
   fi
-  # Once there is a manifest kubeadm only waits for the member's vote, and not for long.
+  # Once there is a manifest kubeadm only waits for the member to become a voting one, with a short timeout.
   kubeadm_step join phase etcd-join --config $JOIN_FILE || [ -f "$etc/manifests/etcd.yaml" ]
   rm -f $JOIN_FILES
   cp "$etc/manifests/etcd.yaml" "$own/manifests/"
-  # The API server has ended all the while.
+  # Resets the back-off of the API server, which has been crashing in the meantime.
   systemctl restart kubelet.service
 }
 
-# etcd refuses this until the learner has caught up, and is asked again.
+# etcd refuses this until the learner has caught up, so the caller retries.
 promote_learner() {
   on_node
   use_admin_kubeconfig

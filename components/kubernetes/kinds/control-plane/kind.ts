@@ -4,7 +4,7 @@ import { joinCluster, joinFaults } from "../../live/membership/joining";
 import { leaveCluster } from "../../live/membership/leaving";
 import { nodeOutputs, nodeWarnings } from "../../live/node/node-read";
 import {
-  closeFiles,
+  restrictPermissions,
   recordMember,
   restartKubelet,
   restoreKubeletFiles,
@@ -14,13 +14,13 @@ import { settleNode } from "../../live/membership/settling";
 import { minorSteps, upgradeFaults } from "../../live/upgrade/validate";
 import { linkBinaries, upgradeControlPlane } from "../../live/upgrade/upgrading";
 import { Slots } from "../../../../provider/ssh/slots";
-import { gate, mayPause, mended } from "./gate";
-import { liveControlPlane, lookAt, serverOf } from "./reading";
+import { gate, mayPause, gateAfterRepair } from "./gate";
+import { liveControlPlane, probeControlPlane, serverOf } from "./reading";
 import { reconfigure, restoreAuthorities, restoreKubeconfigs, restoreManifests } from "./repairing";
 import { renewCertificates } from "./renewing";
 import type { ControlPlaneInputs } from "./resource";
 
-/** The engine deletes several at once, and none may leave through another that is being cleared. */
+/** The engine deletes several control planes at once, but none may leave through another that is being reset. */
 const departures = new Slots(1);
 
 export const kind: Kind<ControlPlaneInputs> = {
@@ -47,7 +47,7 @@ export const kind: Kind<ControlPlaneInputs> = {
   ],
 
   async read(reader, declared) {
-    const answer = await lookAt(reader, declared);
+    const answer = await probeControlPlane(reader, declared);
     const inputs = liveControlPlane(declared, answer);
     if (inputs === undefined) return undefined;
     const warnings = nodeWarnings(declared.node, answer);
@@ -57,39 +57,42 @@ export const kind: Kind<ControlPlaneInputs> = {
   async create(session, inputs) {
     await joinCluster(session, inputs, inputs);
     await gate(session, inputs);
-    // kubeadm gives a new control plane the cluster's version. In a run that also upgrades, those after it are yet to come.
-    const server = (await lookAt(session, inputs)).facts["server_version"] || inputs.version;
+    // kubeadm gives a new control plane the cluster's version. In a run that also upgrades, the control planes after it
+    // are not upgraded yet.
+    const server =
+      (await probeControlPlane(session, inputs)).facts["server_version"] || inputs.version;
     if (server !== inputs.version) await upgrade(session, inputs);
     await settleNode(session, inputs.access, inputs);
-    return nodeOutputs(await lookAt(session, inputs));
+    return nodeOutputs(await probeControlPlane(session, inputs));
   },
 
   async update(session, olds, news, changed) {
     if (changed.includes("membership")) await recordMember(session, news);
-    if (changed.includes("permissions")) await closeFiles(session, news);
-    const misled = changed.includes("authorities") && (await restoreAuthorities(session, news));
+    if (changed.includes("permissions")) await restrictPermissions(session, news);
+    const mustRestart =
+      changed.includes("authorities") && (await restoreAuthorities(session, news));
     // Before anything that stops a pod: only a running kubelet, with all four manifests, starts it again.
     if (changed.includes("kubeletFiles")) await restoreKubeletFiles(session, news);
     if (changed.includes("kubelet")) await restartKubelet(session, news);
     if (changed.includes("manifests")) await restoreManifests(session, news);
-    // Before anything that asks an API server, which may not be able to serve without these.
-    if (changed.includes("certificates") || misled) await renewCertificates(session, news);
+    // Before anything that queries an API server, which may not be able to serve without these.
+    if (changed.includes("certificates") || mustRestart) await renewCertificates(session, news);
     if (changed.includes("network")) await restoreNetwork(session, news, serverOf(news));
     if (changed.includes("kubeconfigs")) await restoreKubeconfigs(session, news);
     if (changed.includes("version")) await upgrade(session, news);
     else if (changed.includes("programs")) await linkBinaries(session, news);
     if (changed.includes("configuration")) {
-      await mended(session, news);
+      await gateAfterRepair(session, news);
       await reconfigure(session, news);
     }
     if (changed.includes("unit") || changed.includes("membership"))
       await restartKubelet(session, news);
-    if (await mended(session, news)) {
-      // A recreated node object has other pod networks.
+    if (await gateAfterRepair(session, news)) {
+      // A recreated Node object has different pod CIDRs.
       if (changed.includes("membership")) await restoreNetwork(session, news, serverOf(news), 60);
       await settleNode(session, news.access, news, olds.labels);
     }
-    return nodeOutputs(await lookAt(session, news));
+    return nodeOutputs(await probeControlPlane(session, news));
   },
 
   async delete(session, inputs) {

@@ -10,7 +10,10 @@ import { liveNode } from "../../live/node/node-read";
 import { nodeConstants } from "../../live/shell";
 import type { ControlPlaneInputs } from "./resource";
 
-/** What kubeadm makes from the authorities, without super-admin.conf: only the host that ran `kubeadm init` has that. */
+/**
+ * The certificates that kubeadm issues from the CAs, without super-admin.conf: only the host that ran `kubeadm init` has
+ * that.
+ */
 export const serverCertificates = [
   "apiserver.crt",
   "apiserver-etcd-client.crt",
@@ -31,8 +34,11 @@ const script = shellScripts(__dirname, "kind.sh", {
 });
 const READ = script("read_control_plane");
 
-/** Asks the host about itself, its own API server and its own etcd in one script, independently of the other control planes. */
-export function lookAt(reader: Reader, inputs: ControlPlaneInputs): Promise<Answer> {
+/**
+ * Reads the state of the host, its own API server and its own etcd in one script, independently of the other control
+ * planes.
+ */
+export function probeControlPlane(reader: Reader, inputs: ControlPlaneInputs): Promise<Answer> {
   const vars = { node: inputs.node, server: serverOf(inputs) };
   return reader.probe(inputs.access, { text: READ, vars });
 }
@@ -52,7 +58,7 @@ export function liveControlPlane(
     ...live,
     membership:
       live.membership === settledControlPlane.membership
-        ? standing(declared, answer)
+        ? memberStatus(declared, answer)
         : live.membership,
     certificates:
       facts["renewing"] === undefined ? live.certificates : "renewed, but not in use everywhere",
@@ -63,7 +69,7 @@ export function liveControlPlane(
 }
 
 /** Whether its etcd member votes and its API server serves; "in the cluster" when both do. */
-function standing({ node }: ControlPlaneInputs, { facts }: Answer): string {
+function memberStatus({ node }: ControlPlaneInputs, { facts }: Answer): string {
   if (!facts["etcd"]) return "its etcd does not answer";
   const member = parseMembers(facts["etcd"], "").find(({ name }) => name === node);
   if (member === undefined) return "it is not a member of etcd";

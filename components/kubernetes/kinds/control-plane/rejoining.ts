@@ -13,15 +13,15 @@ const script = shellScripts(__dirname, "kind.sh", {
   JOIN_FILE: joinFile,
   JOIN_FILES: joinFiles,
 });
-const GIVEN_UP = script("read_given_up");
+const READ_FATAL_ERROR = script("read_fatal_error");
 const forget = { text: script("forget_member") };
 const rejoin = { text: script("rejoin_etcd") };
 const promote = { text: script("promote_learner") };
 
 /**
  * Replaces the etcd member of this control plane if etcd exited because of its data and the others have a quorum
- * without it: they have all that it ever acknowledged, and waiting would not repair it. Promotes a learner that such a run
- * has left behind. Otherwise does nothing.
+ * without it: they have every write that it ever acknowledged, and waiting would not repair it. Promotes a learner that
+ * such a run has left behind. Otherwise does nothing.
  */
 export async function rejoinEtcd(session: Session, inputs: ControlPlaneInputs): Promise<void> {
   const { access, node, address, peers } = inputs;
@@ -30,9 +30,11 @@ export async function rejoinEtcd(session: Session, inputs: ControlPlaneInputs): 
   const members = await etcdMembers(session, through);
   const learner = members.find((member) => member.name === node && member.learner);
   if (learner !== undefined) await session.run(through, { ...promote, vars: { id: learner.id } });
-  const words = (await session.probe(access, { text: GIVEN_UP })).facts["given_up"]?.trim();
-  if (!words || departureFault(members, node) !== undefined) return;
-  session.progress(`replacing the etcd member, which failed with: ${words}`);
+  const fatalError = (await session.probe(access, { text: READ_FATAL_ERROR })).facts[
+    "fatal_error"
+  ]?.trim();
+  if (!fatalError || departureFault(members, node) !== undefined) return;
+  session.progress(`replacing the etcd member, which failed with: ${fatalError}`);
   const vars = { host: bracketed(address) };
   await withToken(session, through, { ...forget, vars }, (token) =>
     session.run(access, rejoin, { timeoutSeconds: 300, stdin: joinLines(inputs, token, inputs) }),

@@ -1,24 +1,24 @@
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { dueCertificates } from "../../live/node/certificates";
-import { orderFile, orderLines } from "../../live/node/files";
+import { transientConfigFile, transientConfigLines } from "../../live/node/files";
 import { staticPods } from "../../live/node/node-files";
-import { endsOf } from "../../live/node/node-read";
+import { expiriesOf } from "../../live/node/node-read";
 import { nodeConstants } from "../../live/shell";
 import { mayPause } from "./gate";
-import { lookAt, serverCertificates } from "./reading";
+import { probeControlPlane, serverCertificates } from "./reading";
 import type { ControlPlaneInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh", {
   ...nodeConstants,
-  ORDER_FILE: orderFile,
+  ORDER_FILE: transientConfigFile,
   SERVER_CERTIFICATES: serverCertificates,
   STATIC_PODS: staticPods,
 });
 const renew = { text: script("renew_certificates") };
 
 /**
- * Renews the certificates of this control plane and puts them to use.
+ * Renews the certificates of this control plane and restarts the servers that use them.
  * @throws Error if etcd would lose its quorum while this member restarts
  */
 export async function renewCertificates(
@@ -26,9 +26,13 @@ export async function renewCertificates(
   inputs: ControlPlaneInputs,
 ): Promise<void> {
   await mayPause(session, inputs);
-  const ends = endsOf(await lookAt(session, inputs), inputs.authorities, inputs.node);
-  const due = dueCertificates(ends);
-  const useless = ends.filter(({ fault }) => fault !== "").map(({ name }) => name);
+  const expiries = expiriesOf(
+    await probeControlPlane(session, inputs),
+    inputs.authorities,
+    inputs.node,
+  );
+  const due = dueCertificates(expiries);
+  const useless = expiries.filter(({ fault }) => fault !== "").map(({ name }) => name);
   await session.run(
     inputs.access,
     {
@@ -38,6 +42,6 @@ export async function renewCertificates(
         useless: useless.join(" "),
       },
     },
-    { timeoutSeconds: 900, stdin: orderLines(inputs.configuration) },
+    { timeoutSeconds: 900, stdin: transientConfigLines(inputs.configuration) },
   );
 }

@@ -1,33 +1,33 @@
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { joinConfiguration } from "../../live/addons/addon-objects";
-import { noteAddons } from "../../live/addons/addons";
+import { recordAddons } from "../../live/addons/addons";
 import {
   fileLines,
   kubeadmFile,
-  orderFile,
-  orderLines,
+  transientConfigFile,
+  transientConfigLines,
   sentAuthorities,
 } from "../../live/node/files";
 import { kubeconfigFaults, kubeletConf } from "../../live/node/kubeconfig-files";
 import { staticPods } from "../../live/node/node-files";
 import { restoreKubeletConf } from "../../live/node/repairing";
 import { nodeConstants } from "../../live/shell";
-import { lookAt, serverOf } from "./reading";
+import { probeControlPlane, serverOf } from "./reading";
 import type { ControlPlaneInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh", {
   ...nodeConstants,
   STATIC_PODS: staticPods,
-  ORDER_FILE: orderFile,
+  ORDER_FILE: transientConfigFile,
 });
 const receive = { text: script("receive_authorities") };
-const remake = { text: script("remake_kubeconfigs") };
+const recreate = { text: script("recreate_kubeconfigs") };
 const regenerate = { text: script("reconfigure_servers") };
 const unmark = { text: script("end_reconfiguring") };
 const restore = { text: script("restore_manifests") };
 
-/** Restores the certificate authorities. @returns whether servers run with the wrong ones, and have to start again */
+/** Restores the certificate authorities. @returns whether servers run with the wrong ones, and must be restarted */
 export async function restoreAuthorities(
   session: Session,
   { access, authorities }: ControlPlaneInputs,
@@ -39,12 +39,12 @@ export async function restoreAuthorities(
 /** Recreates the kubeconfigs that point elsewhere, with new certificates, and restarts the components that use them. */
 export async function restoreKubeconfigs(session: Session, inputs: ControlPlaneInputs) {
   const own = serverOf(inputs);
-  const faults = kubeconfigFaults(await lookAt(session, inputs), inputs, own);
+  const faults = kubeconfigFaults(await probeControlPlane(session, inputs), inputs, own);
   const files = faults.map(({ file }) => file);
   if (files.includes(kubeletConf)) await restoreKubeletConf(session, inputs, own);
   const names = files.filter((file) => file !== kubeletConf).join(" ");
-  const options = { stdin: orderLines(inputs.configuration) };
-  if (names !== "") await session.run(inputs.access, { ...remake, vars: { names } }, options);
+  const options = { stdin: transientConfigLines(inputs.configuration) };
+  if (names !== "") await session.run(inputs.access, { ...recreate, vars: { names } }, options);
 }
 
 /** Recreates the certificate, the static pods and the kubelet's configuration, and uploads the configuration for later joins. */
@@ -52,11 +52,11 @@ export async function reconfigure(session: Session, inputs: ControlPlaneInputs) 
   await session.run(inputs.access, regenerate, {
     stdin: fileLines([kubeadmFile(inputs.configuration)]),
   });
-  await noteAddons(session, inputs.access, joinConfiguration);
+  await recordAddons(session, inputs.access, joinConfiguration);
   await session.run(inputs.access, unmark);
 }
 
-/** Restores the static pod manifests from the copies taken when kubeadm made them. */
+/** Restores the static pod manifests from the copies taken when kubeadm created them. */
 export async function restoreManifests(session: Session, inputs: ControlPlaneInputs) {
   await session.run(inputs.access, restore);
 }

@@ -4,7 +4,7 @@ import { type NodeInputs, settledControlPlane } from "../../live/inputs";
 import { kindResource } from "../../../../provider/resource";
 
 export interface ControlPlaneInputs extends NodeInputs {
-  /** kubeadm's configuration, from which the certificate and the static pods are made. */
+  /** kubeadm's configuration, from which the certificate and the static pods are generated. */
   readonly configuration: string;
   /** Certificate authorities and service account keys, by path below /etc/kubernetes/pki; secret. */
   readonly authorities: Authorities;
@@ -14,7 +14,7 @@ export interface ControlPlaneInputs extends NodeInputs {
 
 /**
  * A control plane: API server, controllers and an etcd member. Create joins the host through any healthy control plane;
- * the host that initialised the cluster is a member already. Create ends when the etcd member votes and the API server
+ * the host that initialised the cluster is a member already. Create finishes when the etcd member votes and the API server
  * is ready. Delete drains the node, removes its member from etcd (refused if the quorum would be lost) and clears the
  * host; if the host is dead, the others do this without it.
  */

@@ -9,8 +9,8 @@ use_store() {
 # `store ARGUMENTS`: `ctr images` in the kubelet's namespace. Callers that cannot wait set `$limit`.
 store() { ctr --connect-timeout 5s $limit --namespace k8s.io images "$@"; }
 
-# containerd's complaint about its database, since it was last started. It then answers nothing, though systemd may call
-# it running.
+# Prints the error about its database that containerd has logged since its last start. After such an error it answers no
+# request, though systemd may report it as running.
 damage() {
   life=$(systemctl show -p InvocationID --value containerd.service)
   journalctl -q --no-pager -o cat "_SYSTEMD_INVOCATION_ID=$life" | grep -m 1 -E \
@@ -34,18 +34,18 @@ kept() {
   done
 }
 
-# Fact `store`: containerd has a folder; `answers`: it answers. If not, `damage` and `said` tell why. Stdout: "REFERENCE
-# SHA256 pinned" (or "loose") per image.
+# Fact `store`: containerd has a folder; `answers`: it answers. If not, `damage` and `log` give the reason. Stdout:
+# "REFERENCE SHA256 pinned" (or "loose") per image.
 read_images() {
   use_store
   [ -d "$root" ] || exit 0
   fact store yes
   limit="--timeout 15s"
   if ! list=$(store ls 2>/dev/null); then
-    # The row of its service shows one that was stopped.
+    # A stopped containerd shows as drift of its Service resource.
     if [ "$(systemctl is-active containerd.service)" != inactive ]; then
       fact damage "$(damage)"
-      fact said "$(last_log_lines containerd.service)"
+      fact log "$(last_log_lines containerd.service)"
     fi
     exit 0
   fi
@@ -64,18 +64,18 @@ lost() {
 # Prints processes of containers unknown to containerd; they would hold the ports of new ones.
 strays() {
   files=$(find /sys/fs/cgroup -path '*/kubepods*' -name cgroup.procs)
-  # After the look at what runs: a container is on this list before its first process is there.
+  # Listed after the processes, because a container is on this list before its first process exists.
   known=$(ctr --namespace k8s.io containers ls --quiet)
   printf '%s\n' "$files" | grep -E '[0-9a-f]{64}(\.scope)?/cgroup.procs$' | grep -Fv -e "${known:-none}" |
     xargs -r cat 2>/dev/null || :
 }
 
-# containerd does not pull again what it still lists, so its metadata are deleted and all containers end.
+# containerd does not pull an image again while it still lists it, so its metadata are deleted and all containers are killed.
 reset_containerd() {
   progress "containerd has lost its data: restarting all containers of this host"
   own_server
   come_back=$(state etcd)
-  # Not whether it runs: without containerd it may just have ended.
+  # Checks "enabled" and not "active": without containerd, the kubelet may just have exited.
   if systemctl -q is-enabled kubelet.service 2>/dev/null; then kubelet=yes; fi
   systemctl stop kubelet.service
   if lost; then
@@ -88,8 +88,8 @@ reset_containerd() {
   strays | xargs -r kill -KILL 2>/dev/null || :
 }
 
-# Once the images are there: starts the kubelet, which starts the static pods without their back-off. Waits
-# until they serve, or only run if etcd did not serve before.
+# Once the images are there: starts the kubelet, which starts the static pods without their back-off. Waits until they are
+# ready, or only until they are running if etcd was not ready before.
 resume() {
   systemctl start kubelet.service
   for manifest in "$etc/manifests"/*.yaml; do
@@ -102,14 +102,14 @@ resume() {
 
 # `$wanted` has lines "REFERENCE SHA256". Images are pulled by digest and never by tag, so a digest that the registry
 # does not have is an error. If all containers of the host must restart for it, this only prints the fact `lost`, unless
-# `$anew` is "yes".
+# `$reset` is "yes".
 #
 # See kubernetes.io, "Garbage collection"; containerd internal/cri/labels
 pull_images() {
   use_store
   on_node
   kubelet=no
-  if [ "$anew" = yes ]; then reset_containerd
+  if [ "$reset" = yes ]; then reset_containerd
   elif lost || [ -n "$(strays)" ]; then
     fact lost yes
     exit 0

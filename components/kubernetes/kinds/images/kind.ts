@@ -39,7 +39,7 @@ export const kind: Kind<ImagesInputs> = {
   async read(reader, declared) {
     const { stdout, facts } = await reader.probe(declared.access, { text: READ });
     if (facts["store"] === undefined) return undefined;
-    if (facts["answers"] === undefined) return silent(declared, facts);
+    if (facts["answers"] === undefined) return unresponsive(declared, facts);
     const found = new Map(rows(stdout).map(imageOf));
     const images = Object.keys(declared.images).flatMap((reference) => {
       const digest = found.get(reference);
@@ -62,11 +62,14 @@ export const kind: Kind<ImagesInputs> = {
   },
 };
 
-/** A containerd that does not answer may only be busy, unless its log says that its database is damaged. */
-function silent(declared: ImagesInputs, { damage, said }: Answer["facts"]): Live<ImagesInputs> {
+/** A containerd that does not answer may only be busy, unless its log shows that its database is damaged. */
+function unresponsive(
+  declared: ImagesInputs,
+  { damage, log }: Answer["facts"],
+): Live<ImagesInputs> {
   const { access, images } = declared;
-  const words = damage || said;
-  const warnings = words ? [`${access.host}: containerd does not answer: ${words}`] : [];
+  const reason = damage || log;
+  const warnings = reason ? [`${access.host}: containerd does not answer: ${reason}`] : [];
   if (!damage) return { inputs: declared, warnings };
   const lost = Object.keys(images).map((name) => [name, "lost: containerd's database is damaged"]);
   return { inputs: { ...declared, images: Object.fromEntries(lost) }, warnings };
@@ -80,10 +83,10 @@ function imageOf(row: string): [reference: string, digest: string] {
 
 async function pull(session: Session, { access, images }: ImagesInputs): Promise<void> {
   const wanted = Object.entries(images).map(([reference, digest]) => `${reference} ${digest}`);
-  const run = (anew: "yes" | "no") =>
+  const run = (reset: "yes" | "no") =>
     session.run(
       access,
-      { text: PULL, vars: { wanted: wanted.join("\n"), anew } },
+      { text: PULL, vars: { wanted: wanted.join("\n"), reset } },
       { timeoutSeconds: TIMEOUT_SECONDS },
     );
   const { facts } = await run("no");

@@ -19,13 +19,13 @@ export function liveObjects(
   const objects = objectsOf(live);
   return Object.fromEntries(
     Object.entries(declared).flatMap(([key, stated]) => {
-      // The state of an interrupted run has what its read found, comments included.
+      // The state of an interrupted run holds the result of its read, comments included.
       const text = stated.replace(/^# .*\n/gm, "");
-      const lines = meant(sections.find((section) => isOf(fileOf(section), key)) ?? "");
-      const strangers = outlived[key.replace("ServiceAccount ", "")];
+      const lines = changedLines(sections.find((section) => isOf(fileOf(section), key)) ?? "");
+      const stalePods = outlived[key.replace("ServiceAccount ", "")];
       if (lines === "")
         return [
-          [key, strangers ? `${text}# Older than this account: ${strangers.join(", ")}\n` : text],
+          [key, stalePods ? `${text}# Older than this account: ${stalePods.join(", ")}\n` : text],
         ];
       const object = objects.get(key);
       if (object === undefined) return [];
@@ -80,8 +80,8 @@ function isOf(file: string, key: string): boolean {
   return file.endsWith(`.${kind}.${namespace}.${name}`);
 }
 
-/** The lines of a section that differ, without the counters that the server keeps. */
-function meant(section: string): string {
+/** The changed lines of a section, without `generation` and `resourceVersion`, which the server maintains. */
+function changedLines(section: string): string {
   return section
     .split("\n")
     .filter((line) => /^[-+]/.test(line) && !/^(---|\+\+\+) /.test(line))

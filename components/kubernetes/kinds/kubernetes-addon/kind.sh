@@ -1,7 +1,7 @@
 . ../../live/node/node.sh
 
-# A comparison makes many requests, and an API without etcd lets each of them hang: `bounded` limits all of them
-# together.
+# A comparison makes many requests, and an API without etcd lets each of them hang: `bounded` puts one timeout on all of
+# them.
 compare_addon() {
   on_node
   use_admin_kubeconfig
@@ -18,7 +18,7 @@ compare_addon() {
   exit 2
 }
 
-# In a namespace that is being deleted nothing can be created, and what is there goes with it.
+# Waits for terminating namespaces first: nothing can be created in one, and its objects are deleted with it.
 apply_addon() {
   on_node
   use_admin_kubeconfig

@@ -45,7 +45,7 @@ export const kind: Kind<AddonInputs> = {
 
   async read(reader, declared) {
     const script = { ...compare, vars: { objects: documents(declared) } };
-    const [said, outlived] = await Promise.all([
+    const [results, outlived] = await Promise.all([
       firstThenOthers(
         declared.members,
         async (access) => ({
@@ -56,9 +56,9 @@ export const kind: Kind<AddonInputs> = {
       ),
       outlivedPods(reader, declared.members),
     ]);
-    const told = said.find(({ answer }) => answer?.code === 0)?.answer;
-    if (told) return live(declared, told, outlived);
-    const reasons = said.flatMap(({ access: { host }, answer }) => {
+    const compared = results.find(({ answer }) => answer?.code === 0)?.answer;
+    if (compared) return live(declared, compared, outlived);
+    const reasons = results.flatMap(({ access: { host }, answer }) => {
       if (answer === null) return [`${host} cannot be reached`];
       return answer.code === noMember ? [] : [`${host}: ${answer.stderr.trim()}`];
     });
@@ -72,9 +72,9 @@ export const kind: Kind<AddonInputs> = {
   },
 
   async update(session, olds, news) {
-    // At a standstill, this waits for control planes that are being repaired one after another.
-    const silent = olds.comparison !== news.comparison;
-    const through = await sponsor(session, news.members, silent ? 300 : 60);
+    // During an outage, this waits for control planes that are being repaired one after another.
+    const wasUnreachable = olds.comparison !== news.comparison;
+    const through = await sponsor(session, news.members, wasUnreachable ? 300 : 60);
     await session.run(through, apply, { stdin: documents(news) });
     await restartOutlived(session, news.members, workloadsOf(news));
     const gone = Object.keys(olds.objects).filter((key) => !(key in news.objects));
@@ -86,7 +86,7 @@ export const kind: Kind<AddonInputs> = {
 
   async delete(session, inputs) {
     const { found, unreachable } = await standings(session, inputs.members);
-    // The objects have gone with the cluster.
+    // The objects were deleted with the cluster.
     if (unreachable.length === 0 && !found.some(({ member }) => member)) return;
     const through = await sponsor(session, inputs.members);
     await session.run(through, remove, {

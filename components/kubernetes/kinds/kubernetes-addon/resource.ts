@@ -11,7 +11,7 @@ export interface AddonInputs {
   readonly objects: Readonly<Record<string, string>>;
   /** Keys of `objects`. */
   readonly order: readonly string[];
-  /** Declared "compared"; if the comparison failed, a read says why. */
+  /** Declared "compared"; if the comparison failed, a read returns the reason. */
   readonly comparison: string;
 }
 

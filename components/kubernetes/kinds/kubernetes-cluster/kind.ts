@@ -1,10 +1,10 @@
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256 } from "../../../../provider/text";
-import { addonsStanding, dropCorefile, noteAddons, restoreAddons } from "../../live/addons/addons";
-import { etcdStanding, restoreEtcd } from "../../live/etcd/etcd-standing";
+import { addonsStatus, dropCorefile, recordAddons, restoreAddons } from "../../live/addons/addons";
+import { etcdStatus, restoreEtcd } from "../../live/etcd/etcd-status";
 import { fileLines, kubeadmFile, sentAuthorities } from "../../live/node/files";
-import { memberFact, strangerFaults } from "../../live/membership/members";
+import { memberFact, foreignFileFaults } from "../../live/membership/members";
 import { rivalClasses, unreadyPods } from "../../live/pods/pods";
 import { nodeConstants } from "../../live/shell";
 import type { Candidate, ClusterInputs } from "./resource";
@@ -14,7 +14,7 @@ const probe = { text: script("read_cluster") };
 const initialise = { text: script("initialise_cluster") };
 
 /** What cannot change during a cluster's life. */
-const lasting = ["cluster", "authority", "podNetwork", "serviceNetwork"] as const;
+const immutableInputs = ["cluster", "authority", "podNetwork", "serviceNetwork"] as const;
 
 export const kind: Kind<ClusterInputs> = {
   type: "croft:kubernetes:Cluster",
@@ -43,10 +43,10 @@ export const kind: Kind<ClusterInputs> = {
     })[verb],
 
   async read(reader, declared) {
-    const [answers, standing, etcd, pods, classes] = await Promise.all([
+    const [answers, addons, etcd, pods, classes] = await Promise.all([
       survey(reader, declared),
-      addonsStanding(reader, hostsOf(declared), declared),
-      etcdStanding(reader, hostsOf(declared)),
+      addonsStatus(reader, hostsOf(declared), declared),
+      etcdStatus(reader, hostsOf(declared)),
       unreadyPods(reader, hostsOf(declared)),
       rivalClasses(reader, hostsOf(declared)),
     ]);
@@ -60,7 +60,7 @@ export const kind: Kind<ClusterInputs> = {
         authority: same ? declared.authority : facts["authority"] || "another one",
         podNetwork: facts["pods"] || declared.podNetwork,
         serviceNetwork: facts["services"] || declared.serviceNetwork,
-        ...standing,
+        ...addons,
         etcd,
       },
       warnings: [...pods, ...classes],
@@ -84,21 +84,21 @@ export const kind: Kind<ClusterInputs> = {
       { ...initialise, vars: { version: inputs.version, unit, digest: own } },
       { timeoutSeconds: 600, stdin: initialFiles(inputs, configuration) },
     );
-    await noteAddons(session, access);
+    await recordAddons(session, access);
     await settleAddons(session, inputs);
   },
 
   async refuse(reader, declared, live) {
     if (live === undefined) {
       const answers = await survey(reader, declared, "all");
-      return [...strangers(declared, answers), ...absentFaults(declared, answers)];
+      return [...foreignClusterFaults(declared, answers), ...absentFaults(declared, answers)];
     }
-    const words = lasting
+    const changes = immutableInputs
       .filter((input) => live[input] !== declared[input])
       .map((input) => `${input} (${brief(live[input])} to ${brief(declared[input])})`);
-    if (words.length === 0) return [];
+    if (changes.length === 0) return [];
     return [
-      `${words.join(", ")} of a running cluster cannot be changed; declare the running values, or destroy the cluster first`,
+      `${changes.join(", ")} of a running cluster cannot be changed; declare the running values, or destroy the cluster first`,
     ];
   },
 
@@ -114,7 +114,7 @@ export const kind: Kind<ClusterInputs> = {
 };
 
 async function settleAddons(session: Session, inputs: ClusterInputs): Promise<void> {
-  const live = await addonsStanding(session, hostsOf(inputs), inputs);
+  const live = await addonsStatus(session, hostsOf(inputs), inputs);
   if ((["addons", "corefile", "dnsHosts"] as const).some((it) => live[it] !== inputs[it]))
     await restoreAddons(session, inputs.candidates, inputs);
 }
@@ -127,7 +127,7 @@ interface CandidateAnswer {
 }
 
 /** Other clusters, or files of their nodes, on the candidates: only a person may remove them. */
-function strangers(
+function foreignClusterFaults(
   { cluster, authority }: ClusterInputs,
   answers: readonly CandidateAnswer[],
 ): string[] {
@@ -139,11 +139,11 @@ function strangers(
         `${access.host} runs a cluster other than ${cluster}, with another certificate authority; to discard it, reset ` +
           "that host by hand (kubeadm reset)",
       ];
-    return strangerFaults(access.host, facts);
+    return foreignFileFaults(access.host, facts);
   });
 }
 
-/** A host that is declared offline may hold the cluster. A second one with the same authority would take its nodes away. */
+/** A host that is declared offline may hold the cluster. A second one with the same CA would take over its nodes. */
 function absentFaults(
   { authority, candidates }: ClusterInputs,
   answers: readonly CandidateAnswer[],
@@ -159,7 +159,7 @@ function absentFaults(
 
 /**
  * Facts of the candidates that can be reached.
- * @param need "all" fails if one cannot be reached: it could be a member, so nobody may conclude that there is no cluster
+ * @param need "all" fails if one cannot be reached: it could be a member, so a cluster may exist
  */
 async function survey(
   reader: Reader,

@@ -14,7 +14,10 @@ export interface Candidate {
 
 export interface ClusterInputs {
   readonly cluster: string;
-  /** All control planes, sorted by name. None of them is special: the cluster is initialised on any, once all can be asked. */
+  /**
+   * All control planes, sorted by name. None of them is special: the cluster is initialised on any, once all are
+   * reachable.
+   */
   readonly candidates: readonly Candidate[];
   /** "v1.36.2": the version that it is initialised with. */
   readonly version: string;
@@ -26,17 +29,21 @@ export interface ClusterInputs {
   readonly serviceNetwork: string;
   /** CoreDNS's configuration; "" for kubeadm's own, which is then one of the `addons`. */
   readonly corefile: string;
-  /** How many hosts the copies of CoreDNS must be spread over: 2, or 1 if the cluster has no second one for them. */
+  /** How many hosts the CoreDNS replicas must be spread over: 2, or 1 if the cluster has no second one for them. */
   readonly dnsHosts: number;
-  /** Declared "in place"; a read names what is missing or edited of the objects that kubeadm made in the cluster. */
+  /** Declared "in place"; a read names those of kubeadm's objects in the cluster that are missing or edited. */
   readonly addons: string;
-  /** Declared "in order"; a read names members that somebody has added and that never started, or says that it is full. */
+  /**
+   * Declared "in order"; a read names members that somebody has added and that never started, or reports that etcd is
+   * full.
+   */
   readonly etcd: string;
 }
 
 /**
  * The cluster itself, initialised once, on any of the control planes. A running cluster is adopted if it has this
- * certificate authority, and refused if it has another. Delete does nothing: a cluster ends when its last member leaves.
+ * certificate authority, and refused if it has another. Delete does nothing: a cluster ceases to exist when its last
+ * member leaves.
  */
 export class Cluster extends kindResource<ClusterInputs, keyof typeof settledCluster>(
   "croft:kubernetes:Cluster",

@@ -1,7 +1,7 @@
 . ../../../../provider/waiting.sh
 . ../../live/membership/membership.sh
 
-make_token() {
+create_token() {
   on_node
   new_token
 }

@@ -6,7 +6,7 @@ import { memberFact, sponsor } from "../../live/membership/members";
 import { liveNode, nodeOutputs, nodeWarnings, READ_NODE } from "../../live/node/node-read";
 import {
   awaitNode,
-  closeFiles,
+  restrictPermissions,
   recordMember,
   restartKubelet,
   restoreKubeletConf,
@@ -38,7 +38,7 @@ export const kind: Kind<WorkerInputs> = {
   ],
 
   async read(reader, declared) {
-    const answer = await lookAt(reader, declared);
+    const answer = await probeWorker(reader, declared);
     if (memberFact(answer, declared.node) === undefined) return undefined;
     const warnings = nodeWarnings(declared.node, answer);
     return { inputs: liveNode(declared, answer), outputs: nodeOutputs(answer), warnings };
@@ -47,12 +47,12 @@ export const kind: Kind<WorkerInputs> = {
   async create(session, inputs) {
     await joinCluster(session, inputs);
     await settle(session, inputs);
-    return nodeOutputs(await lookAt(session, inputs));
+    return nodeOutputs(await probeWorker(session, inputs));
   },
 
   async update(session, olds, news, changed) {
     if (changed.includes("membership")) await recordMember(session, news);
-    if (changed.includes("permissions")) await closeFiles(session, news);
+    if (changed.includes("permissions")) await restrictPermissions(session, news);
     // Before anything that stops a pod: only a running kubelet starts it again.
     if (changed.includes("kubeletFiles")) await restoreKubeletFiles(session, news);
     if (changed.includes("kubelet")) await restartKubelet(session, news);
@@ -63,16 +63,16 @@ export const kind: Kind<WorkerInputs> = {
     else if (changed.includes("programs")) await linkBinaries(session, news);
     if (changed.includes("unit") || changed.includes("membership"))
       await restartKubelet(session, news);
-    // A recreated node object has other pod networks.
+    // A recreated Node object has different pod CIDRs.
     if (changed.includes("membership")) await restoreNetwork(session, news, news.endpoint, 60);
     await settle(session, news, olds.labels);
-    return nodeOutputs(await lookAt(session, news));
+    return nodeOutputs(await probeWorker(session, news));
   },
 
   delete: leaveCluster,
 };
 
-function lookAt(reader: Reader, { access, node, endpoint }: WorkerInputs): Promise<Answer> {
+function probeWorker(reader: Reader, { access, node, endpoint }: WorkerInputs): Promise<Answer> {
   return reader.probe(access, { text: READ_NODE, vars: { node, server: endpoint } });
 }
 

@@ -73,8 +73,8 @@ export const joinConfiguration = ["ConfigMap/kubeadm-config", "ConfigMap/kubelet
 /** The cluster DNS's configuration, in its key "Corefile". */
 export const corefileMap = "ConfigMap/coredns";
 
-/** Records the objects as kubeadm created them. It is in the cluster, since any control plane may be asked. */
-export const note = "ConfigMap/croft-addons";
+/** Records the objects as kubeadm created them. It is in the cluster, since any control plane may have to read it. */
+export const addonRecord = "ConfigMap/croft-addons";
 
 /** What is wrong with the objects; all fields are empty if nothing is. */
 export interface Faults {
@@ -83,37 +83,39 @@ export interface Faults {
   readonly edited: Readonly<Record<string, Fields>>;
   /** "Deployment/coredns spec.replicas: 0, created as 2" */
   readonly edits: readonly string[];
-  /** Objects that the note does not contain. */
+  /** Objects that the record does not contain. */
   readonly unknown: readonly string[];
 }
 
 /**
- * @param found a List of the objects and the note, as the API returns it
+ * @param found a List of the objects and the record, as the API returns it
  * @param dns what is to differ from what kubeadm created
  */
 export function faultsOf(found: string, dns: Dns): Faults {
   const live = listed(found);
-  const noted = notedIn(live.get(note));
+  const recorded = recordedIn(live.get(addonRecord));
   const there = objects.filter((name) => live.has(name));
-  const madeAs = (name: string) => {
+  const createdAs = (name: string) => {
     if (name === corefileMap && dns.corefile !== "")
-      return { ...asMade(live.get(name)!), data: { Corefile: dns.corefile } };
-    const made = noted[name];
-    return name === dnsDeployment && isFields(made) ? spreadOver(made, dns.dnsHosts) : made;
+      return { ...asCreated(live.get(name)!), data: { Corefile: dns.corefile } };
+    const created = recorded[name];
+    return name === dnsDeployment && isFields(created)
+      ? spreadOver(created, dns.dnsHosts)
+      : created;
   };
   const differing = there.flatMap((name) => {
-    const [is, made] = [live.get(name)!, madeAs(name)];
-    if (!isFields(made)) return [];
-    const fields = Object.entries(differingFields(withoutOthers(is, made), made, "created"));
-    return fields.length === 0 ? [] : [{ name, wanted: withOthers(is, made), fields }];
+    const [is, created] = [live.get(name)!, createdAs(name)];
+    if (!isFields(created)) return [];
+    const fields = Object.entries(differingFields(withoutOthers(is, created), created, "created"));
+    return fields.length === 0 ? [] : [{ name, wanted: withOthers(is, created), fields }];
   });
   return {
     missing: objects.filter((name) => !live.has(name)),
     edited: Object.fromEntries(differing.map(({ name, wanted }) => [name, wanted])),
     edits: differing.flatMap(({ name, fields }) =>
-      fields.map(([path, words]) => `${name} ${path}: ${words}`),
+      fields.map(([path, description]) => `${name} ${path}: ${description}`),
     ),
-    unknown: there.filter((name) => !isFields(madeAs(name))),
+    unknown: there.filter((name) => !isFields(createdAs(name))),
   };
 }
 
@@ -132,26 +134,26 @@ export function dnsIn(found: string, declared: Dns): Dns {
 }
 
 /**
- * The text of a note with the objects as they are now.
+ * The manifest of a record with the objects as they are now.
  * @param found as for {@link faultsOf} @param only these; the others keep their entries
  */
-export function noteOf(found: string, only: readonly string[] = objects): string {
+export function recordOf(found: string, only: readonly string[] = objects): string {
   const live = listed(found);
   const taken = only.filter((name) => live.has(name));
-  const madeAs = (name: string) => {
-    const made = asMade(live.get(name)!);
-    return name === dnsDeployment ? spreadOver(made, 1) : made;
+  const createdAs = (name: string) => {
+    const created = asCreated(live.get(name)!);
+    return name === dnsDeployment ? spreadOver(created, 1) : created;
   };
-  const noted = {
-    ...notedIn(live.get(note)),
-    ...Object.fromEntries(taken.map((name) => [name, madeAs(name)])),
+  const recorded = {
+    ...recordedIn(live.get(addonRecord)),
+    ...Object.fromEntries(taken.map((name) => [name, createdAs(name)])),
   };
-  const [kind, name] = note.split("/");
+  const [kind, name] = addonRecord.split("/");
   return JSON.stringify({
     apiVersion: "v1",
     kind,
     metadata: { name, namespace: "kube-system" },
-    data: { objects: JSON.stringify(noted) },
+    data: { objects: JSON.stringify(recorded) },
   });
 }
 
@@ -168,12 +170,12 @@ function nameOf(object: Fields): string {
   return `${String(object["kind"])}/${String(fieldsOf(object["metadata"])["name"])}`;
 }
 
-function notedIn(object: Fields | undefined): Fields {
+function recordedIn(object: Fields | undefined): Fields {
   const text = fieldsOf(object?.["data"])["objects"];
   try {
     return fieldsOf(JSON.parse(String(text)));
   } catch {
-    // If somebody has broken the note, it is written anew.
+    // If somebody has broken the record, it is rewritten.
     return {};
   }
 }
@@ -185,26 +187,26 @@ const counted = [
   "kubectl.kubernetes.io/last-applied-configuration",
 ];
 
-/** Without what servers and controllers write, and without the mark of `kubectl rollout restart`. */
-function asMade(object: Fields): Fields {
+/** Without what servers and controllers write, and without the annotation of `kubectl rollout restart`. */
+function asCreated(object: Fields): Fields {
   const { name, namespace, labels } = fieldsOf(object["metadata"]);
   const bare = { ...without(object, "status"), metadata: { name, namespace, labels } };
-  const made = annotated(bare, without(annotationsOf(object), ...counted));
+  const created = annotated(bare, without(annotationsOf(object), ...counted));
   const spec = fieldsOf(object["spec"]);
   const { template } = spec;
-  if (!isFields(template)) return made;
+  if (!isFields(template)) return created;
   const marks = without(annotationsOf(template), "kubectl.kubernetes.io/restartedAt");
-  return { ...made, spec: { ...spec, template: annotated(template, marks) } };
+  return { ...created, spec: { ...spec, template: annotated(template, marks) } };
 }
 
 /** A live object without the annotations that others have added since it was created: those are theirs. */
-function withoutOthers(live: Fields, made: Fields): Fields {
-  const own = annotationsOf(made);
+function withoutOthers(live: Fields, created: Fields): Fields {
+  const own = annotationsOf(created);
   const others = Object.keys(annotationsOf(live)).filter((key) => !(key in own));
-  return annotated(asMade(live), without(annotationsOf(live), ...others));
+  return annotated(asCreated(live), without(annotationsOf(live), ...others));
 }
 
 /** As created, plus others' annotations, because the whole object is replaced. */
-function withOthers(live: Fields, made: Fields): Fields {
-  return annotated(made, { ...annotationsOf(live), ...annotationsOf(made) });
+function withOthers(live: Fields, created: Fields): Fields {
+  return annotated(created, { ...annotationsOf(live), ...annotationsOf(created) });
 }

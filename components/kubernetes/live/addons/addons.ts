@@ -8,15 +8,15 @@ import {
   dnsIn,
   type Faults,
   faultsOf,
-  note,
-  noteOf,
+  addonRecord,
+  recordOf,
   objects,
   parts,
   workloads,
 } from "./addon-objects";
 import { administrators, bindAdministrators } from "./administrators";
 import type { Dns } from "./dns";
-import { orderFile, orderLines } from "../node/files";
+import { transientConfigFile, transientConfigLines } from "../node/files";
 import { settledCluster } from "../inputs";
 import { sponsor } from "../membership/members";
 import { outlivedPods, restartOutlived } from "../pods/outlived";
@@ -24,33 +24,33 @@ import { nodeConstants } from "../shell";
 
 const script = shellScripts(__dirname, "../objects.sh", {
   ...nodeConstants,
-  ADDON_OBJECTS: [...objects, note],
-  ORDER_FILE: orderFile,
+  ADDON_OBJECTS: [...objects, addonRecord],
+  ORDER_FILE: transientConfigFile,
   COREFILE_MAP: corefileMap,
 });
-const look = { text: script("look_at_addons") };
-const make = { text: script("make_addons") };
+const read = { text: script("look_at_addons") };
+const create = { text: script("make_addons") };
 const replace = { text: script("replace_objects") };
 const drop = { text: script("drop_corefile") };
 const keep = { text: script("keep_objects") };
 
 /** The state of what kubeadm has created in a cluster. */
-export interface Standing extends Dns {
+export interface AddonsStatus extends Dns {
   /** "in place", or what is wrong with it. */
   readonly addons: string;
 }
 
 /**
- * If no API answers, nothing counts as wrong, since other resources report that. Administrators who may not read the
- * objects have lost their rights.
+ * If no API answers, nothing counts as wrong, since other resources report that. If reading the objects is forbidden, the
+ * administrators have lost their permissions.
  */
-export async function addonsStanding(
+export async function addonsStatus(
   reader: Reader,
   members: readonly HostAccess[],
   declared: Dns,
-): Promise<Standing> {
+): Promise<AddonsStatus> {
   const [{ found, forbidden }, outlived] = await Promise.all([
-    askedOf(reader, members),
+    fetchAddons(reader, members),
     outlivedPods(reader, members),
   ]);
   if (found === undefined)
@@ -61,14 +61,14 @@ export async function addonsStanding(
     };
   const living = dnsIn(found, declared);
   const { missing, edits, unknown } = faultsOf(found, living);
-  const strangers = Object.keys(workloads).flatMap((account) => outlived[account] ?? []);
-  const words = [
+  const stalePods = Object.keys(workloads).flatMap((account) => outlived[account] ?? []);
+  const problems = [
     ...(missing.length === 0 ? [] : [`missing: ${missing.join(", ")}`]),
     ...(edits.length === 0 ? [] : [`edited: ${edits.join("; ")}`]),
     ...(unknown.length === 0 ? [] : [`no copy to compare with: ${unknown.join(", ")}`]),
-    ...(strangers.length === 0 ? [] : [`older than their account: ${strangers.join(", ")}`]),
+    ...(stalePods.length === 0 ? [] : [`older than their account: ${stalePods.join(", ")}`]),
   ];
-  return { addons: words.join("; ") || settledCluster.addons, ...living };
+  return { addons: problems.join("; ") || settledCluster.addons, ...living };
 }
 
 /**
@@ -86,32 +86,32 @@ export async function restoreAddons(
   const members = candidates.map(({ access }) => access);
   const configurationOf = (host: HostAccess) =>
     candidates.find(({ access }) => access === host)!.configuration;
-  let asked = await askedOf(session, members);
-  if (asked.forbidden) {
+  let fetched = await fetchAddons(session, members);
+  if (fetched.forbidden) {
     const through = await sponsor(session, members);
     await bindAdministrators(session, through, configurationOf(through));
-    asked = await askedOf(session, members);
+    fetched = await fetchAddons(session, members);
   }
-  const { missing, unknown } = await putBack(session, members, asked.found, dns);
+  const { missing, unknown } = await restoreEdited(session, members, fetched.found, dns);
   const faulty = parts
     .filter((part) => part.objects.some((it) => missing.includes(it) || unknown.includes(it)))
     .map(({ phase }) => phase);
   if (faulty.length > 0) {
     const through = await sponsor(session, members);
-    const script = { ...make, vars: { faulty: faulty.join("\n") } };
-    await session.run(through, script, { stdin: orderLines(configurationOf(through)) });
-    await noteAddons(session, through);
+    const script = { ...create, vars: { faulty: faulty.join("\n") } };
+    await session.run(through, script, { stdin: transientConfigLines(configurationOf(through)) });
+    await recordAddons(session, through);
     // kubeadm has just created its own.
-    await putBack(session, members, (await askedOf(session, members)).found, dns);
+    await restoreEdited(session, members, (await fetchAddons(session, members)).found, dns);
   }
   await restartOutlived(session, members, workloads);
 }
 
 /** Restores those of the found objects that were edited. @returns what was wrong */
-async function putBack(
+async function restoreEdited(
   session: Session,
   members: readonly HostAccess[],
-  found: Asked["found"],
+  found: Fetched["found"],
   dns: Dns,
 ): Promise<Faults> {
   if (found === undefined) throw new Error("no API server returned kubeadm's objects");
@@ -135,37 +135,38 @@ export async function dropCorefile(
 }
 
 /**
- * Records the objects as they are: to be called when kubeadm has just created them, through a control plane that serves.
+ * Records the objects as they are: to be called when kubeadm has just created them, through a ready control plane.
  * @param only what it has created. @default all of them
  * @throws Error if its API does not return them within a minute
  */
-export async function noteAddons(
+export async function recordAddons(
   session: Session,
   through: HostAccess,
   only: readonly string[] = objects,
 ): Promise<void> {
-  const ask = async () => (await session.probe(through, look)).facts["found"];
-  const found = await poll(session, 60, ask);
+  const query = async () => (await session.probe(through, read)).facts["found"];
+  const found = await poll(session, 60, query);
   if (found === undefined)
     throw new Error(`the API of ${through.host} did not return kubeadm's objects`);
-  await session.run(through, keep, { stdin: noteOf(found, only) });
+  await session.run(through, keep, { stdin: recordOf(found, only) });
 }
 
-interface Asked {
+interface Fetched {
   /** The objects, from the first API that returns them. */
   readonly found: string | undefined;
   /** No API did, because the administrator may not read them. */
   readonly forbidden: boolean;
 }
 
-async function askedOf(reader: Reader, members: readonly HostAccess[]): Promise<Asked> {
-  const said = await firstThenOthers(
+async function fetchAddons(reader: Reader, members: readonly HostAccess[]): Promise<Fetched> {
+  const results = await firstThenOthers(
     members,
     async (access): Promise<Answer["facts"]> =>
-      (await reader.probe(access, look).catch(() => undefined))?.facts ?? {},
+      (await reader.probe(access, read).catch(() => undefined))?.facts ?? {},
     (facts) => facts["found"] !== undefined,
   );
-  const found = said.map((facts) => facts["found"]).find((one) => one !== undefined);
-  const forbidden = found === undefined && said.some((facts) => facts["forbidden"] !== undefined);
+  const found = results.map((facts) => facts["found"]).find((one) => one !== undefined);
+  const forbidden =
+    found === undefined && results.some((facts) => facts["forbidden"] !== undefined);
   return { found, forbidden };
 }

@@ -1,12 +1,12 @@
 import type { HostAccess } from "../../../../provider/access";
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { orderFile, orderLines } from "../node/files";
+import { transientConfigFile, transientConfigLines } from "../node/files";
 import { nodeConstants } from "../shell";
 
 const group = "kubeadm:cluster-admins";
 
-/** What gives admin.conf and the workstation's kubeconfig any rights. */
+/** What gives admin.conf and the workstation's kubeconfig their permissions. */
 export const administrators = `ClusterRoleBinding/${group} or ClusterRole/cluster-admin`;
 
 /** As the API server creates it, which it does only when it starts. @see Kubernetes, "User-facing roles" */
@@ -26,14 +26,14 @@ const role = {
 
 const script = shellScripts(__dirname, "../objects.sh", {
   ...nodeConstants,
-  ORDER_FILE: orderFile,
+  ORDER_FILE: transientConfigFile,
   ADMINISTRATORS: group,
 });
 const bind = { text: script("bind_administrators"), vars: { role: JSON.stringify(role) } };
 
 /**
  * Binds the administrators to their role again, and restores that role.
- * @param through a control plane that serves
+ * @param through a ready control plane
  * @param configuration kubeadm's, as declared
  */
 export async function bindAdministrators(
@@ -41,5 +41,5 @@ export async function bindAdministrators(
   through: HostAccess,
   configuration: string,
 ): Promise<void> {
-  await session.run(through, bind, { stdin: orderLines(configuration) });
+  await session.run(through, bind, { stdin: transientConfigLines(configuration) });
 }

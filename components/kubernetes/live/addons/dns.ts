@@ -4,15 +4,15 @@ import { type Fields, fieldsOf, without } from "../api/fields";
 export interface Dns {
   /** CoreDNS's configuration; "" for kubeadm's own. */
   readonly corefile: string;
-  /** How many hosts its copies must be spread over. */
+  /** How many hosts its replicas must be spread over. */
   readonly dnsHosts: number;
 }
 
 export const dnsDeployment = "Deployment/coredns";
 
 /**
- * kubeadm creates both copies while the cluster has a single node, and they stay there when others join: without that host,
- * no name resolves for over five minutes. With this rule, the second copy waits for the second node.
+ * kubeadm creates both replicas while the cluster has a single node, and they stay there when others join: without that
+ * host, no name resolves for over five minutes. With this constraint, the second replica waits for the second node.
  * Moving it once would not last: the next outage brings them together again.
  * @see kubernetes.io, "Pod Topology Spread Constraints"
  */
@@ -31,7 +31,7 @@ function podsOf(deployment: Fields): Fields {
   return fieldsOf(fieldsOf(fieldsOf(deployment["spec"])["template"])["spec"]);
 }
 
-/** kubeadm's Deployment, with the rule or without it. */
+/** kubeadm's Deployment, with or without the spread constraint. */
 export function spreadOver(deployment: Fields, hosts: number): Fields {
   const spec = fieldsOf(deployment["spec"]);
   const bare = without(podsOf(deployment), field);
@@ -42,16 +42,20 @@ export function spreadOver(deployment: Fields, hosts: number): Fields {
   };
 }
 
-/** How many hosts a live Deployment is spread over; 1 without the rule. */
+/** How many hosts a live Deployment is spread over; 1 without the constraint. */
 export function hostsOfDns(deployment: Fields): number {
-  const rules = podsOf(deployment)[field];
-  const rule = Array.isArray(rules) && rules.length === 1 ? fieldsOf(rules[0]) : {};
-  return typeof rule["minDomains"] === "number" ? rule["minDomains"] : 1;
+  const constraints = podsOf(deployment)[field];
+  const constraint =
+    Array.isArray(constraints) && constraints.length === 1 ? fieldsOf(constraints[0]) : {};
+  return typeof constraint["minDomains"] === "number" ? constraint["minDomains"] : 1;
 }
 
-/** A patch that gives the Deployment these rules. @param rules as JSON; "" for none, which needs no patch */
-export function spreadPatch(rules: string): string {
-  if (rules === "") return "";
-  const pods: Fields = { [field]: JSON.parse(rules) as unknown };
+/**
+ * A patch that gives the Deployment these spread constraints.
+ * @param constraints as JSON; "" for none, which needs no patch
+ */
+export function spreadPatch(constraints: string): string {
+  if (constraints === "") return "";
+  const pods: Fields = { [field]: JSON.parse(constraints) as unknown };
   return JSON.stringify({ spec: { template: { spec: pods } } });
 }

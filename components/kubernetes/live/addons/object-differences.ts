@@ -2,7 +2,7 @@ import { propertyPath, sameValue } from "../../../../provider/grpc/detailed-diff
 import { type Fields, isFields, without } from "../api/fields";
 
 /**
- * The differences between a live object and the wanted one, by path, in words:
+ * A description of each difference between a live object and the wanted one, by path:
  * `{ "spec.template.spec.containers[web].image": '"evil", released as "web:1"' }`. For a Secret, without values.
  * @param origin where the wanted object comes from: "released"
  */
@@ -14,7 +14,7 @@ export function differingFields(
   const secret = wanted["kind"] === "Secret";
   const found: Record<string, string> = {};
   compare("", stated(live), stated(wanted), (path, old, now) => {
-    found[path] = secret ? `differs from what was ${origin}` : words(old, now, origin);
+    found[path] = secret ? `differs from what was ${origin}` : describeDifference(old, now, origin);
   });
   return found;
 }
@@ -28,21 +28,21 @@ function stated(object: Fields): Fields {
   };
 }
 
-type Tell = (path: string, old: unknown, now: unknown) => void;
+type Report = (path: string, old: unknown, now: unknown) => void;
 
-function compare(path: string, old: unknown, now: unknown, tell: Tell): void {
+function compare(path: string, old: unknown, now: unknown, report: Report): void {
   if (isFields(old) && isFields(now)) {
     for (const key of new Set([...Object.keys(old), ...Object.keys(now)]))
-      compare(propertyPath(path, key), old[key], now[key], tell);
+      compare(propertyPath(path, key), old[key], now[key], report);
     return;
   }
   if (Array.isArray(old) && Array.isArray(now) && comparable(old, now)) {
     const [before, after] = [named(old), named(now)];
     for (const name of new Set([...before.keys(), ...after.keys()]))
-      compare(`${path}[${name}]`, before.get(name), after.get(name), tell);
+      compare(`${path}[${name}]`, before.get(name), after.get(name), report);
     return;
   }
-  if (!sameValue(old, now)) tell(path, old, now);
+  if (!sameValue(old, now)) report(path, old, now);
 }
 
 /** If the common items of two lists are in a different order, the lists differ as a whole. */
@@ -62,27 +62,27 @@ function named(list: readonly unknown[]): Map<string, unknown> {
   return new Map(list.map((item, i) => [proper ? String(names[i]) : String(i), item]));
 }
 
-function words(old: unknown, now: unknown, origin: string): string {
+function describeDifference(old: unknown, now: unknown, origin: string): string {
   if (now === undefined) return `${brief(old)}, not ${origin}`;
   if (old === undefined) return `absent, ${origin} as ${brief(now)}`;
-  const from = typeof old === "string" && typeof now === "string" ? parting(old, now) : 0;
+  const from = typeof old === "string" && typeof now === "string" ? firstDifference(old, now) : 0;
   return `${brief(old, from)}, ${origin} as ${brief(now, from)}`;
 }
 
-const most = 80;
+const maxLength = 80;
 
 /** As JSON; a long text is cut to where it differs. */
 function brief(value: unknown, from = 0): string {
   const text = typeof value === "string" ? value.slice(from) : JSON.stringify(value);
-  const cut = text.length > most ? `${text.slice(0, most)}…` : text;
-  const whole = typeof value === "string" ? JSON.stringify(cut) : cut;
-  return from === 0 ? whole : `…${whole}`;
+  const cut = text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
+  const quoted = typeof value === "string" ? JSON.stringify(cut) : cut;
+  return from === 0 ? quoted : `…${quoted}`;
 }
 
 /** Index at which a long text begins to differ from another, less a few characters for context; 0 for short texts. */
-function parting(one: string, other: string): number {
-  if (Math.max(one.length, other.length) <= most) return 0;
+function firstDifference(one: string, other: string): number {
+  if (Math.max(one.length, other.length) <= maxLength) return 0;
   let same = 0;
   while (same < one.length && one[same] === other[same]) same += 1;
-  return Math.max(0, same - most / 4);
+  return Math.max(0, same - maxLength / 4);
 }

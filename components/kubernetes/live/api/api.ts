@@ -37,23 +37,23 @@ export interface Request {
 }
 
 /** Limit for connections and for concurrent requests, so that a release of hundreds of objects does not flood the API. */
-const atOnce = 8;
+const maxConcurrent = 8;
 
 /** Long enough for a Raspberry Pi that is busy. */
 const defaultMilliseconds = 10_000;
 
-/** Status codes by which a load balancer or a starting API server says "not now". */
-const notNow = new Set([429, 502, 503, 504]);
+/** Status codes by which a load balancer or a starting API server asks the client to retry later. */
+const retryLater = new Set([429, 502, 503, 504]);
 
 /**
- * Requests from the workstation to one API server, over kept connections. Close it, or its connections stay open. The
- * first request that gets no answer ends all others, since each would only wait for its own time limit.
+ * Requests from the workstation to one API server, over keep-alive connections. Close it, or its connections stay open. The
+ * first request that gets no response aborts all others, since each would only wait for its own timeout.
  *
  * `@kubernetes/client-node` is not used, since every preview would wait for it to load.
  */
 export class KubernetesApi {
   private readonly agent: Agent;
-  private readonly slots = new Slots(atOnce);
+  private readonly slots = new Slots(maxConcurrent);
   private readonly silence = new AbortController();
 
   /**
@@ -69,7 +69,7 @@ export class KubernetesApi {
   ) {
     this.agent = new Agent({
       keepAlive: true,
-      maxSockets: atOnce,
+      maxSockets: maxConcurrent,
       ...credentials.tls,
       ...(name === undefined ? {} : { servername: name }),
     });
@@ -82,7 +82,7 @@ export class KubernetesApi {
   async request<T>(request: Request): Promise<T | undefined> {
     const { status, body } = await this.slots.use(() => this.send(request));
     if (status === 404) return undefined;
-    if (notNow.has(status)) throw this.silent(`HTTP ${status}`);
+    if (retryLater.has(status)) throw this.silent(`HTTP ${status}`);
     const answer = parsed(body);
     if (status < 400 && answer !== undefined) return answer as T;
     const { reason = `HTTP ${status}`, message = reason } = (answer ?? {}) as Partial<RefusedError>;

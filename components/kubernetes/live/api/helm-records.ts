@@ -35,7 +35,7 @@ export const isUnfinished = (status: string) => status.startsWith("pending-");
 /** Whether its objects are gone or going, and only the record is left: "uninstalling", "uninstalled". */
 export const isUninstalled = (status: string) => status.startsWith("uninstall");
 
-/** Asks the API for JSON of the media type; undefined if the object does not exist. */
+/** Requests JSON of this media type from the API; undefined if the object does not exist. */
 export type Get = (path: string, accept: string) => Promise<unknown>;
 
 /** Labels without the content: a release has up to ten records, of up to a megabyte each. */

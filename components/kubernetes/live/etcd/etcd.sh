@@ -2,13 +2,13 @@
 
 . ../node/node.sh
 
-local_etcd=https://localhost:2379 patience=5
+local_etcd=https://localhost:2379 etcd_timeout=5
 
 # `ask_etcd URL [BODY]`: a request to etcd with the host's own client certificate. `$local_etcd` is this host's etcd, as
-# "localhost", because etcd listens on the loopback address of the cluster's IP family only. `$patience` is its time
-# limit.
+# "localhost", because etcd listens on the loopback address of the cluster's IP family only. `$etcd_timeout` is the
+# timeout in seconds.
 ask_etcd() {
-  curl -sS --fail --max-time "$patience" --cacert "$etc/pki/etcd/ca.crt" \
+  curl -sS --fail --max-time "$etcd_timeout" --cacert "$etc/pki/etcd/ca.crt" \
     --cert "$etc/pki/etcd/healthcheck-client.crt" --key "$etc/pki/etcd/healthcheck-client.key" \
     ${2:+-d "$2"} "$1" 2>/dev/null
 }
@@ -26,8 +26,8 @@ drop_member() {
     while read -r id; do remove_member "$id"; done
 }
 
-# Whether etcd's disk has no room for the next file of its log. etcd then ends, and starts by itself once there is: its
-# data are in order.
+# Whether etcd's disk has no room for its next WAL segment. etcd then exits, and comes back by itself once there is room,
+# with its data intact.
 # See etcd, server/storage/wal: SegmentSizeBytes
 etcd_full() { [ "$(df -Pm /var/lib/etcd | awk 'NR == 2 { print $4 }')" -lt 64 ]; }
 
@@ -48,7 +48,7 @@ remove_members() {
 }
 
 # Facts `list` and `alarms` from this host's etcd member; none if it does not answer.
-look_at_etcd() {
+read_etcd() {
   on_node
   use_admin_kubeconfig
   [ -n "$(member)" ] || exit 0
@@ -57,14 +57,14 @@ look_at_etcd() {
   fact alarms "$(ask_etcd "$local_etcd/v3/maintenance/alarm" '{}' || :)"
 }
 
-# Frees the space that old revisions take, and ends the alarm: until then, etcd accepts no change, and the API server
-# cannot free any.
+# Frees the space that old revisions take, and clears the NOSPACE alarm: until then, etcd accepts no change, and the API
+# server cannot free any.
 # See etcd.io, "Maintenance", section "Space quota"
 free_etcd() {
   on_node
   use_admin_kubeconfig
   progress "freeing space in etcd"
-  patience=120
+  etcd_timeout=120
   revision=$(ask_etcd "$local_etcd/v3/kv/range" '{"key":"AA=="}' | sed 's/.*"revision":"\([0-9]*\)".*/\1/')
   ask_etcd "$local_etcd/v3/kv/compaction" "{\"revision\":\"$revision\",\"physical\":true}" >/dev/null || :
   for url in $(etcd_list | grep -o 'https://[^"]*:2379'); do

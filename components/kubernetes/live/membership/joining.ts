@@ -9,7 +9,7 @@ import { foreignMember, type NodeInputs } from "../inputs";
 import { renderBootstrap } from "../node/kubeconfig-files";
 import { etcdMembers } from "./leaving";
 import { dropLostMembers } from "../etcd/lost-members";
-import { memberFact, sponsor, standings, strangerFaults } from "./members";
+import { memberFact, sponsor, standings, foreignFileFaults } from "./members";
 import { forgetResolver } from "../addons/resolver";
 import { nodeFacts } from "./settling";
 import { nodeConstants } from "../shell";
@@ -17,7 +17,7 @@ import { nodeConstants } from "../shell";
 /** kubeadm's configuration for a join. */
 export const joinFile = "/run/croft-join.yaml";
 /**
- * The kubeconfig that it names, with a token. By the token alone, kubeadm would find the cluster only while everybody may
+ * The discovery kubeconfig that it refers to, with a token. Token-based discovery would work only while everybody may
  * read the ConfigMap `cluster-info`.
  * @see kubernetes.io, "kubeadm join", section "Turning off public access to the cluster-info ConfigMap"
  */
@@ -30,10 +30,10 @@ const script = shellScripts(__dirname, "membership.sh", {
   JOIN_FILE: joinFile,
   JOIN_FILES: joinFiles,
 });
-const makeToken = { text: script("admit_host") };
+const createToken = { text: script("admit_host") };
 const dropToken = { text: script("drop_token") };
 const join = { text: script("join_cluster") };
-const lookAtHost = { text: script("look_at_host") };
+const readHost = { text: script("read_host") };
 
 type Role = "a control plane" | "a worker";
 
@@ -55,15 +55,15 @@ export async function joinFaults(
   live?: NodeInputs,
 ): Promise<string[]> {
   const { access, node, authority } = inputs;
-  const foreign = `${node} belongs to a cluster with another authority; reset that host by hand first (kubeadm reset)`;
+  const foreign = `${node} belongs to a cluster with another CA; reset that host by hand first (kubeadm reset)`;
   if (live !== undefined) return live.membership === foreignMember ? [foreign] : [];
-  const answer = await reader.probe(access, lookAtHost);
+  const answer = await reader.probe(access, readHost);
   const { facts } = answer;
   const member = memberFact(answer, node);
   if (member === undefined)
     return [
-      ...strangerFaults(node, facts),
-      ...(role === "a control plane" ? await lonelyFaults(reader, inputs) : []),
+      ...foreignFileFaults(node, facts),
+      ...(role === "a control plane" ? await peerFaults(reader, inputs) : []),
     ];
   if (member !== sha256(authority)) return [foreign];
   if (facts["role"] === role || (await wasTakenOut(reader, inputs))) return [];
@@ -75,10 +75,10 @@ export async function joinFaults(
 }
 
 /**
- * A new control plane needs one to join through, and all others in etcd. The first of a cluster is a member before it is
- * asked about.
+ * A new control plane needs one to join through, and all others in etcd. A cluster's first control plane is a member
+ * before this check runs.
  */
-async function lonelyFaults(reader: Reader, { node, peers }: NodeInputs): Promise<string[]> {
+async function peerFaults(reader: Reader, { node, peers }: NodeInputs): Promise<string[]> {
   const { found, unreachable } = await standings(reader, peers);
   const through = found.find(({ member, ready }) => member && ready)?.access;
   const off = peers.filter(({ offline }) => offline === true).map(({ host }) => host);
@@ -108,13 +108,13 @@ export async function joinCluster(
   part?: ControlPlanePart,
 ): Promise<void> {
   const { access, node, authority } = inputs;
-  const member = memberFact(await session.probe(access, lookAtHost), node);
+  const member = memberFact(await session.probe(access, readHost), node);
   if (member === sha256(authority) && !(await wasTakenOut(session, inputs))) return;
   const through = await sponsor(session, inputs.peers, 120);
   await forgetResolver(session, through);
   if (part !== undefined) await dropLostMembers(session, through, inputs);
   const vars = { node, host: bracketed(inputs.address) };
-  await withToken(session, through, { ...makeToken, vars }, (token) =>
+  await withToken(session, through, { ...createToken, vars }, (token) =>
     session.run(
       access,
       { ...join, vars: { version: inputs.version, unit: inputs.unit, digest: sha256(authority) } },
@@ -123,7 +123,10 @@ export async function joinCluster(
   );
 }
 
-/** A host that was down when it was taken out does not know: it still has its record, but the cluster has no such node. */
+/**
+ * A host that was down when it was taken out does not know that: it still has its record, but the cluster has no such
+ * node.
+ */
 async function wasTakenOut(reader: Reader, { peers, node }: NodeInputs): Promise<boolean> {
   const { found } = await standings(reader, peers);
   const through = found.find(({ member, ready }) => member && ready)?.access;
@@ -131,7 +134,7 @@ async function wasTakenOut(reader: Reader, { peers, node }: NodeInputs): Promise
 }
 
 /**
- * Runs what needs a token of the cluster, and deletes the token afterwards.
+ * Runs an action that needs a bootstrap token, and deletes the token afterwards.
  * @param make a script for the control plane `through`; its fact `token` is the token
  */
 export async function withToken(

@@ -16,7 +16,7 @@ export interface Standing {
 const script = shellScripts(__dirname, "../node/node.sh", nodeConstants);
 const standing = { text: script("read_standing") };
 
-/** Asks all hosts in parallel. Those that cannot be reached are only named. */
+/** Queries all hosts in parallel. Those that cannot be reached are only named. */
 export async function standings(
   reader: Reader,
   hosts: readonly HostAccess[],
@@ -43,18 +43,18 @@ export async function standings(
 
 /**
  * A control plane through which others can join and leave. Waits for one, since after a power cut they come back by themselves.
- * @throws Error naming what each of them lacks
+ * @throws Error with the reason why each of them is unavailable
  */
 export async function sponsor(
   session: Session,
   peers: readonly HostAccess[],
   seconds = 60,
 ): Promise<HostAccess> {
-  let lacks = "";
+  let reasons = "";
   const found = await poll(session, seconds, async () => {
     const { found, unreachable } = await standings(session, peers);
     const ready = found.find(({ member, ready }) => member && ready);
-    lacks = [
+    reasons = [
       ...unreachable.map((host) => `${host} cannot be reached`),
       ...found.map(({ access, member }) =>
         member ? `the API of ${access.host} is not ready` : `${access.host} has not joined`,
@@ -65,17 +65,17 @@ export async function sponsor(
   if (found === undefined) {
     const rescue =
       peers.length > 1
-        ? '; if most of them are lost for good, follow "When most control planes are lost" in docs/operating.md'
+        ? '; if most of them are lost for good, follow "When most control planes are lost" in docs/troubleshooting.md'
         : "";
-    throw new Error(`no control plane available: ${lacks || "there is no other"}${rescue}`);
+    throw new Error(`no control plane available: ${reasons || "there is no other"}${rescue}`);
   }
   return found;
 }
 
 /**
- * The fact `member`: the digest of the authority under which a host is in a cluster, or "yes"; undefined if it is in none.
- * @throws Error if its script failed before it could tell, as on a disk with read errors. A node that works would pass for
- * missing, and a join would clear it.
+ * The fact `member`: the digest of the CA of the host's cluster, or "yes"; undefined if it is in none.
+ * @throws Error if its script failed before it could find out, as on a disk with read errors. Otherwise a working node
+ * would be taken for missing, and a join would reset it.
  */
 export function memberFact({ facts, code, stderr }: Answer, host: string): string | undefined {
   const { member } = facts;
@@ -84,9 +84,9 @@ export function memberFact({ facts, code, stderr }: Answer, host: string): strin
   return member;
 }
 
-/** Why no cluster can start on a host and it can join none: one sentence or none. @param facts of `read_strange_files` */
-export function strangerFaults(host: string, facts: Answer["facts"]): string[] {
-  const files = (facts["strange"] ?? "").trim();
+/** Why a host can neither initialise nor join a cluster: one sentence, or none. @param facts of `read_foreign_files` */
+export function foreignFileFaults(host: string, facts: Answer["facts"]): string[] {
+  const files = (facts["foreign_files"] ?? "").trim();
   if (files === "") return [];
   return [
     `${host} has files of a cluster node that Croft has no record of (${files.split("\n").join(", ")}); save what you need, ` +

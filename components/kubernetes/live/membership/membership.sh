@@ -6,26 +6,26 @@
 . ../node/kubelet.sh
 . ../node/node.sh
 
-# Prints what a node of some cluster has left on a host without a record of Croft's. What a join by Croft has left is
-# cleared before the next one; these files only a person may remove.
-strange_files() {
+# Prints the files that a node of some cluster has left on a host that Croft has no record of. Only a person may remove
+# these, whereas the leftovers of a join by Croft are cleared before the next one.
+foreign_files() {
   [ -e "$own/joining" ] || [ -f "$own/member" ] ||
     ls -d "$etc/kubelet.conf" "$etc/manifests/etcd.yaml" /var/lib/etcd/member 2>/dev/null || :
 }
 
-# Fact `strange`, for a host that is not a member: its `$digest` is empty.
-read_strange_files() {
-  [ -n "$digest" ] || fact strange "$(strange_files)"
+# Fact `foreign_files`, for a host that is not a member: its `$digest` is empty.
+read_foreign_files() {
+  [ -n "$digest" ] || fact foreign_files "$(foreign_files)"
 }
 
-look_at_host() {
+read_host() {
   on_node
   read_member
-  read_strange_files
+  read_foreign_files
   [ -f "$etc/manifests/etcd.yaml" ] && fact role "a control plane" || fact role "a worker"
 }
 
-# Fact `token`: lets one host join, and expires soon.
+# Fact `token`: a short-lived bootstrap token for one join.
 new_token() {
   fact token "$(kubeadm token create --ttl 15m)"
 }
@@ -33,7 +33,7 @@ new_token() {
 admit_host() {
   on_node
   use_admin_kubeconfig
-  # What an earlier life of this host left behind would stand in its way: it holds no member's data any more.
+  # The Node object and etcd member from an earlier installation of this host would block the join, and their data are gone.
   kubectl delete node "$node" --ignore-not-found >/dev/null
   drop_member
   new_token
@@ -44,12 +44,12 @@ drop_token() {
   kubeadm token delete "$token" >/dev/null 2>&1 || :
 }
 
-# Clears what an unfinished join has left, and refuses a host with `strange_files`.
+# Clears what an unfinished join has left, and refuses a host with `foreign_files`.
 begin_joining() {
-  strange=$(strange_files)
-  if [ -n "$strange" ]; then
+  foreign=$(foreign_files)
+  if [ -n "$foreign" ]; then
     echo "this host has files of a cluster node that Croft has no record of; if none are needed, run kubeadm reset" \
-      "to delete them:" $strange >&2
+      "to delete them:" $foreign >&2
     return 1
   fi
   if [ -e "$own/joining" ] || [ -f "$own/member" ]; then
@@ -64,9 +64,9 @@ record_member() {
   keep_kubelet
   mkdir -p "$own/manifests"
   cp "$etc"/manifests/*.yaml "$own/manifests/" 2>/dev/null || true
-  # What it vouches for must not be lost by a power cut that it outlives.
+  # After a power cut, the record must not exist without the files that it vouches for.
   sync -f "$own"
-  # In this order: with neither, the files tell that it is a member.
+  # In this order: if neither marker exists, kubeadm's files show that the host is a member.
   rm -f "$own/joining"
   printf '%s\n' "$1" | put 644 "$own/member"
 }
@@ -79,7 +79,8 @@ join_cluster() {
   receive_files
   kubelet_unit
   if [ -f "$own/kubeadm.yaml" ]; then
-    # Made from this host's own words beforehand: joining would take those of the cluster's first day.
+    # Created beforehand from this host's own configuration: the join would use the one that the cluster was initialised
+    # with.
     kubeadm_step init phase certs apiserver --config "$own/kubeadm.yaml"
   fi
   kubeadm_step join $preflight --config $JOIN_FILE
@@ -91,12 +92,13 @@ remove_node() {
   on_node
   use_admin_kubeconfig
   scratch
-  # Without it, a lost control plane must be able to go all the same.
+  # A lost control plane must be removable even if the backup fails.
   [ -z "$etcd_id" ] || back_up_cluster || :
-  # Nothing for a missing node; an API that does not answer ends the script, since it says nothing about the node.
+  # Empty for a missing node. If the API does not answer, the script fails, since the node's state is then unknown.
   ready=$(kubectl get node "$node" --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
   [ -z "$ready" ] || kubectl cordon "$node" >/dev/null
-  # Only a kubelet that reports can end its pods; those of others are moved once the node object is gone.
+  # Only a kubelet that still reports its status can terminate its pods. Otherwise they are rescheduled once the Node is
+  # deleted.
   case $alive:$ready in yes:True | yes:False) drain_node --force ;; esac
   if [ -n "$etcd_id" ]; then
     progress "removing $node from etcd"
@@ -114,10 +116,10 @@ cleanup_node() {
   systemctl stop kubelet.service 2>/dev/null || true
   if command -v kubeadm >/dev/null && systemctl -q is-active containerd.service; then
     kubeadm reset --force --skip-phases=remove-etcd-member --cert-dir "$etc/pki" >/dev/null 2>&1 || true
-    # kubeadm gives up on a pod that is slow to stop; a live one would hold the host's ports against the next join.
+    # kubeadm leaves behind a pod that is slow to stop, which would keep host ports that the next join needs.
     remove_pods
   fi
-  # A process of the host may use a volume: it keeps what it has open.
+  # A process on the host may be using a volume. After a lazy unmount, it keeps its open files.
   volumes | while read -r m; do umount "$m" 2>/dev/null || umount --lazy "$m" || true; done
   mounted=$(volumes)
   if [ -n "$mounted" ]; then
@@ -127,11 +129,11 @@ cleanup_node() {
   for link in flannel.1 cni0; do ip link delete "$link" 2>/dev/null || true; done
   for tables in iptables ip6tables; do
     command -v $tables-save >/dev/null || continue
-    # Rules of others stay: only lines of the cluster's own chains go.
+    # Removes only the rules of the cluster's own chains.
     $tables-save | grep -v -e KUBE- -e FLANNEL- -e CNI- -e 'flanneld' | $tables-restore || true
   done
   for path in "$etc" /var/lib/etcd /var/lib/kubelet /run/flannel /var/lib/cni $CNI_FILE "$own"; do
-    # A folder that is a disk of its own cannot be deleted; it is enough that it is empty.
+    # A folder that is a mount point cannot be deleted; it is enough that it is empty.
     rm -rf --one-file-system "$path" || [ -z "$(ls -A "$path")" ]
   done
 }

@@ -12,7 +12,7 @@ import {
 import { nodeConstants } from "../shell";
 
 const script = shellScripts(__dirname, "../objects.sh", nodeConstants);
-const lookAtNode = { text: script("look_at_node") };
+const readNodeObject = { text: script("look_at_node") };
 const settle = { text: script("settle_node") };
 
 /** The Node object as seen by a control plane; undefined if there is none. */
@@ -21,7 +21,10 @@ export async function nodeFacts(
   through: HostAccess,
   node: string,
 ): Promise<NodeFacts | undefined> {
-  const { stdout, code, stderr } = await reader.probe(through, { ...lookAtNode, vars: { node } });
+  const { stdout, code, stderr } = await reader.probe(through, {
+    ...readNodeObject,
+    vars: { node },
+  });
   if (code !== 0) throw new Error(`reading node ${node} through ${through.host}: ${stderr}`);
   return stdout.trim() === "" ? undefined : parseNode(stdout);
 }

@@ -44,8 +44,8 @@ cut_off() {
 
 subnets() { sed -n 's/^FLANNEL_\(IPV6_\)*SUBNET=//p' "$SUBNET_FILE" 2>/dev/null; }
 
-# Whether the bridge has flannel's present addresses, or does not exist, since no pod has needed it yet. On a recreated
-# node it may have others, and then takes no pod.
+# Whether the bridge has flannel's present addresses, or does not exist because no pod has needed it yet. On a recreated
+# node it may have other addresses, and then no pod can be attached to it.
 has_bridge() {
   [ -e /sys/class/net/cni0 ] || return 0
   addresses=$(ip -o address show dev cni0)
@@ -54,7 +54,7 @@ has_bridge() {
   done
 }
 
-# Whether all addresses for pods are reserved; the first one is the bridge's, and those at the ends of a range are none.
+# Whether all pod addresses are reserved, not counting the network, broadcast and bridge addresses.
 # Each is reserved by a file that names the pod. After a power cut, files of pods that no longer exist stay for ever.
 none_left() {
   length=$(subnets | sed -n 's,^[0-9.]*/,,p')
@@ -96,11 +96,11 @@ read_cni() {
   fi
 }
 
-# Writes `$network` to $CNI_FILE, and renames rivals so that only their owner finds them; the runtime notices by itself.
-# Flannel creates its interface, routes and subnet file only when it starts, so it is restarted; `$subnets_due` is what
-# that file must say, if known. The bridge is created as the plugin would do for the next pod, so that running pods are
-# not cut off until then. `$announcement`, one "ANNOTATION=VALUE" per line, is what $node must tell the others, and may
-# write itself.
+# Writes `$network` to $CNI_FILE, and renames the files that would take precedence, so that their owner can still find
+# them. The runtime reloads by itself. Flannel creates its interface, routes and subnet file only when it starts, so it is
+# restarted; `$subnets_due` is what that file must contain, if known. The bridge is created as the plugin would do for the
+# next pod, so that running pods are not cut off until then. `$announcement`, one "ANNOTATION=VALUE" per line, has the
+# annotations that the other nodes need from $node, which may set them itself.
 write_cni() {
   printf '%s' "$network" | put 644 $CNI_FILE
   rivals | while IFS= read -r rival; do mv -fT -- "$rival" "$rival.off"; done
@@ -111,7 +111,7 @@ write_cni() {
   if [ -f $SUBNET_FILE ] || has_interface; then
     if ! comes_up; then
       restart_pod kube-flannel
-      # A container that is started anew, after waiting minutes for its turn, has what its pod was given: that may be outdated.
+      # A restarted container may wait for minutes in back-off, and reuses its pod's token, which may be outdated.
       if ! await 30 "flannel" comes_up 2>/dev/null; then
         progress "recreating flannel's pod"
         kubectl --kubeconfig "$etc/kubelet.conf" -n kube-flannel delete pod --field-selector "spec.nodeName=$node" --wait=false >/dev/null || :

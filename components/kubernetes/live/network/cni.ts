@@ -10,7 +10,7 @@ export const cniFile = "/etc/cni/net.d/10-flannel.conflist";
 export const subnetFile = "/run/flannel/subnet.env";
 
 /**
- * The networks of a node's pods in flannel's notation: by the first address of each.
+ * A node's pod CIDRs in flannel's notation, which uses the first host address of each.
  * @param podNetworks "10.244.6.0/24", as the API returns them
  */
 export function flannelSubnets(podNetworks: readonly string[]): string[] {

@@ -22,17 +22,17 @@ export function announcementOf(interfaces: string | undefined, address: string) 
   if (own === undefined) return {};
   const [name, VtepMAC] = own;
   const data = JSON.stringify({ VNI: Number(name.slice(name.indexOf(".") + 1)), VtepMAC });
-  const told: Record<string, string> = {
+  const announced: Record<string, string> = {
     "backend-type": "vxlan",
     "kube-subnet-manager": "true",
     [six ? "public-ipv6" : "public-ip"]: address,
     [six ? "backend-v6-data" : "backend-data"]: data,
   };
-  return Object.fromEntries(Object.entries(told).map(([key, value]) => [prefix + key, value]));
+  return Object.fromEntries(Object.entries(announced).map(([key, value]) => [prefix + key, value]));
 }
 
-/** The first wrong announcement of a node, in words; undefined if all are right. */
-export function misleading(
+/** Describes the first wrong flannel annotation of a node; undefined if all are right. */
+export function wrongAnnotation(
   annotations: Readonly<Record<string, string>>,
   announcement: Readonly<Record<string, string>>,
 ): string | undefined {
@@ -41,20 +41,22 @@ export function misleading(
   );
   if (wrong === undefined) return undefined;
   const [key, wanted] = wrong;
-  const told = annotations[key] ?? "nothing";
-  return `[the node announces ${key.slice(prefix.length)} ${told}, not ${wanted}]`;
+  const announced = annotations[key] ?? "nothing";
+  return `[the node announces ${key.slice(prefix.length)} ${announced}, not ${wanted}]`;
 }
 
 /** An address can be written in several ways, and other versions of flannel add fields to the data. */
-function sameValue(told: string | undefined, wanted: string): boolean {
-  if (told === undefined) return false;
+function sameValue(announced: string | undefined, wanted: string): boolean {
+  if (announced === undefined) return false;
   if (wanted.startsWith("{")) {
-    const [live, own] = [dataOf(told), dataOf(wanted)];
+    const [live, own] = [dataOf(announced), dataOf(wanted)];
     return Object.keys(own).every((key) => String(live[key]).toLowerCase() === String(own[key]));
   }
-  if (ipaddr.isValid(told) && ipaddr.isValid(wanted))
-    return ipaddr.parse(told).toNormalizedString() === ipaddr.parse(wanted).toNormalizedString();
-  return told === wanted;
+  if (ipaddr.isValid(announced) && ipaddr.isValid(wanted))
+    return (
+      ipaddr.parse(announced).toNormalizedString() === ipaddr.parse(wanted).toNormalizedString()
+    );
+  return announced === wanted;
 }
 
 function dataOf(json: string): Fields {

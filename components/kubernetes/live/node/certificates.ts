@@ -3,8 +3,8 @@ import { settled } from "../inputs";
 
 /**
  * A certificate is renewed from this many days before it expires. A kubelet renews its own when 70 to 90 per cent of a
- * year are over, at least 36 days before it expires, so one with 30 days left has failed to. And running Croft once a
- * month is enough to renew every certificate in time.
+ * year are over, at least 36 days before it expires, so one with 30 days left has failed to renew. Also, running Croft
+ * once a month is enough to renew every certificate in time.
  */
 export const renewalDays = 30;
 
@@ -12,22 +12,26 @@ export const renewalDays = 30;
 export const kubeletCertificate = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 
 /** One certificate, and when it expires. */
-export interface CertificateEnd {
+export interface CertificateExpiry {
   readonly name: string;
   /** Undefined if it is missing or not a certificate. */
   readonly end: Date | undefined;
-  /** Why it is unusable, whenever it expires: "missing", "without its key", "made out to system:kube-scheduler"; "" if usable. */
+  /**
+   * Why it is unusable regardless of its expiry: "missing", "without its key", "issued to system:kube-scheduler"; "" if
+   * usable.
+   */
   readonly fault: string;
 }
 
-/** PEM of the authorities, by file below pki/. Signatures of an authority that is not given are not checked. */
+/** PEM of the CA certificates, by file below pki/. Signatures of a CA that is not given are not checked. */
 type Authorities = Readonly<Partial<Record<string, string>>>;
 
 /**
- * Who the API takes the holder of a certificate for. With another's, a server runs and may do nothing that it has to.
+ * The expected common name of each client certificate, which the API takes as the user name. With another identity's
+ * certificate, a component runs but lacks the permissions for its work.
  * @see kubernetes.io, "PKI certificates and requirements"
  */
-const holders: Readonly<Partial<Record<string, string>>> = {
+const commonNames: Readonly<Partial<Record<string, string>>> = {
   "admin.conf": "kubernetes-admin",
   "controller-manager.conf": "system:kube-controller-manager",
   "scheduler.conf": "system:kube-scheduler",
@@ -41,7 +45,7 @@ export function certificateEnds(
   text: string,
   authorities: Authorities = {},
   node?: string,
-): CertificateEnd[] {
+): CertificateExpiry[] {
   return text
     .split(/^# /m)
     .slice(1)
@@ -52,11 +56,11 @@ export function certificateEnds(
       const end = new Date(certificate.validTo);
       const authority = parsed(authorities[authorityOf(name)]);
       if (authority !== undefined && !certificate.verify(authority.publicKey))
-        return { name, end, fault: "signed by another authority" };
-      const holder = /^CN=(.*)$/m.exec(certificate.subject)?.[1] ?? "nobody";
-      const wanted = name === "kubelet" && node ? `system:node:${node}` : holders[name];
-      if (wanted !== undefined && holder !== wanted)
-        return { name, end, fault: `made out to ${holder}` };
+        return { name, end, fault: "signed by another CA" };
+      const commonName = /^CN=(.*)$/m.exec(certificate.subject)?.[1] ?? "nobody";
+      const wanted = name === "kubelet" && node ? `system:node:${node}` : commonNames[name];
+      if (wanted !== undefined && commonName !== wanted)
+        return { name, end, fault: `issued to ${commonName}` };
       const key = certificate.publicKey.export({ type: "spki", format: "pem" }).toString().trim();
       const keyless = name.endsWith(".crt") && pemOf("PUBLIC KEY", part) !== key;
       return { name, end, fault: keyless ? "without its key" : "" };
@@ -82,7 +86,7 @@ function authorityOf(name: string): string {
 }
 
 /** Those that must be renewed now. */
-export function dueCertificates(ends: readonly CertificateEnd[], now = new Date()): string[] {
+export function dueCertificates(ends: readonly CertificateExpiry[], now = new Date()): string[] {
   return ends
     .filter(
       ({ end, fault }) => fault !== "" || end === undefined || daysLeft(end, now) < renewalDays,
@@ -92,15 +96,15 @@ export function dueCertificates(ends: readonly CertificateEnd[], now = new Date(
 }
 
 /** "valid", or what is due: "expires in 12 days (2026-12-03): admin.conf, apiserver.crt; missing: etcd/peer.crt". */
-export function certificateStanding(ends: readonly CertificateEnd[], now = new Date()): string {
+export function certificateStatus(ends: readonly CertificateExpiry[], now = new Date()): string {
   const due = new Set(dueCertificates(ends, now));
   const groups = new Map<string, string[]>();
   for (const { name, end, fault } of ends.filter(({ name }) => due.has(name))) {
     const when = end === undefined || fault !== "" ? fault : `${left(end, now)} (${dayOf(end)})`;
     groups.set(when, [...(groups.get(when) ?? []), name]);
   }
-  const words = [...groups].map(([when, names]) => `${when}: ${names.sort().join(", ")}`);
-  return words.sort().join("; ") || settled.certificates;
+  const descriptions = [...groups].map(([when, names]) => `${when}: ${names.sort().join(", ")}`);
+  return descriptions.sort().join("; ") || settled.certificates;
 }
 
 function left(end: Date, now: Date): string {
@@ -114,7 +118,7 @@ function daysLeft(end: Date, now: Date): number {
 }
 
 /** Day on which the first of them expires, "2027-11-21"; "" for none. */
-export function firstEnd(ends: readonly CertificateEnd[]): string {
+export function firstExpiry(ends: readonly CertificateExpiry[]): string {
   const times = ends.flatMap(({ end }) => (end === undefined ? [] : [end.getTime()]));
   return times.length === 0 ? "" : dayOf(new Date(Math.min(...times)));
 }

@@ -14,7 +14,7 @@ export function fileLines(files: readonly SentFile[]): string {
   return `${lines.join("")}\n`;
 }
 
-/** The authorities and the service account key, by path below /etc/kubernetes/pki. */
+/** The CAs and the service account key, by path below /etc/kubernetes/pki. */
 export type Authorities = Readonly<Record<string, string>>;
 
 /** The files that Pulumi creates; kubeadm creates the rest from them. */
@@ -39,11 +39,11 @@ export function sentAuthorities(authorities: Authorities): SentFile[] {
 }
 
 /** kubeadm's configuration for a single command: the copy that a control plane keeps may be lost or edited. */
-export const orderFile = "/run/croft-kubeadm.yaml";
+export const transientConfigFile = "/run/croft-kubeadm.yaml";
 
 /** Input of `receive_files` in a script that runs such a command. */
-export function orderLines(configuration: string): string {
-  return fileLines([{ path: orderFile, mode: "600", content: configuration }]);
+export function transientConfigLines(configuration: string): string {
+  return fileLines([{ path: transientConfigFile, mode: "600", content: configuration }]);
 }
 
 /** kubeadm's configuration, as a control plane keeps it. */

@@ -45,7 +45,7 @@ export function kubeconfigFaults(
   });
 }
 
-/** The entries that a program would use; empty ones if there are none. */
+/** The entries that a client would use; empty ones if there are none. */
 function inUse(text: string): { readonly cluster: Fields; readonly user: Fields } {
   try {
     const { cluster, user } = activeCluster(text);
@@ -55,7 +55,7 @@ function inUse(text: string): { readonly cluster: Fields; readonly user: Fields 
   }
 }
 
-/** Other fields can lead elsewhere too: a proxy, another expected name, no verification at all. */
+/** Other fields can redirect a client too: a proxy, another TLS server name, or disabled verification. */
 function clusterFault(
   cluster: Fields,
   places: readonly (string | undefined)[],
@@ -65,7 +65,7 @@ function clusterFault(
   if (server === undefined) return "is missing or broken";
   if (!places.some((place) => server === `https://${place}`)) return `server ${String(server)}`;
   if (Buffer.from(String(trusted), "base64").toString().trim() !== authority.trim())
-    return "trusts another authority";
+    return "trusts another CA";
   return added(cluster, "server", "certificate-authority-data");
 }
 
@@ -88,7 +88,7 @@ function added(entry: Fields, ...expected: readonly string[]): string | undefine
 }
 
 /** "as made", or what is wrong. */
-export function kubeconfigStanding(faults: readonly KubeconfigFault[]): string {
+export function kubeconfigStatus(faults: readonly KubeconfigFault[]): string {
   return faults.length === 0
     ? settled.kubeconfigs
     : faults.map(({ file, reason }) => `${file}: ${reason}`).join(", ");
@@ -113,7 +113,7 @@ export function renderKubeletConf(
 }
 
 /**
- * With this a host finds the API, trusts only the declared authority, and requests a kubelet's first certificate.
+ * With this a host finds the API, trusts only the declared CA, and requests a kubelet's first certificate.
  * @param token of the cluster, a secret
  * @see kubernetes.io, "TLS bootstrapping", section "Initial bootstrap authentication"
  */

@@ -4,9 +4,9 @@
 . ../../../../provider/waiting.sh
 . ./node.sh
 
-# `unlike_copies LIVE COPIES NAME...`: compares files in the folder LIVE with copies that were taken when kubeadm had
+# `compare_with_copies LIVE COPIES NAME...`: compares files in the folder LIVE with copies that were taken when kubeadm had
 # just created them. Prints what is wrong; nothing if they are equal.
-unlike_copies() {
+compare_with_copies() {
   live=$1 copies=$2 faults=
   shift 2
   for name in "$@"; do
@@ -19,7 +19,7 @@ unlike_copies() {
 }
 
 # Prints files from which the kubelet starts pods that are not a control plane's, one path per line. It reads all files
-# that do not begin with a dot, whatever their ending: an editor's backup copy is a pod too.
+# that do not begin with a dot, whatever their extension: an editor's backup copy is a pod too.
 foreign_pods() {
   for file in "$etc"/manifests/*; do
     for name in $MANIFESTS; do [ "${file##*/}" != "$name" ] || continue 2; done
@@ -27,14 +27,14 @@ foreign_pods() {
   done
 }
 
-# Copies what kubeadm has just made for the kubelet, so that reads can compare.
+# Copies what kubeadm has just created for the kubelet, so that reads can compare.
 keep_kubelet() {
   for name in $KUBELET_FILES; do put 600 "$own/kubelet/$name" <"/var/lib/kubelet/$name"; done
 }
 
 # Fact `kubelet_files`: what is wrong with them, nothing if they are unchanged.
 read_kubelet_files() {
-  fact kubelet_files "$(unlike_copies /var/lib/kubelet "$own/kubelet" $KUBELET_FILES)"
+  fact kubelet_files "$(compare_with_copies /var/lib/kubelet "$own/kubelet" $KUBELET_FILES)"
   fact foreign_pods "$(foreign_pods)"
 }
 
@@ -62,9 +62,9 @@ kubelet_unit() {
   systemctl -q enable kubelet.service
 }
 
-# Fact `kubelet`: "enabled, active", or what systemd says instead. One that ends after each start is active now and
-# then, so after an automatic restart it first has to stay up. `$ended` is then a sentence with its last words; fact
-# `hopeless`: it has ended several times.
+# Fact `kubelet`: "enabled, active", or what systemd reports instead. A crash-looping kubelet is active now and then, so
+# after an automatic restart it must first stay up for a while. `$ended` is then a sentence with its last log lines. Fact
+# `hopeless`: it has exited several times.
 read_kubelet_service() {
   SubState='' MainPID=0 NRestarts=0 ExecMainStartTimestampMonotonic=0 ended=
   eval "$(systemctl show -p SubState,MainPID,NRestarts,ExecMainStartTimestampMonotonic kubelet.service)"
@@ -72,30 +72,30 @@ read_kubelet_service() {
   read -r uptime _ </proc/uptime
   if [ "$state" = active ] && [ "$NRestarts" -gt 0 ] &&
     [ $((${uptime%%.*} - ExecMainStartTimestampMonotonic / 1000000)) -lt 20 ]
-  then state=activating SubState=started-anew; fi
+  then state=activating SubState=just-restarted; fi
   fact kubelet "$(systemctl is-enabled kubelet.service 2>/dev/null || :), $state$(stopped "$MainPID" && echo ", stopped by a signal")"
   case $SubState in
-    started-anew | auto-restart* | failed) ended="the kubelet does not run: $(last_log_lines kubelet.service)" ;;
+    just-restarted | auto-restart* | failed) ended="the kubelet does not run: $(last_log_lines kubelet.service)" ;;
   esac
   case $SubState in
-    # After so many ends in a row, nobody waits for it any longer.
+    # After this many exits in a row, waiting for it is pointless.
     auto-restart* | failed) [ "$NRestarts" -lt 3 ] || fact hopeless yes ;;
   esac
 }
 
-# Restarts the kubelet, and waits until it has read its files, or has ended over them.
+# Restarts the kubelet, and waits until it has read its files, or has exited because of them.
 restart_kubelet() {
   systemctl reset-failed kubelet.service 2>/dev/null || :
   systemctl restart kubelet.service
-  await 30 "the kubelet" is_decided 2>/dev/null || :
+  await 30 "the kubelet" kubelet_settled 2>/dev/null || :
 }
 
-is_decided() {
+kubelet_settled() {
   ! systemctl -q is-active kubelet.service || curl -sf --max-time 2 http://localhost:10248/healthz >/dev/null
 }
 
-# The kubelet notes in some files what it has given to its pods, and does not start if it cannot read one. Moves that
-# file aside, which it names in its last words; pods continue.
+# The kubelet records the resources allocated to its pods in checkpoint files, and does not start if it cannot read one.
+# This moves aside the file that its last log lines name. Pods keep running.
 drop_checkpoint() {
   file=$(last_log_lines kubelet.service | sed -n 's/.*checkpoint file [\\"]*\([^\\"]*\).*/\1/p')
   if [ -f "$file" ]; then

@@ -8,9 +8,9 @@ export interface NodeFacts {
   /** "v1.36.2" */
   readonly kubeletVersion: string;
   readonly ready: boolean;
-  /** Its kubelet's or the cluster's words about that: "container runtime is down". */
+  /** The message of the Ready condition: "container runtime is down". */
   readonly condition: string;
-  /** Networks of its pods, "10.244.6.0/24"; none until the cluster has assigned them. */
+  /** Its pod CIDRs, "10.244.6.0/24"; none until the cluster has assigned them. */
   readonly podNetworks: readonly string[];
   /** Since when it has been Ready or not Ready, by the API's clock; undefined before its kubelet has reported. */
   readonly since: Date | undefined;
@@ -31,7 +31,7 @@ interface NodeObject {
 
 /**
  * Taints that the node controllers add and remove by themselves. They never remove `out-of-service`, with which a person
- * gives up the pods of a dead node, nor those of a cloud's controllers, which the cluster does not have.
+ * releases the pods of a dead node, nor those of a cloud's controllers, which the cluster does not have.
  * @see kubernetes.io, "Taints and Tolerations"; "Node Shutdowns", section "Non-graceful node shutdown handling"
  */
 const ownTaints =

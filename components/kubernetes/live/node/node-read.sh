@@ -27,13 +27,13 @@ read_kubeconfigs() {
   done
 }
 
-# `too_open ACTION...`: runs this action of find(1) on all of these that do not belong to root, that others may write
+# `too_open ACTION...`: runs this action of find(1) on the node's files that do not belong to root, that others may write
 # or, if they contain keys, read. Permissions narrower than kubeadm's are no fault: hardened nodes have them.
 too_open() {
-  find $ROOTS_PLACES -maxdepth 2 ! -type l \( ! -user root -o -perm /022 -o -perm /077 \
+  find $ROOT_OWNED_PATHS -maxdepth 2 ! -type l \( ! -user root -o -perm /022 -o -perm /077 \
     \( -name '*.key' -o -name '*.pem' -o -name '*.conf' -o -path "$etc/manifests/*" -o -path /var/lib/etcd \) \) \
     "$@" 2>/dev/null || :
-  find $ROOTS_FOLDERS -maxdepth 0 \( ! -user root -o -perm /022 \) "$@" 2>/dev/null || :
+  find $ROOT_OWNED_FOLDERS -maxdepth 0 \( ! -user root -o -perm /022 \) "$@" 2>/dev/null || :
 }
 
 # Fact `permissions`: one "/etc/kubernetes/pki/ca.key 0644 root:root" per line, nothing if no file is too open.
@@ -65,7 +65,7 @@ read_node() {
     object=$(ask "/api/v1/nodes/$node" || :)
     case $object in *000 | *5[0-9][0-9]) return 1 ;; esac
   }
-  # An election, or a busy moment, is over within seconds: what is shown has lasted for ten.
+  # An election, or a busy moment, is over within seconds: only a failure that lasts for ten is reported.
   await 10 "the API" api_answers 2>/dev/null || :
   fact node "$object"
 }

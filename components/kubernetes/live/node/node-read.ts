@@ -3,17 +3,17 @@ import { shellScripts } from "../../../../provider/shell-file";
 import { sha256 } from "../../../../provider/text";
 import {
   certificateEnds,
-  type CertificateEnd,
-  certificateStanding,
-  firstEnd,
+  type CertificateExpiry,
+  certificateStatus,
+  firstExpiry,
 } from "./certificates";
 import { flannelSubnets } from "../network/cni";
-import { announcementOf, misleading } from "../network/flannel-node";
+import { announcementOf, wrongAnnotation } from "../network/flannel-node";
 import { foreignMember, type NodeInputs, settled } from "../inputs";
-import { kubeconfigFaults, kubeconfigStanding } from "./kubeconfig-files";
-import { kubeletStanding, permissionsStanding } from "./node-files";
+import { kubeconfigFaults, kubeconfigStatus } from "./kubeconfig-files";
+import { kubeletFilesStatus, permissionsStatus } from "./node-files";
 import { managedLabels, type NodeFacts, parseNode } from "./node-object";
-import { binaryStanding } from "./binaries";
+import { binaryStatus } from "./binaries";
 import { nodeConstants } from "../shell";
 import { nodeVersion, versionsIn } from "../upgrade/validate";
 
@@ -22,9 +22,9 @@ export const READ_NODE = script("read_node");
 
 /** What the host and the API have returned, before it is compared with the declaration. */
 export interface NodeReading {
-  /** Digest of the authority under which it joined; undefined if the host never completed a join. */
+  /** Digest of the CA of the cluster that it joined; undefined if the host never completed a join. */
   readonly member: string | undefined;
-  /** Only its files show that: the record is missing. */
+  /** Its membership record is missing, and only kubeadm's files show that it has joined. */
   readonly unrecorded: boolean;
   readonly node: NodeFacts | undefined;
   /** "in the cluster", or what is wrong. */
@@ -45,12 +45,12 @@ export function readNode(answer: Answer): NodeReading {
 }
 
 /** How long a node may be not Ready, for a boot or a restart of what it runs on, before it counts as broken. */
-const patienceMinutes = 5;
+const graceMinutes = 5;
 
 function membershipOf(status: string | undefined, node: NodeFacts | undefined): string {
   switch (status) {
     case "200":
-      return node?.ready === false && minutesSince(node.since) > patienceMinutes
+      return node?.ready === false && minutesSince(node.since) > graceMinutes
         ? notReady(node)
         : settled.membership;
     case "404":
@@ -85,7 +85,7 @@ function formerSubnets({ facts }: Answer, node: NodeFacts): string | undefined {
 
 /** Something wrong with how a node takes part in the pod network. */
 export interface NetworkFault {
-  readonly words: string;
+  readonly description: string;
   /** Annotations that correct it; none if flannel has to be restarted. */
   readonly announcement: Readonly<Record<string, string>>;
 }
@@ -98,10 +98,10 @@ export function networkFault(
 ): NetworkFault | undefined {
   if (node === undefined) return undefined;
   const former = formerSubnets(answer, node);
-  if (former !== undefined) return { words: former, announcement: {} };
+  if (former !== undefined) return { description: former, announcement: {} };
   const announcement = announcementOf(answer.facts["interfaces"], address);
-  const words = misleading(node.annotations, announcement);
-  return words === undefined ? undefined : { words, announcement };
+  const description = wrongAnnotation(node.annotations, announcement);
+  return description === undefined ? undefined : { description, announcement };
 }
 
 /**
@@ -123,15 +123,15 @@ export function liveNode<I extends NodeInputs>(
     membership: foreign ? foreignMember : known,
     unit: answer.facts["unit"] ?? "",
     network:
-      networkFault(answer, node, declared.address)?.words ??
+      networkFault(answer, node, declared.address)?.description ??
       answer.facts["network"] ??
       declared.network,
     kubelet: answer.facts["kubelet"] ?? "",
-    kubeletFiles: kubeletStanding(answer.facts),
-    kubeconfigs: kubeconfigStanding(kubeconfigFaults(answer, declared, own)),
-    permissions: permissionsStanding(answer.facts["permissions"]),
-    programs: binaryStanding(answer.facts["programs"] ?? "", versionsIn(declared.version)[0]),
-    certificates: certificateStanding(endsOf(answer, authorities, declared.node)),
+    kubeletFiles: kubeletFilesStatus(answer.facts),
+    kubeconfigs: kubeconfigStatus(kubeconfigFaults(answer, declared, own)),
+    permissions: permissionsStatus(answer.facts["permissions"]),
+    programs: binaryStatus(answer.facts["programs"] ?? "", versionsIn(declared.version)[0]),
+    certificates: certificateStatus(expiriesOf(answer, authorities, declared.node)),
     ...(node === undefined
       ? {}
       : {
@@ -144,32 +144,32 @@ export function liveNode<I extends NodeInputs>(
 }
 
 /** When each certificate of the node expires. @param authorities and node: as for {@link certificateEnds} */
-export function endsOf(
+export function expiriesOf(
   { facts }: Answer,
   authorities?: Readonly<Record<string, string>>,
   node?: string,
-): CertificateEnd[] {
+): CertificateExpiry[] {
   const text = (facts["certificates"] ?? "") + (facts["servers"] ?? "");
   return certificateEnds(text, authorities, node);
 }
 
-/** What should run on a node and does not, in the words of its own log, or will soon end; none if all is well. */
+/** A warning about a daemon of the node that is down, quoting its log, or that is about to exit; none if all is well. */
 export function nodeWarnings(node: string, { facts }: Answer): string[] {
-  const words = facts["ended"] || facts["ending"];
-  return words ? [`${node}: ${words}`] : [];
+  const description = facts["ended"] || facts["ending"];
+  return description ? [`${node}: ${description}`] : [];
 }
 
 /**
- * What has ended on a node, for a wait that depends on it; undefined if all runs.
+ * Describes the daemon that has exited on a node, for a wait that depends on it; undefined if all are running.
  * @throws Error if it will not come back by itself
  */
-export function endedOn(node: string, answer: Answer): string | undefined {
-  const [words] = nodeWarnings(node, answer);
-  if (answer.facts["hopeless"]) throw new Error(words);
+export function exitedOn(node: string, answer: Answer): string | undefined {
+  const [description] = nodeWarnings(node, answer);
+  if (answer.facts["hopeless"]) throw new Error(description);
   return answer.facts["ended"] || undefined;
 }
 
 /** What the read of a node returns beside its inputs. */
 export function nodeOutputs(answer: Answer): Properties {
-  return { certificatesEnd: firstEnd(endsOf(answer)) };
+  return { certificatesEnd: firstExpiry(expiriesOf(answer)) };
 }

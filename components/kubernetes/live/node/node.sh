@@ -1,9 +1,9 @@
-# What most scripts on a node use: its places, the API, kubeadm and its programs.
+# What most scripts on a node use: its paths, the API, kubeadm and the Kubernetes binaries.
 
 # The beginning of a script on a node.
 #
-# Croft's files on a node are in /var/lib/croft/kubernetes: `member` (the digest of the authority, written when a join
-# has succeeded), `joining` (empty, while it has not), `manifests/` and `kubelet/` (as kubeadm made them),
+# Croft's files on a node are in /var/lib/croft/kubernetes: `member` (the digest of the CA, written when a join
+# has succeeded), `joining` (empty, while it has not), `manifests/` and `kubelet/` (as kubeadm created them),
 # `kubeadm.yaml`.
 on_node() {
   set -eu
@@ -15,7 +15,7 @@ on_node() {
 # Sets `$tmp` to a folder for temporary files.
 scratch() { tmp=$work/.scratch; mkdir -p "$tmp"; }
 
-# Prints the digest of the authority under which the host is a member, nothing if it is none. If the record is lost, the
+# Prints the digest of the CA of the host's cluster, or nothing if the host is not a member. If the record is lost, the
 # files that a join writes last count: a node that serves must never be taken for a new one.
 member() {
   if [ -f "$own/member" ]; then cat "$own/member"
@@ -53,8 +53,7 @@ administer() {
   kubectl() { command kubectl --server "https://$server" "$@"; }
 }
 
-# That `kubectl` with a time limit, for reads; it names the server again, since `timeout` runs programs and no shell
-# functions.
+# That `kubectl` with a timeout, for reads. It names the server again, since `timeout` runs binaries and not shell functions.
 bounded() { timeout 15 kubectl --server "https://$server" "$@"; }
 
 # `longest_stop ARGUMENT...`: the longest termination grace period, in seconds, of the pods that these arguments of

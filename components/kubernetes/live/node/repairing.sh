@@ -13,7 +13,7 @@ start_kubelet() {
   restart_kubelet
 }
 
-put_files_back() {
+restore_kubelet_files() {
   on_node
   restore_kubelet
   restart_kubelet
@@ -30,14 +30,14 @@ restore_record() {
   if [ ! -f "$own/member" ] && [ "$(member)" = "$digest" ]; then record_member "$digest"; fi
 }
 
-# Keys come last: once others can write none of these, what is still too open are keys that they may read.
-close_files() {
+# Two passes: once nothing is writable by others, the files that are still too open are keys that others can read.
+restrict_permissions() {
   on_node
   too_open -exec chown root:root {} + -exec chmod go-w {} +
   too_open -exec chmod go= {} +
 }
 
-put_network_back() {
+restore_network() {
   on_node
   write_cni
 }

@@ -6,7 +6,7 @@ import { flannelSubnets } from "../network/cni";
 import type { NodeInputs } from "../inputs";
 import { kubeletConf, renderKubeletConf } from "./kubeconfig-files";
 import type { NodeFacts } from "./node-object";
-import { endedOn, networkFault, notReady, READ_NODE, readNode } from "./node-read";
+import { exitedOn, networkFault, notReady, READ_NODE, readNode } from "./node-read";
 import { nodeConstants } from "../shell";
 
 const script = shellScripts(__dirname, "repairing.sh", {
@@ -14,15 +14,15 @@ const script = shellScripts(__dirname, "repairing.sh", {
   KUBELET_CONF: kubeletConf,
 });
 const startKubelet = { text: script("start_kubelet") };
-const putFilesBack = { text: script("put_files_back") };
+const restoreFiles = { text: script("restore_kubelet_files") };
 const putKubeletConf = { text: script("put_kubelet_conf") };
 const record = { text: script("restore_record") };
-const close = { text: script("close_files") };
-const putNetworkBack = { text: script("put_network_back") };
+const restrict = { text: script("restrict_permissions") };
+const restoreCni = { text: script("restore_network") };
 
-/** Restores the kubelet's files as kubeadm made them, and restarts the kubelet; running pods continue. */
+/** Restores the kubelet's files as kubeadm created them, and restarts the kubelet; running pods continue. */
 export async function restoreKubeletFiles(session: Session, { access }: NodeInputs): Promise<void> {
-  await session.run(access, putFilesBack);
+  await session.run(access, restoreFiles);
 }
 
 /** Writes kubelet.conf as kubeadm would, and restarts the kubelet. @param own as for {@link renderKubeletConf} */
@@ -41,14 +41,14 @@ export async function recordMember(session: Session, { access, authority }: Node
 }
 
 /** Removes permissions that others have on the node's files beyond kubeadm's own. */
-export async function closeFiles(session: Session, { access }: NodeInputs): Promise<void> {
-  await session.run(access, close);
+export async function restrictPermissions(session: Session, { access }: NodeInputs): Promise<void> {
+  await session.run(access, restrict);
 }
 
 /**
  * Restores the pod network. Without it the node is not Ready and its pods wait; with a wrong one, its next pods are cut off.
  * @param server "host:port" of the API that the node uses
- * @param seconds to wait for the networks of its pods; without an answer, those that flannel states are accepted
+ * @param seconds to wait for its pod CIDRs; without an answer, those that flannel states are accepted
  */
 export async function restoreNetwork(
   session: Session,
@@ -58,16 +58,16 @@ export async function restoreNetwork(
 ): Promise<void> {
   const { access, address, node, network } = inputs;
   const vars = { node, server };
-  const look = () => session.probe(access, { text: READ_NODE, vars });
+  const read = () => session.probe(access, { text: READ_NODE, vars });
   const answer =
     (await poll(session, seconds, async () => {
-      const seen = await look();
+      const seen = await read();
       return readNode(seen).node?.podNetworks.length ? seen : undefined;
-    })) ?? (await look());
+    })) ?? (await read());
   const found = readNode(answer).node;
   const announcement = networkFault(answer, found, address)?.announcement ?? {};
   await session.run(access, {
-    ...putNetworkBack,
+    ...restoreCni,
     vars: {
       node,
       network,
@@ -86,7 +86,7 @@ export async function restartKubelet(session: Session, inputs: NodeInputs): Prom
 
 /**
  * Waits until the node's own kubelet finds it in the cluster and, if requested, it is Ready with the declared version.
- * @throws Error with what was still missing
+ * @throws Error on timeout, with the condition that was not met
  */
 export async function awaitNode(
   session: Session,
@@ -95,24 +95,24 @@ export async function awaitNode(
   options: { readonly ready: boolean; readonly seconds: number },
 ): Promise<void> {
   const vars = { node: inputs.node, server };
-  let lack = "";
+  let unmet = "";
   const done = await poll(session, options.seconds, async () => {
     const answer = await session.probe(inputs.access, { text: READ_NODE, vars });
     const { node, membership } = readNode(answer);
     if (node !== undefined && !options.ready) return true;
-    lack =
-      endedOn(inputs.node, answer) ??
-      (node === undefined ? membership : lackOf(node, answer, inputs));
-    if (lack === "") return true;
-    session.progress(`waiting: ${lack}`);
+    unmet =
+      exitedOn(inputs.node, answer) ??
+      (node === undefined ? membership : unmetCondition(node, answer, inputs));
+    if (unmet === "") return true;
+    session.progress(`waiting: ${unmet}`);
     return undefined;
   });
   if (done === undefined)
-    throw new Error(`${inputs.node}: timed out after ${options.seconds} s: ${lack}`);
+    throw new Error(`${inputs.node}: timed out after ${options.seconds} s: ${unmet}`);
 }
 
 /** Why a node of the cluster does not serve yet; "" if it does. A node is Ready before its pods have a network. */
-function lackOf(node: NodeFacts, answer: Answer, { version, address }: NodeInputs): string {
+function unmetCondition(node: NodeFacts, answer: Answer, { version, address }: NodeInputs): string {
   if (node.kubeletVersion !== version) return `not ${version} yet`;
   if (!node.ready) return notReady(node);
   const up =

@@ -1,4 +1,4 @@
-# Pods that are restarted and looked at without the API.
+# Restarts and checks pods without the API.
 
 . ../../../../provider/waiting.sh
 . ../pods/containers.sh
@@ -17,10 +17,11 @@ runs() { [ -n "$(running "$1")" ]; }
 
 state() { if serves "$1"; then echo serves; else echo runs; fi; }
 
-# `restart_pod NAME`: stops a container in order, so that the kubelet starts it with the present files. Waits until it
-# serves, or only runs if it did not serve before: what it lacks may be repaired later. One that does not run is left to
-# the kubelet. The time limit is long, because a kubelet that has just started asks the API for its node before it
-# mounts etcd's volumes, and an API without etcd delays it by a minute each time. The API is asked at `$server`.
+# `restart_pod NAME`: stops a container gracefully, so that the kubelet restarts it with the current files. Waits until it
+# is ready, or only until it is running if it was not ready before, since the cause may be repaired later. A container
+# that is not running is left to the kubelet. The timeout is long, because a kubelet that has just started queries the API
+# for its node before it mounts etcd's volumes, and an API without etcd delays it by a minute each time. The API is
+# contacted at `$server`.
 restart_pod() {
   old=$(running "$1")
   [ -n "$old" ] || return 0
@@ -30,25 +31,25 @@ restart_pod() {
   await_pod "$1" $comes_back
 }
 
-# `await_pod NAME STATE`: the wait alone. If it is in vain, it quotes the container.
+# `await_pod NAME STATE`: only waits. On timeout, it quotes the container's log.
 await_pod() {
   await 240 "$1 to come back" "$2" "$1" && return
-  echo "its last words: $(words_of "$1")" >&2
+  echo "from its log: $(words_of "$1")" >&2
   return 1
 }
 
-# `$ended` becomes a sentence about the server that does not run, with the last words of its container. If both do not,
-# it is about etcd, without which the API server ends too. Fact `hopeless`: it cannot come back by itself.
-look_for_ended() {
+# Sets `$ended` to a sentence about the server that is not running, with the relevant line of its container's log. If both
+# are down, it is about etcd, without which the API server exits too. Fact `hopeless`: it cannot come back by itself.
+find_exited_server() {
   for server in etcd kube-apiserver; do
     if [ -n "$(running "$server")" ]; then continue; fi
-    words=$(words_of "$server")
+    reason=$(words_of "$server")
     if [ "$server" = etcd ] && etcd_full; then
-      words="the disk of /var/lib/etcd is full; free some space, and it starts by itself"
+      reason="the disk of /var/lib/etcd is full; free some space, and it starts by itself"
       fact hopeless yes
     fi
-    if [ -n "$words" ]; then
-      ended="$server does not run: $words"
+    if [ -n "$reason" ]; then
+      ended="$server does not run: $reason"
       return
     fi
   done

@@ -1,6 +1,6 @@
 # The containers of a host, as its runtime knows them.
 
-# The line of a log that says why its program has ended: the last one about an error, or else the last one. The lines of
+# Prints the line of a log that shows why its process exited: the last one about an error, or else the last one. The lines of
 # a stack trace, which follow it, do not count.
 telling() {
   awk '/^[[:space:]]|^goroutine |[[:alnum:]][(].*[)]$/ { next }
@@ -9,13 +9,13 @@ telling() {
     END { print (telling == "" ? last : telling) }' | cut -c1-400
 }
 
-# `cri ARGUMENTS`: asks containerd.
+# `cri ARGUMENTS`: runs crictl against containerd.
 cri() { crictl --config /dev/null --runtime-endpoint unix:///run/containerd/containerd.sock "$@"; }
 
 # `running NAME`: prints the IDs of the running containers of that name.
 running() { cri ps --quiet --name "^$1$"; }
 
-# `words_of NAME`: the telling line of the latest one's log.
+# `words_of NAME`: prints that line of the log of the latest container of this name.
 words_of() {
   latest=$(cri ps --all --quiet --latest --name "^$1$" || :)
   [ -z "$latest" ] || cri logs --tail 60 "$latest" 2>&1 | telling

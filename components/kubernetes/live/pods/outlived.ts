@@ -11,8 +11,8 @@ const restart = { text: script("restart_outlived") };
 
 /**
  * Pods that are older than their service account, by "NAMESPACE/ACCOUNT"; none if no API answers. A service account that
- * was deleted and recreated is a different one for the API, which refuses the tokens of the former. The kubelet gives a
- * pod its next token only after four fifths of an hour.
+ * was deleted and recreated is a different one for the API, which refuses the tokens of the former. The kubelet refreshes
+ * a pod's token only after 48 minutes.
  */
 export async function outlivedPods(
   reader: Reader,

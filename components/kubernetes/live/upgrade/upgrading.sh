@@ -4,8 +4,8 @@
 . ../node/kubelet.sh
 . ../node/node.sh
 
-# Fact `spread`: the rule that spreads the cluster's DNS over hosts, as JSON; "" if there is none.
-look_at_dns() {
+# Fact `spread`: the topology spread constraint that spreads the cluster's DNS over hosts, as JSON; "" if there is none.
+read_dns() {
   on_node
   use_admin_kubeconfig
   spread=$(bounded -n kube-system get deployment coredns --ignore-not-found \
@@ -13,10 +13,10 @@ look_at_dns() {
   fact spread "$spread"
 }
 
-# The first control plane upgrades the cluster, each later one follows. The cluster's own record says which it is, so an
-# interrupted run continues where it stopped. kubeadm takes etcd's tag from that record alone, so the record gets the
-# declared configuration first. The copies of the manifests are renewed too. kubeadm replaces the Deployment of the
-# cluster's DNS as a whole, so `$dns_patch` restores its rule.
+# The first control plane upgrades the cluster, each later one follows. The cluster's own record shows which case applies,
+# so an interrupted run continues where it stopped. kubeadm takes etcd's tag from that record alone, so the record gets
+# the declared configuration first. The copies of the manifests are renewed too. kubeadm replaces the Deployment of the
+# cluster's DNS as a whole, so `$dns_patch` restores its spread constraint.
 upgrade_servers() {
   on_node
   set_preflight
@@ -60,14 +60,14 @@ cordon_and_drain() {
   drain_node
 }
 
-turn_kubelet() {
+switch_kubelet() {
   on_node
   use_programs kubelet kubectl
   progress "starting kubelet $version"
   systemctl restart kubelet.service
 }
 
-link_programs() {
+link_binaries() {
   on_node
   use_programs kubeadm kubectl kubelet
 }

@@ -3,9 +3,9 @@ import type { Session } from "../../../../provider/kind";
 import { poll } from "../../../../provider/poll";
 import { shellScripts } from "../../../../provider/shell-file";
 import { backupSeconds, backupConstants } from "../../../backups/live/places";
-import { noteAddons } from "../addons/addons";
+import { recordAddons } from "../addons/addons";
 import { spreadPatch } from "../addons/dns";
-import { orderFile, orderLines } from "../node/files";
+import { transientConfigFile, transientConfigLines } from "../node/files";
 import type { NodeInputs } from "../inputs";
 import { sponsor } from "../membership/members";
 import { awaitNode } from "../node/repairing";
@@ -16,21 +16,21 @@ import { Turns } from "./turns";
 const script = shellScripts(__dirname, "upgrading.sh", {
   ...nodeConstants,
   ...backupConstants,
-  ORDER_FILE: orderFile,
+  ORDER_FILE: transientConfigFile,
 });
-const lookAtDns = { text: script("look_at_dns") };
+const readDns = { text: script("read_dns") };
 const upgradeServers = { text: script("upgrade_servers") };
 const upgradeConfiguration = { text: script("upgrade_configuration") };
 const drain = { text: script("cordon_and_drain") };
-const turnKubelet = { text: script("turn_kubelet") };
-const link = { text: script("link_programs") };
+const switchKubelet = { text: script("switch_kubelet") };
+const link = { text: script("link_binaries") };
 
 /** Long, because kubeadm first pulls the images of the new version. */
 const pullSeconds = 1800;
 
 /**
  * Upgrades a control plane: its servers, then, after a drain, its kubelet.
- * @param gate waits until it carries its share again
+ * @param gate waits until the control plane is healthy again
  * @see kubernetes.io, "Upgrading kubeadm clusters"
  */
 export async function upgradeControlPlane(
@@ -40,21 +40,21 @@ export async function upgradeControlPlane(
   gate: () => Promise<void>,
 ): Promise<void> {
   const { access, version, configuration } = inputs;
-  const ask = async () => (await session.probe(access, lookAtDns)).facts["spread"];
-  const spread = await poll(session, 60, ask);
+  const query = async () => (await session.probe(access, readDns)).facts["spread"];
+  const spread = await poll(session, 60, query);
   if (spread === undefined)
     throw new Error(`the API of ${access.host} did not return the Deployment of the cluster's DNS`);
   const vars = { version, dns_patch: spreadPatch(spread) };
   await session.run(
     access,
     { ...upgradeServers, vars },
-    { timeoutSeconds: backupSeconds + pullSeconds, stdin: orderLines(configuration) },
+    { timeoutSeconds: backupSeconds + pullSeconds, stdin: transientConfigLines(configuration) },
   );
   // kubeadm decides which control plane upgrades the addons. Recorded now: if something fails from here on, the next run
-  // must not restore their old version from an old note.
-  await noteAddons(session, access);
+  // must not restore their old version from an old record.
+  await recordAddons(session, access);
   await gate();
-  await moveKubelet(session, inputs, access, server);
+  await upgradeKubelet(session, inputs, access, server);
 }
 
 const turns = new Turns();
@@ -67,11 +67,11 @@ export function upgradeWorker(session: Session, inputs: NodeInputs): Promise<voi
     const { access, version, endpoint } = inputs;
     const through = await sponsor(session, inputs.peers);
     await session.run(access, { ...upgradeConfiguration, vars: { version } });
-    await moveKubelet(session, inputs, through, endpoint);
+    await upgradeKubelet(session, inputs, through, endpoint);
   });
 }
 
-async function moveKubelet(
+async function upgradeKubelet(
   session: Session,
   inputs: NodeInputs,
   through: HostAccess,
@@ -79,7 +79,7 @@ async function moveKubelet(
 ): Promise<void> {
   const { access, node, version } = inputs;
   await session.run(through, { ...drain, vars: { node } }, { timeoutSeconds: stopScriptSeconds });
-  await session.run(access, { ...turnKubelet, vars: { version } });
+  await session.run(access, { ...switchKubelet, vars: { version } });
   await awaitNode(session, inputs, server, { ready: true, seconds: 240 });
 }
 

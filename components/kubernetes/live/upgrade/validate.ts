@@ -22,7 +22,7 @@ export const versionsIn = (version: string) => version.split(otherServer) as [st
 
 /**
  * Why a node cannot move from its version to another.
- * @param live what the node runs, as `nodeVersion` says it; absent for a new node
+ * @param live what the node runs, in the format of `nodeVersion`; absent for a new node
  * @returns one sentence for each of its versions that cannot; none if it already runs the wanted one
  */
 export function upgradeFaults(live: string | undefined, wanted: string, steps: number): string[] {
@@ -33,7 +33,7 @@ export function upgradeFaults(live: string | undefined, wanted: string, steps: n
     : faults;
 }
 
-/** @param live version of the API server, with which etcd's changes */
+/** @param live version of the API server, which determines etcd's */
 function etcdFaults(live: string, wanted: string): string[] {
   const [from, to] = [parts(live), parts(wanted)];
   const { minor, since } = ownEtcd;

@@ -41,9 +41,13 @@ export const kind: Kind<PackageSourceInputs> = {
     const text = facts["source"];
     if (text === undefined) return undefined;
     if (text === renderSource(declared)) return { inputs: declared };
-    const word = (field: string) => new RegExp(`^${field}:.*?(\\S+)$`, "m").exec(text)?.[1];
-    const live = { ...declared, url: word("URIs") ?? "", fingerprint: word("Signed-By") ?? "" };
-    // Something else than these two was changed.
+    const valueOf = (field: string) => new RegExp(`^${field}:.*?(\\S+)$`, "m").exec(text)?.[1];
+    const live = {
+      ...declared,
+      url: valueOf("URIs") ?? "",
+      fingerprint: valueOf("Signed-By") ?? "",
+    };
+    // If anything other than these two fields was changed, the entire text is shown.
     return { inputs: renderSource(live) === text ? live : { ...live, url: text.trim() } };
   },
   async create(session, inputs) {

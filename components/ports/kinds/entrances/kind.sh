@@ -23,10 +23,10 @@ remove_service() {
   kubectl -n "$namespace" delete service "$name" --ignore-not-found >/dev/null
 }
 
-# Fact `holders`: "NAMESPACE/SERVICE ADDRESS" of each Service that is not this release's.
-list_holders() {
+# Fact `others`: "NAMESPACE/SERVICE ADDRESS" of each Service that is not this release's.
+list_other_services() {
   on_node
   use_admin_kubeconfig
   bounded get services -A -l "$OWNER_LABEL!=$release" \
-    -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.status.loadBalancer.ingress[0].ip}{"\n"}{end}' | factf holders
+    -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.status.loadBalancer.ingress[0].ip}{"\n"}{end}' | factf others
 }

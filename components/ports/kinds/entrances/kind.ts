@@ -9,7 +9,7 @@ import { nodeConstants } from "../../../kubernetes/live/shell";
 import type { EntrancesInputs } from "./resource";
 import {
   differences,
-  madeFor,
+  createdFor,
   obstacles,
   ownerLabel,
   renderServices,
@@ -20,9 +20,9 @@ const script = shellScripts(__dirname, "kind.sh", { ...nodeConstants, OWNER_LABE
 const LIST = script("list_services");
 const WRITE = script("write_service");
 const REMOVE = script("remove_service");
-const HOLDERS = script("list_holders");
+const LIST_OTHERS = script("list_other_services");
 
-/** MetalLB may be new too, and its image still on the way. */
+/** Long, because MetalLB may be new too, with its image still being pulled. */
 const addressSeconds = 600;
 
 export const kind: Kind<EntrancesInputs> = {
@@ -43,7 +43,7 @@ export const kind: Kind<EntrancesInputs> = {
 
   async read(reader, declared) {
     const live = await servicesOf(reader, declared);
-    if (madeFor(declared.release, live).length === 0) return undefined;
+    if (createdFor(declared.release, live).length === 0) return undefined;
     return { inputs: { ...declared, state: differences(declared, live).join("; ") || "open" } };
   },
 
@@ -52,27 +52,27 @@ export const kind: Kind<EntrancesInputs> = {
   update: (session, _, news) => open(session, news),
 
   async delete(session, inputs) {
-    const names = madeFor(inputs.release, await servicesOf(session, inputs));
+    const names = createdFor(inputs.release, await servicesOf(session, inputs));
     if (names.length > 0)
       await remove(session, await sponsor(session, inputs.members), inputs, names);
   },
 };
 
-/** All of the namespace. @throws SilentError if no API answers */
+/** All Services of the namespace. @throws SilentError if no API answers */
 async function servicesOf(
   reader: Reader,
   { members, namespace }: EntrancesInputs,
 ): Promise<Service[]> {
-  const said = await firstThenOthers(
+  const results = await firstThenOthers(
     members,
     async (access): Promise<Answer["facts"]> =>
       (await reader.probe(access, { text: LIST, vars: { namespace } }).catch(() => undefined))
         ?.facts ?? {},
     ({ services }) => services !== undefined,
   );
-  const json = said.find(({ services }) => services !== undefined)?.["services"];
+  const json = results.find(({ services }) => services !== undefined)?.["services"];
   if (json !== undefined) return (JSON.parse(json) as { items: Service[] }).items;
-  if (said.every(({ outside }) => outside !== undefined)) return [];
+  if (results.every(({ outside }) => outside !== undefined)) return [];
   throw new SilentError("the cluster's API does not answer");
 }
 
@@ -89,10 +89,13 @@ async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
   const { release, namespace, entrances } = inputs;
   const through = await sponsor(session, inputs.members);
   const live = await servicesOf(session, inputs);
-  const impossible = [...obstacles(inputs, live), ...(await rivals(session, through, inputs))];
+  const impossible = [
+    ...obstacles(inputs, live),
+    ...(await addressConflicts(session, through, inputs)),
+  ];
   if (impossible.length > 0) throw new Error(impossible.join("\n"));
-  // First, since they may hold a port at the address.
-  const former = madeFor(release, live).filter((name) => !(name in entrances));
+  // Services that are no longer declared are deleted first, since they may occupy a port at the address.
+  const former = createdFor(release, live).filter((name) => !(name in entrances));
   await remove(session, through, inputs, former);
   for (const { status, ...service } of renderServices(inputs, live)) {
     const { name } = service.metadata;
@@ -120,16 +123,16 @@ async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
     );
 }
 
-/** MetalLB takes no address away from a Service, so waiting for one that is held would be in vain. */
-async function rivals(
+/** MetalLB never takes an address away from a Service, so waiting for one that is in use would only time out. */
+async function addressConflicts(
   reader: Reader,
   through: HostAccess,
   { release, entrances }: EntrancesInputs,
 ): Promise<string[]> {
   const address = Object.values(entrances).find((it) => "address" in it)?.address;
   if (address === undefined) return [];
-  const { facts } = await reader.probe(through, { text: HOLDERS, vars: { release } });
-  return rows(facts["holders"])
+  const { facts } = await reader.probe(through, { text: LIST_OTHERS, vars: { release } });
+  return rows(facts["others"])
     .filter((row) => row.endsWith(` ${address}`))
     .map(
       (row) =>

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import type { Entrance } from "../../plan";
+import type { ServicePlan } from "../../plan";
 import type { EntrancesInputs } from "./resource";
 
-/** Has the name of the release. */
+/** Its value is the name of the release. */
 export const ownerLabel = "croft.internal/entrance-of";
 
 interface ServicePort {
@@ -12,7 +12,7 @@ interface ServicePort {
   readonly targetPort: number | string;
 }
 
-/** What counts here of a Service. */
+/** The fields of a Service that matter here. */
 export interface Service {
   readonly metadata: {
     readonly name: string;
@@ -34,17 +34,17 @@ const named = (services: readonly Service[], name: string) =>
 
 const tcpPorts = ({ spec }: Service) => spec.ports?.filter((it) => it.protocol === "TCP") ?? [];
 
-/** Why the release's Services cannot have these entrances, with what to write instead. */
+/** Why the release's own Services cannot be exposed as declared, with what to write instead. */
 export function obstacles({ release, entrances }: Declared, live: readonly Service[]): string[] {
   const users = new Map<string, string>();
-  return Object.values(entrances).flatMap((entrance) => {
-    const { service } = entrance;
+  return Object.values(entrances).flatMap((planned) => {
+    const { service } = planned;
     const source = named(live, service);
-    const it = `releases.${release}.${"address" in entrance ? "address" : "expose"}: the Service ${service}`;
+    const it = `releases.${release}.${"address" in planned ? "address" : "expose"}: the Service ${service}`;
     if (source === undefined) return [`${it} does not exist`];
     if (source.spec.selector === undefined || source.spec.ports === undefined)
       return [`${it} has no selector or no ports; name one that leads to pods`];
-    if ("address" in entrance)
+    if ("address" in planned)
       return source.spec.ports.flatMap(({ protocol, port }) => {
         const key = `${protocol} port ${port}`;
         const other = users.get(key);
@@ -56,7 +56,7 @@ export function obstacles({ release, entrances }: Declared, live: readonly Servi
       has.length === 0
         ? "give the release an `address` for UDP"
         : `write ${has.join(" or ")} as \`servicePort\``;
-    return Object.values(entrance.ports)
+    return Object.values(planned.ports)
       .filter((port) => !has.includes(port))
       .map((port) => `${it} has no TCP port ${port}; ${advice}`);
   });
@@ -64,13 +64,13 @@ export function obstacles({ release, entrances }: Declared, live: readonly Servi
 
 /** The Services as they should be. @param live those of the namespace, without `obstacles` */
 export function renderServices({ release, entrances }: Declared, live: readonly Service[]) {
-  return Object.entries(entrances).map(([name, entrance]) => {
-    const source = named(live, entrance.service)!;
-    const own = "address" in entrance;
+  return Object.entries(entrances).map(([name, planned]) => {
+    const source = named(live, planned.service)!;
+    const own = "address" in planned;
     const annotations: Record<string, string> = own
-      ? { "metallb.io/loadBalancerIPs": entrance.address, "metallb.io/allow-shared-ip": release }
+      ? { "metallb.io/loadBalancerIPs": planned.address, "metallb.io/allow-shared-ip": release }
       : {};
-    const addresses = own ? [entrance.address] : entrance.nodes;
+    const addresses = own ? [planned.address] : planned.nodes;
     return {
       apiVersion: "v1",
       kind: "Service",
@@ -82,11 +82,11 @@ export function renderServices({ release, entrances }: Declared, live: readonly 
         loadBalancerClass: own ? undefined : "croft.internal/nodes",
         allocateLoadBalancerNodePorts: false,
         externalTrafficPolicy: "Cluster",
-        // Named, so that one which somebody has set is a difference.
+        // Listed explicitly, so that a value that somebody has set shows as drift.
         loadBalancerSourceRanges: undefined,
         sessionAffinity: source.spec["sessionAffinity"],
         selector: source.spec.selector!,
-        ports: portsOf(entrance, source).map(({ protocol, port, targetPort }) => ({
+        ports: portsOf(planned, source).map(({ protocol, port, targetPort }) => ({
           name: `${protocol.toLowerCase()}-${port}`,
           protocol,
           port,
@@ -98,16 +98,16 @@ export function renderServices({ release, entrances }: Declared, live: readonly 
   });
 }
 
-function portsOf(entrance: Entrance, source: Service): readonly ServicePort[] {
-  if ("address" in entrance) return source.spec.ports!;
-  return Object.entries(entrance.ports).map(([port, inner]) => ({
+function portsOf(planned: ServicePlan, source: Service): readonly ServicePort[] {
+  if ("address" in planned) return source.spec.ports!;
+  return Object.entries(planned.ports).map(([port, inner]) => ({
     ...tcpPorts(source).find((it) => it.port === inner)!,
     port: Number(port),
   }));
 }
 
-/** Names of the Services that were made for this release. */
-export function madeFor(release: string, live: readonly Service[]): string[] {
+/** Names of the Services that were created for this release. */
+export function createdFor(release: string, live: readonly Service[]): string[] {
   return live.flatMap(({ metadata }) =>
     metadata.labels?.[ownerLabel] === release ? [metadata.name] : [],
   );
@@ -135,7 +135,7 @@ export function differences(declared: Declared, live: readonly Service[]): strin
       const addresses = addressesOf(wanted);
       return addressesOf(found) === addresses ? [] : [`${name} is not at ${addresses}`];
     }),
-    ...madeFor(declared.release, live)
+    ...createdFor(declared.release, live)
       .filter((name) => !(name in declared.entrances))
       .map((name) => `${name} is not declared`),
   ];

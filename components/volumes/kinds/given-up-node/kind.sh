@@ -1,6 +1,6 @@
 . ../../../kubernetes/live/node/node.sh
 
-look_at_node() {
+read_node_object() {
   on_node
   use_admin_kubeconfig
   [ -n "$(member)" ] || exit 1

@@ -9,7 +9,7 @@ import type { GivenUpNodeInputs } from "./resource";
 const key = "node.kubernetes.io/out-of-service";
 
 const script = shellScripts(__dirname, "kind.sh", nodeConstants);
-const LOOK = script("look_at_node");
+const READ = script("read_node_object");
 const TAINT = script("taint_node");
 const UNTAINT = script("untaint_node");
 
@@ -27,12 +27,12 @@ export const kind: Kind<GivenUpNodeInputs> = {
 
   async read(reader, declared) {
     const { node } = declared;
-    const said = await firstThenOthers(
+    const results = await firstThenOthers(
       declared.members.filter(({ offline }) => offline !== true),
-      (access) => reader.probe(access, { text: LOOK, vars: { node } }).catch(() => undefined),
+      (access) => reader.probe(access, { text: READ, vars: { node } }).catch(() => undefined),
       (answer) => answer?.code === 0,
     );
-    const answer = said.find((one) => one?.code === 0);
+    const answer = results.find((one) => one?.code === 0);
     if (answer === undefined)
       throw new SilentError(`reading the taints of ${node}: no API answers`);
     const object = answer.facts["node"] ?? "";

@@ -8,8 +8,9 @@ export interface GivenUpNodeInputs {
 }
 
 /**
- * The word to Kubernetes that a node is off and not merely silent. Without it, a StatefulSet waits for ever for its pod there: a
- * second one could write to the same volume. Delete takes the word back.
+ * The `out-of-service` taint, which tells Kubernetes that a node is off and not merely unreachable. Without it, a
+ * StatefulSet waits for ever for its pod there, since a second one could write to the same volume. Delete removes the
+ * taint.
  *
  * @see kubernetes.io, "Node Shutdowns", section "Non-graceful node shutdown handling"
  */

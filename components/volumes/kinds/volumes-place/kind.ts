@@ -18,26 +18,26 @@ const online = (hosts: readonly HostAccess[]) => hosts.filter(({ offline }) => o
 
 /** One sentence for each of these nodes that has data on its own disk. */
 async function leftBehind(reader: Reader, nodes: readonly HostAccess[]): Promise<string[]> {
-  const said = online(nodes).map(async (access) => {
+  const results = online(nodes).map(async (access) => {
     const { facts } = await reader.probe(access, { text: OWN_DISK, vars: { folder } });
     const claims = rows(facts["kept"]).map((path) => path.replace(/\/data$/, ""));
     if (claims.length === 0) return [];
     return (
-      `${access.host} has the data of ${claims.join(", ")} in ${folder}, and their programs would get empty folders; ` +
+      `${access.host} has the data of ${claims.join(", ")} in ${folder}, and their containers would get empty folders; ` +
       `share them where they are with \`${sharingLine(access.host)}\` and no \`storage\`, or ${move}`
     );
   });
-  return (await Promise.all(said)).flat();
+  return (await Promise.all(results)).flat();
 }
 
-/** None if no API answers, as before there is a cluster */
+/** None if no API answers, as when the cluster does not exist yet. */
 async function boundVolumes(reader: Reader, members: readonly HostAccess[]) {
-  const said = await firstThenOthers(
+  const results = await firstThenOthers(
     online(members),
     (access) => reader.probe(access, { text: CLAIMS }),
     ({ code }) => code === 0,
   );
-  const facts = said.find(({ code }) => code === 0)?.facts;
+  const facts = results.find(({ code }) => code === 0)?.facts;
   return rows(facts?.["volumes"])
     .map((row) => row.split(" "))
     .filter(([phase, madeBy]) => phase === "Bound" && madeBy === provisionerName)
@@ -54,7 +54,7 @@ export const kind: Kind<VolumesPlaceInputs> = {
   read: (_reader, declared) => Promise.resolve({ inputs: declared }),
 
   async refuse(reader, { nodes, members, source, directory }, live) {
-    // Also those that leave in this run.
+    // Includes the nodes that leave in this run.
     const all = new Map([...(live?.nodes ?? []), ...nodes].map((node) => [node.host, node]));
     const others = [...all.values()].filter(({ host }) => ownSource(host) !== source);
     const [left, bound] = await Promise.all([
@@ -69,8 +69,8 @@ export const kind: Kind<VolumesPlaceInputs> = {
       .map(({ claim, path }) => `${claim} (${path})`);
     if (stranded.length === 0) return [];
     return [
-      `the volumes of ${stranded.join(", ")} are in use in their former place, and their programs would get empty ` +
-        `folders; take the change of \`nfs\` or \`storage\` back, or ${move}`,
+      `the volumes of ${stranded.join(", ")} are in use in their former place, and their containers would get empty ` +
+        `folders; revert the change of \`nfs\` or \`storage\`, or ${move}`,
     ];
   },
 
@@ -79,7 +79,7 @@ export const kind: Kind<VolumesPlaceInputs> = {
   async update(session, olds, { source }) {
     if (olds.source !== source)
       session.progress(
-        `volumes that were made on ${olds.source} stay there; to use them, ${move}`,
+        `volumes that were created on ${olds.source} stay there; to use them, ${move}`,
         "warning",
       );
   },

@@ -5,14 +5,14 @@ export interface VolumesPlaceInputs {
   readonly nodes: readonly HostAccess[];
   /** The control planes. */
   readonly members: readonly HostAccess[];
-  /** Who has the files: "pi:/srv/croft". */
+  /** The host and directory that hold the files: "pi:/srv/croft". */
   readonly source: string;
-  /** Where nodes have the volumes. */
+  /** Directory of the volumes on the nodes. */
   readonly directory: string;
 }
 
 /**
- * Where the volumes are. Croft moves no data, so it refuses a new place while claims use another one, or a node has volumes on
- * its own disk: their programs would find empty folders. It changes nothing on any host.
+ * Where the volumes are. Croft moves no data, so it refuses a new location while claims use another one, or a node has
+ * volumes on its own disk: their containers would find empty folders. It changes nothing on any host.
  */
 export class VolumesPlace extends kindResource<VolumesPlaceInputs>("croft:volumes:VolumesPlace") {}

@@ -12,7 +12,7 @@ list_certificates() {
 get_certificate() {
   on_node
   use_admin_kubeconfig
-  progress "asking for a certificate"
+  progress "requesting a certificate"
   sh "$FOLDER/certificates.sh" "$place" "$hostname"
 }
 

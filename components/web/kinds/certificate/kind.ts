@@ -3,7 +3,7 @@ import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers, SilentError } from "../../../../provider/silence";
 import { sponsor } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
-import { certificateLabel, certificateList, certifierFolder } from "../../live/certificates";
+import { certificateLabel, certificateList, renewalFolder } from "../../live/certificates";
 import { observeCertificate } from "./observe";
 import type { CertificateInputs } from "./resource";
 
@@ -11,22 +11,22 @@ const script = shellScripts(__dirname, "kind.sh", {
   ...nodeConstants,
   LABEL: certificateLabel,
   LIST: certificateList,
-  FOLDER: certifierFolder,
+  FOLDER: renewalFolder,
 });
 const LIST = script("list_certificates");
 const GET = script("get_certificate");
 const REMOVE = script("remove_certificate");
 
-/** Those of other pages may come first, and each takes some ten seconds. */
-const patienceSeconds = 900;
+/** The certificates of other web apps may be issued first, and each takes some ten seconds. */
+const issueSeconds = 900;
 
-/** lego waits up to an hour for slow DNS providers, and then says what it has waited for. */
+/** lego waits up to an hour for slow DNS providers, and then reports what it was waiting for. */
 const wildcardSeconds = 4000;
 
 async function get(session: Session, { members, secret, hostname }: CertificateInputs) {
   const through = await sponsor(session, members);
   const vars = { place: secret, hostname };
-  const timeoutSeconds = hostname.startsWith("*") ? wildcardSeconds : patienceSeconds;
+  const timeoutSeconds = hostname.startsWith("*") ? wildcardSeconds : issueSeconds;
   await session.run(through, { text: GET, vars }, { timeoutSeconds });
 }
 
@@ -46,12 +46,12 @@ export const kind: Kind<CertificateInputs> = {
       : `get a certificate for ${hostname} from ${new URL(server).hostname}`,
 
   async read(reader, declared) {
-    const said = await firstThenOthers(
+    const results = await firstThenOthers(
       declared.members.filter(({ offline }) => offline !== true),
       (access) => reader.probe(access, { text: LIST }).catch(() => undefined),
       (answer) => answer?.code === 0,
     );
-    const answer = said.find((one) => one?.code === 0);
+    const answer = results.find((one) => one?.code === 0);
     if (answer === undefined) throw new SilentError("reading the certificates: no API answers");
     const inputs = observeCertificate(declared, answer.facts["list"] ?? "");
     return inputs && { inputs };

@@ -18,7 +18,7 @@ export function observeCertificate(
   if (certificate === undefined) return { ...declared, server, standing: "damaged" };
   const { subjectAltName = "" } = certificate;
   const names = subjectAltName.replaceAll("DNS:", "");
-  return { ...declared, server, hostname: names, standing: standingOf(certificate, now) };
+  return { ...declared, server, hostname: names, standing: statusOf(certificate, now) };
 }
 
 function parsed(pem: Buffer): X509Certificate | undefined {
@@ -29,8 +29,8 @@ function parsed(pem: Buffer): X509Certificate | undefined {
   }
 }
 
-/** Its renewal begins when a third of its life is left. Half of that later, something is in the way. */
-function standingOf({ validFrom, validTo }: X509Certificate, now: Date): string {
+/** Renewal begins when a third of the lifetime is left. If only a sixth is left, something is blocking it. */
+function statusOf({ validFrom, validTo }: X509Certificate, now: Date): string {
   const [start, end] = [Date.parse(validFrom), Date.parse(validTo)];
   if (now.getTime() <= end - (end - start) / 6) return "in time";
   const day = new Date(end).toISOString().slice(0, 10);

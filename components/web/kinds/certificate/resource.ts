@@ -15,8 +15,8 @@ export interface CertificateInputs {
 }
 
 /**
- * A page's certificate by ACME. Its key is made on a control plane, and only the cluster holds it: no state does. The control
- * planes renew it by themselves. Delete removes it from the cluster.
+ * A web app's ACME certificate. Its key is generated on a control plane and stored only in the cluster, never in the
+ * Pulumi state. The control planes renew it by themselves. Delete removes it from the cluster.
  */
 export class Certificate extends kindResource<CertificateInputs, "standing">(
   "croft:web:Certificate",

@@ -9,47 +9,44 @@ import { sponsor } from "../membership/members";
 import { nodeConstants } from "../shell";
 
 const script = shellScripts(__dirname, "etcd.sh", nodeConstants);
-const look = { text: script("look_at_etcd") };
+const read = { text: script("read_etcd") };
 const free = { text: script("free_etcd") };
 
 interface Faults {
   /** Members that have never started. They count towards the quorum, and etcd accepts no other until they have. */
-  readonly strangers: readonly EtcdMember[];
+  readonly unstarted: readonly EtcdMember[];
   /** Whether it has reached its quota, and refuses every change. */
   readonly full: boolean;
 }
 
 async function faultsOf(reader: Reader, members: readonly HostAccess[]): Promise<Faults> {
-  const said = await firstThenOthers(
+  const results = await firstThenOthers(
     members,
-    async (access) => (await reader.probe(access, look).catch(() => undefined))?.facts,
+    async (access) => (await reader.probe(access, read).catch(() => undefined))?.facts,
     (facts) => facts?.["list"] !== undefined,
   );
-  const { list = "{}", alarms = "" } = said.find((facts) => facts?.["list"] !== undefined) ?? {};
+  const { list = "{}", alarms = "" } = results.find((facts) => facts?.["list"] !== undefined) ?? {};
   return {
-    strangers: parseMembers(list, "").filter(({ name }) => name.startsWith("https://")),
+    unstarted: parseMembers(list, "").filter(({ name }) => name.startsWith("https://")),
     full: alarms.includes("NOSPACE"),
   };
 }
 
-/** "in order", or what is wrong with etcd as a whole. If no member answers, the control planes show that. */
-export async function etcdStanding(
-  reader: Reader,
-  members: readonly HostAccess[],
-): Promise<string> {
-  const { strangers, full } = await faultsOf(reader, members);
-  const words = [
-    ...strangers.map(({ name }) => `${name} never started`),
+/** "in order", or what is wrong with etcd as a whole. If no member answers, the ControlPlane resources report that. */
+export async function etcdStatus(reader: Reader, members: readonly HostAccess[]): Promise<string> {
+  const { unstarted, full } = await faultsOf(reader, members);
+  const problems = [
+    ...unstarted.map(({ name }) => `${name} never started`),
     ...(full ? ["full: it refuses every change"] : []),
   ];
-  return words.join("; ") || settledCluster.etcd;
+  return problems.join("; ") || settledCluster.etcd;
 }
 
 /** Removes members that have never started, and frees space if etcd is full. */
 export async function restoreEtcd(session: Session, members: readonly HostAccess[]): Promise<void> {
-  const { strangers, full } = await faultsOf(session, members);
-  if (strangers.length === 0 && !full) return;
+  const { unstarted, full } = await faultsOf(session, members);
+  if (unstarted.length === 0 && !full) return;
   const through = await sponsor(session, members);
-  await removeMembers(session, through, strangers);
+  await removeMembers(session, through, unstarted);
   if (full) await session.run(through, free, { timeoutSeconds: 900 });
 }

@@ -1,6 +1,6 @@
 /** What is wrong with etcd as a whole. The scripts run in the real shell, on a stand-in for etcd. */
 import { expect, test } from "vitest";
-import { etcdStanding, restoreEtcd } from "../../../components/kubernetes/live/etcd/etcd-standing";
+import { etcdStatus, restoreEtcd } from "../../../components/kubernetes/live/etcd/etcd-status";
 import { golden } from "../../support/golden";
 import { access, FakeSession } from "./fake-session";
 import { StandInHost } from "./stand-in-host";
@@ -12,7 +12,7 @@ const members = (...more: readonly object[]) => {
 /** As etcd lists what `etcdctl member add` has announced. */
 const added = { ID: "7", peerURLs: ["https://10.66.0.99:2380"] };
 
-/** A control plane that records what it tells etcd. */
+/** A control plane that records its requests to etcd. */
 const serving = (list: string, alarm: string) =>
   new StandInHost(
     {
@@ -47,15 +47,13 @@ test.each([
       '{"action":"DEACTIVATE","memberID":"1","alarm":"NOSPACE"} https://localhost:2379/v3/maintenance/alarm',
     ],
   ],
-])("what is wrong with etcd: %s", async (_, list, alarm, standing, said) => {
+])("what is wrong with etcd: %s", async (_, list, alarm, standing, requests) => {
   const host = serving(list, alarm);
-  expect(await etcdStanding(host, [access("a")])).toBe(standing);
+  expect(await etcdStatus(host, [access("a")])).toBe(standing);
   await restoreEtcd(host, [access("a")]);
-  expect(host.text("said")?.trim().split("\n")).toEqual(said);
+  expect(host.text("said")?.trim().split("\n")).toEqual(requests);
 });
 
 test("an etcd that does not answer is reported by its control planes", async () => {
-  expect(await etcdStanding(new FakeSession({ a: {} }), [access("a"), access("b")])).toBe(
-    "in order",
-  );
+  expect(await etcdStatus(new FakeSession({ a: {} }), [access("a"), access("b")])).toBe("in order");
 });
