@@ -7,7 +7,7 @@ export interface Figures {
   readonly changed: number;
   /** Croft's first backup, of all files. */
   readonly first: number;
-  /** Later ones, by who makes them. */
+  /** Later backups, by tool. */
   readonly nightly: { readonly croft: readonly number[]; readonly borg: readonly number[] };
   /** The command that restores the cluster, and the `up` with which the other control planes join it. */
   readonly cluster: { readonly restore: number; readonly up: number };

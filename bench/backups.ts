@@ -60,8 +60,8 @@ export async function backups(): Promise<void> {
 async function restoreCluster(site: LabSite): Promise<Figures["cluster"]> {
   await site.on("node1", "systemctl start croft-backup");
   const started = performance.now();
-  const words = ["dist/program/croft.js", "restore", "--stack", "lab", "--cluster", "--yes"];
-  const done = await site.run("node", words, 1200);
+  const args = ["dist/program/croft.js", "restore", "--stack", "lab", "--cluster", "--yes"];
+  const done = await site.run("node", args, 1200);
   if (done.code !== 0) throw new Error(`restore: exit ${done.code}\n${done.stdout}${done.stderr}`);
   const restored = performance.now();
   await site.up();
@@ -73,10 +73,10 @@ const write = (count: number) =>
   `python3 -c 'import os
 for n in range(${count}): open(f"${folder}/{n}", "wb").write(os.urandom(10000))'`;
 
-/** Seconds of a shell text, by the host's own clock. */
+/** How many seconds a shell script takes, by the host's own clock. */
 async function secondsOn(site: LabSite, text: string): Promise<number> {
   const clock = "date +%s.%N";
-  const said = await site.on(host, `${clock}; ( ${text}\n) >/dev/null || exit; ${clock}`);
-  const [begin, end] = said.trim().split("\n").map(Number);
+  const output = await site.on(host, `${clock}; ( ${text}\n) >/dev/null || exit; ${clock}`);
+  const [begin, end] = output.trim().split("\n").map(Number);
   return end! - begin!;
 }

@@ -3,7 +3,7 @@ import type { HostTraffic } from "./traffic";
 export interface Figures {
   /** What it ran on: date, cores, memory. */
   readonly machine: string;
-  /** Seconds from bare hosts to the first answer of the page. */
+  /** Seconds from bare hosts to the first response of the web app. */
   readonly firstUp: number;
   readonly hosts: readonly HostTraffic[];
   /** Seconds of the `up` that adds a worker whose host already exists. */
@@ -20,7 +20,7 @@ All hosts of the lab are containers on that machine.
 
 | job | seconds | command |
 | --- | --- | --- |
-| from bare hosts to the served page | ${figures.firstUp.toFixed(0)} | \`pulumi up --yes --skip-preview\` after \`npm run lab -- hosts\`, until \`curl\` gets the page |
+| from bare hosts to a running web app | ${figures.firstUp.toFixed(0)} | \`pulumi up --yes --skip-preview\` after \`npm run lab -- hosts\`, until \`curl\` gets the page |
 | adding a worker | ${figures.addWorker.toFixed(0)} | \`pulumi up --yes --skip-preview\` after adding node4 to the inventory and \`npm run lab -- hosts\` |
 
 SSH during one no-op preview (\`CROFT_TRACE=trace.jsonl pulumi preview\`):

@@ -16,12 +16,12 @@ export async function lab(): Promise<void> {
   say("creating bare hosts");
   await closed.lab("down");
   await closed.lab("hosts");
-  say("first up, until the page is served");
+  say("first up, until the web app responds");
   const started = performance.now();
   const site = await LabSite.open();
   await site.up();
   const url = await site.output("page");
-  await eventually("the page", 60, () => site.fetch(url));
+  await eventually("the web app", 60, () => site.fetch(url));
   const firstUp = secondsSince(started);
 
   await preview();

@@ -27,23 +27,23 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
   mounts: () => mounts(),
   applications: () => applications(),
   monitoring: () => monitoring(),
-  scale: ({ words }) => scale(...words),
+  scale: ({ positionals }) => scale(...positionals),
 };
 
 const usage = `npm run bench -- [NAME]: measures one thing and writes its part of docs/benchmarks.md
 
-  lab                     from bare hosts to the served page (the default); takes the lab down first
-  preview                 previews of the unchanged site, beside the engine's own part; on a lab that is up
-  status                  the status of the site beside a preview; on a lab that is up
+  lab                     from bare hosts to a running web app (the default); takes the lab down first
+  preview                 previews of the unchanged site, compared with the engine alone; on a lab that is up
+  status                  the status of the site compared with a preview; on a lab that is up
   compare [--stack NAME]  Croft, Ansible and pyinfra on the hosts of a lab that is up
   mesh                    tinc and WireGuard on three hosts of their own
-  backups                 backups of a host, beside borg by hand, and a restore of the cluster; on a lab that is up
-  web                     a page's name beside its pod, and a move of its address; on a lab that is up
-  ports                   a release's address while its node is lost; on a lab that is up
+  backups                 backups of a host, compared with plain borg, and a restore of the cluster; on a lab that is up
+  web                     latency of the ingress, and failover of the virtual IP; on a lab that is up
+  ports                   failover of a release's address when its node is lost; on a lab that is up
   volumes                 from a claim to its volume, and writing to it; on a lab that is up
   mounts                  options of ceph-fuse: what they read, and what writing costs; on a lab that is up
-  applications            from an edited inventory to the page of a new release from an image; on a lab that is up
-  monitoring              the monitoring host's programs beside many simulated hosts; needs no lab
+  applications            from an edited inventory to the web app of a new release from an image; on a lab that is up
+  monitoring              the monitoring host's daemons with many simulated hosts; needs no lab
   scale [HOSTS...]        previews of many simulated hosts
 `;
 
@@ -60,7 +60,7 @@ async function main(args: readonly string[]): Promise<void> {
   await benchmark(line);
 }
 
-// Ctrl-C ends the program that we wait for. We go on, to restore the inventory and remove what was only made to measure.
+// Ctrl-C stops the child process that we wait for. We continue, to restore the inventory and clean up.
 process.on("SIGINT", () => undefined);
 main(process.argv.slice(2)).catch((error: unknown) => {
   say(error instanceof Error ? error.message : String(error));

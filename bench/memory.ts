@@ -24,7 +24,7 @@ function descendants(ancestor: number): number[] {
   const children = new Map<number, number[]>();
   for (const name of readdirSync("/proc").filter((entry) => /^\d+$/.test(entry))) {
     const stat = contentOf(`/proc/${name}/stat`);
-    // The program's name, in parentheses, may contain anything.
+    // The process name, in parentheses, may contain anything.
     const parent = Number(stat.slice(stat.lastIndexOf(")") + 2).split(" ")[1]);
     children.set(parent, [...(children.get(parent) ?? []), Number(name)]);
   }
@@ -38,7 +38,7 @@ export function proportionalKiB(pid: number): number {
   return Number(/^Pss: +(\d+) kB$/m.exec(contentOf(`/proc/${pid}/smaps_rollup`))?.[1] ?? 0);
 }
 
-/** Empty if the process has ended in the meantime. */
+/** Empty if the process has exited in the meantime. */
 function contentOf(path: string): string {
   try {
     return readFileSync(path, "utf8");

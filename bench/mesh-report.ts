@@ -9,7 +9,7 @@ export interface CarrierRun {
   readonly cpuPerGigabyte: number;
 }
 
-const programs = { tinc: "tinc 1.0, `tincd`", wireguard: "WireGuard, `wireguard-go`" } as const;
+const daemons = { tinc: "tinc 1.0, `tincd`", wireguard: "WireGuard, `wireguard-go`" } as const;
 
 /** The carriers' part of docs/benchmarks.md. */
 export function renderMesh(machine: string, seconds: number, runs: readonly CarrierRun[]): string {
@@ -20,7 +20,7 @@ export function renderMesh(machine: string, seconds: number, runs: readonly Carr
       0,
     );
     const cpu = spread(own.map((run) => run.cpuPerGigabyte));
-    return `| ${programs[carrier]} | ${megabits} | ${cpu} |`;
+    return `| ${daemons[carrier]} | ${megabits} | ${cpu} |`;
   });
   return `Measured by \`npm run bench -- mesh\` on ${machine}.
 

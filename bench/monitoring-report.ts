@@ -1,39 +1,39 @@
-/** What the monitoring host's programs take with this many hosts. */
+/** What the monitoring host's daemons use with this many hosts. */
 export interface Load {
   readonly hosts: number;
   /** Time series of Prometheus. */
   readonly series: number;
-  /** By program, MiB. */
+  /** By daemon, MiB. */
   readonly memory: Readonly<Record<string, number>>;
   /** Of all of them, share of one core. */
   readonly cpu: number;
-  /** On the disk, for one measured value. */
+  /** Bytes on disk per sample. */
   readonly bytesPerValue: number;
   /** The real exporter. */
   readonly exporter: {
     /** MiB. */
     readonly memory: number;
-    /** Processor seconds for one answer. */
+    /** CPU seconds per scrape. */
     readonly answer: number;
   };
 }
 
-/** Values that Prometheus has written of a site until some moment, as the description of a block has them. */
+/** The samples that Prometheus has written up to some moment, from a block's meta.json. */
 export interface Written {
   readonly bytes: number;
   readonly numSamples: number;
   readonly numChunks: number;
 }
 
-/** Seconds between two readings. */
+/** Scrape interval in seconds. */
 export const interval = 15;
 const days = 90;
-/** Prometheus begins a new chunk of a time series after this many values. */
+/** Prometheus starts a new chunk of a time series after this many samples. */
 const valuesPerChunk = 120;
 
 /**
- * Bytes for one value once there are many. The first one of a chunk takes more than those after it, and the same chunks at
- * two moments tell both.
+ * Bytes per sample in the long run. The first sample of a chunk takes more than the later ones; measuring the same chunks at
+ * two moments gives both sizes.
  */
 export function bytesPerValue(early: Written, late: Written): number {
   const further = (late.bytes - early.bytes) / (late.numSamples - early.numSamples);
@@ -50,7 +50,7 @@ const percent = (share: number) => `${(share * 100).toFixed(1)} %`;
 
 /** Monitoring's part of docs/benchmarks.md. */
 export function renderMonitoring(machine: string, loads: readonly Load[]): string {
-  // All hosts have the values of one. With fewer of them, fewer are read late, which makes values larger.
+  // All hosts repeat the samples of one. With fewer hosts, fewer scrapes are late, and late samples are larger.
   const { exporter, bytesPerValue: size } = loads[0]!;
   const rows = loads.map((load) => {
     const { hosts, series, memory, cpu } = load;
@@ -60,8 +60,8 @@ export function renderMonitoring(machine: string, loads: readonly Load[]): strin
   });
   return `Measured by \`npm run bench -- monitoring\` on ${machine}.
 
-Debian's programs run with the options and files that the monitoring host gets. One host is this machine with a real exporter,
-and the others are **simulated**: they repeat its answers. The programs of a cluster are not among them, and add to the figures.
+Debian's daemons run with the options and files that the monitoring host gets. One host is this machine with a real exporter,
+and the others are **simulated**: they repeat its answers. A cluster's components are not among them, and add to the figures.
 Memory is that of the first minutes, and grows while Prometheus collects its first two hours. The space on the disk is computed
 from the size of the first values. The budget for 10 hosts is 400 MiB and 10 GB.
 

@@ -28,7 +28,7 @@ import {
 import { machine, say, writePart } from "./page";
 
 const sizes = [10, 100];
-/** How long each size is watched, once its programs have started and read every host a few times. */
+/** How long each size is measured, once the daemons have started and every host has been scraped a few times. */
 const seconds = 120;
 const settling = 3 * interval;
 const settings = "/etc/prometheus/croft";
@@ -39,7 +39,7 @@ const exporter = `http://${addressOf(1)}:${ports.exporter}/metrics`;
 const prometheus = `http://${addressOf(1)}:${ports.prometheus}/api/v1`;
 
 /**
- * `npm run bench -- monitoring`: what the monitoring host's programs take. Takes six minutes, and needs root, apt's lists of
+ * `npm run bench -- monitoring`: what the monitoring host's daemons use. Takes six minutes, and needs root, apt's lists of
  * Debian's packages, and no lab.
  */
 export async function monitoring(): Promise<void> {
@@ -57,7 +57,7 @@ export async function monitoring(): Promise<void> {
   }
 }
 
-/** Unpacks Debian's programs. Installed, they would start here. */
+/** Unpacks Debian's daemons. Installed, they would start here. */
 async function download(folder: string): Promise<void> {
   const names = ["", "-node-exporter", "-blackbox-exporter", "-alertmanager"];
   const packages = names.map((name) => `prometheus${name}`);
@@ -66,7 +66,7 @@ async function download(folder: string): Promise<void> {
     await run("dpkg-deb", ["-x", file, "."], { cwd: folder });
 }
 
-/** Runs the monitoring host's programs beside this many hosts, of which it is the first. */
+/** Runs the monitoring host's daemons beside this many hosts, of which it is the first. */
 async function watch(folder: string, size: number): Promise<Load> {
   const hosts = Array.from({ length: size }, (_, n) => ({
     ...host(`host${n + 1}`, n + 1, n === 0 ? ["monitoring"] : []),
@@ -74,22 +74,22 @@ async function watch(folder: string, size: number): Promise<Load> {
   }));
   const site = smallSite({ hosts, releases: [], monitoring: { keep: "90d", grafana: false } });
   const own = join(folder, String(size));
-  const programs: Record<string, ChildProcess> = {};
+  const daemons: Record<string, ChildProcess> = {};
   const others: Server[] = [];
   try {
     for (const { name, files } of daemonsOf(site, hosts[0]!))
-      programs[name] = start(name, files, folder, own);
+      daemons[name] = start(name, files, folder, own);
     others.push(...(await simulate(hosts.slice(1).map(({ meshAddress }) => meshAddress))));
     await eventually(`answers of ${size} hosts`, 120, async () => {
-      for (const [name, { exitCode }] of Object.entries(programs))
+      for (const [name, { exitCode }] of Object.entries(daemons))
         if (exitCode !== null)
-          throw new Error(`${name} ended: ${readFileSync(join(own, name), "utf8").slice(-2000)}`);
-      return (await ask('sum(up{job="host"})')) === size ? true : undefined;
+          throw new Error(`${name} exited: ${readFileSync(join(own, name), "utf8").slice(-2000)}`);
+      return (await queryValue('sum(up{job="host"})')) === size ? true : undefined;
     });
-    return { hosts: size, ...(await measure(programs, join(own, "data"))) };
+    return { hosts: size, ...(await measure(daemons, join(own, "data"))) };
   } finally {
     for (const server of others) server.close().closeAllConnections();
-    await Promise.all(Object.values(programs).map(ended));
+    await Promise.all(Object.values(daemons).map(stop));
   }
 }
 
@@ -98,14 +98,14 @@ const inPlace =
   'mount --bind "$0/usr/share" /usr/share && program=$1 && shift && exec "$0/usr/bin/$program" "$@"';
 
 /**
- * Before all other programs of this machine, which may be busy and is not the monitoring host. Prometheus needs two bytes more
- * for a value that it reads late.
+ * Real-time priority, since this machine may be busier than a monitoring host. Prometheus needs two more bytes for a sample
+ * that it scrapes late.
  */
 const punctual = ["--rr", "1"];
 
 /**
- * Starts a program with the options and files that it has on the monitoring host.
- * @param own folder for its files, its data and what it says
+ * Starts a daemon with the options and files that it has on the monitoring host.
+ * @param own folder for its files, its data and its log
  */
 function start(
   name: string,
@@ -124,20 +124,20 @@ function start(
     prometheus: [`--storage.tsdb.path=${join(own, "data")}`, "--web.enable-admin-api"],
     "prometheus-alertmanager": [`--storage.path=${join(own, "alerts")}`],
   };
-  const words = [name, ...here(options).split(" "), ...(more[name] ?? [])];
-  const said = openSync(join(own, name), "w");
-  const command = ["unshare", "--mount", "sh", "-c", inPlace, folder, ...words];
-  return spawn("chrt", [...punctual, ...command], { stdio: ["ignore", said, said] });
+  const args = [name, ...here(options).split(" "), ...(more[name] ?? [])];
+  const log = openSync(join(own, name), "w");
+  const command = ["unshare", "--mount", "sh", "-c", inPlace, folder, ...args];
+  return spawn("chrt", [...punctual, ...command], { stdio: ["ignore", log, log] });
 }
 
-function ended(program: ChildProcess): Promise<unknown> {
-  if (program.exitCode !== null) return Promise.resolve();
-  const over = new Promise((done) => program.once("exit", done));
-  program.kill();
+function stop(daemon: ChildProcess): Promise<unknown> {
+  if (daemon.exitCode !== null) return Promise.resolve();
+  const over = new Promise((done) => daemon.once("exit", done));
+  daemon.kill();
   return over;
 }
 
-/** Hosts that answer what the real exporter does, which is asked once for all of them. */
+/** Simulated hosts that repeat the real exporter's metrics, which are fetched once for all of them. */
 function simulate(addresses: readonly string[]): Promise<Server[]> {
   let answer = { at: 0, text: Promise.resolve("") };
   return Promise.all(
@@ -157,8 +157,8 @@ function simulate(addresses: readonly string[]): Promise<Server[]> {
   );
 }
 
-/** The first number that Prometheus answers; undefined while there is none. */
-async function ask(query: string): Promise<number | undefined> {
+/** The first value of a Prometheus query; undefined while there is none. */
+async function queryValue(query: string): Promise<number | undefined> {
   // It is unavailable while it starts.
   const answer = await fetch(`${prometheus}/query?query=${encodeURIComponent(query)}`)
     .then((it) => it.json() as Promise<{ data?: { result: { value: [number, string] }[] } }>)
@@ -171,10 +171,10 @@ const pause = (length: number) => new Promise((resolve) => setTimeout(resolve, l
 
 /** @param data folder of Prometheus's measurements */
 async function measure(
-  programs: Readonly<Record<string, ChildProcess>>,
+  daemons: Readonly<Record<string, ChildProcess>>,
   data: string,
 ): Promise<Omit<Load, "hosts">> {
-  const { "prometheus-node-exporter": own, ...central } = programs;
+  const { "prometheus-node-exporter": own, ...central } = daemons;
   const used = () =>
     Object.values(central).reduce((sum, { pid }) => sum + processorSeconds(pid!), 0);
   await pause(settling);
@@ -188,7 +188,7 @@ async function measure(
     proportionalKiB(pid!) / 1024,
   ]);
   return {
-    series: (await ask("prometheus_tsdb_head_series")) ?? NaN,
+    series: (await queryValue("prometheus_tsdb_head_series")) ?? NaN,
     memory: Object.fromEntries(memory) as Load["memory"],
     cpu,
     bytesPerValue: bytesPerValue(early, await written(data)),

@@ -16,7 +16,7 @@ export async function status(): Promise<void> {
     const { stdout, stderr, cost } = await timed(STATUS, options);
     // Not by its exit status, which a waiting update changes.
     if (stdout.match(/^(mesh|cluster|storage|pages) +ok /gm)?.length !== 4)
-      throw new Error(`the lab is not whole: ${stdout}${stderr}`);
+      throw new Error(`the lab is not healthy: ${stdout}${stderr}`);
     times.preview.push(preview.cost.wall);
     times.status.push(cost.wall);
     say(`status ${cost.wall} s, preview ${preview.cost.wall} s`);

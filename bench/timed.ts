@@ -7,7 +7,7 @@ import { run, type RunResult } from "../lab/twin/run";
 export interface Cost {
   /** Wall-clock seconds. */
   readonly wall: number;
-  /** CPU seconds on the workstation, of the program and of all children that it waited for. */
+  /** CPU seconds on the workstation, of the command and of all children that it waited for. */
   readonly cpu: number;
 }
 
@@ -18,7 +18,7 @@ export interface Timed extends RunResult {
 const SECONDS = 1800;
 
 /**
- * Runs a program and measures its time. An exit code other than 0 is left to the caller.
+ * Runs a command and measures its time. An exit code other than 0 is left to the caller.
  * @param options.cwd its working directory
  */
 export async function timed(
@@ -28,7 +28,7 @@ export async function timed(
   const folder = mkdtempSync(join(tmpdir(), "croft-bench-"));
   const file = join(folder, "time");
   try {
-    // Only the shell can report the CPU time of children. Its report goes to a file, not to the program's standard error.
+    // Only the shell can report the CPU time of children. Its report goes to a file, not to the command's standard error.
     const script = `exec 9>"$0"; TIMEFORMAT="%R %U %S"; { time "$@" 2>&8 9>&-; } 8>&2 2>&9`;
     const result = await run("bash", ["-c", script, file, ...command], {
       ...options,

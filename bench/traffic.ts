@@ -24,7 +24,7 @@ export function traffic(text: string): readonly HostTraffic[] {
     .sort((a, b) => (a.host < b.host ? -1 : 1));
 }
 
-/** CPU seconds that all hosts together have spent on the questions in a trace. */
+/** CPU seconds that all hosts together have spent on the probes in a trace. */
 export function hostSeconds(text: string): number {
   const lines = text.split("\n").filter((one) => one !== "");
   return lines.reduce(

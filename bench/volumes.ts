@@ -73,11 +73,11 @@ const write = (folder: string) =>
 /** Prints the time before and after. */
 const timed = (text: string) => `date +%s.%N; { ${text}\n} >/dev/null || exit; date +%s.%N`;
 
-function difference(said: string): number {
-  const [begin, end] = said.trim().split("\n").map(Number);
+function difference(output: string): number {
+  const [begin, end] = output.trim().split("\n").map(Number);
   return end! - begin!;
 }
 
-/** Seconds of a shell text, by the clock of where it runs. */
+/** How many seconds a shell script takes, by the clock of the host that runs it. */
 const seconds = async (site: LabSite, host: string, text: string) =>
   difference(await site.on(host, timed(text)));

@@ -6,11 +6,11 @@ export interface Figures {
   readonly pod: readonly number[];
   /** Resident memory of one Traefik, in MiB. */
   readonly memory: number;
-  /** Seconds without an answer after the address lost its host, one for each time. */
+  /** Seconds without a response after the host with the virtual IP was lost, one for each failover. */
   readonly gaps: readonly number[];
 }
 
-/** The part of docs/benchmarks.md about pages. */
+/** The part of docs/benchmarks.md about web apps. */
 export function renderWeb(machine: string, { page, pod, memory, gaps }: Figures): string {
   return `Measured by \`npm run bench -- web\` on ${machine}.
 
@@ -19,9 +19,9 @@ filesystem.
 
 | what | median (range) |
 | --- | --- |
-| through the page's name: HTTPS, load balancer, Traefik | ${spread(page)} ms |
+| through the web app's URL: HTTPS, load balancer, Traefik | ${spread(page)} ms |
 | straight to a pod | ${spread(pod)} ms |
 | memory of Traefik on one worker | ${memory.toFixed(0)} MiB |
-| no answer from Traefik, after the host that holds the moving address was switched off | ${spread(gaps)} s |
+| no answer from Traefik, after the host that holds the virtual IP was switched off | ${spread(gaps)} s |
 `;
 }

@@ -7,19 +7,21 @@ import { renderWeb } from "./web-report";
 const inventory = "stacks/lab.yaml";
 const hostname = "visits.lab.internal";
 const gate = "10.77.0.10";
-const moving = "10.77.0.5";
+const virtualIp = "10.77.0.5";
 const nodes = ["node1", "node2", "node3"];
 const rounds = 6;
 const moves = 2;
 
-/** `npm run bench -- web`: what a page's name costs, and how long it is away while its address moves. The lab must be up. */
+/**
+ * `npm run bench -- web`: the latency that the ingress adds, and the outage when the virtual IP moves. The lab must be up.
+ */
 export async function web(): Promise<void> {
   const site = await LabSite.open();
   const before = readFileSync(inventory, "utf8");
   try {
     const document = parseDocument(before);
     document.set("web", { domain: "lab.internal", certificates: "own" });
-    document.setIn(["kubernetes", "address"], moving);
+    document.setIn(["kubernetes", "address"], virtualIp);
     document.deleteIn(["releases", "visits", "expose"]);
     document.setIn(["releases", "visits", "page"], { name: "visits", service: "visits", port: 80 });
     writeFileSync(inventory, document.toString());
@@ -39,7 +41,7 @@ export async function web(): Promise<void> {
     const gaps: number[] = [];
     for (let move = 1; move <= moves; move++) {
       gaps.push(await gapOfMove(site));
-      say(`the address moved: ${gaps.at(-1)!.toFixed(1)} s without an answer`);
+      say(`the virtual IP moved: ${gaps.at(-1)!.toFixed(1)} s without an answer`);
     }
     await writePart("Pages", renderWeb(machine(), { ...answers, memory, gaps }));
   } finally {
@@ -49,10 +51,10 @@ export async function web(): Promise<void> {
 }
 
 /** Each of 50 requests from a host of the lab. The one before them opens the connection. */
-async function milliseconds(site: LabSite, words: string): Promise<number[]> {
-  const curl = `curl -sS -o /dev/null -w '%{time_total}\\n' ${words}`;
-  const said = await site.on("node2", `${curl}'?[0-50]'`);
-  return said
+async function milliseconds(site: LabSite, curlArgs: string): Promise<number[]> {
+  const curl = `curl -sS -o /dev/null -w '%{time_total}\\n' ${curlArgs}`;
+  const output = await site.on("node2", `${curl}'?[0-50]'`);
+  return output
     .trim()
     .split("\n")
     .slice(1)
@@ -60,24 +62,25 @@ async function milliseconds(site: LabSite, words: string): Promise<number[]> {
 }
 
 /**
- * Switches off the host with the moving address. @returns seconds until Traefik answers there again. It is asked for a page
- * that does not exist: one that writes to Ceph also waits for the storage of the host that is gone.
+ * Crashes the host with the virtual IP. The probe requests a URL that does not exist: a web app that writes to Ceph would
+ * also wait for the storage of the lost host.
+ * @returns seconds until Traefik responds there again
  */
 async function gapOfMove(site: LabSite): Promise<number> {
-  // Whoever has the address connects at once, but may be too busy to go on as fast.
-  const curl = `curl -sk --connect-timeout 1 --max-time 5 -o /dev/null https://${moving}/`;
+  // The host with the virtual IP accepts connections at once, but may be too busy to respond as fast.
+  const curl = `curl -sk --connect-timeout 1 --max-time 5 -o /dev/null https://${virtualIp}/`;
   const answers = async () => (await site.run("sh", ["-c", curl])).code === 0 || undefined;
-  await eventually("Traefik at the moving address", 300, answers);
-  const has = `ip -o addr show to ${moving} | grep -c . || true`;
+  await eventually("Traefik at the virtual IP", 300, answers);
+  const has = `ip -o addr show to ${virtualIp} | grep -c . || true`;
   const found = await Promise.all(nodes.map((node) => site.on(node, has)));
-  const holder = nodes.find((_, n) => found[n]?.trim() === "1")!;
-  await site.lab("fault", "crash", holder);
+  const active = nodes.find((_, n) => found[n]?.trim() === "1")!;
+  await site.lab("fault", "crash", active);
   const since = performance.now();
   try {
     await eventually("Traefik after the move", 120, answers);
     return (performance.now() - since) / 1000;
   } finally {
-    await site.lab("fault", "start", holder);
+    await site.lab("fault", "start", active);
     await site.quiet(600);
   }
 }

@@ -1,4 +1,4 @@
-# What the commands do with the backups in $repository. A backup that is being made locks it for a while.
+# Operations on the Borg repository $repository. A running backup locks it, so each of them waits for the lock.
 
 . ../components/backups/live/borg.sh
 
@@ -12,7 +12,7 @@ describe_archive() {
   borg info --lock-wait 600 --json "$repository::$archive"
 }
 
-# What restoring $path from $archive would change, as JSON.
+# Prints, as JSON, what restoring $path from $archive would change.
 survey_path() {
   use_borg
   set -e
@@ -25,7 +25,7 @@ extract_path() {
   set -e
   mkdir -p "$into"
   cd "$into"
-  # Borg's exit code 1 is about single files, like one whose owner does not exist any more.
+  # Borg's exit code 1 is a warning about individual files, such as one whose owner no longer exists.
   borg extract --lock-wait 600 --strip-components "$strip" "$repository::$archive" "${path#/}" || [ $? = 1 ]
 }
 
@@ -40,7 +40,7 @@ keep_state() {
   printf '%s' "$settings" >"Pulumi.$stack.yaml"
   printf '%s' "$inventory" >inventory.yaml
   borg create --lock-wait 600 "$repository::$SERIES{now:%Y-%m-%dT%H:%M:%S}" state.json "Pulumi.$stack.yaml" inventory.yaml
-  # borgmatic removes only the host's own old backups.
+  # borgmatic prunes only the host's own backups.
   borg prune --lock-wait 600 --glob-archives "$SERIES*" \
     --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly" "$repository"
   printf '%s' "$last_up" | put 0600 "$NOTE"
@@ -53,7 +53,7 @@ open_on_fresh_host() {
   folder=$(mktemp -d /run/croft-open.XXXXXX)
   trap 'rm -rf "$folder"' EXIT
   cd "$folder"
-  # The host was installed anew, and is to stay as it is.
+  # A reinstalled host has no passphrase file, and this must leave nothing behind on it.
   if [ ! -f "$PASSPHRASE_FILE" ]; then
     printf '%s' "$passphrase" >passphrase
     export HOME="$folder" BORG_PASSCOMMAND="cat $folder/passphrase"

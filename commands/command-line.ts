@@ -1,17 +1,17 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
 import { didYouMean } from "../inventory/suggest";
 
-/** A person has asked for something that cannot be done. Its message says what to write instead. */
+/** The user asked for something that cannot be done. The message says what to write instead. */
 export class UsageError extends Error {}
 
 type Options = NonNullable<ParseArgsConfig["options"]>;
 
-/** For commands that ask before they change something, and that a script may run without being asked. */
+/** For commands that ask for confirmation before they change something, so that scripts can skip the prompt. */
 export const yesOption = { yes: { type: "boolean" } } as const;
 
 /**
- * The options and the other words of a command line.
- * @param line what follows the command's name @param options all that the command has
+ * Parses a command line into options and positional arguments.
+ * @param line the arguments after the command's name @param options all options of the command
  * @throws UsageError
  */
 export function parseLine<const Its extends Options>(line: readonly string[], options: Its) {
@@ -20,7 +20,7 @@ export function parseLine<const Its extends Options>(line: readonly string[], op
   return parseArgs({ args, options, allowPositionals: true });
 }
 
-/** The same for a command that needs `--stack`. @param others its other options @throws UsageError */
+/** Like `parseLine`, for a command that requires `--stack`. @param others its other options @throws UsageError */
 export function parseStackLine<const Its extends Options>(line: readonly string[], others: Its) {
   const { values, positionals } = parseLine<Its>(line, { ...others, stack: { type: "string" } });
   const { stack } = values as { readonly stack?: string };
@@ -28,16 +28,16 @@ export function parseStackLine<const Its extends Options>(line: readonly string[
   return { stack, values, positionals };
 }
 
-/** Node would refuse the same, but would not say what to write instead. */
+/** Node's parser would reject the same options, but without saying what to write instead. */
 function refuseOptions(args: string[], options: Options): void {
   const known = Object.keys(options).map((name) => `--${name}`);
   for (const token of parseArgs({ args, options, strict: false, tokens: true }).tokens) {
     if (token.kind !== "option") continue;
     const { name, rawName, value, inlineValue, index } = token;
     if (!known.includes(rawName)) {
-      const word = rawName.startsWith("--") ? rawName : args[index]!;
-      const advice = known.length === 0 ? "there are no options" : didYouMean(word, known);
-      throw new UsageError(`${word} is unknown; ${advice}`);
+      const typed = rawName.startsWith("--") ? rawName : args[index]!;
+      const advice = known.length === 0 ? "there are no options" : didYouMean(typed, known);
+      throw new UsageError(`${typed} is unknown; ${advice}`);
     }
     if (options[name]!.type === "boolean") {
       if (value !== undefined) throw new UsageError(`${rawName} takes no value`);
@@ -46,7 +46,7 @@ function refuseOptions(args: string[], options: Options): void {
   }
 }
 
-/** What to say if a command line names no stack. `npm run` keeps an option before `--` for itself, and leaves a trace. */
+/** The message for a missing `--stack`. `npm run` consumes an option before `--`, and turns it into a variable. */
 export function missingStack(env: NodeJS.ProcessEnv = process.env): string {
   return env["npm_config_stack"] === undefined
     ? "--stack is missing; write it like --stack home"

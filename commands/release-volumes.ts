@@ -22,16 +22,16 @@ const script = shellScripts(__dirname, "../components/releases/live/hold.sh", {
 
 /** Where the data of a volume are. */
 export interface Place {
-  /** One that has the folder, on its own disk if any does. */
+  /** A host that has the folder, preferably on its own disk. */
   readonly host: Host;
   readonly folder: string;
-  /** What must be mounted there, or the folder is another one. @default absent: nothing */
+  /** The filesystem that must be mounted for `folder` to be the right one. @default absent: none */
   readonly mountPoint?: string;
   /** @default absent: the volume is a `path` */
   readonly claim?: string;
 }
 
-/** A volume as one program has it. Programs that share one have the same place. */
+/** A volume as one container mounts it. Containers that share a volume have the same place. */
 export interface ReleaseVolume extends Place {
   readonly program: string;
   readonly mountPath: string;
@@ -46,7 +46,7 @@ export function releaseNamed({ releases }: Site, name: string): Release {
   throw new UsageError(`there is no release ${name}; ${advice}`);
 }
 
-/** Those that the inventory names, so none of a chart. */
+/** The volumes that the inventory declares, so none for a chart. */
 export function volumesOf(site: Site, { namespace, programs = [] }: Release): ReleaseVolume[] {
   return programs.flatMap(({ name: program, pod, volumes }) =>
     volumes.map((volume) => ({
@@ -78,31 +78,31 @@ function placeOn({ origin, mountPoint, hosts }: SharedFiles, folder: string): Pl
   return { host: hosts.find(({ state }) => state === "present") ?? hosts[0]!, folder, mountPoint };
 }
 
-/** The names of its claims as the cluster has them, also of a chart. */
+/** The names of the release's PersistentVolumeClaims, read from the cluster, so this also works for a chart. */
 export async function claimsOf(release: Release, context: SiteContext): Promise<string[]> {
   return [...new Set(await inCluster("release_claims", release, context))].sort();
 }
 
 /**
- * Stops the release's Deployments and StatefulSets, does the work when their pods have ended, and starts them again.
+ * Scales the release's Deployments and StatefulSets to zero, does the work once their pods are gone, and scales them up.
  *
- * If the work fails or is killed, the release stays still, since its data may be half written. The numbers of its pods are
- * noted in the cluster, so the next call starts it at its end. A preview shows it as drift.
+ * If the work fails or is killed, the release stays stopped, since its data may be half written. The replica counts are
+ * recorded in the cluster, so the next call restores them when it finishes. A preview shows the stopped release as drift.
  */
-export async function whileStill<T>(
+export async function whileStopped<T>(
   release: Release,
   context: SiteContext,
   work: () => Promise<T>,
 ): Promise<T> {
   const { name } = release;
   const begun = Date.now();
-  const advice = "until this command has run to its end, or `pulumi up` starts it as it is";
+  const advice = "until this command has finished, or `pulumi up` starts it as it is";
   const held = await inCluster("hold_release", release, context).catch((error: unknown) => {
-    context.say(`${name} may stand still ${advice}.`);
+    context.say(`${name} may stay stopped ${advice}.`);
     throw error;
   });
   if (held.length === 0) return work();
-  context.say(`${name} stands still ${advice}.`);
+  context.say(`${name} is stopped ${advice}.`);
   const result = await work();
   await inCluster("resume_release", release, context);
   context.say(`${name} starts again, after ${Math.round((Date.now() - begun) / 1000)} s.`);
@@ -131,22 +131,22 @@ export async function whileLeased<T>(
   }
 }
 
-/** Waits until all pods of the release are ready. @returns the workloads that still lack some when the time is over */
+/** Waits until all pods of the release are ready. @returns the workloads that are still not ready at the timeout */
 export async function awaitReady(
   release: Release,
   context: SiteContext,
   seconds: number,
 ): Promise<string[]> {
   let unready: string[] = [];
-  const look = async () => {
+  const check = async () => {
     unready = await inCluster("unready_workloads", release, context);
     return unready.length === 0 || undefined;
   };
-  await poll(context.session, seconds, look, 2);
+  await poll(context.session, seconds, check, 2);
   return unready;
 }
 
-/** The lines that a function prints; none before the site has a cluster. */
+/** Runs a function of hold.sh on a control plane. @returns the lines that it prints; none if there is no cluster yet */
 async function inCluster(step: string, { name, namespace }: Release, context: SiteContext) {
   const access = await controlPlane(context);
   if (access === undefined) return [];
@@ -155,7 +155,7 @@ async function inCluster(step: string, { name, namespace }: Release, context: Si
   return rows((await context.session.run(access, { text: script(step), vars }, options)).stdout);
 }
 
-/** Undefined only if all say that they are in no cluster: pods go on writing while the API is down. */
+/** Undefined only if every control plane reports that it is in no cluster: pods keep writing while the API is down. */
 async function controlPlane({ site, session }: SiteContext): Promise<HostAccess | undefined> {
   const all = withRole(site, "control-plane").map(accessOf);
   const { found, unreachable } = await standings(session, all);

@@ -29,19 +29,19 @@ const steps: readonly (readonly [entry: string, seconds: number])[] = [
   ["flanneld", 38],
 ];
 
-/** Names of the programs and images in the cache, of any version. */
+/** Names of the binaries and images in the cache, of any version. */
 function cached(): ReadonlySet<string> {
   const folders = ["toolchain", "images"].map((name) => join(cacheFolder(), name));
   const entries = folders.filter(existsSync).flatMap((folder) => readdirSync(folder));
-  // One that is being made ends in ".making".
+  // An unfinished entry ends in ".making".
   return new Set(entries.filter((name) => !name.endsWith(".making")).map(nameOf));
 }
 
 const nameOf = (entry: string) => entry.replace(/-\d.*$/, "");
 
 /**
- * Adds to the start of each build how far the first run is, and about how long it and the rest will take at the pace of
- * those before. Nothing is added when only another version is built, or when programs are downloaded.
+ * Appends to the first progress line of each build its position in the first run and the time left, extrapolated from the
+ * builds so far. Nothing is added when only another version is built, or when binaries are downloaded.
  * @param known what needs no build
  */
 export function withForecast(
@@ -56,7 +56,7 @@ export function withForecast(
     const entry =
       /^building ([\w-]+) \d/.exec(line)?.[1] ?? /^(ceph) image: install/.exec(line)?.[1];
     const index = due.findIndex(([name]) => name === entry);
-    // Where the first one is downloaded, so are most of the others.
+    // If the first one is downloaded instead of built, so are most of the others.
     if (index === 0) began ??= now();
     if (index < 0 || began === undefined) return progress(line);
     const expected = sum(due.slice(0, index));

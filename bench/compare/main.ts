@@ -10,7 +10,7 @@ import { accessOf, type HostAccess } from "../../provider/access";
 import { machine, say, writePart } from "../page";
 import type { Cost } from "../timed";
 import { renderComparison } from "./report";
-import { onChange, FOLDER, managedHost } from "./state";
+import { itemCount, FOLDER, managedHost } from "./state";
 import { ansible, croft, ensurePythonTools, pyinfra, type Tool } from "./tools";
 
 const HOSTS = 3;
@@ -56,14 +56,14 @@ export async function compare(stack: string): Promise<void> {
     const costs = new Map<Tool, Cost[]>(tools.map((tool) => [tool, []]));
     for (let round = 1; round <= ROUNDS; round++)
       for (const [tool, list] of costs) {
-        const look = await tool.look();
-        if (tool.differs(look))
+        const result = await tool.check();
+        if (tool.differs(result))
           throw new Error(`${tool.name} reports differences, but there are none`);
-        list.push(look.cost);
-        say(`round ${round}: ${tool.name} ${look.cost.wall.toFixed(1)} s`);
+        list.push(result.cost);
+        say(`round ${round}: ${tool.name} ${result.cost.wall.toFixed(1)} s`);
       }
     const rows = [...costs].map(([{ name, command }, list]) => ({ name, command, costs: list }));
-    const shape = { hosts: hosts.length, onChange: onChange(hosts[0]!), rows };
+    const shape = { hosts: hosts.length, items: itemCount(hosts[0]!), rows };
     await writePart(
       "Croft, Ansible and pyinfra",
       renderComparison({ machine: machine(), ...shape }),
@@ -75,7 +75,7 @@ export async function compare(stack: string): Promise<void> {
 }
 
 async function difference(tool: Tool): Promise<boolean> {
-  return tool.differs(await tool.look());
+  return tool.differs(await tool.check());
 }
 
 async function onHost(paths: StackPaths, access: HostAccess, text: string): Promise<void> {

@@ -12,12 +12,12 @@ export interface Comparison {
   readonly machine: string;
   readonly hosts: number;
   /** Number of items that a tool checks on each host. */
-  readonly onChange: number;
+  readonly items: number;
   /** The others are compared with the first. */
   readonly rows: readonly Row[];
 }
 
-export function renderComparison({ machine, hosts, onChange, rows }: Comparison): string {
+export function renderComparison({ machine, hosts, items, rows }: Comparison): string {
   const walls = ({ costs }: Row): number[] => costs.map(({ wall }) => wall);
   const base = rows[0] === undefined ? NaN : median(walls(rows[0]));
   const lines = rows.map((row) => {
@@ -27,7 +27,7 @@ export function renderComparison({ machine, hosts, onChange, rows }: Comparison)
   });
   return `Measured by \`npm run bench -- compare\` on ${machine}.
 
-This is the time that each tool takes to find that there is nothing to do, on ${hosts} hosts with ${onChange} items each (files with
+This is the time that each tool takes to find that there is nothing to do, on ${hosts} hosts with ${items} items each (files with
 content, owner and mode; packages; services). The declarations for all tools are generated from one list. The hosts are
 containers on the same machine. The tools take turns, with ${rows[0]?.costs.length ?? 0} runs each. Before the measurement, a line was added to
 one file, and every tool reported it.

@@ -38,7 +38,7 @@ export function managedHost(access: HostAccess): ManagedHost {
 }
 
 /** Number of items that a tool checks on a host. */
-export function onChange(host: ManagedHost): number {
+export function itemCount(host: ManagedHost): number {
   return host.files.length + host.packages.length + host.services.length;
 }
 

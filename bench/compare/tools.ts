@@ -20,9 +20,9 @@ export interface Tool {
   /** Brings the hosts into the declared state. */
   apply(): Promise<void>;
   /** Only checks the hosts. */
-  look(): Promise<Timed>;
+  check(): Promise<Timed>;
   /** Whether the output of a check reports a difference. @throws Error if the check failed */
-  differs(look: Timed): boolean;
+  differs(result: Timed): boolean;
 }
 
 /** What tools need to reach the hosts. */
@@ -31,7 +31,7 @@ export interface Keys {
   readonly knownHosts: string;
 }
 
-/** Installs the pinned tools into the cache, once. @returns the folder of their programs */
+/** Installs the pinned tools into the cache, once. @returns the folder of their executables */
 export async function ensurePythonTools(): Promise<string> {
   const wanted = Object.entries(PINNED).map(([name, version]) => `${name}==${version}`);
   const folder = join(cacheFolder(), "bench", wanted.join("-").replaceAll("==", "-"));
@@ -59,7 +59,7 @@ export function croft(hosts: readonly ManagedHost[], keys: Keys, folder: string)
       await project.init();
       await project.up();
     },
-    look: () => project.preview(),
+    check: () => project.preview(),
     differs: ({ stdout }) => croftDiffers(stdout),
   };
 }
@@ -82,8 +82,8 @@ export function ansible(
     async apply() {
       judged("Ansible", await play());
     },
-    look: () => play("--check", "--diff"),
-    differs: (look) => ansibleDiffers(judged("Ansible", look)),
+    check: () => play("--check", "--diff"),
+    differs: (result) => ansibleDiffers(judged("Ansible", result)),
   };
 }
 
@@ -105,8 +105,8 @@ export function pyinfra(
     async apply() {
       judged("pyinfra", await deploy("--yes"));
     },
-    look: () => deploy("--dry", "--diff"),
-    differs: (look) => pyinfraDiffers(judged("pyinfra", look)),
+    check: () => deploy("--dry", "--diff"),
+    differs: (result) => pyinfraDiffers(judged("pyinfra", result)),
   };
 }
 

@@ -30,10 +30,10 @@ export async function preview(): Promise<void> {
       costs.push({ croft, floor: (await floor.quietPreview()).cost });
       say(`preview ${croft.wall.toFixed(1)} s, floor ${costs.at(-1)!.floor.wall.toFixed(1)} s`);
     }
-    const whole = await withAllLayers(site, folder);
+    const allLayers = await withAllLayers(site, folder);
     await writePart(
       "An unchanged site",
-      renderFloor({ machine: machine(), resources, costs, whole }),
+      renderFloor({ machine: machine(), resources, costs, allLayers }),
     );
   } finally {
     rmSync(folder, { recursive: true });
@@ -54,8 +54,8 @@ async function quietPreview(site: LabSite, folder: string): Promise<PreviewCost>
   return { ...cost, hosts: hostSeconds(readFileSync(trace, "utf8")) };
 }
 
-/** Previews of the lab with web, monitoring, backups and an address that moves. It is without them again afterwards. */
-async function withAllLayers(site: LabSite, folder: string): Promise<Floor["whole"]> {
+/** Previews of the lab with web, monitoring, backups and a virtual IP, which are removed again afterwards. */
+async function withAllLayers(site: LabSite, folder: string): Promise<Floor["allLayers"]> {
   const inventory = "stacks/lab.yaml";
   const before = readFileSync(inventory, "utf8");
   const document = parseDocument(before);

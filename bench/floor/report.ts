@@ -2,7 +2,7 @@ import { median, spread } from "../page";
 import type { Cost } from "../timed";
 
 export interface PreviewCost extends Cost {
-  /** CPU seconds of the questions on all hosts together, without the daemons that they ask. */
+  /** CPU seconds of the probes on all hosts together, without the daemons that they query. */
   readonly hosts: number;
 }
 
@@ -14,29 +14,29 @@ export interface Floor {
   /** One entry for each pair of previews. */
   readonly costs: readonly { readonly croft: PreviewCost; readonly floor: Cost }[];
   /** The lab with all layers. */
-  readonly whole: { readonly resources: number; readonly costs: readonly PreviewCost[] };
+  readonly allLayers: { readonly resources: number; readonly costs: readonly PreviewCost[] };
 }
 
 /** What a preview without changes costs, in relation to the engine's own part. */
-export function renderFloor({ machine, resources, costs, whole }: Floor): string {
-  const ofWhole = (of: keyof PreviewCost) => spread(whole.costs.map((cost) => cost[of]));
+export function renderFloor({ machine, resources, costs, allLayers }: Floor): string {
+  const ofAllLayers = (of: keyof PreviewCost) => spread(allLayers.costs.map((cost) => cost[of]));
   const row = (title: string, of: "wall" | "cpu") => {
     const [croft, floor] = (["croft", "floor"] as const).map((who) =>
       costs.map((pair) => pair[who][of]),
     ) as [number[], number[]];
     const ratio = (median(croft) / median(floor)).toFixed(2);
-    return `| ${title} | ${spread(croft)} | ${spread(floor)} | **${ratio}** | ${ofWhole(of)} |`;
+    return `| ${title} | ${spread(croft)} | ${spread(floor)} | **${ratio}** | ${ofAllLayers(of)} |`;
   };
   return `Measured by \`npm run bench -- preview\` on ${machine}.
 
 This is \`pulumi preview\` of the lab when nothing has changed, in turns with one of a stack of ${resources} resources too, whose
 provider answers at once: the floor, which the engine itself needs. Each ran ${costs.length} times. The lab's hosts share the cores.
-With all layers, the lab also has web, monitoring, backups and an address that moves: ${whole.resources} resources.
+With all layers, the lab also has web, monitoring, backups and a virtual IP: ${allLayers.resources} resources.
 
 | median (range) | Croft | floor | ratio | with all layers |
 | --- | --- | --- | --- | --- |
 ${row("seconds", "wall")}
 ${row("CPU seconds on the workstation", "cpu")}
-| CPU seconds of the questions on all hosts | ${spread(costs.map(({ croft }) => croft.hosts))} | | | ${ofWhole("hosts")} |
+| CPU seconds of the probes on all hosts | ${spread(costs.map(({ croft }) => croft.hosts))} | | | ${ofAllLayers("hosts")} |
 `;
 }

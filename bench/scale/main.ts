@@ -15,12 +15,12 @@ const SIZES = [13, 50, 100, 200];
 const PREVIEWS = 3;
 
 /** `npm run bench -- scale [HOSTS...]`: previews of many simulated hosts. */
-export async function scale(...words: string[]): Promise<void> {
+export async function scale(...args: string[]): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "croft-bench-"));
   const simulator = new Simulator(join(folder, "hosts"));
   try {
     const sizes: Size[] = [];
-    for (const count of words.length > 0 ? words.map(Number) : SIZES) {
+    for (const count of args.length > 0 ? args.map(Number) : SIZES) {
       const hosts = await simulator.grow(count);
       sizes.push(await measure(hosts, simulator.sshKey, join(folder, String(count))));
     }

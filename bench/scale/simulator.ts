@@ -91,16 +91,16 @@ function makeKey(path: string): string {
 }
 
 /**
- * One exchange. The input consists of the program whose length the command names, a line with an id (only for changes), a
- * line with the lengths of script and data, the script, the data, and a line that ends the work.
+ * One exchange. The input consists of the wrapper script whose length the command names, a line with an id (only for
+ * changes), a line with the lengths of script and data, the script, the data, and a line that ends the work.
  */
 function converse(channel: ServerChannel, command: string, answers: Map<string, Buffer>): void {
-  const program = Number(/head -c (\d+)/.exec(command)?.[1]);
+  const wrapperLength = Number(/head -c (\d+)/.exec(command)?.[1]);
   let input = Buffer.alloc(0);
   const collect = (data: Buffer): void => {
     input = Buffer.concat([input, data]);
-    const order = input.subarray(program);
-    if (!isWhole(order)) return;
+    const order = input.subarray(wrapperLength);
+    if (!isComplete(order)) return;
     channel.off("data", collect).pause();
     const changing = CHANGING.test(order.toString("utf8", 0, 100));
     if (changing) answers.clear();
@@ -114,8 +114,8 @@ function converse(channel: ServerChannel, command: string, answers: Map<string, 
     }
     void shells
       .use(() => run(channel, command, input))
-      .then(({ code, said }) => {
-        if (code === 0 && !changing) answers.set(key, said);
+      .then(({ code, output }) => {
+        if (code === 0 && !changing) answers.set(key, output);
         channel.exit(code ?? 137);
         channel.end();
       });
@@ -128,12 +128,12 @@ function run(
   channel: ServerChannel,
   command: string,
   input: Buffer,
-): Promise<{ readonly code: number | null; readonly said: Buffer }> {
+): Promise<{ readonly code: number | null; readonly output: Buffer }> {
   return new Promise((resolve) => {
     const child = spawn("sh", ["-c", command], { stdio: ["pipe", "pipe", "pipe"] });
-    const said: Buffer[] = [];
+    const output: Buffer[] = [];
     child.stdout.on("data", (data: Buffer) => {
-      said.push(data);
+      output.push(data);
       channel.write(data);
     });
     child.stderr.on("data", (data: Buffer) => channel.stderr.write(data));
@@ -142,11 +142,11 @@ function run(
     child.stdin.on("error", () => undefined);
     child.stdin.write(input);
     channel.resume();
-    child.on("close", (code) => resolve({ code, said: Buffer.concat(said) }));
+    child.on("close", (code) => resolve({ code, output: Buffer.concat(output) }));
   });
 }
 
-function isWhole(order: Buffer): boolean {
+function isComplete(order: Buffer): boolean {
   const start = CHANGING.exec(order.toString("utf8", 0, 100))?.[0].length ?? 0;
   const end = order.indexOf(10, start);
   if (end === -1) return false;

@@ -9,8 +9,8 @@ import { criticalPath, spansOf, type Records } from "./spans";
 
 /** `npm run trace -- [--stack STACK]`: applies a lab's stack and draws which resources waited for which. */
 async function main(args: readonly string[]): Promise<void> {
-  const { command, stack, words } = parseCommandLine(args, "trace");
-  if (command !== "trace" || words.length > 0)
+  const { command, stack, positionals } = parseCommandLine(args, "trace");
+  if (command !== "trace" || positionals.length > 0)
     throw new Error("the only option is --stack: npm run trace -- --stack NAME");
   const site = await LabSite.open(stack);
   const folder = mkdtempSync(join(tmpdir(), "croft-trace-"));

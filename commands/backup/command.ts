@@ -9,19 +9,19 @@ import { backUpState } from "./state";
 
 const usage = `${command("backup", "state --stack STACK")}
 
-Puts Pulumi's state of the stack into the site's backups, with its settings and its inventory. Its secrets stay encrypted
-with the stack's own passphrase. \`${command("restore", "state")}\` brings it back.
+Saves the stack's Pulumi state, configuration file and inventory to the site's backups. The stack's secrets stay
+encrypted with its own passphrase. \`${command("restore", "state")}\` restores them.
 
 ${command("backup", "--release RELEASE --stack STACK")}
 
-Backs up one of \`backups.releases\` now, as each night does. The release stops for a moment.
+Backs up a release that is listed in \`backups.releases\` now, like the nightly backup. The release is stopped briefly.
 
 ${command("backup", "accept-sizes --stack STACK")}
 
-Accepts the present size of every backup that has shrunk to less than half. The status then stops reporting it, and older
+Accepts the current size of every backup that has shrunk to less than half. The status then stops reporting it, and older
 backups of a release are pruned again.
 
-The hosts make their own backups each night. This makes one now, as root on a host: systemctl start croft-backup`;
+Hosts back themselves up every night. To back up a host now, run this on it as root: systemctl start croft-backup`;
 
 interface BackupArgs {
   readonly stack: string;
@@ -35,9 +35,9 @@ interface BackupArgs {
 export function parseBackup(line: readonly string[]): BackupArgs {
   const { stack, values, positionals } = parseStackLine(line, { release: { type: "string" } });
   const { release } = values;
-  const words = positionals.join(" ");
-  if (release === undefined && words === "accept-sizes") return { stack, acceptSizes: true };
-  if (words !== (release === undefined ? "state" : ""))
+  const target = positionals.join(" ");
+  if (release === undefined && target === "accept-sizes") return { stack, acceptSizes: true };
+  if (target !== (release === undefined ? "state" : ""))
     throw new UsageError("write what to back up, `state` or `--release RELEASE`");
   return { stack, ...(release !== undefined && { release }) };
 }

@@ -8,7 +8,7 @@ import type { SiteContext } from "../site";
 
 const BACK_UP = `if [ -f ${releasesProgram} ]; then sh ${releasesProgram} "$release"; else fact missing yes; fi`;
 
-/** Does now what each night does for a release. @throws UsageError */
+/** Runs a release's nightly backup now. @throws UsageError */
 export async function backUpRelease(
   release: string,
   { site, session, say }: SiteContext,

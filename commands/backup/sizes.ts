@@ -11,7 +11,7 @@ const ACCEPT = shellScripts(
   backupConstants,
 )("accept_sizes");
 
-/** Ends the warnings about backups that have shrunk. */
+/** Clears the warnings about backups that have shrunk. */
 export async function acceptSizes({ site, session, say }: SiteContext): Promise<boolean> {
   const present = planBackups(site).filter(({ host }) => host.state === "present");
   const accepted = await Promise.all(

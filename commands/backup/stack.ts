@@ -4,17 +4,17 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { readInventory } from "../../inventory/project";
 
-/** What only the workstation knows of a stack. */
+/** The parts of a stack that exist only on the workstation. */
 export interface Stack {
   readonly name: string;
   /** As `pulumi stack export` prints it, with encrypted secrets. */
   readonly state: string;
-  /** Text of Pulumi.STACK.yaml. With the salt in it, the stack's passphrase opens the secrets. */
+  /** Contents of Pulumi.STACK.yaml. It holds the salt, which is needed with the passphrase to decrypt the secrets. */
   readonly settings: string;
   readonly inventory: string;
 }
 
-/** @throws Error with Pulumi's own words if it has no such stack */
+/** @throws Error with Pulumi's error message if there is no such stack */
 export async function readStack(project: string, name: string): Promise<Stack> {
   const settings = process.env["PULUMI_OPTION_CONFIG_FILE"] ?? join(project, `Pulumi.${name}.yaml`);
   return {
@@ -26,11 +26,11 @@ export async function readStack(project: string, name: string): Promise<Stack> {
 }
 
 async function exported(cwd: string, name: string): Promise<string> {
-  const words = ["stack", "export", "--stack", name, "--non-interactive"];
+  const args = ["stack", "export", "--stack", name, "--non-interactive"];
   try {
-    return (await promisify(execFile)("pulumi", words, { cwd, maxBuffer: 1 << 30 })).stdout;
+    return (await promisify(execFile)("pulumi", args, { cwd, maxBuffer: 1 << 30 })).stdout;
   } catch (error) {
     const { stderr, message } = error as Error & { stderr?: string };
-    throw new Error(`pulumi ${words.join(" ")}: ${stderr?.trim() || message}`);
+    throw new Error(`pulumi ${args.join(" ")}: ${stderr?.trim() || message}`);
   }
 }

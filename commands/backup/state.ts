@@ -7,7 +7,7 @@ import type { Stack } from "./stack";
 
 const KEEP = archiveScript("keep_state");
 
-/** Puts a stack's state into the repository of one host. @throws UsageError */
+/** Saves a stack's state to the backup repository of one host. @throws UsageError */
 export async function backUpState(
   { name, state, settings, inventory }: Stack,
   { site, session, say }: SiteContext,
@@ -31,7 +31,7 @@ export async function backUpState(
   return true;
 }
 
-/** When the stack's last `up` began, as its state knows it; "" if that had no backups. */
+/** When the stack's last `up` began, according to its state; "" if that `up` configured no backups. */
 function lastUpOf(state: string): string {
   const { deployment } = JSON.parse(state) as {
     deployment: { resources?: { inputs?: { lastUp?: string } }[] | null };

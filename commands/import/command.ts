@@ -8,17 +8,18 @@ import { type FileArgs, importFile } from "./import-file";
 const usage = `npx croft import FILE --stack STACK [--release NAME] [--env-file FILE] [--from HOST:/FOLDER]
 npx croft import --data HOST:/FOLDER RELEASE:/PATH --stack STACK [--yes]
 
-The first writes a Docker Compose file into the inventory as one release, and its passwords into the stack's secrets. It
-names what it leaves out, and changes no machine.
+The first form converts a Docker Compose file into one release in the inventory, and stores its passwords and tokens as
+stack secrets. It lists what it leaves out, and changes no host.
 
-  --release NAME        the release's name, if not that of the Compose project
-  --env-file FILE       stands for the .env beside the file
-  --from HOST:/FOLDER   where the file is on the old machine, for the --data lines that are printed
+  --release NAME        name of the release; by default that of the Compose project
+  --env-file FILE       read this file instead of the .env next to the Compose file
+  --from HOST:/FOLDER   folder of the Compose file on the old machine; used in the --data commands that are printed
 
-The second copies a folder of the old machine into the volume at PATH, while the release stands still. A second run copies
-only what has changed. HOST is what your own ssh knows.
+The second form copies a folder from the old machine into the volume mounted at PATH. The release is stopped during the
+copy, and a second run copies only what has changed. HOST is any destination that your own ssh accepts. If several
+containers have a volume at PATH, write RELEASE/CONTAINER:/PATH.
 
-  --yes                 do not ask`;
+  --yes                 do not ask before overwriting or removing files in the volume`;
 
 const fileOptions = {
   release: { type: "string" },

@@ -2,11 +2,11 @@ import type { Project } from "./compose/load";
 import { parseEnv, unset } from "./compose/variables";
 import type { Member } from "./members";
 
-/** A service's variables, from its `env_file` and `environment`, with their gaps. */
+/** A service's variables, from its `env_file` and `environment`. Unset variables stay marked. */
 export function environmentOf({ service, note }: Member, project: Project): Map<string, string> {
   const all = new Map<string, string>();
   for (const { path, required = true } of service.env_file ?? []) {
-    const text = project.look(path)?.text;
+    const text = project.readPath(path)?.text;
     if (text === undefined && required)
       note(`without the variables of ${path}: the file is missing`);
     for (const [name, value] of parseEnv(text ?? "", project.variables)) all.set(name, value);
@@ -20,7 +20,7 @@ export function environmentOf({ service, note }: Member, project: Project): Map<
   return all;
 }
 
-/** Programs by the other names that Docker knew them by. */
+/** Container names, keyed by the aliases that they had in Docker. */
 export function aliasesOf(members: readonly Member[]): Map<string, string> {
   const links = members.flatMap(({ service }) => service.links ?? []).map((it) => it.split(":"));
   const aliases = new Map<string, string>();
@@ -41,7 +41,7 @@ export function aliasesOf(members: readonly Member[]): Map<string, string> {
   return aliases;
 }
 
-/** A variable's value, with the programs' names where it names a host. @param rename is given each name */
+/** A variable's value, with every host name in it passed through `rename`. */
 export function withHosts(
   variable: string,
   value: string,

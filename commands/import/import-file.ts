@@ -11,14 +11,14 @@ import { examine, readSite, type Texts } from "../../inventory/read";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import { filesOf } from "../site";
-import { loadProject, type Look } from "./compose/load";
-import { programName, slug } from "./members";
+import { loadProject, type ReadPath } from "./compose/load";
+import { containerName, slug } from "./members";
 import { type ImportPlan, planImport } from "./plan";
 import { renderRelease, withRelease } from "./render";
 import { type OldPlace, renderReport } from "./report";
 import { storeSecrets } from "./settings";
 
-/** What the command line asks for. */
+/** The parsed command line. */
 export interface FileArgs {
   readonly stack: string;
   /** Path of the Compose file. */
@@ -31,11 +31,11 @@ export interface FileArgs {
   readonly old?: OldPlace | undefined;
 }
 
-/** Writes a Compose file into a stack's inventory and settings. @throws UsageError, InventoryError: nothing is written then */
+/** Imports a Compose file into a stack's inventory and secrets. @throws UsageError, InventoryError: nothing is written */
 export async function importFile(args: FileArgs, context: CommandContext): Promise<boolean> {
   const files = filesOf(args.stack, context);
-  const { plan, report } = convert(args, textsOf(files), lookAtDisk);
-  const secrets = [...plan.passwords].flatMap(([name, value]) =>
+  const { plan, report } = convert(args, textsOf(files), readFromDisk);
+  const secrets = [...plan.secrets].flatMap(([name, value]) =>
     value === undefined ? [] : [[fullName(plan.release, name), value] as const],
   );
   await storeSecrets(args.stack, secrets, context);
@@ -46,25 +46,25 @@ export async function importFile(args: FileArgs, context: CommandContext): Promi
   return true;
 }
 
-/** Decides everything, and writes nothing. @throws UsageError if the inventory would be refused */
+/** Plans the import without writing anything. @throws UsageError if the resulting inventory would be invalid */
 export function convert(
   args: FileArgs,
   texts: Texts,
-  look: Look,
+  readPath: ReadPath,
 ): { plan: ImportPlan; report: string[] } {
   const { stack, file, old } = args;
   const { inventory } = texts;
   const site = readSite(layers, texts);
-  const project = loadProject(file, look, args.envFile);
+  const project = loadProject(file, readPath, args.envFile);
   const folder = basename(old?.folder ?? dirname(resolve(file)));
   const stem = slug(basename(file).replace(/(docker-|podman-)?\bcompose\b|\.ya?ml$/g, ""));
-  const release = args.release ?? programName(project.name || stem || folder);
+  const release = args.release ?? containerName(project.name || stem || folder);
   if (site.releases.some(({ name }) => name === release))
     throw new UsageError(
       `${inventory.file} already has a release ${release}; remove it there, or add --release with another name`,
     );
-  const faultsWith = (words: object) => {
-    const text = withRelease(inventory.text, release, words);
+  const faultsWith = (config: object) => {
+    const text = withRelease(inventory.text, release, config);
     return examine(layers, { ...texts, inventory: { ...inventory, text } }).faults;
   };
   const plan = planImport({
@@ -72,7 +72,7 @@ export function convert(
     prefix: project.name || folder.toLowerCase().replace(/[^\w-]/g, ""),
     project,
     site,
-    // The inventory's own rules know who listens where.
+    // The inventory's validation already knows which ports are taken.
     isFree: (port) =>
       !faultsWith({ image: "any:1", ports: [port], expose: { port, from: "home" } }).some(
         ({ path }) => path.includes(".expose"),
@@ -91,13 +91,13 @@ export function convert(
   };
 }
 
-const mostBytes = 2 ** 20;
+const maxBytes = 2 ** 20;
 
-const lookAtDisk: Look = (written) => {
+const readFromDisk: ReadPath = (written) => {
   const path = written.replace(/^~(?=\/)/, homedir);
   if (!existsSync(path)) return undefined;
   const found = statSync(path);
-  if (!found.isFile() || found.size > mostBytes) return { isFolder: found.isDirectory() };
+  if (!found.isFile() || found.size > maxBytes) return { isFolder: found.isDirectory() };
   try {
     const bytes = readFileSync(path);
     return {
@@ -105,7 +105,7 @@ const lookAtDisk: Look = (written) => {
       ...(isUtf8(bytes) && !bytes.includes(0) && { text: bytes.toString() }),
     };
   } catch {
-    // What a container wrote is often root's alone.
+    // Files that a container wrote are often readable only by root.
     return { isFolder: false };
   }
 };

@@ -5,24 +5,24 @@ const reasons: readonly (readonly [RegExp, string])[] = [
   [/^build$/, "Croft builds nothing, so its image has to be in a registry"],
   [
     /^(depends_on|restart|deploy\.restart_policy)$/,
-    "all programs start at once, and again whenever they end",
+    "all containers start at once, and are restarted whenever they exit",
   ],
   [
     /^(networks|links|mac_address|network_mode)/,
-    "all programs are in the cluster's network, and reach each other by name",
+    "all containers are on the pod network, and reach each other by name",
   ],
-  [/^(dns.*|extra_hosts|domainname|hostname)$/, "names are the cluster's"],
+  [/^(dns.*|extra_hosts|domainname|hostname)$/, "the cluster's DNS resolves names"],
   [/^privileged$/, "write the `devices` or `capabilities` that it needs"],
   [/^sysctls$/, "the kubelet refuses most of them"],
   [/^logging$/, "the kubelet keeps and rotates logs"],
-  [/^(tty|stdin_open)$/, "a program has no terminal"],
-  [/^deploy\.(placement|mode)$/, "the site is no Swarm; `host` names a worker"],
-  [/^volumes_from$/, "programs share a volume by its `name`"],
+  [/^(tty|stdin_open)$/, "containers run without a terminal"],
+  [/^deploy\.(placement|mode)$/, "the site is not a Swarm; `host` names a worker"],
+  [/^volumes_from$/, "containers share a volume by its `name`"],
   [/^labels /, "nothing reads them here"],
   [/^/, "a release from images has no such field"],
 ];
 
-/** A line for each reason why fields of a service are not imported. No field goes unnamed, also not an unknown one. */
+/** One line for each reason why fields of a service are not imported. Every such field is listed, even an unknown one. */
 export function leftOutOf(service: Service, hasDevices: boolean): string[] {
   const { deploy, networks = {}, network_mode: mode = "", restart = "" } = service;
   const others = (prefix: string, fields: object = {}, known: readonly string[]) =>

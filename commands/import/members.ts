@@ -4,16 +4,16 @@ import { type Project, refusal } from "./compose/load";
 import type { Service } from "./compose/service";
 import { routeOf } from "./routes";
 
-/** A service that becomes a program. */
+/** A Compose service that becomes a container of the release. */
 export interface Member {
   /** Its name in the Compose file. */
   readonly key: string;
-  /** The program's. */
+  /** The container's name. */
   readonly name: string;
-  /** The program whose network it shares; undefined if it has its own. */
+  /** The container whose network namespace it shares; undefined if it has its own. */
   readonly leader: string | undefined;
   readonly service: Service;
-  /** Tells the owner something about it. */
+  /** Adds a note about it to the report. */
   readonly note: (line: string) => void;
 }
 
@@ -24,8 +24,8 @@ export const slug = (text: string) =>
     .replace(/[^a-z0-9]+/g, "-")
     .replace(/^-|-$/g, "");
 
-/** The nearest name that a program or release can have. */
-export function programName(written: string): string {
+/** The closest valid name for a container or release. */
+export function containerName(written: string): string {
   const name = slug(written);
   return /^\d/.test(name) || name === hostNetwork || labelReason(name) ? slug(`app-${name}`) : name;
 }
@@ -35,14 +35,14 @@ export const imageName = ({ image = "" }: Service) => image.split("/").at(-1)!.s
 
 export const isDockerSocket = (path = "") => /\/(docker|podman)\.sock$/.test(path);
 
-/** The services that can run in a cluster. The others get a note. @throws UsageError if there is none, or two have one name */
+/** The services that can run in a cluster. The others get a note. @throws UsageError if there is none, or names collide */
 export function membersOf(project: Project, note: (key: string, line: string) => void): Member[] {
   const members: Member[] = [];
   const faults: string[] = [];
   const { services } = project.file;
   for (const [key, service] of Object.entries(services)) {
     const leader = leaderOf(service, project);
-    // By itself, it would send around the VPN whose network it had.
+    // On its own, its traffic would bypass the VPN whose network it shared.
     const orphan = leader !== undefined && (!services[leader] || unfitReason(leader, project));
     const reason =
       unfitReason(key, project) ??
@@ -52,19 +52,19 @@ export function membersOf(project: Project, note: (key: string, line: string) =>
       faults.push(project.fault(["services", key], reason));
       continue;
     }
-    const name = programName(key);
-    const twin = members.find((other) => other.name === name);
-    if (twin)
+    const name = containerName(key);
+    const duplicate = members.find((other) => other.name === name);
+    if (duplicate)
       throw refusal([
         project.fault(
           ["services", key],
-          `would be called ${name}, as ${twin.key} is; rename one of the two`,
+          `would be called ${name}, as ${duplicate.key} is; rename one of the two`,
         ),
       ]);
     members.push({
       key,
       name,
-      leader: leader && programName(leader),
+      leader: leader && containerName(leader),
       service,
       note: (line) => note(key, line),
     });
@@ -94,7 +94,7 @@ function unfitReason(key: string, { file: { services }, variables }: Project): s
   if (volumes.some(({ source }) => isDockerSocket(source))) {
     if (/traefik|caddy|nginx-proxy/.test(imageName(service)))
       return "it needs docker.sock, and the site's own `web` does its work";
-    // A dashboard is of use without it.
+    // A dashboard is still useful without the Docker socket.
     const serves = ports.length > 0 || routeOf(service) !== undefined;
     if (!serves || /portainer|watchtower|dockge|dozzle|socket-proxy/.test(image))
       return "it needs docker.sock, and the site has no Docker";
@@ -103,12 +103,12 @@ function unfitReason(key: string, { file: { services }, variables }: Project): s
     volumes.some(({ source = "" }) => /^\/proc\/?$/.test(source)) ||
     /^(node-exporter|cadvisor)$/.test(imageName(service))
   )
-    return "it watches one machine through its folders; the site's own `monitoring` watches all";
+    return "it monitors one machine through host mounts; the site's own `monitoring` covers all hosts";
   if (
     Object.values(services).some(
       (it) => it.depends_on?.[key]?.condition === "service_completed_successfully",
     )
   )
-    return "it runs once and ends, but a program is started again and again";
+    return "it runs once and exits, but a release's containers are always restarted";
   return undefined;
 }

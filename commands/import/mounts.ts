@@ -9,11 +9,11 @@ import { type Site, withRole } from "../../inventory/site";
 import type { Project } from "./compose/load";
 import { isPath, isRelative, type Mount, sizeOf } from "./compose/service";
 import { isDockerSocket, type Member } from "./members";
-import type { Passwords } from "./secrets";
+import type { Secrets } from "./secrets";
 
 /** A volume whose data are on the old machine. */
 export interface Copy {
-  /** The folder there; a relative one starts at the Compose file. Undefined if only Docker knows it. */
+  /** The folder there, absolute or relative to the Compose file. Undefined for an anonymous volume. */
   readonly source: string | undefined;
   readonly program: string;
   readonly mountPath: string;
@@ -21,14 +21,14 @@ export interface Copy {
 
 export interface MountsArgs {
   readonly release: string;
-  /** What the names of Docker's volumes begin with. */
+  /** Prefix of the names of Docker's volumes. */
   readonly prefix: string;
   readonly project: Project;
   readonly site: Site;
-  readonly passwords: Passwords;
+  readonly secrets: Secrets;
 }
 
-type Words = {
+type MountConfig = {
   readonly [Field in "volumes" | "files" | "tmpfs" | "devices"]: NonNullable<
     ContainerConfig[Field]
   >;
@@ -36,15 +36,15 @@ type Words = {
 
 /** Compose knows no sizes, and Croft enforces none. */
 const size = "10Gi";
-/** Of a file that goes into the inventory. */
-const mostCharacters = 32 * 1024;
+/** Size limit for a file that is inlined into the inventory. */
+const maxCharacters = 32 * 1024;
 const ofMachine =
   /^\/(lib\/modules|usr\/src|sys|dev|(var\/)?run\/(dbus|udev)|etc\/(localtime|machine-id|passwd|group)|opt\/vc)(\/|$)|^\/var\/log$/;
 const likeFile =
   /\.(ya?ml|json|toml|conf|cnf|cfg|ini|xml|env|txt|sh|py|js|php|sql|db|sqlite3?|pem|crt|key|sock|log|html|properties)$|\/Caddyfile$/;
 const tidy = (path: string) => posix.normalize(path).replace(/(?<=.)\/$/, "");
 
-/** What the services of a file have mounted. */
+/** Converts the mounts of a Compose file's services. */
 export class Mounts {
   /** One for each volume. */
   readonly copies: Copy[] = [];
@@ -60,32 +60,37 @@ export class Mounts {
   }
 
   /** To be called once for each member. */
-  wordsOf(member: Member): Words {
+  configOf(member: Member): MountConfig {
     const { service, note } = member;
-    const words: Words = { volumes: {}, files: this.granted(member), tmpfs: {}, devices: [] };
-    if (service.shm_size) words.tmpfs["/dev/shm"] = service.shm_size;
+    const config: MountConfig = {
+      volumes: {},
+      files: this.granted(member),
+      tmpfs: {},
+      devices: [],
+    };
+    if (service.shm_size) config.tmpfs["/dev/shm"] = service.shm_size;
     for (const entry of service.tmpfs ?? [])
-      words.tmpfs[tidy(entry.split(":")[0]!)] =
+      config.tmpfs[tidy(entry.split(":")[0]!)] =
         sizeOf(/size=([^,]+)/.exec(entry)?.[1]) ?? containerDefaults.memory;
     for (const { target, source = target } of service.devices ?? [])
-      addDevice(source, target, words, member);
-    for (const mount of service.volumes ?? []) this.add(mount, words, member);
+      addDevice(source, target, config, member);
+    for (const mount of service.volumes ?? []) this.add(mount, config, member);
     if (service.volumes?.some(({ relabel }) => relabel))
       note("without :z and :Z: they are for SELinux");
-    return words;
+    return config;
   }
 
-  private add(mount: Mount, words: Words, member: Member): void {
+  private add(mount: Mount, config: MountConfig, member: Member): void {
     const { site, project } = this.args;
     const [source = "", target] = [this.sourceOf(mount), tidy(mount.target)];
     const mode = mount.read_only ? { readOnly: true } : {};
     const without = (why: string) => member.note(`without ${mount.source ?? target}: ${why}`);
     const remote = project.file.volumes?.[mount.source ?? ""]?.driver_opts?.["type"] ?? "";
-    // Any other path is the old machine's, whatever the workstation has there.
-    const here = source && isRelative(source) ? project.look(source) : undefined;
-    if (!/^\/./.test(target)) without("its place in the container is no absolute path");
+    // Any other path refers to the old machine, whatever the workstation has there.
+    const here = source && isRelative(source) ? project.readPath(source) : undefined;
+    if (!/^\/./.test(target)) without("its target in the container is not an absolute path");
     else if (mount.type === "tmpfs" || remote === "tmpfs" || source === "/dev/shm")
-      words.tmpfs[target] = mount.tmpfs?.size ?? containerDefaults.memory;
+      config.tmpfs[target] = mount.tmpfs?.size ?? containerDefaults.memory;
     else if (isDockerSocket(source)) without("the site has no Docker");
     else if (source === "/") without("name the folders that it needs, each as a `path`");
     else if (/^(nfs|cifs)/.test(remote))
@@ -95,17 +100,18 @@ export class Mounts {
       (source === "/etc/localtime" && withRole(site, "worker").length > 1)
     )
       without("it differs from host to host; TZ in `environment` sets the time zone");
-    else if (/^\/dev\/(?!null|u?random|log)/.test(source)) addDevice(source, target, words, member);
+    else if (/^\/dev\/(?!null|u?random|log)/.test(source))
+      addDevice(source, target, config, member);
     else if (ofMachine.test(source) || isShared(source, site))
-      words.volumes[target] = { path: source, ...mode };
+      config.volumes[target] = { path: source, ...mode };
     else if (here ? !here.isFolder : likeFile.test(source))
-      this.addFile(mount, here?.text, words, member);
+      this.addFile(mount, here?.text, config, member);
     else {
       const name = this.claim(
         { source: source || undefined, program: member.name, mountPath: target },
         member,
       );
-      words.volumes[target] =
+      config.volumes[target] =
         name || mount.read_only ? { size, ...(name && { name }), ...mode } : size;
     }
   }
@@ -113,12 +119,12 @@ export class Mounts {
   private addFile(
     mount: Mount,
     text: string | undefined,
-    { files }: Words,
+    { files }: MountConfig,
     { note }: Member,
   ): void {
-    if (text === undefined || text.length > mostCharacters)
+    if (text === undefined || text.length > maxCharacters)
       return note(
-        `without the file ${mount.source}: it is not here, or is no short text; write it into \`files\`, or as a \`path\``,
+        `without the file ${mount.source}: it is not here, or is not a short text file; write it into \`files\`, or as a \`path\``,
       );
     files[tidy(mount.target)] = this.hidden(posix.basename(mount.target), text);
     if (!mount.read_only || text.startsWith("#!"))
@@ -126,10 +132,9 @@ export class Mounts {
   }
 
   private hidden(name: string, text: string): string {
-    const { passwords } = this.args;
-    const isSecret =
-      passwords.showIn(text) || (text !== "" && /passw|secret|token|key/i.test(name));
-    return isSecret ? passwords.take(name, text) : text;
+    const { secrets } = this.args;
+    const isSecret = secrets.showIn(text) || (text !== "" && /passw|secret|token|key/i.test(name));
+    return isSecret ? secrets.take(name, text) : text;
   }
 
   /** @returns the volume's name, if several mounts share it */
@@ -167,16 +172,16 @@ export class Mounts {
 
   /** Its `secrets` and `configs`, as files. */
   private granted({ service, note }: Member): Record<string, string> {
-    const { project, passwords } = this.args;
+    const { project, secrets } = this.args;
     const files: Record<string, string> = {};
     for (const kind of ["secrets", "configs"] as const) {
       for (const { source, target = source } of service[kind] ?? []) {
         const { file, environment = "", content } = project.file[kind]?.[source] ?? {};
         const text =
-          content ?? (file ? project.look(file)?.text : project.variables.get(environment));
+          content ?? (file ? project.readPath(file)?.text : project.variables.get(environment));
         if (text === undefined) note(`without the content of ${file ?? source}: it is not here`);
         if (kind === "secrets")
-          files[posix.resolve("/run/secrets", target)] = passwords.take(source, text);
+          files[posix.resolve("/run/secrets", target)] = secrets.take(source, text);
         else if (text !== undefined) files[posix.resolve("/", target)] = this.hidden(source, text);
       }
     }
@@ -184,13 +189,18 @@ export class Mounts {
   }
 }
 
-/** Whether every worker has the same at this path. */
+/** Whether the path is on a filesystem that all workers share. */
 export const isShared = (path: string, site: Site) =>
   sharedFilesOf(site).some(({ mountPoint }) => isWithin(path, mountPoint));
 
-function addDevice(source: string, target: string, { devices }: Words, { note }: Member): void {
+function addDevice(
+  source: string,
+  target: string,
+  { devices }: MountConfig,
+  { note }: Member,
+): void {
   if (!source.startsWith("/dev/"))
-    return note(`without the device ${source}: it is no path below /dev`);
+    return note(`without the device ${source}: it is not a path below /dev`);
   devices.push(tidy(source));
   if (target.startsWith("/") && tidy(target) !== tidy(source))
     note(`sees ${source} under this name, not as ${target}; correct its settings`);

@@ -11,12 +11,12 @@ import { leftOutOf } from "./left-out";
 import { imageName, type Member, membersOf } from "./members";
 import { type Copy, isShared, Mounts, type MountsArgs } from "./mounts";
 import { planPage } from "./web-app";
-import { Passwords } from "./secrets";
+import { Secrets } from "./secrets";
 import { keepsHostNetwork, refuseDoublePorts } from "./ports";
-import { imageOf, processOf, startsWithPassword } from "./process";
+import { imageOf, processOf, hasSecretInCommand } from "./process";
 import { namedPorts, planReach, type ReachArgs } from "./reach";
 
-export type ImportArgs = Omit<MountsArgs, "passwords"> & Pick<ReachArgs, "isFree">;
+export type ImportArgs = Omit<MountsArgs, "secrets"> & Pick<ReachArgs, "isFree">;
 
 /** What a Compose file becomes. */
 export interface ImportPlan {
@@ -24,10 +24,10 @@ export interface ImportPlan {
   readonly page: Page | undefined;
   readonly reach: Reach;
   readonly programs: Readonly<Record<string, ContainerConfig>>;
-  /** By name. Undefined is a value that the files do not have. */
-  readonly passwords: ReadonlyMap<string, string | undefined>;
+  /** By name. The value is undefined if the files do not contain it. */
+  readonly secrets: ReadonlyMap<string, string | undefined>;
   readonly copies: readonly Copy[];
-  /** What is left out or differs, in the file as a whole and by service. */
+  /** What is left out or differs, in general and by service. */
   readonly notes: {
     readonly general: readonly string[];
     readonly services: ReadonlyMap<string, ReadonlySet<string>>;
@@ -44,67 +44,67 @@ export function planImport(args: ImportArgs): ImportPlan {
   refuseDoublePorts(members, project);
   const page = planPage(members, release, project, site);
   const reach = planReach(members, { ...args, page });
-  const { passwords, environments } = variablesOf(members, args);
-  const mounts = new Mounts(members, { ...args, passwords });
+  const { secrets, environments } = variablesOf(members, args);
+  const mounts = new Mounts(members, { ...args, secrets });
   const programs: Record<string, ContainerConfig> = {};
   for (const member of members)
     programs[member.name] = {
       image: imageOf(member),
       network: networkOf(member),
-      ...processOf(member, passwords),
+      ...processOf(member, secrets),
       environment: environments.get(member),
-      ...mounts.wordsOf(member),
+      ...mounts.configOf(member),
     };
   for (const member of members) {
-    const words = programs[member.name]!;
+    const config = programs[member.name]!;
     const pod = members.filter(({ name, leader = name }) => leader === member.name);
-    const replicas = pod.some((it) => startsWithPassword(it, passwords))
+    const replicas = pod.some((it) => hasSecretInCommand(it, secrets))
       ? 0
       : Number(member.service.deploy?.replicas || 1);
-    if (pod.length > 0 && replicas !== containerDefaults.replicas) words.replicas = replicas;
-    words.host = hostOf(
+    if (pod.length > 0 && replicas !== containerDefaults.replicas) config.replicas = replicas;
+    config.host = hostOf(
       member,
       pod.map(({ name }) => programs[name]!),
       args,
     );
-    words.ports = portsOf(member, programs).filter(
+    config.ports = portsOf(member, programs).filter(
       (it) => page?.service !== member.name || it !== page.port,
     );
-    const devices = words.devices?.join(", ");
+    const devices = config.devices?.join(", ");
     if (devices) member.note(`is privileged, to open ${devices}`);
     leftOutOf(member.service, Boolean(devices)).forEach(member.note);
   }
   const general = [...project.notes];
   if (Object.values(programs).some(({ memory }) => memory === undefined))
     general.push(
-      `a program without \`memory\` is ended if it takes more than ${containerDefaults.memory}`,
+      `a container without \`memory\` is killed if it uses more than ${containerDefaults.memory}`,
     );
   if (members.every((it) => namedPorts(it).length === 0 && !keepsHostNetwork(it.service)))
-    general.push("no program has a port, so there is nothing to open in a browser");
+    general.push("no container has a port, so there is nothing to open in a browser");
   return {
     release,
     page,
     reach,
     programs,
-    passwords: passwords.taken,
+    secrets: secrets.taken,
     copies: mounts.copies,
     notes: { general, services },
   };
 }
 
-/** Each member's `environment`, and the passwords that are taken out of them. */
+/** Each member's `environment`, and the secrets that were extracted from them. */
 function variablesOf(members: readonly Member[], { project }: ImportArgs) {
   const written = new Map(members.map((it) => [it, [...environmentOf(it, project)]]));
   const aliases = aliasesOf(members);
   const names = members.map(({ name }) => name);
-  const passwords = new Passwords(
+  const secrets = new Secrets(
     [...[...written.values()].flat(), ...project.variables],
     [...names, ...aliases.keys(), ...members.map(({ service }) => imageName(service))],
   );
   const environments = new Map<Member, Record<string, string>>();
   for (const [member, variables] of written) {
     const entries = variables.flatMap(([name, value]) => {
-      const text = passwords.hide(
+      const text = secrets.hide(
         name,
         withHosts(name, value, (host) => aliases.get(host) ?? host),
       );
@@ -114,31 +114,31 @@ function variablesOf(members: readonly Member[], { project }: ImportArgs) {
         ![...names, "localhost", "true", "false"].includes(text)
       )
         member.note(
-          `${name} says ${text}, which no program here is called; one of another release is PROGRAM.RELEASE`,
+          `${name} is ${text}, but no container here has that name; for one of another release, write CONTAINER.RELEASE`,
         );
-      // An empty value would hide the image's own.
+      // An empty value would override the image's default.
       return text === "" && value !== "" ? [] : [[name, text] as const];
     });
     environments.set(member, Object.fromEntries(entries));
   }
-  return { passwords, environments };
+  return { secrets, environments };
 }
 
 function networkOf({ leader, service, note }: Member): string | undefined {
   if (keepsHostNetwork(service)) {
     note(
-      "keeps its host's network; it reaches other programs by their names, no longer at localhost",
+      "keeps its host's network; it reaches other containers by their names, no longer at localhost",
     );
     return hostNetwork;
   }
   if (service.network_mode === "host")
     note(
-      "without network_mode: host, since a port does; it and the others meet by name, no longer at localhost",
+      "without network_mode: host, since a port is enough; it and the others reach each other by name, no longer at localhost",
     );
   return leader;
 }
 
-/** The worker for a pod that needs what only one machine has. */
+/** The worker to pin a pod to, if it needs something that only one machine has. */
 function hostOf(
   { note }: Member,
   pod: readonly ContainerConfig[],
@@ -155,11 +155,11 @@ function hostOf(
   if (need === undefined || workers.length < 2) return undefined;
   const { name } =
     workers.find(({ facing, state }) => facing === "home" && state !== "offline") ?? workers[0]!;
-  note(`is tied to ${name} for ${need}; if that is the wrong machine, correct \`host\``);
+  note(`is pinned to ${name} for ${need}; if that is the wrong machine, correct \`host\``);
   return name;
 }
 
-/** A program with ports answers only at these, so those that the others name for it count too. */
+/** A container with `ports` is reachable only on those, so ports that other containers use for it are added. */
 function portsOf(member: Member, programs: ImportPlan["programs"]): (string | number)[] {
   const own = namedPorts(member);
   if (own.length === 0) return [];

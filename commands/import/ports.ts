@@ -5,11 +5,11 @@ import type { Port, Service } from "./compose/service";
 import { imageName, type Member } from "./members";
 import { routeOf } from "./routes";
 
-/** Images that find devices, or are found, by broadcasts, which no port carries. */
+/** Images that discover devices, or are discovered, by broadcasts, which a published port does not carry. */
 const broadcasting =
   /home-?assistant|homebridge|esphome|matter|plex|pihole|adguard|unifi|syncthing|dlna|scrypted|tailscale/;
 
-/** Images that often have their host's network, and need only this port. */
+/** Images that often run on the host network, but need only this port. */
 const usualPorts = new Map(
   Object.entries({
     sonarr: 8989,
@@ -26,7 +26,7 @@ const usualPorts = new Map(
 export const describePort = ({ target, udp }: Pick<Port, "target" | "udp">) =>
   udp ? `${target}/udp` : target;
 
-/** The ports at which clients found a service. None if it keeps its host's network. */
+/** The ports on which clients reached a service. None if it stays on the host network. */
 export function publishedBy(service: Service): Port[] {
   const { ports = [], expose = [], image = "" } = service;
   if (service.network_mode !== "host") return ports;
@@ -37,15 +37,15 @@ export function publishedBy(service: Service): Port[] {
   return all.map((port) => ({ ...port, published: port.target, local: false }));
 }
 
-/** Whether it has its host's network, and no port does in its place. */
+/** Whether it used the host network, and publishing ports cannot replace that. */
 export const keepsHostNetwork = (service: Service) =>
   service.network_mode === "host" && publishedBy(service).length === 0;
 
-/** The release of the site that has a TCP port. */
+/** The release of the site that exposes a TCP port. */
 export const releaseAt = (port: number, { releases }: Site) =>
   releases.flatMap((it) => exposedPorts(it.name, it)).find((it) => it.port === port)?.release;
 
-/** The line for a published port that somebody else has. */
+/** The error message for a published port that is already taken. */
 export function portFault({ key }: Member, port: Port, other: string, { fault }: Project): string {
   const number = port.published ?? port.target;
   const instead = `${number + (number > 55535 ? -10000 : 10000)}:${describePort(port)}`;
@@ -55,7 +55,7 @@ export function portFault({ key }: Member, port: Port, other: string, { fault }:
   );
 }
 
-/** @throws UsageError if two programs publish one port */
+/** @throws UsageError if two containers publish the same port */
 export function refuseDoublePorts(members: readonly Member[], project: Project): void {
   const owners = new Map<string, Member>();
   const faults = members.flatMap((member) =>

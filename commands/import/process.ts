@@ -2,7 +2,7 @@ import { longestStopSeconds } from "../../components/kubernetes/live/pods/stoppi
 import { capabilityName } from "../../components/releases/capabilities";
 import type { ContainerConfig } from "../../components/releases/container-schema";
 import type { Member } from "./members";
-import type { Passwords } from "./secrets";
+import type { Secrets } from "./secrets";
 
 /** A service's image, with a tag. */
 export function imageOf({ service, note }: Member): string {
@@ -14,20 +14,20 @@ export function imageOf({ service, note }: Member): string {
   return tagged;
 }
 
-/** Whether it starts with a password, which neither the inventory nor a list of processes may show. */
-export function startsWithPassword(
+/** Whether its command line contains a secret, which must appear neither in the inventory nor in a process list. */
+export function hasSecretInCommand(
   { service: { entrypoint = [], command = [] } }: Member,
-  passwords: Passwords,
+  secrets: Secrets,
 ): boolean {
-  return passwords.showIn([...entrypoint, ...command].join(" "));
+  return secrets.showIn([...entrypoint, ...command].join(" "));
 }
 
-/** What runs in a service's container, as whom, and within which limits. */
-export function processOf(member: Member, passwords: Passwords): Omit<ContainerConfig, "image"> {
+/** The container's command, user and limits. */
+export function processOf(member: Member, secrets: Secrets): Omit<ContainerConfig, "image"> {
   const { service } = member;
   return {
-    ...startOf(member, passwords),
-    healthcheck: healthcheckOf(member, passwords),
+    ...startOf(member, secrets),
+    healthcheck: healthcheckOf(member, secrets),
     memory: service.deploy?.resources?.limits?.memory ?? service.mem_limit,
     user: userOf(member),
     stopTimeout: stopTimeoutOf(member),
@@ -41,11 +41,11 @@ export function processOf(member: Member, passwords: Passwords): Omit<ContainerC
 
 function startOf(
   member: Member,
-  passwords: Passwords,
+  secrets: Secrets,
 ): Pick<ContainerConfig, "entrypoint" | "command"> {
   const { entrypoint, command } = member.service;
-  // Kubernetes takes an empty entrypoint for the image's.
-  if (!startsWithPassword(member, passwords))
+  // Kubernetes treats an empty entrypoint as unset, and would use the image's.
+  if (!hasSecretInCommand(member, secrets))
     return entrypoint?.join("") === "" ? { entrypoint: command } : { entrypoint, command };
   member.note(
     "is stopped, and without its command: that has a password; pass it in `environment` or `files`, write the rest as `command`, and remove `replicas: 0`",
@@ -53,11 +53,10 @@ function startOf(
   return {};
 }
 
-function healthcheckOf({ service, note }: Member, passwords: Passwords): string[] | undefined {
-  const { test: [kind = "NONE", ...words] = [], disable } = service.healthcheck ?? {};
+function healthcheckOf({ service, note }: Member, secrets: Secrets): string[] | undefined {
+  const { test: [kind = "NONE", ...args] = [], disable } = service.healthcheck ?? {};
   if (disable || kind === "NONE") return undefined;
-  if (!passwords.showIn(words.join(" ")))
-    return kind === "CMD" ? words : ["/bin/sh", "-c", ...words];
+  if (!secrets.showIn(args.join(" "))) return kind === "CMD" ? args : ["/bin/sh", "-c", ...args];
   note("without healthcheck: it has a password");
   return undefined;
 }

@@ -18,11 +18,12 @@ export interface ReachArgs {
   readonly isFree: (port: number) => boolean;
 }
 
-/** Its broadcasts reach no Service. */
+/** DHCP broadcasts do not reach a Service. */
 const isDhcp = ({ target, udp }: Port) => udp && target === 67;
 
 /**
- * Published ports stay on the site's hosts. A program whose ports cannot all be there answers at an address of its own.
+ * Published ports are exposed on the site's hosts. A container whose ports cannot all be exposed there gets a service
+ * address of its own.
  * @throws UsageError if another release has one of them
  */
 export function planReach(members: readonly Member[], args: ReachArgs): Reach {
@@ -54,7 +55,7 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
     else if ((unfit.length > 0 || hadOne) && address && !rival) {
       addressed.push(member);
       note(
-        `answers at ${address}, with all its ports (${namedPorts(member).join(", ")}); tell its clients and your router`,
+        `answers at ${address}, with all its ports (${namedPorts(member).join(", ")}); update its clients and your router`,
       );
       continue;
     }
@@ -92,7 +93,7 @@ export function namedPorts({ service }: Member): (string | number)[] {
   return [...new Set([...(routed ? [routed] : []), ...named.map(describePort)])];
 }
 
-/** What clients at home reached, and the page does not replace. */
+/** The ports that clients on the home network reached, except the one that the ingress route replaces. */
 function openPorts({ name, service, note }: Member, { page }: ReachArgs): Port[] {
   if (keepsHostNetwork(service)) return [];
   const own = publishedBy(service);
@@ -103,11 +104,11 @@ function openPorts({ name, service, note }: Member, { page }: ReachArgs): Port[]
   return [...own, ...routed].filter((port) => {
     if (page?.service === name && describePort(port) === page.port) {
       if (port.published)
-        note(`without publishing ${port.published} on the hosts: its page takes that place`);
+        note(`without publishing ${port.published} on the hosts: its ingress route replaces it`);
       return false;
     }
     if (isDhcp(port))
-      note("without 67/udp: DHCP needs the home's broadcasts, and so `network: host`");
+      note("without 67/udp: DHCP needs the home network's broadcasts, and so `network: host`");
     else if (port.local)
       note(
         `without publishing ${describePort(port)} on the hosts: it was open only on the machine itself`,
@@ -116,7 +117,7 @@ function openPorts({ name, service, note }: Member, { page }: ReachArgs): Port[]
   });
 }
 
-/** The one that a service had, if the site can give it. Otherwise the last: MetalLB gives the first ones to charts. */
+/** A service's old address, if it is free in the site's pool. Otherwise the last: MetalLB assigns the first to charts. */
 function freeAddress(
   members: readonly Member[],
   { kubernetes, releases }: Site,

@@ -5,11 +5,16 @@ import { isMapping } from "../../inventory/source";
 import { UsageError } from "../command-line";
 import type { ImportPlan } from "./plan";
 
-/** The release as plain data, without fields that say nothing. */
-export function renderRelease({ release, page, reach, passwords, programs }: ImportPlan): object {
+/** The release as plain data, without empty fields. */
+export function renderRelease({ release, page, reach, secrets, programs }: ImportPlan): object {
   const isAlone = isDeepStrictEqual(Object.keys(programs), [release]);
-  const secrets = Object.fromEntries([...passwords.keys()].map((name) => [name, "given"]));
-  return pruned({ page, ...reach, secrets, ...(isAlone ? programs[release] : { programs }) });
+  const given = Object.fromEntries([...secrets.keys()].map((name) => [name, "given"]));
+  return pruned({
+    page,
+    ...reach,
+    secrets: given,
+    ...(isAlone ? programs[release] : { programs }),
+  });
 }
 
 function pruned(fields: object): object {
@@ -23,8 +28,8 @@ function pruned(fields: object): object {
 }
 
 /**
- * An inventory's text with one more release, after the others. Lines are only added: printing the parsed document anew
- * would lose the layout that its owner gave it.
+ * The inventory's text with a release appended after the others. Lines are only added: serialising the parsed document would
+ * lose the user's formatting.
  * @throws UsageError if it is written in a way that cannot be edited safely
  */
 export function withRelease(text: string, name: string, release: object): string {
@@ -50,12 +55,12 @@ function spliced(text: string, entry: object): string {
   const releases = section("releases");
   const indent = indentOf(releases) ?? indentOf(section("hosts")) ?? 2;
   const block = blockOf(entry, indent).replace(/^(?=.)/gm, " ".repeat(indent));
-  const insert = (whole: string, at: number, lines: string) => {
-    const added = (whole[at - 1] === "\n" ? "" : "\n") + lines;
+  const insert = (original: string, at: number, lines: string) => {
+    const added = (original[at - 1] === "\n" ? "" : "\n") + lines;
     return (
-      whole.slice(0, at) +
+      original.slice(0, at) +
       added.replaceAll("\n", text.includes("\r\n") ? "\r\n" : "\n") +
-      whole.slice(at)
+      original.slice(at)
     );
   };
   if (!releases) return insert(text, text.length, `\nreleases:\n${block}`);
@@ -63,12 +68,12 @@ function spliced(text: string, entry: object): string {
   const isEmpty = isMap(releases) && releases.items.length === 0;
   const head = isEmpty ? text.slice(0, start).trimEnd() : text.slice(0, start);
   const rest = text.slice(isEmpty ? end : start);
-  // Up to its last indented line: a comment at the margin after that belongs to what follows.
+  // Up to its last indented line: an unindented comment after that belongs to the next section.
   const [body] = /^[^\n]*\n?(?:(?:(?:#[^\n]*|\r)?\n)* [^\n]*(?:\n|$))*/.exec(rest)!;
   return insert(head + rest, head.length + body.length, block);
 }
 
-/** Short lists and mappings stand on one line, as in the manual. */
+/** Short lists and mappings use flow style, as in the manual. */
 function blockOf(entry: object, indent: number): string {
   const document = new Document(entry, { aliasDuplicateObjects: false, compat: "yaml-1.1" });
   visit(document, {

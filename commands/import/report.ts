@@ -15,19 +15,19 @@ export interface ReportArgs {
   readonly stack: string;
   /** Path of the inventory. */
   readonly inventory: string;
-  /** That of the site's pages. */
+  /** The domain of the site's web apps. */
   readonly domain: string | undefined;
   readonly old: OldPlace | undefined;
 }
 
 const indented = (lines: Iterable<string>) => [...lines].map((line) => `  ${line}`);
-const forShell = (word: string) =>
-  /^[\w@:./+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+const forShell = (arg: string) =>
+  /^[\w@:./+-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
 
 /** What was written, what was not, and what to do next. */
 export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
-  const { release, programs, passwords, page, notes } = plan;
-  const set = [...passwords].flatMap(([name, value]) => (value === undefined ? [] : [name]));
+  const { release, programs, secrets, page, notes } = plan;
+  const set = [...secrets].flatMap(([name, value]) => (value === undefined ? [] : [name]));
   const differences = [
     ...notes.general,
     ...[...notes.services].flatMap(([key, lines]) =>
@@ -36,7 +36,7 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
   ];
   return [
     `${args.inventory} now has the release ${release}, with ${Object.keys(programs).join(", ")}.`,
-    ...(page ? [`Its page will be https://${page.name}.${args.domain}.`] : []),
+    ...(page ? [`Its URL will be https://${page.name}.${args.domain}.`] : []),
     ...(set.length > 0 ? [`Stored as secrets of the stack: ${set.join(", ")}.`] : []),
     "Read it before you commit it: a password with an unusual name is not recognised.",
     ...(differences.length > 0 ? ["", "Left out or different:", ...indented(differences)] : []),
@@ -47,8 +47,8 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
 }
 
 function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
-  const { release, passwords, copies } = plan;
-  const missing = [...passwords].filter(([, value]) => value === undefined);
+  const { release, secrets, copies } = plan;
+  const missing = [...secrets].filter(([, value]) => value === undefined);
   const hint = (applies: (source: string | undefined) => unknown, line: string) =>
     copies.some(({ source }) => applies(source)) ? [`# ${line}`] : [];
   return [
@@ -58,7 +58,7 @@ function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
     command("lock"),
     ...hint(
       () => true,
-      "Copy the data, stop the old containers, and copy again (docs/moving-in.md).",
+      "Copy the data, stop the old containers, and copy again (docs/migrating-from-compose.md).",
     ),
     ...hint(
       (it) => it && /^\/(?!var\/lib\/docker\/)/.test(it),
@@ -77,7 +77,7 @@ function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
         `--data ${forShell(sourceOf(copy, old))} ${forShell(targetOf(copy, plan))} --stack ${stack}`,
       ),
     ),
-    // Last, since many a program does not start without its settings, or sets itself up anew.
+    // Last, since many applications do not start without their settings, or run their initial setup again.
     `pulumi up --stack ${stack}`,
   ];
 }
@@ -87,7 +87,7 @@ function sourceOf({ source = "/VOLUME" }: Copy, old: OldPlace | undefined): stri
   return old ? `${old.host}:${posix.join(old.folder, source)}` : `HOST:/FOLDER/${source}`;
 }
 
-/** With the program, if others have a volume at the same path. */
+/** Includes the container's name if other containers have a volume at the same path. */
 function targetOf({ program, mountPath }: Copy, { release, programs }: ImportPlan): string {
   const having = Object.values(programs).filter(({ volumes = {} }) => mountPath in volumes);
   return `${release}${having.length > 1 ? `/${program}` : ""}:${mountPath}`;

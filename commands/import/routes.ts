@@ -1,18 +1,18 @@
 import type { Service } from "./compose/service";
 import { withoutGaps } from "./compose/variables";
 
-/** What a service's labels tell Traefik or Caddy. */
+/** The route that a service's Traefik or Caddy labels configure. */
 export interface Route {
   /** "wiki.example.org"; empty if they name none. */
   readonly host: string;
   readonly port: number | undefined;
   /** "/wiki" */
   readonly path: string | undefined;
-  /** Whether the proxy may have kept visitors out. */
+  /** Whether the proxy may have restricted access. */
   readonly guarded: boolean;
 }
 
-/** With those for a Swarm. */
+/** Includes the Swarm labels under `deploy`. */
 export function labelsOf({ labels, deploy }: Service): (readonly [string, string])[] {
   return Object.entries({ ...deploy?.labels, ...labels }).map(([name, it]) => [
     name,
@@ -20,7 +20,7 @@ export function labelsOf({ labels, deploy }: Service): (readonly [string, string
   ]);
 }
 
-/** Labels whose work a page does. */
+/** Labels that the release's `page` replaces. */
 export const pageLabel =
   /^(caddy(\.reverse_proxy)?|traefik\.(enable|port|frontend\.rule|docker\.network|http\.routers\.[^.]+\.(rule|entrypoints|service|tls.*)|http\..*\.server\.port))$/i;
 
@@ -46,7 +46,7 @@ export function routeOf(service: Service): Route | undefined {
     host: host?.[1] ?? "",
     port: Number(/(\d+)\W*$/.exec(port)?.[1]) || undefined,
     path: /Path(?:Prefix)?\([`"](\/[^`"]+)/.exec(rule ?? "")?.[1],
-    // What a middleware does may stand in another file, so only its name can show it harmless.
+    // A middleware may be defined in another file, so only its name can show that it is harmless.
     guarded:
       middlewares.some(
         (it) => it && !/redirect|https|header|hsts|compress|gzip|prefix/i.test(it),

@@ -5,19 +5,19 @@ import { slug } from "./members";
 
 const secretName =
   /password|passwd|passphrase|secret|credential|(?<!by|com|proxy-)pass(-|$)|(token|key|pwd)(-|$)|(^|-)(pw|psk|salt|pepper|claim|webhook|dsn)(-|$)|-(auth|keys)$/;
-/** A setting about passwords. */
+/** Names of settings that concern a secret but are not secret themselves. */
 const aboutOne =
   /^file-|public-key|-(file|path|dir|length|enabled?|required|type|ttl|timeout|user|username|name|host|port)$/;
 const inUrl = /(?<=:\/\/[^\s:/@]*:)[^\s/]+(?=@)/g;
 
-function isPassword(name: string, value: string): boolean {
+function isSecret(name: string, value: string): boolean {
   const plain =
     /^(|true|false|yes|no|on|off|none|0|1|\/(run|etc|config|certs?|ssl|data)\/[\w./-]+)$/i;
   return secretName.test(slug(name)) && !aboutOne.test(slug(name)) && !plain.test(value);
 }
 
-/** Whether a text has one like `password: x`, `?token=x` or `--requirepass x`. A shell's variable is none. */
-function assignsPassword(text: string): boolean {
+/** Whether a text has a secret like `password: x`, `?token=x` or `--requirepass x`. A shell variable does not count. */
+function assignsSecret(text: string): boolean {
   const assignments = text.matchAll(
     /(?<![\w.-])([\w.-]+)(?=["']?(?:[ \t]*[=:>,]+\s*|[ \t]+)["']?([^\s"']+))/g,
   );
@@ -25,27 +25,27 @@ function assignsPassword(text: string): boolean {
     privateKey.test(text) ||
     /\$(2[aby]|apr1|argon2\w+|[567])\$/.test(text) ||
     [...assignments].some(
-      ([, name = "", value = ""]) => !/^(--|\$[({a-z])/i.test(value) && isPassword(name, value),
+      ([, name = "", value = ""]) => !/^(--|\$[({a-z])/i.test(value) && isSecret(name, value),
     )
   );
 }
 
-/** The passwords of one file. They are known by the names of their variables, and then wherever else they stand. */
-export class Passwords {
-  /** Those that the release names. Undefined is a value that its owner has to set. */
+/** The secrets of one Compose file. They are recognised by the names of their variables, and then by value elsewhere. */
+export class Secrets {
+  /** The secrets that the release references. The value is undefined if the user has to set it. */
   readonly taken = new Map<string, string | undefined>();
   /** Names of variables, by value. */
   private readonly known = new Map<string, string>();
   private readonly anyKnown: RegExp;
 
-  /** @param names of programs and images. A password like "postgres" is none where it means one of these, or a user */
+  /** @param names of containers and images. A password like "postgres" is not replaced where it may mean one, or a user */
   constructor(variables: readonly (readonly [string, string])[], names: readonly string[]) {
     const users = variables.filter(
       ([name]) => /(user|name|db|database)$/i.test(name) && !secretName.test(slug(name)),
     );
     const open = [...names, ...users.map(([, value]) => value)];
     for (const [name, value] of variables)
-      if (isPassword(name, value) && value.length > 3 && !open.includes(value))
+      if (isSecret(name, value) && value.length > 3 && !open.includes(value))
         this.known.set(value, name);
     const any = [...this.known.keys()]
       .sort((one, other) => other.length - one.length)
@@ -53,7 +53,7 @@ export class Passwords {
     this.anyKnown = new RegExp(`(?<=^|[^\\w.-]|-p)(?:${any.join("|") || "(?!)"})(?![\\w.-])`, "g");
   }
 
-  /** Keeps a password, each value once. @returns what stands for it */
+  /** Records a secret, each value once. @returns the reference that replaces it */
   take(wanted: string, value: string | undefined): string {
     const gaps = gapsIn(value ?? "");
     const own = gaps.length > 0 ? undefined : value;
@@ -66,9 +66,9 @@ export class Passwords {
     return mentionOf(name);
   }
 
-  /** A variable's value as the inventory may have it. */
+  /** A variable's value, with its secrets replaced by references. */
   hide(name: string, value: string): string {
-    if (isPassword(name, value) || assignsPassword(value.replace(inUrl, "")))
+    if (isSecret(name, value) || assignsSecret(value.replace(inUrl, "")))
       return this.take(name, value);
     const parts = new RegExp(`${inUrl.source}|${this.anyKnown.source}`, "g");
     return withoutGaps(
@@ -76,12 +76,11 @@ export class Passwords {
     );
   }
 
-  /** Whether a file's text or a command line has a password. */
+  /** Whether a file's text or a command line contains a secret. */
   showIn(text: string): boolean {
     const shortOption = /\b((mysql|mariadb).* -p|(redis|valkey)-cli.* -a )["']?[^\s$"']/;
     return (
-      assignsPassword(text) ||
-      [inUrl, this.anyKnown, shortOption].some((it) => text.search(it) >= 0)
+      assignsSecret(text) || [inUrl, this.anyKnown, shortOption].some((it) => text.search(it) >= 0)
     );
   }
 }

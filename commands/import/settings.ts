@@ -5,9 +5,9 @@ import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 
 /**
- * Has Pulumi encrypt secrets into a stack's settings: all, or none.
+ * Stores secrets in a stack's configuration with `pulumi config set`: either all of them, or none.
  * @param secrets values by their name after "croft:"
- * @throws UsageError with Pulumi's own words
+ * @throws UsageError with Pulumi's error message
  */
 export async function storeSecrets(
   stack: string,
@@ -18,18 +18,18 @@ export async function storeSecrets(
   const file = resolve(project, env["PULUMI_OPTION_CONFIG_FILE"] ?? `Pulumi.${stack}.yaml`);
   const before = existsSync(file) ? readFileSync(file, "utf8") : undefined;
   const hasPassphrase = "PULUMI_CONFIG_PASSPHRASE" in env || "PULUMI_CONFIG_PASSPHRASE_FILE" in env;
-  // Pulumi cannot ask, since the value is on its stdin, where no list of processes shows it.
+  // Pulumi cannot prompt, because its stdin carries the value, which keeps that out of the process list.
   if (secrets.length > 0 && before?.includes("encryptionsalt:") && !hasPassphrase && askSecretly)
     env["PULUMI_CONFIG_PASSPHRASE"] = await askSecretly(`Passphrase of the stack ${stack}: `);
   for (const [name, value] of secrets) {
-    const words = ["config", "set", "--secret", `croft:${name}`, "--stack", stack];
+    const args = ["config", "set", "--secret", `croft:${name}`, "--stack", stack];
     const { status, stderr, error } = spawnSync(
       "pulumi",
-      [...words, "--config-file", file, "--non-interactive"],
+      [...args, "--config-file", file, "--non-interactive"],
       {
         cwd: project,
         env,
-        // It removes one line end, which must not be the value's own.
+        // Pulumi strips one trailing newline, which must not be the value's own.
         input: `${value}\n`,
         encoding: "utf8",
       },
@@ -37,13 +37,13 @@ export async function storeSecrets(
     if (status === 0) continue;
     if (before === undefined) rmSync(file, { force: true });
     else writeFileSync(file, before);
-    const said =
+    const message =
       stderr?.trim() || `pulumi did not run (${error?.message}); see that it is installed`;
-    const advice = said.includes("no stack named")
+    const advice = message.includes("no stack named")
       ? `; run "pulumi stack init ${stack}" first`
       : "";
     throw new UsageError(
-      `The passwords cannot be stored; nothing was changed.\n  ${said}${advice}`,
+      `The secrets cannot be stored; nothing was changed.\n  ${message}${advice}`,
     );
   }
 }

@@ -3,7 +3,7 @@ import { onOneLine } from "../../inventory/one-line";
 import type { Site } from "../../inventory/site";
 import type { Project } from "./compose/load";
 import type { Port, Service } from "./compose/service";
-import { type Member, programName } from "./members";
+import { type Member, containerName } from "./members";
 import { publishedBy } from "./ports";
 import { routeOf } from "./routes";
 
@@ -15,14 +15,14 @@ const notHttp = [
 const mayBeHttp = ({ target, udp }: Port) =>
   !udp && (target === 80 || (target > 1023 && target < 10000 && !notHttp.includes(target)));
 
-/** The port that its labels lead to. Without one, a proxy takes the image's, which is unknown here. */
+/** The port that its labels route to. If they name none, a proxy uses the image's, which is unknown here. */
 export function routedPort(service: Service): number | undefined {
   const route = routeOf(service);
   const named = [...publishedBy(service), ...(service.expose ?? [])];
   return route && (route.port ?? named.find(mayBeHttp)?.target ?? 80);
 }
 
-/** The release's page: that of the first labels, or else the port that is most likely one. */
+/** The release's ingress route: from the first service with proxy labels, or else to the most likely HTTP port. */
 export function planPage(
   members: readonly Member[],
   release: string,
@@ -34,21 +34,21 @@ export function planPage(
   let first: Page | undefined;
   for (const { name: program, service, note } of routed) {
     const { host, path, port, guarded } = routeOf(service)!;
-    const name = freeName(programName((!path && host.split(".")[0]) || program), site);
+    const name = freeName(containerName((!path && host.split(".")[0]) || program), site);
     const page = { name, service: program, port: routedPort(service)! };
-    const without = (why: string) => note(`without its page ${host || name}: ${why}`);
+    const without = (why: string) => note(`without its ingress route ${host || name}: ${why}`);
     if (port === undefined) note(`its labels name no port, so ${page.port} is a guess`);
     if (guarded)
       without(
-        `its proxy may have asked for a login, and a page does not; if it needs none, write \`page: ${onOneLine(page)}\``,
+        `its proxy may have asked for a login, and an ingress route does not; if it needs none, write \`page: ${onOneLine(page)}\``,
       );
     else if (site.web === undefined) without("the site has no `web` section");
-    else if (first) without("a release has one page; `web.pages` can give its port a name");
+    else if (first) without("a release has only one `page`; `web.pages` can give its port a name");
     else {
       first = page;
       const now = `${name}.${site.web.domain}`;
-      if (path) note(`without the path ${path}: a page has a whole name`);
-      if (host && host !== now) note(`its page is ${now}, no longer ${host}`);
+      if (path) note(`without the path ${path}: an ingress route covers an entire host name`);
+      if (host && host !== now) note(`its host name is ${now}, no longer ${host}`);
     }
   }
   return first;
@@ -62,7 +62,7 @@ function guessedPage(
 ): Page | undefined {
   const candidates = members.flatMap((member) => {
     const { networks = {}, expose = [] } = member.service;
-    // A network of another project is how a proxy reaches it.
+    // An external network is how a reverse proxy reaches it.
     const proxied = Object.keys(networks).some((name) => file.networks?.[name]?.external);
     const all = [...publishedBy(member.service), ...(proxied ? expose : [])];
     const rank = ({ target }: Port) => (target === 80 ? 0 : all.every(mayBeHttp) ? 1 : 2);
@@ -75,16 +75,16 @@ function guessedPage(
   const { acme } = site.web;
   if ((acme && !acme.dns) || site.hosts.some(({ facing }) => facing === "internet")) {
     member.note(
-      `has no page, since the internet reaches this site's pages; for one, write \`page: ${onOneLine(page)}\``,
+      `has no ingress route, since this site's web apps are reachable from the internet; for one, write \`page: ${onOneLine(page)}\``,
     );
     return undefined;
   }
   member.note(
-    `port ${port.target} is taken for its page, and has to answer with plain HTTP; if not, correct \`page\``,
+    `port ${port.target} is assumed to be its web app, and must serve plain HTTP; if not, correct \`page\``,
   );
   if (port.local)
     member.note(
-      `port ${port.published ?? port.target} was open only on the machine itself; the page opens it wider`,
+      `port ${port.published ?? port.target} was open only on the machine itself; the ingress route opens it to other machines`,
     );
   return page;
 }

@@ -7,42 +7,45 @@ import type { NewHost } from "./files";
 import { survey } from "./survey";
 import { type InitArgs, writeSite } from "./write";
 
-const form = "HOST=[USER@]ADDRESS[,WORD...]";
+const form = "HOST=[USER@]ADDRESS[,ATTRIBUTE...]";
 
-/** What can stand behind a machine's address. */
-const words = `  ${roles.join(", ")}
-                       what it does. If no machine has a role, they form a Kubernetes cluster
-  ${architectures.join(", ")}         its architecture, amd64 if this is missing
+/** The attributes that can follow a machine's address. */
+const attributes = `  ${roles.join(", ")}
+                       its roles. If no machine has a role, they form a Kubernetes cluster
+  ${architectures.join(", ")}         its architecture; amd64 by default
   /dev/disk/by-id/...  a disk for storage; everything on it will be erased`;
 
 const usage = `${command("init", `NAME [${form}]...`)}
 
-Writes the files of a new site into this folder, and overwrites nothing. At a terminal, it asks for the machines if none is
-named, and offers to ask them over SSH for architecture, memory and empty disks. Each WORD is one of these:
+Creates the files of a new site in this folder, and overwrites nothing. NAME is the name of the site and of its stack.
+In a terminal, it prompts for the machines if none is given, and offers to detect their architecture, memory and empty
+disks over SSH. Each ATTRIBUTE is one of these:
 
-${words}
+${attributes}
 
 Example: ${command("init", "home pi1=192.168.1.21,arm64,control-plane pi2=admin@192.168.1.22,arm64,worker")}`;
 
-/** One machine. @throws UsageError */
+/** Parses one machine argument. @throws UsageError */
 export function parseMachine(text: string): NewHost {
   const [, name, user, address, rest = ""] =
     /^([^=]+)=(?:([^@,]+)@)?([^,]+)(?:,(.*))?$/.exec(text) ?? [];
   if (name === undefined || address === undefined)
     throw new UsageError(`${text} is not a machine; write it as ${form}`);
-  const said = rest.split(",").filter((word) => word !== "");
+  const given = rest.split(",").filter((attribute) => attribute !== "");
   const known: readonly string[] = [...roles, ...architectures];
-  const strange = said.find((word) => !known.includes(word) && !word.startsWith("/dev/"));
-  if (strange !== undefined)
-    throw new UsageError(`${name}: ${strange} is unknown; ${didYouMean(strange, known)}`);
-  const architecture = architectures.find((one) => said.includes(one));
+  const invalid = given.find(
+    (attribute) => !known.includes(attribute) && !attribute.startsWith("/dev/"),
+  );
+  if (invalid !== undefined)
+    throw new UsageError(`${name}: ${invalid} is unknown; ${didYouMean(invalid, known)}`);
+  const architecture = architectures.find((one) => given.includes(one));
   return {
     name,
     address,
     ...(user === undefined ? {} : { user }),
     ...(architecture === undefined ? {} : { architecture }),
-    roles: roles.filter((role) => said.includes(role)),
-    disks: said.filter((word) => word.startsWith("/dev/")),
+    roles: roles.filter((role) => given.includes(role)),
+    disks: given.filter((attribute) => attribute.startsWith("/dev/")),
   };
 }
 
@@ -80,15 +83,15 @@ Next:${written.includes("package.json") ? "\n  npm install" : ""}
   return true;
 }
 
-const offer = "Ask them over SSH for their architecture, memory and empty disks?";
+const offer = "Detect their architecture, memory and empty disks over SSH?";
 
 async function askForMachines(say: (line: string) => void, ask: Ask): Promise<NewHost[]> {
   say(
-    `Machines of the site, as HOST=[USER@]ADDRESS[,WORD...]. Each WORD is one of these:\n\n${words}\n`,
+    `Machines of the site, as HOST=[USER@]ADDRESS[,ATTRIBUTE...]. Each ATTRIBUTE is one of these:\n\n${attributes}\n`,
   );
   const machines: NewHost[] = [];
   for (;;) {
-    const answer = (await ask("Machine (nothing when all are named): ")).trim();
+    const answer = (await ask("Machine (leave empty to finish): ")).trim();
     if (answer === "") return machines;
     try {
       machines.push(parseMachine(answer));

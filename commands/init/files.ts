@@ -12,17 +12,17 @@ export interface NewHost {
   readonly disks: readonly string[];
   /** Its public host key, once confirmed. */
   readonly hostKey?: string;
-  /** What it has told about itself, for comments. */
+  /** Detected facts, which become comments in the inventory. */
   readonly notes?: readonly string[];
 }
 
 /** A file of a new site: its path in the project's folder, and its text. */
 export type Files = Readonly<Record<string, string>>;
 
-/** The newest release that the lab has. The inventory's default stays as old as the sites that state none. */
+/** The newest release that the lab has. The schema's default stays older, so that no site is upgraded unasked. */
 const containerd = "2.3.8";
 
-/** What every project has, whatever its sites are. @param croft where npm gets Croft from */
+/** The files that every project has, whatever its sites. @param croft where npm gets Croft from */
 export function projectFiles(croft: string): Files {
   return {
     "package.json": `${JSON.stringify({ private: true, dependencies: { croft } }, undefined, 2)}\n`,
@@ -33,7 +33,7 @@ runtime:
   options:
     typescript: false
 options:
-  # A preview reads all that there is, also what belongs to plugins that read nothing unasked.
+  # Refresh before every preview and update, so that drift also shows in the resources of other providers.
   refresh: always
 plugins:
   providers:
@@ -49,7 +49,7 @@ module.exports = require("croft");
 }
 
 /**
- * What one site has. Host keys that nobody has confirmed are missing.
+ * The files of one site. Unconfirmed host keys are left out.
  * @param schema path of the inventory's schema from `stacks/`, for editors
  */
 export function siteFiles(site: string, machines: readonly NewHost[], schema: string): Files {
@@ -59,7 +59,7 @@ export function siteFiles(site: string, machines: readonly NewHost[], schema: st
   };
 }
 
-/** If nobody has a role, all machines form a cluster: one or three of them are its control planes. */
+/** If no machine has a role, they all form a cluster, with one or three of them as control planes. */
 function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
   if (machines.some(({ roles }) => roles.length > 0)) return machines;
   const controlPlanes = machines.length < 3 ? 1 : 3;

@@ -8,9 +8,9 @@ import { accept } from "../trust/trust";
 import type { NewHost } from "./files";
 import type { InitArgs } from "./write";
 
-const LOOK = shellFile(__dirname, "look.sh");
+const GATHER_FACTS = shellFile(__dirname, "look.sh");
 
-/** What a machine says about itself. */
+/** The facts that are detected on a machine. */
 export interface Found {
   readonly architecture: string;
   /** In GiB, rounded. */
@@ -20,8 +20,8 @@ export interface Found {
 }
 
 /** Reads a machine, and changes nothing. @throws UnreachableError, RemoteError */
-export async function lookAt(access: HostAccess, pool: Pool): Promise<Found> {
-  const { facts, stdout } = await new Probes(pool).ask(access, { text: LOOK }, false);
+export async function gatherFacts(access: HostAccess, pool: Pool): Promise<Found> {
+  const { facts, stdout } = await new Probes(pool).ask(access, { text: GATHER_FACTS }, false);
   return {
     architecture: facts["architecture"] ?? "",
     memory: Math.round(Number(facts["memory"]) / 2 ** 20),
@@ -30,8 +30,8 @@ export async function lookAt(access: HostAccess, pool: Pool): Promise<Found> {
 }
 
 /**
- * Asks the machines for what their owner has not said. Logs in only where a person has confirmed the host key. A machine
- * that does not answer stays as it was described.
+ * Detects what the user has not specified about the machines. Logs in only after the user has confirmed the host key. An
+ * unreachable machine stays as it was described.
  */
 export async function survey(
   { site, machines }: InitArgs,
@@ -53,7 +53,9 @@ export async function survey(
           continue;
         }
         keys.set(name, hostKey);
-        known.push(completed({ ...machine, hostKey }, await lookAt({ ...access, hostKey }, pool)));
+        known.push(
+          completed({ ...machine, hostKey }, await gatherFacts({ ...access, hostKey }, pool)),
+        );
       } catch (error) {
         context.say(`${name}: ${error instanceof Error ? error.message : String(error)}`);
         known.push({ ...machine, ...(keys.has(name) && { hostKey: keys.get(name)! }) });
@@ -65,7 +67,7 @@ export async function survey(
   return known;
 }
 
-/** What the owner has said counts. A storage host gives all its empty disks if none is named. */
+/** What the user specified takes precedence. A storage host uses all its empty disks if none is named. */
 export function completed(machine: NewHost, found: Found): NewHost {
   const takesAll = machine.roles.includes("storage") && machine.disks.length === 0;
   const { architecture, memory, emptyDisks } = found;

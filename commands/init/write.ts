@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { subjectsOf } from "../trust/subjects";
 import { type NewHost, projectFiles, siteFiles } from "./files";
 
-/** What the command line asks for. */
+/** The parsed command line. */
 export interface InitArgs {
   /** Name of the site and of its stack. */
   readonly site: string;
@@ -12,7 +12,7 @@ export interface InitArgs {
 }
 
 /**
- * Writes the files that a new site lacks.
+ * Writes those files of a new site that do not exist yet.
  * @param project folder of the project, which may be empty
  * @param croft folder of the running Croft
  * @returns their paths, relative to the project
@@ -38,7 +38,7 @@ export function writeSite({ site, machines }: InitArgs, project: string, croft: 
   return missing.map(([path]) => path);
 }
 
-/** What npm was told to install as Croft: a version, a URL or a file. @param croft its folder */
+/** The dependency that Croft was installed from: a version, a URL or a file. @param croft its folder */
 function sourceOf(croft: string): string {
   const modules = dirname(croft);
   const uninstalled = new Error(

@@ -15,20 +15,22 @@ import { maasSiteOf } from "./site";
 
 const usage = `${command("maas", "[deploy|reset [HOST...]] --stack STACK [--yes]")}
 
-Writes the roles that the tags of MaaS give to machines into the stack's inventory.
+Without a subcommand, derives each host's roles from its MaaS tags and writes them into the stack's inventory.
+The subcommands apply to the named hosts, or else to all hosts that MaaS knows.
 
-  deploy   installs Ubuntu on the machines that have none, with SSH host keys that it writes into the inventory
-  reset    releases machines, which erases them, installs them anew, and runs \`pulumi up\`
+  deploy   installs Ubuntu on machines without an operating system, and writes their new SSH host keys to the inventory
+  reset    releases the machines, which erases their disks, then reinstalls them and runs \`pulumi up\`
 
-  --yes    do not ask; for scripts`;
+  --yes    do not ask for confirmation; for scripts`;
 
 /** @throws UsageError */
 export function parseMaas(line: readonly string[]): MaasArgs {
   const { stack, values, positionals } = parseStackLine(line, yesOption);
   const { yes = false } = values;
-  const [word, ...hosts] = positionals;
-  const act = word === undefined ? "roles" : acts.find((one) => one === word);
-  if (act === undefined) throw new UsageError(`${word} is unknown; ${didYouMean(word!, acts)}`);
+  const [subcommand, ...hosts] = positionals;
+  const act = subcommand === undefined ? "roles" : acts.find((one) => one === subcommand);
+  if (act === undefined)
+    throw new UsageError(`${subcommand} is unknown; ${didYouMean(subcommand!, acts)}`);
   return { act, stack, hosts, yes };
 }
 
@@ -56,8 +58,8 @@ export const maasCommand: Command<MaasArgs> = {
 };
 
 function converge(stack: string, cwd: string): Promise<boolean> {
-  const words = ["up", "--yes", "--skip-preview", "--stack", stack];
-  const child = spawn("pulumi", words, { cwd, stdio: "inherit" });
+  const args = ["up", "--yes", "--skip-preview", "--stack", stack];
+  const child = spawn("pulumi", args, { cwd, stdio: "inherit" });
   return new Promise((resolve, reject) => {
     child.once("error", reject);
     child.once("close", (code) => resolve(code === 0));

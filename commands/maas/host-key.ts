@@ -3,7 +3,7 @@ import { utils } from "ssh2";
 export interface HostKey {
   /** "ssh-ed25519 AAAA...", for the inventory. */
   readonly pinned: string;
-  /** Makes cloud-init give the machine this key. */
+  /** cloud-init user data that installs this key on the machine. */
   readonly userData: string;
 }
 

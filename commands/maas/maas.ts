@@ -13,14 +13,14 @@ import type { HostKey } from "./host-key";
 
 export const acts = ["deploy", "reset"] as const;
 
-/** What the command line asks for. */
+/** The parsed command line. */
 export interface MaasArgs {
-  /** "roles": what the tags say is written into the inventory. */
+  /** "roles" writes the roles that the MaaS tags imply into the inventory. */
   readonly act: "roles" | (typeof acts)[number];
   readonly stack: string;
   /** Names of hosts. Empty: all that MaaS knows. */
   readonly hosts: readonly string[];
-  /** Nobody is asked. */
+  /** Do not ask for confirmation. */
   readonly yes: boolean;
 }
 
@@ -93,13 +93,13 @@ function hasNoSystem({ machine }: Known): boolean {
   return !["Deployed", "Deploying"].includes(machine.status_name);
 }
 
-/** All at once. A machine that fails is named, and keeps nobody from the others. */
+/** Deploys all machines in parallel. A failure is reported, and does not stop the others. */
 async function deploy(known: readonly Known[], context: MaasContext): Promise<boolean> {
-  if (known.length === 0) context.say("All machines that MaaS knows have a system.");
+  if (known.length === 0) context.say("All machines that MaaS knows have an operating system.");
   return forEach(known, context, async ({ host, machine }) => {
     await makeDeployable(machine, context);
     const { pinned, userData } = context.makeHostKey();
-    // First: MaaS installs it even if its answer is lost, and nobody would know the key then.
+    // Written first: MaaS installs the key even if its response is lost, and the key would then be unknown.
     context.write(host.name, "hostKey", pinned);
     await context.client.deploy(machine.system_id, context.site.maas.ubuntu, userData);
     context.say(`${host.name}: MaaS installs Ubuntu's ${context.site.maas.ubuntu}`);
@@ -108,7 +108,7 @@ async function deploy(known: readonly Known[], context: MaasContext): Promise<bo
   });
 }
 
-/** @throws Error for one that MaaS would refuse: it may still have a system, whose host key has to stay in the inventory */
+/** @throws Error for a machine that MaaS would refuse: it may still be installed, so its host key must stay pinned */
 async function makeDeployable(machine: MaasMachine, context: MaasContext): Promise<void> {
   const { system_id: id, status_name: status } = machine;
   if (["Ready", "Allocated"].includes(status)) return;
@@ -143,7 +143,7 @@ async function reset(
   }
   const released: Known[] = [];
   const all = await forEach(known, context, async ({ host, machine }) => {
-    // One that was released by hand still has its data, and only a release erases them.
+    // A machine that was released manually still has its data, and only a release erases it.
     if (machine.status_name === "Ready") await context.client.allocate(machine.system_id);
     await context.client.release(machine.system_id, "erase");
     released.push({ host, machine: await becomes("Ready", machine, context) });
@@ -172,14 +172,14 @@ async function forEach(
   return (await Promise.all(done)).every(Boolean);
 }
 
-/** @throws Error if MaaS gives it up, or has not done it within an hour */
+/** Polls until a machine has the wanted status. @throws Error if MaaS reports a failure, or after an hour */
 async function becomes(
   wanted: string,
   { system_id: id }: MaasMachine,
   { client, pause }: MaasContext,
 ): Promise<MaasMachine> {
   let status = "";
-  for (let look = 0; look < MAX_POLLS; look += 1) {
+  for (let polls = 0; polls < MAX_POLLS; polls += 1) {
     const found = (await client.machines()).find(({ system_id }) => system_id === id);
     status = found?.status_name ?? "gone";
     if (found?.status_name === wanted) return found;

@@ -15,9 +15,11 @@ import { renderPicture } from "./render";
 
 const usage = `${command("picture", "--stack STACK [--to FILE]")}
 
-Draws the stack's site as SVG, from its inventory alone. The file is STACK.svg unless another is named.`;
+Draws a diagram of the stack's site as SVG. It reads only the inventory, and contacts no host.
 
-/** The site, which may lack host keys: nobody is contacted. @throws InventoryError with all other faults */
+  --to FILE  the file to write; STACK.svg by default`;
+
+/** The site, which may lack host keys, since no host is contacted. @throws InventoryError with all other faults */
 function drawable(inventory: SourceText): Site {
   const { source, draft, faults } = examine(layers, { inventory });
   const others = faults.filter(({ path }) => !/^hosts\..*\.hostKey$/.test(path));

@@ -22,11 +22,11 @@ export interface Picture {
   readonly places: readonly Place[];
   /** What connects all of them. */
   readonly mesh: string;
-  /** Members of the mesh that are no hosts. */
+  /** Members of the mesh that are not hosts. */
   readonly peers: readonly string[];
 }
 
-const programs: Readonly<Record<Role, (host: Host) => string>> = {
+const roleLabels: Readonly<Record<Role, (host: Host) => string>> = {
   "load-balancer": () => "load balancer",
   "control-plane": () => "Kubernetes control plane",
   worker: () => "pods",
@@ -62,7 +62,7 @@ function cardOf(site: Site, host: Host): Card {
     offline: host.state !== "present",
     lines: [
       `${host.meshAddress}, ${host.architecture}`,
-      ...host.roles.map((role) => programs[role](host)),
+      ...host.roles.map((role) => roleLabels[role](host)),
     ],
     ...(open === undefined ? {} : { open }),
   };

@@ -69,8 +69,8 @@ function renderCard({ name, offline, lines, open }: Card, box: Box): string {
   return [
     rect(box, offline ? "host offline" : "host"),
     text(box.x + 10, at(0), offline ? `${name} (offline)` : name, "name"),
-    ...lines.map((words, n) => text(box.x + 10, at(n + 1), words)),
-    ...facing.map((words) => text(box.x + 10, at(lines.length + 1), words, "open")),
+    ...lines.map((content, n) => text(box.x + 10, at(n + 1), content)),
+    ...facing.map((content) => text(box.x + 10, at(lines.length + 1), content, "open")),
   ].join("\n");
 }
 
@@ -78,11 +78,11 @@ function rect({ x, y, w, h }: Box, name: string): string {
   return `<rect class="${name}" x="${x}" y="${y}" width="${w}" height="${h}" rx="6"/>`;
 }
 
-function text(x: number, y: number, words: string, name?: string): string {
+function text(x: number, y: number, content: string, name?: string): string {
   const kind = name === undefined ? "" : ` class="${name}"`;
-  return `<text${kind} x="${x}" y="${y}">${escaped(words)}</text>`;
+  return `<text${kind} x="${x}" y="${y}">${escaped(content)}</text>`;
 }
 
-function escaped(words: string): string {
-  return words.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+function escaped(content: string): string {
+  return content.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 }

@@ -7,11 +7,11 @@ stop_control_plane() {
   systemctl stop kubelet.service
   servers=$(running '(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)')
   [ -z "$servers" ] || cri stop --timeout 30 $servers >/dev/null
-  # Members that still had the later data would go on without this one.
+  # Members that still had the newer data would carry on without this one.
   if [ -d /var/lib/etcd/member ]; then
     mkdir -p /var/lib/etcd.before-restore
     chmod 0700 /var/lib/etcd.before-restore
-    # A second attempt must not replace the first one's.
+    # A second attempt must not overwrite what the first one saved.
     mv -T --backup=numbered /var/lib/etcd/member /var/lib/etcd.before-restore/member
   fi
 }
@@ -22,7 +22,7 @@ start_cluster() {
   cd /
   progress "fetching the snapshot"
   set -- "${BACKUP_HOME#/}/cluster"
-  # What the host still has is as new as its certificates.
+  # Keep the files that the host still has: they are as new as its certificates.
   [ -f "$etc/pki/ca.key" ] && [ -f "$etc/manifests/etcd.yaml" ] || set -- "$@" "${etc#/}" "${own#/}"
   borg extract --lock-wait 600 "$repository::$archive" "$@"
   data=/var/lib/etcd/member kept=$BACKUP_HOME/cluster
@@ -33,7 +33,7 @@ start_cluster() {
   # The last 32 bytes are a checksum of the others.
   head -c -32 "$kept/etcd.db" >"$data/snap/db"
 
-  # Once with this flag, etcd forgets the other members. It would do so at every start.
+  # Started with this flag, etcd forgets the other members. It would do so at every start, so the flag is used only once.
   flag=--force-new-cluster manifest=$etc/manifests/etcd.yaml
   scratch
   sed "/^ *- $flag\$/d" "$manifest" >"$tmp/etcd.yaml"
@@ -54,8 +54,8 @@ start_cluster() {
 
 restart_watchers() {
   on_node
-  # Whoever watches the cluster waits for revisions after the last one that it has seen, and the snapshot's are lower: it would
-  # see no change until etcd has counted that far again.
+  # A watch waits for revisions after the last one that it has seen, and the snapshot's are lower: it would see no change
+  # until etcd has reached that revision again.
   [ -n "$(member)" ] || exit 0
   progress "restarting what watches the cluster"
   containers=$(cri ps --quiet)
@@ -67,7 +67,7 @@ restart_watchers() {
   done
   failed=0
   for one in $stopping; do wait "$one" || failed=1; done
-  # It starts them again. That of a control plane is new already, or stays stopped until its host joins again.
+  # The kubelet starts them again. A control plane's has already restarted, or stays stopped until its host rejoins.
   [ "$control_plane" = yes ] || systemctl restart kubelet.service
   exit $failed
 }

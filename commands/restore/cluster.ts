@@ -14,7 +14,7 @@ const STOP = script("stop_control_plane");
 const START = script("start_cluster");
 const RESTART = script("restart_watchers");
 
-/** Brings back the cluster on the one control plane that has its snapshot. `pulumi up` lets the others join again. */
+/** Restores the cluster on the one control plane that has its snapshot. `pulumi up` then rejoins the others. */
 export async function restoreCluster(
   { stack, at, yes }: { readonly stack: string; readonly at?: string; readonly yes: boolean },
   plans: readonly HostBackupPlan[],
@@ -31,7 +31,7 @@ export async function restoreCluster(
   say("  On every node, the kubelet and all containers with a token for the API restart.");
   say("  What etcd has now is kept in /var/lib/etcd.before-restore.");
   if (!yes && !(await agreed(context, "restore it"))) return false;
-  // All of them first: those with the later data would be the majority.
+  // Stop all of them first: the members with the newer data would have quorum.
   await Promise.all(members.map((member) => session.run(accessOf(member), { text: STOP })));
   await session.run(
     accessOf(host),
@@ -43,7 +43,7 @@ export async function restoreCluster(
   return restarted;
 }
 
-/** A node that fails keeps nobody from the others. @returns whether none did */
+/** A failure on one node does not stop the others. @returns whether all succeeded */
 async function restartWatchers({ site, session, say }: SiteContext): Promise<boolean> {
   const nodes = new Set([...withRole(site, "control-plane"), ...withRole(site, "worker")]);
   const present = [...nodes].filter(({ state }) => state === "present");

@@ -8,21 +8,22 @@ import { restoreState } from "./state";
 
 const usage = `${command("restore", "--stack STACK [HOST [PATH [--to FOLDER]]] [--cluster] [--at TIME] [--yes]")}
 
-Lists the backups of the stack's hosts, or of one, or brings back a file or folder of a host. Before it changes anything,
-it says what will be overwritten, and asks.
+Without a PATH, lists the backups of all hosts of the stack, or of HOST. With a PATH, restores that file or folder on HOST.
+It shows what will be overwritten, and asks for confirmation before it changes anything.
 
 ${command("restore", "--release RELEASE --stack STACK [--at TIME] [--yes]")}
 
-Brings back the volumes of one release while the others go on, and keeps what they had. If it is interrupted, run it again.
+Restores the volumes of one release while the others keep running. The previous data is kept next to the restored data.
+If it is interrupted, run it again.
 
 ${command("restore", "state --stack STACK [--at TIME]")}
 
-Writes Pulumi's state of the stack, which \`${command("backup", "state")}\` has kept, into a folder of this project.
+Fetches the stack's Pulumi state, as saved by \`${command("backup", "state")}\`, into restored/STACK in this project.
 
-  --cluster    bring back the Kubernetes cluster, as it was when its last snapshot was taken
-  --at TIME    from the last backup of this time, like 2026-11-30; the newest if this is missing
-  --to FOLDER  into this folder of the host, and not to where it was
-  --yes        do not ask; for scripts`;
+  --cluster    restore the Kubernetes cluster from its last etcd snapshot
+  --at TIME    use the newest backup whose time starts with TIME, like 2026-11-30; by default the newest of all
+  --to FOLDER  restore into this folder on the host instead of the original location
+  --yes        do not ask for confirmation; for scripts`;
 
 /** @throws UsageError */
 export function parseRestore(line: readonly string[]): RestoreArgs {
@@ -38,17 +39,17 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
   const others = [...positionals, ...(cluster ? ["--cluster"] : []), ...(to ? ["--to"] : [])];
   if (release !== undefined && others.length > 0)
     throw new UsageError(
-      `--release brings back all its volumes where they were; leave out ${others.join(" ")}`,
+      `--release restores all its volumes in place; leave out ${others.join(" ")}`,
     );
   if (more.length > 0) throw new UsageError(`${more.join(" ")}: name one path at a time`);
   for (const folder of [path, to])
     if (folder !== undefined && !absolutePath.safeParse(folder).success)
       throw new UsageError(`${folder} is not an absolute path; write one like /etc/nginx`);
   if (cluster && host !== undefined)
-    throw new UsageError("--cluster is about no single host; leave out " + positionals.join(" "));
-  const whole = cluster || host === "state" || release !== undefined;
-  if (path === undefined && (to ?? (whole ? undefined : at)) !== undefined)
-    throw new UsageError("--at and --to are about a path, and none is named");
+    throw new UsageError("--cluster does not take a host; leave out " + positionals.join(" "));
+  const needsNoPath = cluster || host === "state" || release !== undefined;
+  if (path === undefined && (to ?? (needsNoPath ? undefined : at)) !== undefined)
+    throw new UsageError("--at and --to need a path, and none is given");
   return {
     stack,
     ...(host !== undefined && { host }),

@@ -1,4 +1,4 @@
-# Brings back $claims from $archive. Each is unpacked into CLAIM/restoring, where `archive` says that it is whole.
+# Restores $claims from $archive. Each is unpacked into CLAIM/restoring, where the file `archive` marks it as complete.
 
 . ../../components/backups/live/claims.sh
 
@@ -12,19 +12,19 @@ is_unpacked() { [ -d "$claim/restoring/data" ] && grep -qsxF "$archive" "$claim/
 unpack_claims() {
   take_turn
   enter_claims
-  lacking=
+  missing=
   for claim in $claims; do
-    is_unpacked || { rm -rf "$claim/restoring"; lacking="$lacking $claim"; }
+    is_unpacked || { rm -rf "$claim/restoring"; missing="$missing $claim"; }
   done
-  [ -n "$lacking" ] || return 0
-  borg list --lock-wait 600 --format '{size}{NL}' "$repository::$archive" $lacking >"$work/.sizes"
+  [ -n "$missing" ] || return 0
+  borg list --lock-wait 600 --format '{size}{NL}' "$repository::$archive" $missing >"$work/.sizes"
   needed=$(awk '{ sum += $1 } END { printf "%.0f", sum / 1048576 + 1 }' "$work/.sizes")
   free=$(df -Pm . | awk 'NR == 2 { print $4 }')
   [ "$needed" -le "$free" ] ||
     give_up "the backup needs $needed MiB beside the present data, and $directory has $free MiB free; make room, and run this again"
-  for claim in $lacking; do
+  for claim in $missing; do
     mkdir "$claim/restoring"
-    # By numbers, since the users are those of containers. Exit code 1 may be a file that was not written.
+    # Numeric IDs, since the users are those of containers. Exit code 1 may mean that a file was not written.
     env -C "$claim/restoring" borg extract --lock-wait 600 --numeric-ids --sparse --strip-components 1 \
       "$repository::$archive" "$claim/data"
     sync -f "$claim/restoring"
@@ -32,8 +32,8 @@ unpack_claims() {
   done
 }
 
-# Prints where the former data are. After an interruption, those that were exchanged are unpacked and exchanged again: the
-# release may have run on them since.
+# Prints where the previous data is kept. After an interruption, claims that were already swapped are unpacked and swapped
+# again: the release may have run on them since.
 exchange_claims() {
   take_turn
   enter_claims
@@ -53,7 +53,7 @@ exchange_claims() {
   sync -f .
 }
 
-# For up to a minute, a client of NFS would give a pod the former folder by its old name, unless it opens the one around it.
-look_at_claims() {
+# An NFS client caches a name for up to a minute, and would give a pod the previous folder. Listing its parent refreshes it.
+refresh_claims() {
   for claim in $claims; do within 20 ls "$directory/$namespace/$claim" >/dev/null; done
 }

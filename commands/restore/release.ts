@@ -15,7 +15,7 @@ import {
   releaseNamed,
   volumesOf,
   whileLeased,
-  whileStill,
+  whileStopped,
 } from "../release-volumes";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
@@ -24,13 +24,13 @@ const script = shellScripts(__dirname, "release.sh", { ...nodeConstants, ...back
 const CLAIMS = script("claims_in_archive");
 const UNPACK = script("unpack_claims");
 const EXCHANGE = script("exchange_claims");
-const LOOK = script("look_at_claims");
+const REFRESH = script("refresh_claims");
 
 /** A backup, and the host in whose repository it is. */
 type Kept = Archive & { readonly by: HostBackupPlan };
 
 /**
- * Asks every host that may once have backed up releases, and names those that do not answer.
+ * Queries every host that may once have backed up releases, and reports those that are unreachable.
  * @returns the backups of a release, oldest first
  */
 export async function releaseArchives(context: SiteContext): Promise<(release: string) => Kept[]> {
@@ -49,7 +49,7 @@ export async function releaseArchives(context: SiteContext): Promise<(release: s
   return (release) => all.filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`));
 }
 
-/** Unpacks a backup beside a release's volumes, and stops the release only to exchange them. @throws UsageError */
+/** Unpacks a backup next to a release's volumes, and stops the release only to swap them. @throws UsageError */
 export async function restoreRelease(
   args: { readonly release: string; readonly at?: string; readonly yes: boolean },
   context: SiteContext,
@@ -83,19 +83,19 @@ export async function restoreRelease(
     for (const folder of await run(EXCHANGE, vars))
       say(`  The former data stay in ${folder} until you remove them.`);
     const workers = withRole(site, "worker").filter(({ state }) => state === "present");
-    // One that does not answer gets no pod.
+    // An unreachable worker gets no pod, so its failure is ignored.
     await Promise.allSettled(
-      workers.map((one) => session.probe(accessOf(one), { text: LOOK, vars })),
+      workers.map((one) => session.probe(accessOf(one), { text: REFRESH, vars })),
     );
   };
   await whileLeased(release, context, async () => {
     await run(UNPACK, vars);
-    await whileStill(release, context, exchange);
+    await whileStopped(release, context, exchange);
   });
   return reportReadiness(release, context);
 }
 
-/** @param seconds as long as Helm waits for a release */
+/** @param seconds the timeout; by default the same as Helm's for a release */
 export async function reportReadiness(
   release: Release,
   context: SiteContext,
@@ -113,7 +113,7 @@ export async function reportReadiness(
   return unready.length === 0;
 }
 
-/** Says what will happen. @param kept the backup's claims @returns those of them that the release has */
+/** Prints what will happen. @param kept the backup's claims @returns those of them that the release has */
 async function announce(
   release: Release,
   time: string,
@@ -131,11 +131,11 @@ async function announce(
   const paths = volumesOf(site, release).flatMap(({ claim, folder }) => (claim ? [] : [folder]));
   const others = (all: readonly string[]) =>
     [...new Set(all)].filter((one) => !claims.includes(one));
-  say(`${name} goes back to ${time}, and stops for a moment. Other releases go on.`);
+  say(`${name} goes back to ${time}, and stops for a moment. Other releases keep running.`);
   for (const one of claims) say(`  ${one} is replaced; what it has now is kept beside it.`);
   for (const one of others([...present, ...paths]))
     say(`  ${one} is not in the backup, and stays as it is.`);
   for (const one of others(kept))
-    say(`  ${one} is no volume of ${name} any more, and is left out.`);
+    say(`  ${one} is no longer a volume of ${name}, and is left out.`);
   return claims;
 }

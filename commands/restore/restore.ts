@@ -17,22 +17,22 @@ import type { SiteContext } from "../site";
 import { restoreCluster } from "./cluster";
 import { releaseArchives, restoreRelease } from "./release";
 
-/** What the command line asks for. */
+/** The parsed command line. */
 export interface RestoreArgs {
   readonly stack: string;
   /** @default absent: list the backups of all hosts */
   readonly host?: string;
-  /** File or folder to bring back, absolute. @default absent: list the host's backups */
+  /** Absolute path of the file or folder to restore. @default absent: list the host's backups */
   readonly path?: string;
-  /** Beginning of the time of the backup to take it from, as listed. @default absent: the newest */
+  /** Prefix of the backup's time, as listed. @default absent: the newest */
   readonly at?: string;
-  /** Folder to put it into. @default absent: where it was */
+  /** Folder to restore into. @default absent: the original location */
   readonly to?: string;
-  /** Its volumes are to be brought back. @default absent: those of none */
+  /** The release whose volumes to restore. @default absent: none */
   readonly release?: string;
-  /** The cluster is to be brought back, and not files. */
+  /** Restore the cluster instead of files. */
   readonly cluster: boolean;
-  /** Nobody is asked. */
+  /** Do not ask for confirmation. */
   readonly yes: boolean;
 }
 
@@ -42,7 +42,7 @@ survey_path`);
 const EXTRACT = archiveScript("extract_path");
 
 /**
- * Lists backups, or brings back a file or folder.
+ * Lists backups, or restores a file or folder.
  * @returns whether everything asked for was done
  * @throws UsageError
  */
@@ -60,13 +60,13 @@ export async function restore(args: RestoreArgs, context: SiteContext): Promise<
     throw new UsageError(`there are no backups of ${host}; ${didYouMean(host, names)}`);
   }
   const archives = await archivesOf(plan, context);
-  if (path !== undefined) return bringBack({ ...args, path }, plan, archives, context);
+  if (path !== undefined) return restorePath({ ...args, path }, plan, archives, context);
   for (const { time } of archives) context.say(time);
   if (archives.length === 0) context.say(`${host} has no backup yet`);
   return true;
 }
 
-/** One line for each host and release. A host that cannot be asked keeps nobody from the others. */
+/** One line for each host and release. An unreachable host does not hide the others. */
 async function listAll(plans: readonly HostBackupPlan[], context: SiteContext): Promise<boolean> {
   const found = await Promise.allSettled(plans.map((plan) => archivesOf(plan, context)));
   for (const [n, result] of found.entries()) {
@@ -101,7 +101,7 @@ interface Survey {
   readonly first: readonly string[];
 }
 
-async function bringBack(
+async function restorePath(
   { path, at, to, yes }: RestoreArgs & { readonly path: string },
   plan: HostBackupPlan,
   archives: readonly Archive[],
@@ -110,7 +110,7 @@ async function bringBack(
   const { session, say } = context;
   const { host, repository } = plan;
   const archive = chosen(host.name, archives, at);
-  // What stands above the last part of the path is not put into another folder.
+  // With `--to`, the path's parent directories are not recreated in the target folder.
   const above = path.split("/").length - 2;
   const vars = { repository, archive: archive.name, path };
   const options = { timeoutSeconds: TIMEOUT_SECONDS };

@@ -12,8 +12,8 @@ const LIST = archiveScript("list_states");
 const FETCH = archiveScript("fetch_state");
 
 /**
- * Writes a stack's state into a folder of the project, and says how to use it. Needs nothing of what the state has: the host
- * may have been installed anew, but for the folder with the backups.
+ * Writes a stack's state into a folder of the project, and prints how to import it. Needs nothing from the state: the host
+ * may have been reinstalled, as long as the folder with the backups survived.
  * @throws UsageError
  */
 export async function restoreState(
@@ -28,10 +28,10 @@ export async function restoreState(
   const run = (text: string, vars = {}) =>
     session.run(accessOf(host), { text, vars }, { timeoutSeconds: TIMEOUT_SECONDS });
 
-  const { facts } = await run(`[ -f ${passphraseFile} ] || fact anew yes`);
-  if (facts["anew"] !== undefined && askSecretly === undefined)
+  const { facts } = await run(`[ -f ${passphraseFile} ] || fact reinstalled yes`);
+  if (facts["reinstalled"] !== undefined && askSecretly === undefined)
     throw new UsageError(`${host.name} has no passphrase for its backups; run this in a terminal`);
-  const passphrase = facts["anew"] && (await askSecretly!("Passphrase of the backups: "));
+  const passphrase = facts["reinstalled"] && (await askSecretly!("Passphrase of the backups: "));
   const vars = { repository, stack, passphrase: passphrase ?? "" };
   const archives = parseArchives((await run(LIST, vars)).stdout);
   const archive = chosen("the state", archives, at);

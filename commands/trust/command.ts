@@ -5,13 +5,13 @@ import { trust, type TrustArgs } from "./trust";
 
 const usage = `${command("trust", "--stack STACK [HOST...] [--replace HOST]... [--fingerprint HOST=SHA256:...]...")}
 
-Fetches the public ed25519 host keys of the stack's hosts (those named, or all), shows their fingerprints, and writes
-those that you confirm into the inventory. It logs in only to jump hosts on the way.
+Fetches the public ed25519 SSH host keys of the named hosts, or of all hosts of the stack, shows their fingerprints, and
+pins those that you confirm in the inventory. It logs in only to the jump hosts on the way.
 
-  --replace HOST                 allow a new key for it: the machine was reinstalled
+  --replace HOST                 allow a different key for HOST, because the machine was reinstalled
   --fingerprint HOST=SHA256:...  trust exactly this key without asking; for scripts`;
 
-/** No `--yes`: it would trust whoever answers. And a changed key, which looks like an attack, takes a word of its own. */
+/** No `--yes`: it would trust whoever answers. A changed key, which looks like an attack, needs an option of its own. */
 const options = {
   replace: { type: "string", multiple: true },
   fingerprint: { type: "string", multiple: true },

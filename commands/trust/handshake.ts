@@ -7,8 +7,8 @@ import type { Pool } from "../../provider/ssh/pool";
 const milliseconds = 10_000;
 
 /**
- * The ed25519 key that a host proves to hold. The connection is closed as soon as it has: nobody logs in,
- * and an unknown machine sees no credentials.
+ * The ed25519 key that a host proves it holds. The connection is closed right after that proof, so there is no login and an
+ * unknown machine sees no credentials.
  * @param pool for connections through jump hosts
  * @throws Error saying why there is no key
  */

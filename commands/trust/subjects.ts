@@ -6,7 +6,7 @@ import { withoutComment } from "../../inventory/schema/ssh-key";
 import type { SourceText } from "../../inventory/source";
 import type { HostAccess } from "../../provider/access";
 
-/** A host whose key is to be learned. */
+/** A host whose key is to be fetched. */
 export interface Subject {
   readonly name: string;
   readonly address: string;

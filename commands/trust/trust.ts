@@ -9,7 +9,7 @@ import type { CommandContext } from "../run";
 import { fetchHostKey } from "./handshake";
 import { accessTo, inWaves, type Subject, subjectsOf } from "./subjects";
 
-/** What the command line asks for. */
+/** The parsed command line. */
 export interface TrustArgs {
   readonly stack: string;
   /** Hosts by name. Empty if none is named, which means all. */
@@ -43,8 +43,8 @@ export async function trust(args: TrustArgs, context: CommandContext): Promise<b
   let complete = true;
   try {
     for (const wave of inWaves(subjects, names)) {
-      const looks = wave.map((subject) => look(subject, subjects, keys, pool));
-      for (const [index, found] of (await Promise.all(looks)).entries()) {
+      const fetches = wave.map((subject) => fetchKey(subject, subjects, keys, pool));
+      for (const [index, found] of (await Promise.all(fetches)).entries()) {
         const subject = wave[index]!;
         const { name } = subject;
         if ("offline" in found) {
@@ -69,7 +69,7 @@ export async function trust(args: TrustArgs, context: CommandContext): Promise<b
 
 type Found = { readonly key: string } | { readonly reason: string } | { readonly offline: true };
 
-async function look(
+async function fetchKey(
   subject: Subject,
   subjects: ReadonlyMap<string, Subject>,
   keys: ReadonlyMap<string, string>,
@@ -113,10 +113,10 @@ export async function accept(
         `  ${command("trust", `--stack ${args.stack} --replace ${name}`)}`,
     );
   }
-  const twin = [...keys].find(([other, known]) => other !== name && known === key)?.[0];
-  if (twin !== undefined) {
+  const duplicate = [...keys].find(([other, known]) => other !== name && known === key)?.[0];
+  if (duplicate !== undefined) {
     return refuse(
-      `${seen} is also the key of ${twin}. If one is a clone of the other, create a new key on the clone\n` +
+      `${seen} is also the key of ${duplicate}. If one is a clone of the other, create a new key on the clone\n` +
         "  (`rm /etc/ssh/ssh_host_*; ssh-keygen -A`); otherwise one of the two addresses is wrong",
     );
   }

@@ -15,7 +15,7 @@ import type { Command, CommandInput } from "./command";
 /** Removes a stack's hosts and everything that belongs to them. After the last stack, mirror and daemon are stopped too. */
 export const down: Command = {
   usage: "down",
-  summary: "remove hosts, network, disks and state; the cache stays",
+  summary: "remove the hosts, network, disks and state; keep the cache",
   async run(input) {
     if (await isLocked(hostsLock())) {
       input.progress("down: waiting until another run has created or removed its hosts");

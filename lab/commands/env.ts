@@ -18,7 +18,7 @@ export const env: Command = {
         `stack ${stack} has no hosts yet; create them with "${command("lab", `--stack ${stack}`)}"`,
       );
     }
-    // ensureToolchain waits while another run fills the cache; a shell should not, once the tools are there.
+    // ensureToolchain blocks while another run fills the cache. A shell should not wait if the tools are already there.
     const known = join(cacheFolder(), "bin");
     const there = existsSync(join(known, "pulumi"));
     const bin = there ? known : await ensureToolchain(progress);

@@ -5,23 +5,23 @@ import { Twin } from "../twin/twin";
 import type { Command } from "./command";
 
 const VERBS = {
-  "crash HOST...": "pull the plug",
-  "start HOST...": "plug it in again",
+  "crash HOST...": "simulate a power failure",
+  "start HOST...": "start crashed or stopped hosts again",
   "block ssh|all HOST...": "drop SSH packets, or all packets",
   "partition HOST,HOST HOST,HOST": "cut two groups of hosts off from each other",
-  "unblock HOST...": "end a block or partition",
-  "slow MILLISECONDS HOST...": "delay every packet by this much each way; 0 ends it",
+  "unblock HOST...": "remove a block or partition",
+  "slow MILLISECONDS HOST...": "delay every packet by this much each way; 0 removes the delay",
   "fill HOST DIRECTORY": "fill up a directory, so that nothing more can be written to it",
-  "empty HOST DIRECTORY": "make it writable again",
+  "empty HOST DIRECTORY": "make a filled directory writable again",
 };
 
 /** Injects faults into hosts, and ends them. */
 export const fault: Command = {
   usage: "fault VERB ...",
-  summary: "break hosts on purpose, and repair them:",
+  summary: "inject faults into hosts, and remove them:",
   verbs: VERBS,
-  async run({ stack, words }) {
-    const [verb, ...args] = words;
+  async run({ stack, positionals }) {
+    const [verb, ...args] = positionals;
     const twin = await Twin.existing(stack);
     const faults = new Faults(twin);
     const hosts = (names: readonly string[]): TwinHost[] => {

@@ -45,12 +45,12 @@ export async function raiseHosts(
   { stack, progress }: CommandInput,
   inventory?: string,
 ): Promise<Raised> {
-  // What may be wrong comes before what takes long.
+  // Checks that may fail come before the slow steps.
   const stated = parse(readInventory(projectRoot(), stack, inventory)) as unknown;
   if (process.getuid?.() !== 0) {
     throw new Error("run the lab as root: it starts a Docker daemon and attaches disks");
   }
-  // This program is always built, so every new cache needs Go.
+  // This binary is always built from source, so every new cache needs Go.
   await requireGoFor(goBinary("registry"), "amd64");
   await ensureWorkstation(progress);
   const building = withForecast(progress);
@@ -74,7 +74,7 @@ async function raise(
   inventory?: string,
 ): Promise<Raised> {
   raiseLimits(limitsRecord(), progress);
-  // Hosts cannot load modules, having none. Docker itself loads these from version 27.3 on only when it needs them.
+  // Hosts have no kernel modules to load. Since version 27.3, Docker loads these only when it needs them itself.
   await run("sh", ["-c", "modprobe --all br_netfilter overlay"], { allowFailure: true });
   const twin = await Twin.open(stack, progress, inventory);
   await twin.up(progress, async (gateway) => {

@@ -15,9 +15,9 @@ export const rehearse: Command = {
   usage: "rehearse [REVISION]",
   summary: "apply the committed inventory (HEAD), then yours; report interruptions",
   async run(input) {
-    const { stack, progress, words } = input;
-    const [revision = "HEAD"] = words;
-    if (words.length > 1) throw new UsageError("rehearse takes only one revision");
+    const { stack, progress, positionals } = input;
+    const [revision = "HEAD"] = positionals;
+    if (positionals.length > 1) throw new UsageError("rehearse takes only one revision");
 
     const committed = await committedInventory(stack, revision);
     const before = await raiseHosts(input, committed);

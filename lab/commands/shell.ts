@@ -8,9 +8,9 @@ import type { Command } from "./command";
 export const shell: Command = {
   usage: "shell HOST [-- COMMAND]",
   summary: "log in to a host, or run a command there",
-  async run({ stack, words, rest }) {
-    const [name] = words;
-    if (name === undefined || words.length > 1) {
+  async run({ stack, positionals, rest }) {
+    const [name] = positionals;
+    if (name === undefined || positionals.length > 1) {
       throw new UsageError("shell takes one host; a command goes after --");
     }
     const twin = await Twin.existing(stack);

@@ -12,7 +12,7 @@ import type { Command } from "./command";
 /** Shows the current state of hosts, mirror and engine; nothing is cached. */
 export const status: Command = {
   usage: "status",
-  summary: "show hosts, mirror and engine; exits with 1 if a host does not answer",
+  summary: "show hosts, mirror and engine; exit with 1 if a host is unreachable",
   async run({ stack }) {
     const twin = await Twin.find(stack);
     if (twin === undefined) {
@@ -22,7 +22,7 @@ export const status: Command = {
     const rows = await Promise.all(
       twin.plan.hosts.map(async (host) => {
         const state = (await containerState(twin.docker, host)) ?? "absent";
-        const answer = state === "running" ? await ask(twin, host.name) : "-";
+        const answer = state === "running" ? await probeSsh(twin, host.name) : "-";
         return [host.name, host.address, state, answer];
       }),
     );
@@ -61,7 +61,7 @@ interface OverlayArtifacts {
   readonly mirror?: { readonly http: string; readonly registry: string };
 }
 
-async function ask(twin: Twin, name: string): Promise<string> {
+async function probeSsh(twin: Twin, name: string): Promise<string> {
   const args = [...sshArguments(twin.paths, twin.host(name)), "true"];
   const answer = await run("ssh", args, { allowFailure: true, timeoutSeconds: 10 });
   return answer.code === 0 ? "answers" : "no answer";

@@ -37,7 +37,7 @@ function closing({ stack }: CommandInput, outputs: Readonly<Record<string, unkno
     ...(outputs["kubeconfig"] === undefined ? [] : ["  kubectl get nodes -o wide"]),
     ...(typeof page === "string" ? [`  curl ${page}`] : []),
     `  ${command("lab", `shell HOST${option}`)}    # log in and break something, then run the preview again`,
-    `  ${command("lab", `fault crash HOST${option}`)}    # pull the plug; "fault start HOST" plugs it in again`,
+    `  ${command("lab", `fault crash HOST${option}`)}    # simulate a power failure; "fault start HOST" starts it again`,
     `  ${command("lab", `down${option}`)}    # remove everything but the cache`,
     "",
   ].join("\n");

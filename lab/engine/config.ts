@@ -7,7 +7,7 @@ interface StackConfig {
   readonly encryptionsalt?: string;
 }
 
-/** Of a twin, where they protect nothing. */
+/** Fixed stack secrets for a twin, where they protect nothing. */
 const secrets = {
   "croft:backupPassphrase": "the lab's backups",
   "croft:grafanaPassword": "the lab's Grafana",
@@ -20,7 +20,7 @@ const secrets = {
  * @param project text of Pulumi.<stack>.yaml, absent if the stack has none
  * @param own current text of the lab's file
  * @param inventory the one to use, relative to the project
- * @param declared its text; the passwords of its releases get values of the lab's
+ * @param declared its text; the secrets of its releases get fixed lab values
  */
 export function renderConfig(
   project: string | undefined,
@@ -42,7 +42,7 @@ export function renderConfig(
   return stringify({ config, ...(salt === undefined ? {} : { encryptionsalt: salt }) });
 }
 
-/** The same in every lab, so that one which is built anew fits its data. The inventory may have faults. */
+/** The same in every lab, so that a recreated lab can still use its data. The inventory may have faults. */
 function secretsOfReleases(inventory: string): Record<string, string> {
   const { releases } = (parse(inventory) ?? {}) as {
     releases?: Record<string, Pick<Release, "secrets"> | null> | null;

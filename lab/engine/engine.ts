@@ -33,7 +33,7 @@ export class Engine {
   }
 
   /**
-   * Prepares passphrase, configuration and stack, and removes a lock whose holder is dead.
+   * Prepares the passphrase, configuration and stack, and removes a stale lock left by a killed process.
    * @param inventory the one to use. @default the stack's own
    */
   async prepare(progress: Progress, inventory?: string): Promise<void> {
@@ -114,7 +114,7 @@ export class Engine {
     return row && { resources: row.resourceCount ?? 0, updated: row.lastUpdate ?? "never" };
   }
 
-  /** Logical names of all resources in the state. A host has some until Croft has left it. */
+  /** Logical names of all resources in the state. A host has some until it has been removed from the site. */
   async resourceNames(): Promise<ReadonlySet<string>> {
     const answer = await this.pulumi("stack", "export");
     if (answer.code !== 0) {

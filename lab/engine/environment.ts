@@ -40,7 +40,7 @@ export function renderExports(variables: Readonly<Record<string, string>>, bin: 
   ].join("\n");
 }
 
-/** The same as an environment for programs we start. */
+/** The same variables, as an environment for child processes. */
 export function processEnvironment(
   variables: Readonly<Record<string, string>>,
   bin: string,

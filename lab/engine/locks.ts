@@ -1,11 +1,11 @@
-/** The fields of a lock in Pulumi's file backend that identify its holder. */
+/** The fields of a lock in Pulumi's file backend that identify its owner. */
 export interface LockContent {
   readonly pid: number;
   readonly hostname: string;
 }
 
 /**
- * Whether a lock's holder is certainly gone: a process of this machine that no longer exists. Locks of other machines are
+ * Whether a lock's owner is certainly gone: a process of this machine that no longer exists. Locks of other machines are
  * never considered stale.
  * @param text the lock file, JSON
  */

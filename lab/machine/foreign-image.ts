@@ -24,7 +24,7 @@ const INSTALL_SECONDS = 3600;
 const own = (name: string) => join(packageRoot(), "lab", "machine", name);
 
 /**
- * Makes `disk.img`, `vmlinuz` and `initrd` of a machine with another processor than the workstation's.
+ * Builds `disk.img`, `vmlinuz` and `initrd` for a machine with another architecture than the workstation's.
  * @param sources for apt
  * @throws Error with the end of the machine's console if its packages could not be installed
  */
@@ -35,8 +35,8 @@ export async function makeForeignImage(
 ): Promise<void> {
   const root = join(folder, "root");
   mkdirSync(root);
-  const words = unpackedArguments(root, architecture);
-  await run("mmdebstrap", words, { input: sources, timeoutSeconds: 1800 });
+  const args = unpackedArguments(root, architecture);
+  await run("mmdebstrap", args, { input: sources, timeoutSeconds: 1800 });
   const boot = join(root, "boot");
   const kernel = readdirSync(boot).find((name) => name.startsWith("vmlinuz-"))!;
   renameSync(join(boot, kernel), join(folder, "vmlinuz"));
@@ -53,17 +53,17 @@ export async function makeForeignImage(
     folder,
     architecture,
     disks: [],
-    words: ["init=/configure", "panic=-1"],
+    kernelArgs: ["init=/configure", "panic=-1"],
   });
   const ended = await qemu.end(INSTALL_SECONDS);
-  const look = ["-R", "stat /configured", disk];
-  const { stdout } = await run("debugfs", look, { timeoutSeconds: 60, allowFailure: true });
+  const statArgs = ["-R", "stat /configured", disk];
+  const { stdout } = await run("debugfs", statArgs, { timeoutSeconds: 60, allowFailure: true });
   if (!ended || !stdout.includes("Inode:"))
     throw new Error(`the machine's packages were not installed\n${qemu.lastLogLines()}`);
   for (const log of ["qemu.log", "console.log"]) rmSync(join(folder, log));
 }
 
-/** Files in the format that kernels unpack at their start. @see kernel.org, "Ramfs, rootfs and initramfs" */
+/** Packs a minimal initramfs. @see kernel.org, "Ramfs, rootfs and initramfs" */
 async function packInitrd(root: string, initrd: string): Promise<void> {
   const files = `${initrd}.d`;
   for (const name of ["bin", "dev", "modules", "proc", "root"])

@@ -15,7 +15,7 @@ import { rootArguments, unpackedArguments } from "./recipe";
 const SIZE = "1500M";
 
 /**
- * A machine that has never been started: `disk.img`, `vmlinuz` and `initrd`. Made unless this recipe has been made before.
+ * The image of a machine that has never booted: `disk.img`, `vmlinuz` and `initrd`. Built once per recipe, and cached.
  * @returns the folder with these files, which belongs to the cache and must stay as it is
  */
 export async function ensureMachineImage(
@@ -28,8 +28,10 @@ export async function ensureMachineImage(
   // A lock of its own: other labs need not wait for this.
   const { folder } = await withFileLock(join(cacheFolder(), "machine.lock"), () =>
     cacheEntry(`machine-${architecture}`, key, async (fresh) => {
-      const minutes = architecture === "amd64" ? "a few" : "some twenty";
-      progress(`machine: making a disk with Debian 12 for ${architecture} (${minutes} minutes)`);
+      const minutes = architecture === "amd64" ? "a few" : "about twenty";
+      progress(
+        `machine: building a disk image with Debian 12 for ${architecture} (${minutes} minutes)`,
+      );
       if (architecture === "amd64") await makeImage(fresh, sources);
       else await makeForeignImage(fresh, architecture, sources);
     }),

@@ -11,7 +11,7 @@ import { resolverText } from "../twin/resolver";
 import { run, type RunResult } from "../twin/run";
 import { sshArguments } from "../twin/ssh";
 import { ensureMachineImage } from "./image";
-import { type Hardware, processors, runsItself } from "./qemu";
+import { type Hardware, processors, supportsKvm } from "./qemu";
 import { QemuProcess } from "./qemu-process";
 
 /** A machine to start on a lab's network. */
@@ -19,7 +19,7 @@ export interface MachineFacts {
   readonly name: string;
   readonly architecture: Architecture;
   readonly network: TwinNetwork;
-  /** An address in this network that nobody else has. */
+  /** An unused address in this network. */
   readonly address: string;
   /** Serial numbers of empty disks: it has each as /dev/disk/by-id/virtio-SERIAL. */
   readonly disks: readonly string[];
@@ -50,7 +50,7 @@ export class VirtualMachine {
     progress: Progress,
   ): Promise<VirtualMachine> {
     const { name, architecture, address, network, disks } = facts;
-    await ensureWorkstation(progress, [processors[architecture].program, ["cpio", "cpio"]]);
+    await ensureWorkstation(progress, [processors[architecture].binary, ["cpio", "cpio"]]);
     const image = await ensureMachineImage(architecture, progress);
     const folder = join(stack.folder, name);
     rmSync(folder, { recursive: true, force: true });
@@ -58,7 +58,7 @@ export class VirtualMachine {
     await run("cp", ["--recursive", "--sparse=always", `${image}/.`, folder]);
     const drives = ["disk", ...disks].map((drive) => join(folder, `${drive}.img`));
     await run("truncate", ["--size=8G", ...drives]);
-    // Files of its own: the lab rewrites its list of known hosts, and this is none of its containers.
+    // Separate files: the lab rewrites its known_hosts, which lists only its containers.
     const paths = { ...stack, hostKeys: folder, knownHosts: join(folder, "known_hosts") };
     const { publicKey } = await ensureHostKey(paths, facts);
     writeKnownHosts(paths, [facts]);
@@ -70,7 +70,7 @@ export class VirtualMachine {
     return machine;
   }
 
-  /** Runs a shell text as root. @returns its output @throws Error if it fails */
+  /** Runs a shell script as root. @returns its output @throws Error if it fails */
   async sh(text: string): Promise<string> {
     return (await this.ssh(text, false, COMMAND_SECONDS)).stdout.trim();
   }
@@ -78,12 +78,12 @@ export class VirtualMachine {
   /** Restarts the operating system, and waits until it has started. */
   async reboot(): Promise<void> {
     const before = await this.sh(`cat ${BOOT_ID}`);
-    // The connection may end before the answer.
+    // The connection may close before the command returns.
     await this.ssh("systemctl reboot", true);
     await this.up(before);
   }
 
-  /** Ends the machine and removes its disk. */
+  /** Kills the machine and removes its disk. */
   async remove(): Promise<void> {
     await this.qemu.kill();
     rmSync(this.paths.hostKeys, { recursive: true, force: true });
@@ -91,33 +91,33 @@ export class VirtualMachine {
 
   private ssh(text: string, allowFailure: boolean, timeoutSeconds = 300): Promise<RunResult> {
     // Of several values of an option, ssh takes the first.
-    const words = ["-o", "ConnectTimeout=60", ...sshArguments(this.paths, this.facts), text];
-    return run("ssh", words, { allowFailure, timeoutSeconds });
+    const args = ["-o", "ConnectTimeout=60", ...sshArguments(this.paths, this.facts), text];
+    return run("ssh", args, { allowFailure, timeoutSeconds });
   }
 
   /** Waits until the system has started. @param before id of the previous boot */
   private async up(before: string): Promise<void> {
     const deadline = Date.now() + BOOT_SECONDS * 1000;
     while (this.qemu.running && Date.now() < deadline) {
-      const ask = `systemctl is-system-running --wait >/dev/null; cat ${BOOT_ID}`;
-      const { code, stdout } = await this.ssh(ask, true);
+      const probe = `systemctl is-system-running --wait >/dev/null; cat ${BOOT_ID}`;
+      const { code, stdout } = await this.ssh(probe, true);
       if (code === 0 && stdout.trim() !== before) return;
       await sleep(1000);
     }
-    const words = this.qemu.lastLogLines();
+    const log = this.qemu.lastLogLines();
     await this.qemu.kill();
-    throw new Error(`${this.facts.name} did not start within ${BOOT_SECONDS} s\n${words}`);
+    throw new Error(`${this.facts.name} did not start within ${BOOT_SECONDS} s\n${log}`);
   }
 }
 
-/** On a workstation that is a virtual machine itself, KVM may take a kernel and never run it. */
+/** On a workstation that is itself a virtual machine, KVM may accept a kernel and never run it. */
 async function startQemu(
   hardware: Omit<Hardware, "onNetwork">,
   bridge: string,
   progress: Progress,
 ): Promise<QemuProcess> {
   const qemu = new QemuProcess(hardware, bridge);
-  if (!runsItself(hardware.architecture) || (await qemu.speaks(60))) return qemu;
+  if (!supportsKvm(hardware.architecture) || (await qemu.boots(60))) return qemu;
   await qemu.kill();
   progress("machine: KVM does not run its kernel here, so it is emulated");
   return new QemuProcess({ ...hardware, emulated: true }, bridge);

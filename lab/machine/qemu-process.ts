@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { packageRoot } from "../paths";
 import { type Hardware, processors, qemuArguments } from "./qemu";
 
-/** A running virtual machine. It ends with this process, however that ends. */
+/** A running virtual machine. It is killed when this process exits, however that happens. */
 export class QemuProcess {
   running = true;
   private readonly ended: Promise<void>;
@@ -17,10 +17,10 @@ export class QemuProcess {
     bridge?: string,
   ) {
     const onNetwork = join(packageRoot(), "lab", "machine", "join-bridge.sh");
-    const words = qemuArguments({ ...hardware, ...(bridge !== undefined && { onNetwork }) });
-    const [program] = processors[hardware.architecture].program;
+    const args = qemuArguments({ ...hardware, ...(bridge !== undefined && { onNetwork }) });
+    const [binary] = processors[hardware.architecture].binary;
     const log = openSync(join(hardware.folder, "qemu.log"), "w");
-    this.child = spawn("setpriv", ["--pdeathsig", "KILL", program, ...words], {
+    this.child = spawn("setpriv", ["--pdeathsig", "KILL", binary, ...args], {
       stdio: ["ignore", log, log],
       env: { ...process.env, CROFT_BRIDGE: bridge },
     });
@@ -36,7 +36,7 @@ export class QemuProcess {
   }
 
   /** Whether its kernel writes to the console within this time. */
-  async speaks(seconds: number): Promise<boolean> {
+  async boots(seconds: number): Promise<boolean> {
     const console = join(this.hardware.folder, "console.log");
     for (let waited = 0; waited < seconds && this.running; waited++) {
       if (existsSync(console) && readFileSync(console, "utf8").includes("Linux version"))
@@ -46,7 +46,7 @@ export class QemuProcess {
     return false;
   }
 
-  /** The last things that QEMU and the machine's console have said. */
+  /** The last lines of QEMU's log and of the machine's console. */
   lastLogLines(): string {
     return ["qemu.log", "console.log"]
       .map((name) => join(this.hardware.folder, name))
@@ -55,7 +55,7 @@ export class QemuProcess {
       .join("\n");
   }
 
-  /** Waits until the machine has switched itself off, and pulls the plug if it does not. @returns whether it did */
+  /** Waits until the machine has powered itself off, and kills it at the timeout. @returns whether it powered off */
   async end(seconds: number): Promise<boolean> {
     const stop = new AbortController();
     const late = sleep(seconds * 1000, "late", { signal: stop.signal }).catch(() => "late");
@@ -65,7 +65,7 @@ export class QemuProcess {
     return first !== "late";
   }
 
-  /** Pulls the plug. */
+  /** Kills QEMU, like a power failure. */
   async kill(): Promise<void> {
     this.child.kill("SIGKILL");
     await this.ended;

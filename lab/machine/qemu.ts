@@ -9,44 +9,44 @@ export interface Hardware {
   readonly folder: string;
   /** Serial numbers of more disks: the machine has each as /dev/disk/by-id/virtio-SERIAL. */
   readonly disks: readonly string[];
-  /** More words for the kernel. */
-  readonly words?: readonly string[];
-  /** Not by the workstation's own processor, even if it could. */
+  /** Additional kernel parameters. */
+  readonly kernelArgs?: readonly string[];
+  /** Emulate the processor even if KVM is available. */
   readonly emulated?: boolean;
   /**
-   * Program that QEMU calls with the name of the machine's new network device. @default absent: it has no network, and a
-   * restart ends it
+   * Script that QEMU calls with the name of the machine's new network device.
+   * @default absent: the machine has no network, and QEMU exits when it reboots
    */
   readonly onNetwork?: string;
 }
 
 interface Processor {
-  /** QEMU's program, and the Debian package that contains it. */
-  readonly program: readonly [name: string, packageName: string];
+  /** QEMU's binary, and the Debian package that contains it. */
+  readonly binary: readonly [name: string, packageName: string];
   readonly options: readonly string[];
   readonly console: string;
 }
 
 export const processors: Readonly<Record<Architecture, Processor>> = {
   amd64: {
-    program: ["qemu-system-x86_64", "qemu-system-x86"],
+    binary: ["qemu-system-x86_64", "qemu-system-x86"],
     options: ["-machine", "q35", "-cpu", "max", "-smp", "2"],
     console: "ttyS0",
   },
-  // A Raspberry Pi 4's processor, which is emulated faster than later ones. One core, since QEMU stops all of them whenever
-  // one drops a cached address, and on a busy workstation each then waits until the others have had their turn.
+  // A Raspberry Pi 4's processor, which is emulated faster than later ones. One core, since QEMU stops all of them for each
+  // TLB flush, and on a busy workstation each then waits until the others have been scheduled.
   arm64: {
-    program: ["qemu-system-aarch64", "qemu-system-arm"],
+    binary: ["qemu-system-aarch64", "qemu-system-arm"],
     options: ["-machine", "virt", "-cpu", "cortex-a72", "-smp", "1"],
     console: "ttyAMA0",
   },
 };
 
 /**
- * Words for the kernel and for systemd. Emulated, the kernel's guards against faults of real processors slow it down for
- * nothing, and services may take minutes to start.
+ * Parameters for the kernel and for systemd. Under emulation, mitigations for CPU vulnerabilities only slow the kernel down,
+ * and services may take minutes to start.
  */
-const KERNEL_WORDS = [
+const KERNEL_ARGS = [
   "root=/dev/vda",
   "rw",
   "net.ifnames=0",
@@ -58,8 +58,8 @@ const KERNEL_WORDS = [
   "systemd.default_timeout_start_sec=900",
 ];
 
-/** Whether the workstation's own processor can run such a machine, as far as its kernel says. */
-export function runsItself(architecture: Architecture): boolean {
+/** Whether KVM can run such a machine, as far as the workstation's kernel reports. */
+export function supportsKvm(architecture: Architecture): boolean {
   if (architecture !== "amd64" || process.arch !== "x64") return false;
   try {
     accessSync("/dev/kvm", constants.R_OK | constants.W_OK);
@@ -69,7 +69,7 @@ export function runsItself(architecture: Architecture): boolean {
   }
 }
 
-/** An address in QEMU's own range. By default all machines have the same one, and two could not talk to each other. */
+/** A MAC address in QEMU's range. By default all machines have the same one, and could not talk to each other. */
 function macOf(folder: string): string {
   const digits = createHash("sha256").update(folder).digest("hex").slice(0, 6);
   return `52:54:00:${digits.match(/../g)!.join(":")}`;
@@ -80,17 +80,17 @@ export function qemuArguments({
   architecture,
   folder,
   disks,
-  words = [],
-  emulated = !runsItself(architecture),
+  kernelArgs = [],
+  emulated = !supportsKvm(architecture),
   onNetwork,
 }: Hardware): string[] {
   const { options, console } = processors[architecture];
   // A comma separates options, and two stand for one in a value.
   const path = (file: string) => file.replaceAll(",", ",,");
-  // The workstation need not write anything to its own disk in time: these are thrown away.
+  // The disks are thrown away, so their writes need not be flushed.
   const drive = (name: string) =>
     `file=${path(`${folder}/${name}.img`)},format=raw,if=none,cache=unsafe`;
-  // Without a program to start from the network, which only some of QEMU's packages bring.
+  // Without a network boot ROM, which only some of QEMU's packages ship.
   const card = `virtio-net-pci,netdev=lan,romfile=,mac=${macOf(folder)}`;
   return [
     ...options,
@@ -98,7 +98,7 @@ export function qemuArguments({
     ...["-m", "2048", "-display", "none", "-monitor", "none"],
     ...["-serial", `file:${folder}/console.log`],
     ...["-kernel", `${folder}/vmlinuz`, "-initrd", `${folder}/initrd`],
-    ...["-append", [`console=${console}`, ...KERNEL_WORDS, ...words].join(" ")],
+    ...["-append", [`console=${console}`, ...KERNEL_ARGS, ...kernelArgs].join(" ")],
     ...["-drive", `${drive("disk")},id=system`, "-device", "virtio-blk-pci,drive=system"],
     ...disks.flatMap((serial) => [
       ...["-drive", `${drive(serial)},id=${serial}`],

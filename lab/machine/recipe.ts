@@ -11,7 +11,7 @@ const packages = (architecture: Architecture) =>
  */
 const DRIVERS = ["virtio_pci", "virtio_blk", "crc32c_generic", "ext4"];
 
-/** Shell texts that mmdebstrap runs before it installs the kernel; `$1` is the new root folder. */
+/** Shell commands that mmdebstrap runs before it installs the kernel; `$1` is the new root folder. */
 const BEFORE_KERNEL = [
   `mkdir -p "$1/etc/initramfs-tools/conf.d" "$1/usr/share/initramfs-tools/modules.d"`,
   `echo MODULES=list >"$1/etc/initramfs-tools/conf.d/machine"`,
@@ -46,7 +46,7 @@ export function rootArguments(root: string): string[] {
 }
 
 /**
- * The same for a processor that this workstation is not: the packages are only unpacked, and stay in apt's cache to be
+ * The same for a foreign architecture: the packages are only unpacked, and stay in apt's cache to be
  * installed on the machine itself (`configure.sh`). busybox is for its initial RAM disk.
  */
 export function unpackedArguments(root: string, architecture: Architecture): string[] {

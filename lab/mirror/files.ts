@@ -21,13 +21,13 @@ import type { Progress } from "../progress";
 import { ensureGoBinary, goBinaryKey } from "../toolchain/go-build";
 import { goBinary } from "../toolchain/go-binaries";
 import { sha256OfFile, sha256OfTexts } from "../toolchain/hash";
-import { cephadmProgram, cephRecipe } from "./images/ceph";
+import { cephadmExecutable, cephRecipe } from "./images/ceph";
 import { stableTar } from "./tar";
 
 /** Folder that the HTTP mirror serves. */
 export const httpFolder = (): string => join(cacheFolder(), "mirror", "http");
 
-/** Folder inside an archive where upstream puts the programs. @default the archive's root */
+/** Folder inside an archive where upstream puts the binaries. @default the archive's root */
 const archiveFolders: Readonly<Record<string, string>> = { containerd: "bin" };
 
 /** How to make a file locally. */
@@ -53,17 +53,17 @@ function planFile(row: ArtifactRow, progress: Progress): Plan {
     return {
       key: hash,
       origin: `taken from the package cephadm of Debian ${release}`,
-      make: async (file) => writeFileSync(file, await cephadmProgram(row.version, progress)),
+      make: async (file) => writeFileSync(file, await cephadmExecutable(row.version, progress)),
     };
   }
-  const program = goBinary(row.name, row.version);
+  const binary = goBinary(row.name, row.version);
   const inside = archiveFolders[row.name] ?? "";
   return {
-    key: sha256OfTexts(row.kind, inside, goBinaryKey(program, row.architecture)),
-    origin: `built from ${program.origin}`,
+    key: sha256OfTexts(row.kind, inside, goBinaryKey(binary, row.architecture)),
+    origin: `built from ${binary.origin}`,
     async make(file) {
-      const entry = await ensureGoBinary(program, row.architecture, progress);
-      if (row.kind === "binary") return copyFileSync(join(entry.folder, program.name), file);
+      const entry = await ensureGoBinary(binary, row.architecture, progress);
+      if (row.kind === "binary") return copyFileSync(join(entry.folder, binary.name), file);
       const tree = `${file}.tree`;
       rmSync(tree, { recursive: true, force: true });
       const place = join(tree, inside);

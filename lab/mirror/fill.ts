@@ -26,7 +26,7 @@ const ofWorker = [
   ...["kube-proxy", "coredns", "pause", "flannel", "local-path-provisioner", "visits"],
 ];
 
-/** A site is spared the builds of what its cluster does not run. */
+/** Skips building what the site's cluster does not run. */
 export function isWanted({ name }: ArtifactRow, kubernetes: Site["kubernetes"]): boolean {
   if (name.startsWith("metallb-")) return kubernetes?.serviceAddresses !== undefined;
   return name !== "metrics-server" || kubernetes?.metricsServer === true;

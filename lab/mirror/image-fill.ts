@@ -73,8 +73,8 @@ function planImage(row: ArtifactRow, progress: Progress): Plan | undefined {
 }
 
 /**
- * An image's name in the mirror. Another processor's has a tag of its own: a list of both under one tag would change the digest
- * that the lab's hosts have. Nodes pull the cluster's own images by digest, so only other pods need this name.
+ * An image's name in the mirror. A foreign architecture gets its own tag: a multi-arch index under one tag would change the
+ * digest that the lab's hosts have. Nodes pull the cluster's own images by digest, so only other pods need this name.
  * @param image ends in a tag
  */
 export const taggedFor = (image: string, architecture: Architecture): string =>

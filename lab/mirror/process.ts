@@ -12,18 +12,18 @@ import {
 import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
-/** A program that keeps running after this process ends, identified by its pid file. */
+/** A background process that outlives this one, identified by its pid file. */
 export interface Daemon {
   readonly command: string;
   readonly args: readonly string[];
   readonly pidFile: string;
   readonly logFile: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** URL that answers once the program is ready. */
+  /** URL that responds once the daemon is ready. */
   readonly url: string;
 }
 
-/** Command line of a running process, or undefined when it has ended. */
+/** Command line of a running process, or undefined when it has exited. */
 function commandLine(pid: number): string | undefined {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0").filter(Boolean).join(" ");
@@ -34,7 +34,7 @@ function commandLine(pid: number): string | undefined {
 
 /**
  * Pid of the daemon if it is still running. A pid file survives a crash of the machine, after which its number may belong
- * to another program, so the command line must also match the one recorded in the file.
+ * to another process, so the command line must also match the one recorded in the file.
  */
 export function runningPid(pidFile: string): number | undefined {
   if (!existsSync(pidFile)) return undefined;
@@ -58,7 +58,7 @@ function findProcess(line: string): number | undefined {
 }
 
 /** Whether a process has closed its sockets. Its command line is gone a moment before that. */
-function hasEnded(pid: number): boolean {
+function hasExited(pid: number): boolean {
   try {
     return /\) [ZX] /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));
   } catch {
@@ -67,22 +67,22 @@ function hasEnded(pid: number): boolean {
 }
 
 /** Sends SIGTERM, and SIGKILL after 5 seconds. @param line its command line, to recognise that the pid was not reused */
-async function end(pid: number, line: string): Promise<void> {
+async function terminate(pid: number, line: string): Promise<void> {
   process.kill(pid, "SIGTERM");
-  for (let i = 0; i < 50 && !hasEnded(pid); i++) await sleep(100);
+  for (let i = 0; i < 50 && !hasExited(pid); i++) await sleep(100);
   if (commandLine(pid) === line) process.kill(pid, "SIGKILL");
 }
 
 /** Stops a daemon and removes its pid file, even if that is stale. */
 export async function stopDaemon(pidFile: string): Promise<void> {
   const pid = runningPid(pidFile);
-  if (pid !== undefined) await end(pid, commandLine(pid) ?? "");
+  if (pid !== undefined) await terminate(pid, commandLine(pid) ?? "");
   rmSync(pidFile, { force: true });
 }
 
 /**
  * Starts a daemon unless the same one is already serving.
- * @throws Error with the end of its log if it does not answer within 15 seconds, or if another program has its address
+ * @throws Error with the end of its log if it does not answer within 15 seconds, or if another process has its address
  */
 export async function ensureDaemon(daemon: Daemon): Promise<void> {
   const wanted = [daemon.command, ...daemon.args].join(" ");
@@ -90,10 +90,10 @@ export async function ensureDaemon(daemon: Daemon): Promise<void> {
   mkdirSync(dirname(daemon.pidFile), { recursive: true });
   const found = findProcess(wanted);
   if (found !== undefined && (await answers(daemon.url))) return note(found);
-  if (found !== undefined) await end(found, wanted);
+  if (found !== undefined) await terminate(found, wanted);
   await stopDaemon(daemon.pidFile);
   if (await answers(daemon.url))
-    throw new Error(`another program already answers at ${daemon.url}; stop it, then try again`);
+    throw new Error(`another process already answers at ${daemon.url}; stop it, then try again`);
   const log = openSync(daemon.logFile, "w");
   const child = spawn(daemon.command, [...daemon.args], {
     detached: true,

@@ -19,9 +19,9 @@ export function renderRegistryConfig(storage: string, listen: string): string {
   return `${JSON.stringify(config, null, 2)}\n`;
 }
 
-/** A registry process. @param program path of the registry server @param folder for its configuration, pid and log */
+/** A registry process. @param binary path of the registry server @param folder for its configuration, pid and log */
 export function registryDaemon(
-  program: string,
+  binary: string,
   folder: string,
   address: string,
   port: number,
@@ -31,7 +31,7 @@ export function registryDaemon(
   const file = join(folder, "registry.json");
   writeFileSync(file, renderRegistryConfig(registryStorage(), `${address}:${port}`));
   return {
-    command: program,
+    command: binary,
     args: ["serve", file],
     pidFile: join(folder, "registry.pid"),
     logFile: join(folder, "registry.log"),

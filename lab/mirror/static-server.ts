@@ -22,7 +22,7 @@ function answer(folder: string, request: IncomingMessage, response: ServerRespon
     "content-length": stat.size,
   });
   if (request.method === "HEAD") return void response.end();
-  // A client that goes away ends the stream; there is nobody left to tell.
+  // A client that disconnects ends the stream; there is nobody to report that to.
   pipeline(createReadStream(path), response, () => undefined);
 }
 

@@ -7,7 +7,7 @@ import { packageRoot } from "../paths";
 import type { Progress } from "../progress";
 import { packageVersion } from "./package-version";
 
-/** Providers that the program uses, and the npm package that determines each plugin's version. */
+/** Providers that the Pulumi program uses, and the npm package that determines each plugin's version. */
 const PLUGINS: Readonly<Record<string, string>> = {
   command: "@pulumi/command",
   kubernetes: "@pulumi/kubernetes",
@@ -18,12 +18,12 @@ const PLUGINS: Readonly<Record<string, string>> = {
 const RELEASE_SITE = "https://get.pulumi.com/";
 const DOWNLOAD_MILLISECONDS = 180_000;
 
-/** Line after the interpreter's in an edition's launcher; an original does not have it. */
+/** The line after the shebang in a stand-in's launcher. Installed stand-ins are recognised by it, so it must not change. */
 const MARK = "// Croft edition of this plugin";
 
 /**
- * Installs every plugin that the program needs: the original if its release site answers, or else the project's own
- * edition. What is installed stays: an original for good, an edition until its folder is removed.
+ * Installs every plugin that the Pulumi program needs: the original if its release site is reachable, or else the project's
+ * stand-in. What is installed stays: an original for good, a stand-in until its folder is removed.
  *
  * @param pulumiHome the engine's home, PULUMI_HOME
  * @param pulumi path of the CLI
@@ -46,14 +46,14 @@ export async function ensurePlugins(
         progress(`plugin ${name} ${version}: installed the original`);
         continue;
       }
-      progress(`plugin ${name} ${version}: installing the lab's own edition`);
+      progress(`plugin ${name} ${version}: installing the lab's stand-in`);
     }
     // Even if it is already installed, since the checkout may have moved.
     installStandIn(pulumiHome, name, version);
   }
 }
 
-/** Installs an edition's launcher where the engine looks for the plugin. */
+/** Installs a stand-in's launcher where the engine looks for the plugin. */
 export function installStandIn(pulumiHome: string, name: string, version: string): void {
   const folder = pluginFolder(pulumiHome, name, version);
   const launcher = join(folder, `pulumi-resource-${name}`);
@@ -73,7 +73,7 @@ function installedKind(
   pulumiHome: string,
   name: string,
   version: string,
-): "none" | "edition" | "original" {
+): "none" | "stand-in" | "original" {
   const folder = pluginFolder(pulumiHome, name, version);
   const launcher = join(folder, `pulumi-resource-${name}`);
   // The engine leaves this file beside the folder of an unfinished download.
@@ -81,7 +81,7 @@ function installedKind(
     return "none";
   }
   const head = readFileSync(launcher).subarray(0, 200).toString("latin1");
-  return head.includes(MARK) ? "edition" : "original";
+  return head.includes(MARK) ? "stand-in" : "original";
 }
 
 function pluginFolder(pulumiHome: string, name: string, version: string): string {

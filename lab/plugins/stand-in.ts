@@ -17,7 +17,7 @@ import type {
 
 type Awaitable<T> = T | Promise<T>;
 
-/** One resource type of an edition. */
+/** One resource type of a stand-in. */
 export interface StandInResource {
   check(call: CheckCall): Awaitable<CheckAnswer>;
   diff(call: DiffCall): Awaitable<DiffAnswer>;
@@ -35,35 +35,35 @@ export interface StandIn extends Pick<
   readonly name: string;
   /** The original's version, by which the engine finds a plugin. */
   readonly version: string;
-  /** The resource for a type token; undefined if this edition does not support it. */
+  /** The resource for a type token; undefined if this stand-in does not support it. */
   resource(type: string): StandInResource | undefined;
   /** Functions by token. */
   readonly functions?: Readonly<Record<string, (call: InvokeCall) => Awaitable<InvokeAnswer>>>;
 }
 
 /** @throws Error for a type or function that only the original has; the message says how to install that */
-export function standInHandlers(edition: StandIn): ProviderHandlers {
+export function standInHandlers(standIn: StandIn): ProviderHandlers {
   const refusal = (what: string): Error =>
     new Error(
-      `${what} is not part of this edition of the ${edition.name} plugin; ` +
-        `install the original with "pulumi plugin install resource ${edition.name} ${edition.version}"`,
+      `${what} is not part of this stand-in for the ${standIn.name} plugin; ` +
+        `install the original with "pulumi plugin install resource ${standIn.name} ${standIn.version}"`,
     );
   const resource = (type: string): StandInResource => {
-    const found = edition.resource(type);
+    const found = standIn.resource(type);
     if (found === undefined) {
       throw refusal(type);
     }
     return found;
   };
-  const { checkConfig, diffConfig, configure, close } = edition;
+  const { checkConfig, diffConfig, configure, close } = standIn;
   return {
-    version: edition.version,
+    version: standIn.version,
     ...(checkConfig === undefined ? {} : { checkConfig }),
     ...(diffConfig === undefined ? {} : { diffConfig }),
     ...(configure === undefined ? {} : { configure }),
     ...(close === undefined ? {} : { close }),
     invoke(call) {
-      const work = edition.functions?.[call.token];
+      const work = standIn.functions?.[call.token];
       if (work === undefined) {
         throw refusal(call.token);
       }

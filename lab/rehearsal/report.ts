@@ -14,7 +14,7 @@ export interface Rehearsal {
 export function renderReport(rehearsal: Rehearsal): string {
   const { stack, revision, upSeconds, interruptions, quiet } = rehearsal;
   const broken = interruptions.filter(({ times }) => times > 0);
-  const whole = interruptions.filter(({ times }) => times === 0).map(({ what }) => what);
+  const uninterrupted = interruptions.filter(({ times }) => times === 0).map(({ what }) => what);
   return [
     "",
     `Rehearsed on the twin of ${stack}, from the inventory in ${revision} to your current one:`,
@@ -24,7 +24,7 @@ export function renderReport(rehearsal: Rehearsal): string {
         `  interrupted: ${what}, ${times} ${times === 1 ? "time" : "times"}, ` +
         `${totalSeconds.toFixed(1)} s in total, ${longestSeconds.toFixed(1)} s at most`,
     ),
-    ...(whole.length === 0 ? [] : [`  never interrupted: ${whole.join(", ")}`]),
+    ...(uninterrupted.length === 0 ? [] : [`  never interrupted: ${uninterrupted.join(", ")}`]),
     "  The twin's hosts are containers. docs/architecture.md lists what they cannot show.",
     "",
   ].join("\n");

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 /** Something that should keep answering while a change is applied. */
 export interface Watched {
-  /** For the report: "the page", "ssh to node1". */
+  /** For the report: "the web app", "ssh to node1". */
   readonly what: string;
   /** Whether it answers now. Takes about a second at most and never throws. */
   answers(): Promise<boolean>;
@@ -17,7 +17,7 @@ export interface Interruption {
   readonly totalSeconds: number;
 }
 
-export interface Look {
+export interface Sample {
   /** Milliseconds on any monotonic clock. */
   readonly at: number;
   readonly answered: boolean;
@@ -29,13 +29,13 @@ const PERIOD_MS = 250;
 export function watch(watched: readonly Watched[]): () => Promise<Interruption[]> {
   let stopped = false;
   const running = watched.map(async (one) => {
-    const looks: Look[] = [];
+    const samples: Sample[] = [];
     while (!stopped) {
       const at = performance.now();
-      looks.push({ at, answered: await one.answers() });
+      samples.push({ at, answered: await one.answers() });
       await sleep(Math.max(0, at + PERIOD_MS - performance.now()));
     }
-    return interruptionOf(one.what, looks, performance.now());
+    return interruptionOf(one.what, samples, performance.now());
   });
   return () => {
     stopped = true;
@@ -44,20 +44,24 @@ export function watch(watched: readonly Watched[]): () => Promise<Interruption[]
 }
 
 /** @param end when the probing stopped; an interruption may last until then */
-export function interruptionOf(what: string, looks: readonly Look[], end: number): Interruption {
-  const silences: number[] = [];
+export function interruptionOf(
+  what: string,
+  samples: readonly Sample[],
+  end: number,
+): Interruption {
+  const outages: number[] = [];
   let since: number | undefined;
-  for (const { at, answered } of [...looks, { at: end, answered: true }]) {
+  for (const { at, answered } of [...samples, { at: end, answered: true }]) {
     if (!answered) since ??= at;
     else if (since !== undefined) {
-      silences.push((at - since) / 1000);
+      outages.push((at - since) / 1000);
       since = undefined;
     }
   }
   return {
     what,
-    times: silences.length,
-    longestSeconds: Math.max(0, ...silences),
-    totalSeconds: silences.reduce((sum, silence) => sum + silence, 0),
+    times: outages.length,
+    longestSeconds: Math.max(0, ...outages),
+    totalSeconds: outages.reduce((sum, outage) => sum + outage, 0),
   };
 }

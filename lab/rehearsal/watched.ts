@@ -8,7 +8,7 @@ import type { Watched } from "./watch";
 const TIMEOUT_MS = 1000;
 
 /**
- * What people use on a site: SSH, the Kubernetes API at the address that kubectl uses, and the page.
+ * What people use on a site: SSH, the Kubernetes API at the address that kubectl uses, and the web app.
  * @param outputs the stack's outputs; what is missing there is not watched
  */
 export function watchedOf(
@@ -22,14 +22,14 @@ export function watchedOf(
       answers: () => accepts(host.address, 22),
     })),
     ...(typeof kubeconfig === "string" ? [apiOf(kubeconfig)] : []),
-    ...(typeof page === "string" ? [{ what: "the page", answers: () => fetches(page) }] : []),
+    ...(typeof page === "string" ? [{ what: "the web app", answers: () => fetches(page) }] : []),
   ];
 }
 
 function apiOf(kubeconfig: string): Watched {
   const { clusters } = parse(kubeconfig) as Kubeconfig;
-  const { server = "", "certificate-authority-data": authority = "" } = clusters[0]?.cluster ?? {};
-  const ca = Buffer.from(authority, "base64");
+  const { server = "", "certificate-authority-data": caData = "" } = clusters[0]?.cluster ?? {};
+  const ca = Buffer.from(caData, "base64");
   return { what: "the Kubernetes API", answers: () => fetches(`${server}/livez`, ca) };
 }
 

@@ -24,8 +24,8 @@ interface FileRecord {
   readonly sha256: string;
   /**
    * Size in bytes and times in milliseconds when the file was hashed. While they are unchanged, the hash is reused: reading
-   * a gigabyte of programs again would take longer than the rest of a run that has nothing to do. The change time (ctime)
-   * is included because programs can set the modification time.
+   * a gigabyte of binaries again would take longer than the rest of a run that has nothing to do. The change time (ctime)
+   * is included because any process can set the modification time.
    */
   readonly size: number;
   readonly mtimeMs: number;

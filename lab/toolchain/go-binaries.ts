@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { versions, workstationVersions } from "../../artifacts/versions";
 import { packageRoot } from "../paths";
 
-/** How to build one program, or several from one module, from pinned Go modules. */
+/** How to build one binary, or several from one module, from pinned Go modules. */
 export interface GoBinary {
   /** Name of the cache entry; with a single package also of the file. */
   readonly name: string;
@@ -13,9 +13,9 @@ export interface GoBinary {
   readonly module: string;
   /** Main packages. With one, the file is called `name`; with several, each file is named after its package. */
   readonly packages: readonly string[];
-  /** Variables set at link time, by full name: these programs do not read their version from version control. */
+  /** Variables set at link time, by full name: these binaries do not read their version from version control. */
   readonly stamps: Readonly<Record<string, string>>;
-  /** The program needs C on amd64. It is still linked statically, so that it runs on any host. @default false */
+  /** The binary needs C on amd64. It is still linked statically, so that it runs on any host. @default false */
   readonly cgo?: boolean;
   /** "module@version" for the lock file. */
   readonly origin: string;
@@ -24,7 +24,7 @@ export interface GoBinary {
 const modules = "lab/toolchain/modules";
 
 /**
- * Name of the folder that pins this version. Folders called NAME-VERSION pin several of one program, so that a site can be
+ * Name of the folder that pins this version. Folders called NAME-VERSION pin several of one binary, so that a site can be
  * upgraded in the lab.
  * @throws Error for a version that has none
  */
@@ -239,15 +239,14 @@ const list: readonly GoBinary[] = [
 ];
 
 /**
- * One program by name.
+ * One binary by name.
  * @param version counts only for what can be built in several versions. A build number at its end, which etcd's image tags
- * have, is not part of the program's version.
+ * have, is not part of the binary's version.
  * @throws Error for an unknown name, which is a programmer's error, or a version that cannot be built
  */
 export function goBinary(name: string, version: string = versions.kubernetes): GoBinary {
   const found =
-    versioned[name]?.(version.replace(/-\d+$/, "")) ??
-    list.find((program) => program.name === name);
-  if (found === undefined) throw new Error(`no Go program is called "${name}"`);
+    versioned[name]?.(version.replace(/-\d+$/, "")) ?? list.find((binary) => binary.name === name);
+  if (found === undefined) throw new Error(`no Go binary is called "${name}"`);
   return found;
 }

@@ -12,13 +12,13 @@ import { substitutesOf, withSubstitutes } from "./substitutes";
 /** With less free space than this, Go's build cache is emptied before a build. It grows to 15 GB and can be recreated. */
 const scarceBytes = 6e9;
 
-/** A build may start without any cache: fetching and compiling the largest program takes 5 minutes on two slow cores. */
+/** A build may start without any cache: fetching and compiling the largest binary takes 5 minutes on two slow cores. */
 const buildSeconds = 1800;
 
 /** All arguments of `go build`. @param output file, or folder with a trailing slash */
-export function goBuildArguments(program: GoBinary, output: string): string[] {
-  const stamps = Object.entries(program.stamps).map(([name, value]) => `-X ${name}=${value}`);
-  const link = ["-s", "-w", ...stamps, ...(program.cgo ? ['-extldflags "-static"'] : [])];
+export function goBuildArguments(binary: GoBinary, output: string): string[] {
+  const stamps = Object.entries(binary.stamps).map(([name, value]) => `-X ${name}=${value}`);
+  const link = ["-s", "-w", ...stamps, ...(binary.cgo ? ['-extldflags "-static"'] : [])];
   return [
     "build",
     "-mod=readonly",
@@ -27,20 +27,20 @@ export function goBuildArguments(program: GoBinary, output: string): string[] {
     // The linker drops debug information anyway (-s -w); not generating it saves a tenth of the compile time.
     "-gcflags=all=-dwarf=false",
     // With cgo, the C library's resolver and user lookup would need its shared objects at run time.
-    ...(program.cgo ? ["-tags", "netgo,osusergo"] : []),
+    ...(binary.cgo ? ["-tags", "netgo,osusergo"] : []),
     "-ldflags",
     link.join(" "),
     "-o",
     output,
-    ...program.packages,
+    ...binary.packages,
   ];
 }
 
 /** The workstation's C compiler is for its own processor. */
-const builtFor = (program: GoBinary, architecture: Architecture): GoBinary =>
-  architecture === "amd64" ? program : { ...program, cgo: false };
+const builtFor = (binary: GoBinary, architecture: Architecture): GoBinary =>
+  architecture === "amd64" ? binary : { ...binary, cgo: false };
 
-/** Sources that determine the result: the module files, and the code of our own programs. */
+/** Sources that determine the result: the module files, and the code of our own binaries. */
 function sourceTexts(folder: string): string[] {
   const own = readdirSync(folder).filter((name) => /^go\.(mod|sum)$|(?<!_test)\.go$/.test(name));
   const substitutes = substitutesOf(folder).map((name) => join("absent", name));
@@ -64,21 +64,21 @@ async function trimWhenScarce(progress: Progress): Promise<void> {
   await run(goCommand(), ["clean", "-cache"]);
 }
 
-/** Hash of everything a program is built from. Does not build it. */
-export function goBinaryKey(program: GoBinary, architecture: Architecture): string {
-  const shape = JSON.stringify(goBuildArguments(builtFor(program, architecture), ""));
-  return sha256OfTexts(architecture, shape, ...sourceTexts(join(packageRoot(), program.module)));
+/** Hash of everything a binary is built from. Does not build it. */
+export function goBinaryKey(binary: GoBinary, architecture: Architecture): string {
+  const shape = JSON.stringify(goBuildArguments(builtFor(binary, architecture), ""));
+  return sha256OfTexts(architecture, shape, ...sourceTexts(join(packageRoot(), binary.module)));
 }
 
-const entryName = (program: GoBinary, architecture: Architecture): string =>
-  `${program.name}-${program.version}-${architecture}`;
+const entryName = (binary: GoBinary, architecture: Architecture): string =>
+  `${binary.name}-${binary.version}-${architecture}`;
 
-/** The files of a Go program from the cache, if they are intact and built from the current sources. */
+/** The files of a Go binary from the cache, if they are intact and built from the current sources. */
 export function knownGoBinary(
-  program: GoBinary,
+  binary: GoBinary,
   architecture: Architecture,
 ): Promise<CacheEntry | undefined> {
-  return knownEntry(entryName(program, architecture), goBinaryKey(program, architecture));
+  return knownEntry(entryName(binary, architecture), goBinaryKey(binary, architecture));
 }
 
 const goEnvironment = (): NodeJS.ProcessEnv => ({
@@ -91,7 +91,7 @@ const goEnvironment = (): NodeJS.ProcessEnv => ({
   GOMEMLIMIT: "1GiB",
 });
 
-/** @throws Error if Go is missing or older than the program's go.mod requires */
+/** @throws Error if Go is missing or older than the binary's go.mod requires */
 async function requireGo({ name, module }: GoBinary): Promise<void> {
   const cwd = join(packageRoot(), module);
   try {
@@ -105,30 +105,30 @@ async function requireGo({ name, module }: GoBinary): Promise<void> {
   }
 }
 
-/** Does nothing if the program is in the cache. @throws Error if Go is missing or older than its go.mod requires */
-export async function requireGoFor(program: GoBinary, architecture: Architecture): Promise<void> {
-  if ((await knownGoBinary(program, architecture)) === undefined) await requireGo(program);
+/** Does nothing if the binary is in the cache. @throws Error if Go is missing or older than its go.mod requires */
+export async function requireGoFor(binary: GoBinary, architecture: Architecture): Promise<void> {
+  if ((await knownGoBinary(binary, architecture)) === undefined) await requireGo(binary);
 }
 
 /**
- * The files of a Go program, from the cache or built now. The caller holds the cache's lock.
+ * The files of a Go binary, from the cache or built now. The caller holds the cache's lock.
  *
  * @throws Error with the end of the compiler's output, or if Go is missing or older than go.mod requires
  */
 export async function ensureGoBinary(
-  program: GoBinary,
+  binary: GoBinary,
   architecture: Architecture,
   progress: Progress,
 ): Promise<CacheEntry> {
-  const folder = join(packageRoot(), program.module);
-  const key = goBinaryKey(program, architecture);
-  return cacheEntry(entryName(program, architecture), key, async (fresh) => {
-    await requireGo(program);
+  const folder = join(packageRoot(), binary.module);
+  const key = goBinaryKey(binary, architecture);
+  return cacheEntry(entryName(binary, architecture), key, async (fresh) => {
+    await requireGo(binary);
     await trimWhenScarce(progress);
-    progress(`building ${program.name} ${program.version}`);
-    const single = program.packages.length === 1;
-    const output = single ? join(fresh, program.name) : `${fresh}/`;
-    const built = builtFor(program, architecture);
+    progress(`building ${binary.name} ${binary.version}`);
+    const single = binary.packages.length === 1;
+    const output = single ? join(fresh, binary.name) : `${fresh}/`;
+    const built = builtFor(binary, architecture);
     const env = {
       ...goEnvironment(),
       CGO_ENABLED: built.cgo ? "1" : "0",

@@ -1,22 +1,22 @@
 import { workstationVersions, versions } from "../../artifacts/versions";
 
-/** A program for the workstation, as offered on its own release page. */
+/** A binary for the workstation, as offered on its own release page. */
 export interface Release {
   /** URL of the file for x86-64 Linux. */
   readonly url: string;
   /** URL of the SHA-256 that upstream publishes. */
   readonly checksum: string;
-  /** File name to archive member. @default absent: the download is the program itself */
+  /** File name to archive member. @default absent: the download is the binary itself */
   readonly members?: Readonly<Record<string, string>>;
 }
 
-/** A tool that the workstation needs: downloaded as a release, or built from these Go programs. */
+/** A tool that the workstation needs: downloaded as a release, or built from these Go binaries. */
 export interface Tool {
   readonly name: string;
   readonly version: string;
   readonly release: Release;
-  /** Names of Go programs that together provide the same files. */
-  readonly programs: readonly string[];
+  /** Names of Go binaries that together provide the same files. */
+  readonly binaries: readonly string[];
 }
 
 const { pulumi, helm } = workstationVersions;
@@ -37,7 +37,7 @@ export const tools: readonly Tool[] = [
         "pulumi-language-nodejs": "pulumi/pulumi-language-nodejs",
       },
     },
-    programs: ["pulumi", "pulumi-language-nodejs"],
+    binaries: ["pulumi", "pulumi-language-nodejs"],
   },
   {
     name: "helm",
@@ -47,12 +47,12 @@ export const tools: readonly Tool[] = [
       checksum: `${helmRelease}.sha256sum`,
       members: { helm: "linux-amd64/helm" },
     },
-    programs: ["helm"],
+    binaries: ["helm"],
   },
   {
     name: "kubectl",
     version: versions.kubernetes,
     release: { url: kubectlRelease, checksum: `${kubectlRelease}.sha256` },
-    programs: ["kubectl"],
+    binaries: ["kubectl"],
   },
 ];

@@ -2,8 +2,8 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync } from "node:f
 import { basename, dirname, join, relative } from "node:path";
 import { run } from "../twin/run";
 
-/** Stands for all files of its package. One with another name replaces the file of that name, or is added. */
-const whole = "absent.go";
+/** A substitute with this name replaces its entire package. Any other replaces the file of its name, or is added. */
+const packageStub = "absent.go";
 
 /** Paths of the substitutes below a module's folder, each in a folder named after the package that it belongs to. */
 export function substitutesOf(module: string): string[] {
@@ -14,7 +14,7 @@ export function substitutesOf(module: string): string[] {
 }
 
 /**
- * Copies a module with those dependencies that have substitutes, and puts the substitutes in place. A program's clients for
+ * Copies a module with those dependencies that have substitutes, and puts the substitutes in place. A binary's clients for
  * clouds can be half of what there is to compile. Go's own `-overlay` refuses to replace files of its module cache.
  * @param into an empty folder
  */
@@ -43,7 +43,7 @@ export async function withSubstitutes(
     }
     const target = join(copy, relative(dependency, name));
     const own = files.filter((file) => dirname(file) === name);
-    if (own.some((file) => basename(file) === whole))
+    if (own.some((file) => basename(file) === packageStub))
       for (const file of readdirSync(target).filter((other) => other.endsWith(".go")))
         rmSync(join(target, file));
     for (const file of own)

@@ -12,7 +12,7 @@ import { sha256OfFile, sha256OfTexts } from "./hash";
 import { languageHostLauncher } from "./language-host";
 import { tools, type Tool } from "./releases";
 
-/** Held while the cache is filled. Toolchain and mirror share this lock, since they build the same programs. */
+/** Held while the cache is filled. Toolchain and mirror share this lock, since they build the same binaries. */
 export const cacheLock = (): string => join(cacheFolder(), "fill.lock");
 
 /** The workstation's architecture, and that of the lab's hosts, which run on its kernel. */
@@ -53,12 +53,12 @@ async function fromRelease(tool: Tool, upstream: Upstream, progress: Progress): 
 
 async function fromModules(tool: Tool, progress: Progress): Promise<Files> {
   const files: Files = {};
-  for (const name of tool.programs)
+  for (const name of tool.binaries)
     Object.assign(files, paths(await ensureGoBinary(goBinary(name), architecture, progress)));
   return launched(files);
 }
 
-/** Puts launchers in front of built programs that must be started differently from released ones. */
+/** Puts launchers in front of built binaries that must be started differently from released ones. */
 async function launched(files: Files): Promise<Files> {
   const host = files["pulumi-language-nodejs"];
   if (host === undefined) return files;
@@ -70,7 +70,7 @@ async function fromCache(tool: Tool): Promise<Files | undefined> {
   const released = await knownEntry(...releaseEntry(tool));
   if (released !== undefined) return paths(released);
   const files: Files = {};
-  for (const name of tool.programs) {
+  for (const name of tool.binaries) {
     const entry = await knownGoBinary(goBinary(name), architecture);
     if (entry === undefined) return undefined;
     Object.assign(files, paths(entry));

@@ -5,7 +5,7 @@ import { run } from "./run";
 const CONNECTIONS = "/sys/fs/fuse/connections";
 
 /**
- * Ends CephFS on hosts that are to be removed. While Ceph has lost its quorum, processes that use its files cannot be
+ * Aborts the CephFS mounts of hosts that are to be removed. While Ceph has no quorum, processes that use its files cannot be
  * killed, and Docker cannot remove their container.
  */
 export async function endCephMounts(docker: Docker, containers: readonly string[]): Promise<void> {

@@ -136,12 +136,12 @@ function processesNaming(text: string): number[] {
     .filter((entry) => /^\d+$/.test(entry) && Number(entry) !== process.pid)
     .filter((entry) => {
       try {
-        const words = readFileSync(`/proc/${entry}/cmdline`, "utf8").split("\0");
-        return /\/?(dockerd|containerd|containerd-shim[\w-]*|docker-proxy)$/.test(words[0] ?? "")
-          ? words.some((word) => word.includes(text))
+        const args = readFileSync(`/proc/${entry}/cmdline`, "utf8").split("\0");
+        return /\/?(dockerd|containerd|containerd-shim[\w-]*|docker-proxy)$/.test(args[0] ?? "")
+          ? args.some((arg) => arg.includes(text))
           : false;
       } catch {
-        return false; // it ended while we looked
+        return false; // it exited in the meantime
       }
     })
     .map(Number);
@@ -151,6 +151,6 @@ function signalIfAlive(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // It has already ended.
+    // It has already exited.
   }
 }

@@ -21,8 +21,8 @@ export class Docker {
   }
 
   /**
-   * Starts a running container again whenever it reboots, by a process that ends when the container ends in any other way. The
-   * kernel reports a reboot as SIGHUP and a power-off as SIGINT, which Docker's restart policies do not tell apart.
+   * Restarts a container whenever it reboots, from a background process that exits when the container stops in any other
+   * way. The kernel reports a reboot as SIGHUP and a power-off as SIGINT, which Docker's restart policies do not tell apart.
    * @see reboot(2), "Behavior inside PID namespaces"
    */
   followReboots(container: string): void {

@@ -51,8 +51,8 @@ export async function ownerToRemove(docker: Docker, stack: string): Promise<stri
 }
 
 /**
- * The checkout that has left these hosts behind: their keys are gone with it. The path does not tell, since a new clone
- * may be there. Undefined if they are this checkout's own. Hosts without the label are older than it and count as own.
+ * The checkout that has left these hosts behind, and whose keys are gone. The path alone proves nothing, since a new clone
+ * may be there. Undefined if they belong to this checkout, which is assumed for hosts without the label.
  * @throws Error if they belong to another checkout, since names and addresses can exist only once
  */
 export function removedOwner(

@@ -41,8 +41,8 @@ export class Faults {
   }
 
   /**
-   * Puts hosts far away: each packet to or from them takes this much longer. Ends with 0 milliseconds, and when the host
-   * stops.
+   * Adds latency: each packet to or from these hosts takes this much longer. A delay of 0 removes it, and so does stopping
+   * the host.
    */
   async slow(milliseconds: number, ...hosts: readonly TwinHost[]): Promise<void> {
     for (const host of hosts) await slowDown(this.twin.docker, host, milliseconds);

@@ -173,10 +173,10 @@ async function ensureNetwork(docker: Docker, plan: TwinPlan): Promise<void> {
 /** Waits until a command over SSH succeeds and systemd has finished starting. */
 export async function waitForSsh(docker: Docker, host: TwinHost, paths: StackPaths): Promise<void> {
   // is-system-running returns 1 for "degraded", in which a container may remain; what matters is that startup has finished.
-  const ask = "systemctl is-system-running --wait >/dev/null; true";
+  const probe = "systemctl is-system-running --wait >/dev/null; true";
   const deadline = Date.now() + 60_000;
   while (Date.now() < deadline) {
-    const answer = await run("ssh", [...sshArguments(paths, host), ask], {
+    const answer = await run("ssh", [...sshArguments(paths, host), probe], {
       allowFailure: true,
       timeoutSeconds: 60,
     });

@@ -28,8 +28,8 @@ export function hostFacts(text: string): HostFacts[] {
     }));
 }
 
-/** The address that moves between hosts, if the inventory has one. @param text the inventory, YAML */
-export function movingAddress(text: string): string | undefined {
+/** The virtual IP, if the inventory has one. @param text the inventory, YAML */
+export function virtualIpIn(text: string): string | undefined {
   const address = (parse(text) as Shape | null)?.kubernetes?.address;
   return isText(address) ? address : undefined;
 }

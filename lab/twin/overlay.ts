@@ -14,14 +14,14 @@ export interface MirrorFacts {
  * What the twin overrides in an inventory, as YAML that Croft merges over it: how to reach the hosts, the workstation's
  * architecture instead of the real one, and where artifacts come from.
  * @param hostKeys public host keys by host name
- * @param movingAddress the inventory's, if it has one
+ * @param virtualIp the inventory's, if it has one
  * @param mirror absent if no mirror is running; the inventory's own settings apply then
  */
 export function renderOverlay(
   plan: TwinPlan,
   hostKeys: ReadonlyMap<string, string>,
   architecture: string,
-  movingAddress?: string,
+  virtualIp?: string,
   mirror?: MirrorFacts,
   services: TwinServices = {},
 ): string {
@@ -38,9 +38,9 @@ export function renderOverlay(
     lock: mirror.lock,
     mirror: { http: mirror.http, registry: mirror.registry },
   };
-  const kubernetes = movingAddress && {
+  const kubernetes = virtualIp && {
     ...services.kubernetes,
-    address: twinVirtualIp(movingAddress, plan.network),
+    address: twinVirtualIp(virtualIp, plan.network),
   };
   return (
     `# Written by the lab for its twin of stack ${plan.stack}; every "up" rewrites it.\n` +

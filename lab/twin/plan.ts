@@ -105,7 +105,7 @@ export function planTwin(
   };
 }
 
-/** The inventory's moving address if it lies in the twin's network, or else .100, which no host gets by itself. */
+/** The inventory's virtual IP if it is in the twin's network, or else .100, which is never assigned automatically. */
 export function twinVirtualIp(address: string, network: TwinNetwork): string {
   const prefix = prefixOf(network);
   return ownAddress(address, prefix) ?? `${prefix}100`;

@@ -143,10 +143,10 @@ export function oneLineSourcesFor(release: string, lines: readonly string[]): st
   return lines
     .map((line) => line.trim())
     .filter((line) => {
-      const words = line.replace(/\[[^\]]*\]/, "").split(/\s+/);
-      const suite = words[2] ?? "";
+      const fields = line.replace(/\[[^\]]*\]/, "").split(/\s+/);
+      const suite = fields[2] ?? "";
       const fits = suite === release || suite.startsWith(`${release}-`);
-      return words[0] === "deb" && fits && !hasOwnKey(line);
+      return fields[0] === "deb" && fits && !hasOwnKey(line);
     })
     .map((line) => `${line}\n`)
     .join("");

@@ -6,7 +6,7 @@ export interface RunOptions {
   readonly cwd?: string;
   /** @default 120, ample for everything the twin runs except building its image */
   readonly timeoutSeconds?: number;
-  /** Return the result instead of throwing when the program fails. @default false */
+  /** Return the result instead of throwing when the command fails. @default false */
   readonly allowFailure?: boolean;
 }
 
@@ -17,17 +17,17 @@ export interface RunResult {
 }
 
 /**
- * Runs a program and captures its output.
- * @throws Error with the command and the end of its output, when it fails, cannot start or exceeds its time limit
+ * Runs a command and captures its output.
+ * @throws Error with the command and the end of its output, when it fails, cannot start or times out
  */
 export function run(
-  program: string,
+  executable: string,
   args: readonly string[],
   options: RunOptions = {},
 ): Promise<RunResult> {
   const seconds = options.timeoutSeconds ?? 120;
   return new Promise((resolve, reject) => {
-    const child = spawn(program, [...args], {
+    const child = spawn(executable, [...args], {
       cwd: options.cwd,
       env: options.env ?? process.env,
       stdio: ["pipe", "pipe", "pipe"],
@@ -41,14 +41,14 @@ export function run(
     }, seconds * 1000);
     child.stdout.on("data", (data: Buffer) => out.push(data));
     child.stderr.on("data", (data: Buffer) => err.push(data));
-    child.stdin.on("error", () => undefined); // a program may end before it has read its input
+    child.stdin.on("error", () => undefined); // the child may exit before it has read its input
     child.stdin.end(options.input ?? "");
     child.on("error", (error) => {
       clearTimeout(timer);
       if (options.allowFailure) {
         resolve({ code: 127, stdout: "", stderr: error.message });
       } else {
-        reject(new Error(`running ${program}: ${error.message}`));
+        reject(new Error(`running ${executable}: ${error.message}`));
       }
     });
     child.on("close", (code) => {
@@ -64,27 +64,27 @@ export function run(
       }
       const why = late ? `timed out after ${seconds} s` : `exit ${result.code}`;
       const last = (result.stderr.trim() || result.stdout.trim()).slice(-2000);
-      reject(new Error(`running ${program} ${args.slice(0, 6).join(" ")}: ${why}\n${last}`));
+      reject(new Error(`running ${executable} ${args.slice(0, 6).join(" ")}: ${why}\n${last}`));
     });
   });
 }
 
-/** Runs a program on the caller's terminal and returns its exit code. */
+/** Runs a command on the caller's terminal and returns its exit code. */
 export function runAttached(
-  program: string,
+  executable: string,
   args: readonly string[],
   options: { env?: NodeJS.ProcessEnv; cwd?: string } = {},
 ): Promise<number> {
   return new Promise((resolve, reject) => {
-    const child = spawn(program, [...args], {
+    const child = spawn(executable, [...args], {
       cwd: options.cwd,
       env: options.env ?? process.env,
       stdio: "inherit",
     });
-    // Ctrl-C reaches the program too. We wait for it, since it may have work to finish: an engine cancels its steps.
+    // Ctrl-C reaches the child too. We wait for it, since it may have work to finish: an engine cancels its steps.
     const wait = () => undefined;
     process.on("SIGINT", wait);
-    child.on("error", (error) => reject(new Error(`running ${program}: ${error.message}`)));
+    child.on("error", (error) => reject(new Error(`running ${executable}: ${error.message}`)));
     child.on("close", (code) => {
       process.off("SIGINT", wait);
       resolve(code ?? 137);

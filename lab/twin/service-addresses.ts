@@ -13,7 +13,7 @@ export interface TwinServices {
 }
 
 /**
- * An inventory's addresses for Services, moved into the twin's network with their last numbers. Empty if they lie there.
+ * An inventory's Service addresses, moved into the twin's network with their last octets. Empty if they are already in it.
  * @param beside an address in that network
  */
 export function twinServices(inventory: string, beside: string | undefined): TwinServices {

@@ -17,7 +17,7 @@ undo() {
 } 2>/dev/null
 `;
 
-/** Undoes it when asked to, or when the host has gone: a host that starts again has another link. */
+/** Undoes the delay on SIGTERM, or when the host has stopped: a restarted host has another link. */
 const KEEP = `${UNDO}trap 'undo; exit' TERM
 echo $$ >"$folder/keeper"
 while [ -e "/sys/class/net/$link" ]; do sleep 1 & wait $!; done

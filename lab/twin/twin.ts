@@ -8,7 +8,7 @@ import { Docker } from "./docker";
 import { existingHosts } from "./existing";
 import { ensureHosts } from "./hosts";
 import { ensureImage } from "./image";
-import { hostFacts, movingAddress } from "./inventory";
+import { hostFacts, virtualIpIn } from "./inventory";
 import { twinServices, type TwinServices } from "./service-addresses";
 import { debianArchitecture, renderOverlay, type MirrorFacts } from "./overlay";
 import { planTwin, type TwinHost, type TwinPlan } from "./plan";
@@ -22,7 +22,7 @@ export class Twin {
     readonly strays: readonly TwinHost[],
     readonly paths: StackPaths,
     readonly docker: Docker,
-    private readonly movingAddress: string | undefined,
+    private readonly virtualIp: string | undefined,
     private readonly services: TwinServices,
   ) {}
 
@@ -61,7 +61,7 @@ export class Twin {
     const known = new Set(plan.hosts.map((host) => host.name));
     const strays = existing.filter((host) => !known.has(host.name));
     const services = twinServices(text, plan.hosts[0]?.address);
-    return new Twin(plan, strays, paths, docker, movingAddress(text), services);
+    return new Twin(plan, strays, paths, docker, virtualIpIn(text), services);
   }
 
   /**
@@ -85,7 +85,7 @@ export class Twin {
       this.plan,
       hostKeys,
       architecture,
-      this.movingAddress,
+      this.virtualIp,
       mirror,
       this.services,
     );
@@ -110,7 +110,7 @@ export class Twin {
     return host;
   }
 
-  /** Removes strays that Croft has left. @param leaving names of those that the engine still has resources for */
+  /** Removes strays that are no longer part of the site. @param leaving names of those that still have resources */
   async removeStrays(leaving: ReadonlySet<string>, progress: Progress): Promise<void> {
     for (const host of this.strays) {
       if (leaving.has(host.name)) {

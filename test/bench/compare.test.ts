@@ -4,13 +4,13 @@ import { renderInventory, renderPlaybook } from "../../bench/compare/ansible";
 import { ansibleDiffers, croftDiffers, pyinfraDiffers } from "../../bench/compare/answers";
 import { DEPLOY, renderHosts } from "../../bench/compare/pyinfra";
 import { renderComparison } from "../../bench/compare/report";
-import { onChange, managedHost } from "../../bench/compare/state";
+import { itemCount, managedHost } from "../../bench/compare/state";
 
 const access = { host: "one", address: "192.0.2.1", port: 2222, user: "admin", hostKey: "k" };
 const host = managedHost(access);
 
-test("a benchmarked host has at least 100 onChange, and no two files have the same content", () => {
-  expect(onChange(host)).toBeGreaterThanOrEqual(100);
+test("a benchmarked host has at least 100 items, and no two files have the same content", () => {
+  expect(itemCount(host)).toBeGreaterThanOrEqual(100);
   const other = managedHost({ ...access, host: "two" });
   const contents = [...host.files, ...other.files].map(({ content }) => content);
   expect(new Set(contents).size).toBe(contents.length);
@@ -56,7 +56,7 @@ test("costs are given relative to the first row", () => {
     { name: "A", command: "a", costs: [cost(2), cost(3), cost(1)] },
     { name: "B", command: "b --dry", costs: [cost(50), cost(30), cost(40)] },
   ];
-  const text = renderComparison({ machine: "m", hosts: 3, onChange: 107, rows });
+  const text = renderComparison({ machine: "m", hosts: 3, items: 107, rows });
   expect(text).toContain("| A | 2.0 (1.0 to 3.0) | 1.0 | 1.0 | `a` |");
   expect(text).toContain("| B | 40.0 (30.0 to 50.0) | 20.0 | 20.0 | `b --dry` |");
 });

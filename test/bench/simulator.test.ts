@@ -17,27 +17,27 @@ afterFile(async () => {
   rmSync(folder, { recursive: true });
 });
 const session = new HostSession(pool, new Probes(pool), {
-  patient: true,
+  waitForHost: true,
   signal: new AbortController().signal,
   progress: () => undefined,
 });
 const file = join(folder, "file");
-const look = { text: 'fact content "$(cat "$path" 2>/dev/null)"', vars: { path: file } };
+const read = { text: 'fact content "$(cat "$path" 2>/dev/null)"', vars: { path: file } };
 
 test("a simulated host answers from a real shell, over a connection of the real provider", async () => {
   const [one, two] = await simulator.grow(2);
   expect(one?.hostKey).not.toBe(two?.hostKey);
   await session.run(one!, { text: 'cat >"$path"', vars: { path: file } }, { stdin: "written" });
   expect(readFileSync(file, "utf8")).toBe("written");
-  expect((await session.probe(one!, look)).facts["content"]).toBe("written");
+  expect((await session.probe(one!, read)).facts["content"]).toBe("written");
 });
 
 test("a repeated read is answered from memory until a command has run on that host", async () => {
   const [one] = await simulator.grow(2);
   writeFileSync(file, "behind its back");
-  expect((await session.probe(one!, look)).facts["content"]).toBe("written");
+  expect((await session.probe(one!, read)).facts["content"]).toBe("written");
   await session.run(one!, { text: "true" });
-  expect((await session.probe(one!, look)).facts["content"]).toBe("behind its back");
+  expect((await session.probe(one!, read)).facts["content"]).toBe("behind its back");
 });
 
 test("a failing command's exit code and error output are passed on", async () => {

@@ -1,6 +1,6 @@
 /** With a stand-in for kubectl, which prints what the real one makes of the template. test/lab/5-compose-migration.test.ts has a cluster. */
 import { expect, test } from "vitest";
-import { whileStill } from "../../commands/release-volumes";
+import { whileStopped } from "../../commands/release-volumes";
 import { accessOf } from "../../provider/access";
 import { StandInHost } from "../components/kubernetes/stand-in-host";
 import { scriptFrom } from "../support/scripts";
@@ -11,7 +11,7 @@ const running =
   "page Deployment/db 2 ,a=b,\npage Deployment/off 0 ,a=b,\npages Deployment/x 1 ,a=b,\n";
 const held = running.replace("db 2 ,a=b,", "db 0 ,a=b, 2 command");
 
-// The pods have ended by the second question.
+// The pods are gone by the second poll.
 const kubectl = String.raw`case "$5 $6" in
   "get pods") if [ -e "$host/pods" ]; then echo ended >"$host/pods"; else echo pod/db | tee "$host/pods"; fi ;;
   get*) cat "$host/workloads" ;;
@@ -23,7 +23,7 @@ esac`;
 const cluster = (workloads: string) =>
   new StandInHost({ kubectl, curl: "echo ok" }, { workloads, "own/member": "digest" });
 const still = <T>(session: StandInHost, work: () => Promise<T>) =>
-  whileStill(site.releases[0]!, { site, session, say() {} }, work);
+  whileStopped(site.releases[0]!, { site, session, say() {} }, work);
 
 test("the work begins when the pods have ended, and only what ran starts again", async () => {
   const host = cluster(running);

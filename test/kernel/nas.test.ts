@@ -28,7 +28,7 @@ const plan = planNfs(
 const paths = stackPaths(projectRoot(), "lab");
 const pool = new Pool({ CROFT_SSH_KEY: paths.sshKey });
 const session = new HostSession(pool, new Probes(pool), {
-  patient: true,
+  waitForHost: true,
   signal: new AbortController().signal,
   progress: () => undefined,
 });
@@ -59,7 +59,7 @@ afterAll(async () => {
   await machine?.remove();
 });
 
-/** Starts the server anew. By default it would take no new file for 90 seconds. @see rpc.nfsd(8) */
+/** Restarts the server. By default it would take no new file for 90 seconds. @see rpc.nfsd(8) */
 const speak = (versions: string) => `rpc.nfsd 0; rpc.nfsd -G 10 -L 10 ${versions} 4`;
 const share = (options: string) =>
   `echo '${directory} ${address}(${options},no_subtree_check)' >/etc/exports; exportfs -r`;
@@ -74,13 +74,16 @@ test.each([
   ["rw,root_squash", "755", /maps root of pi to nobody.*no_root_squash/],
   ["rw,root_squash", "777", /maps root of pi to nobody.*no_root_squash/],
   ["ro,no_root_squash", "755", /Read-only file system.*for reading and writing/],
-])("an export with %s and mode %s is refused, and nothing stays", async (options, mode, words) => {
-  await sh(`chmod ${mode} ${directory}; ${share(options)}`);
-  await expect(kind.create(session, inputs)).rejects.toThrow(words);
-  expect(
-    await sh(`find ${directory} /run -maxdepth 1 -name '.croft.*' -o -name 'croft-nas.*'`),
-  ).toBe("");
-});
+])(
+  "an export with %s and mode %s is refused, and nothing stays",
+  async (options, mode, message) => {
+    await sh(`chmod ${mode} ${directory}; ${share(options)}`);
+    await expect(kind.create(session, inputs)).rejects.toThrow(message);
+    expect(
+      await sh(`find ${directory} /run -maxdepth 1 -name '.croft.*' -o -name 'croft-nas.*'`),
+    ).toBe("");
+  },
+);
 
 test.each([
   ["4.1", "-N 3 -V 4 -N 4.0 -V 4.1 -N 4.2"],
@@ -105,5 +108,5 @@ test("a read warns of a NAS that has come to map root", async () => {
 
 test("a read warns of a NAS that is off, and does not wait for it", async () => {
   await sh("rpc.nfsd 0");
-  expect(await warnings()).toEqual([expect.stringContaining("see that nas is on")]);
+  expect(await warnings()).toEqual([expect.stringContaining("check that nas is on")]);
 });

@@ -77,7 +77,7 @@ test("what one writes, the other has", async () => {
   expect(await client.sh(`findmnt -nt nfs4 -o SOURCE ${mountPoint}`)).toBe(`${files}:/srv/share`);
 });
 
-test("a program that writes goes on after a restart of the server", async () => {
+test("a process that writes continues after a restart of the server", async () => {
   const tick = `while :; do echo tick >>${mountPoint}/ticks; sleep 1; done`;
   await client.sh(`systemd-run --quiet --unit=ticks sh -c '${tick}'`);
   await eventually("a tick", 60, async () => ((await lines()) > 0 ? true : undefined));
@@ -87,8 +87,8 @@ test("a program that writes goes on after a restart of the server", async () => 
   await eventually("more ticks", 600, async () => ((await lines()) > before ? true : undefined));
 });
 
-// Broken by: a mount that a shutdown waits for, or an automount that gives up and leaves an empty directory.
-test("without the server, the other machine restarts, and programs wait for it", async () => {
+// Broken by: a mount that a shutdown waits for, or an automount that times out and leaves an empty directory.
+test("without the server, the other machine restarts, and processes wait for it", async () => {
   await server.remove();
   await client.reboot();
   expect(await client.sh(`timeout -s KILL 10 ls ${mountPoint} || echo waited`)).toBe("waited");

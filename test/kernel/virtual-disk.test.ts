@@ -49,9 +49,9 @@ const ceph = (text: string) => site.on("node1", `cephadm shell -- bash -ec '${te
 const rows = (steps: readonly Step[]) =>
   steps.filter(({ name }) => name.startsWith("storage-disks")).map(lineOf);
 
-async function expectRefusal(words: string): Promise<void> {
+async function expectRefusal(message: string): Promise<void> {
   const { code, stdout, stderr } = await site.run("pulumi", ["preview", "--non-interactive"]);
-  expect(stdout + stderr).toContain(words);
+  expect(stdout + stderr).toContain(message);
   expect(code).not.toBe(0);
 }
 

@@ -38,5 +38,5 @@ test("what is in the cache is not waited for, and another version of it has no f
   ]);
 });
 
-test("where programs are downloaded, the few that are built have no forecast", () =>
+test("where binaries are downloaded, the few that are built have no forecast", () =>
   expect(shown([], ["building registry 3.0.0"])).toEqual(["building registry 3.0.0"]));

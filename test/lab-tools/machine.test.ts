@@ -14,8 +14,8 @@ const line = qemuArguments(hardware).join(" ");
 test.each([
   [false, "-accel kvm"],
   [true, "-accel tcg"],
-])("emulated: %s", (emulated, words) => {
-  expect(qemuArguments({ ...hardware, emulated }).join(" ")).toContain(words);
+])("emulated: %s", (emulated, args) => {
+  expect(qemuArguments({ ...hardware, emulated }).join(" ")).toContain(args);
 });
 
 test("the operating system is on the first disk, and the others are found by their serial numbers", () => {
@@ -34,7 +34,7 @@ test("QEMU connects the machine with a script of valid syntax", () => {
 });
 
 test("the image has Debian's kernel, and no host key of its own", () => {
-  const words = rootArguments("/root-folder").join("\n");
-  expect(words).toMatch(/^--include=.*,linux-image-amd64,/m);
-  expect(words).toContain(`rm -f "$1"/etc/ssh/ssh_host_*`);
+  const args = rootArguments("/root-folder").join("\n");
+  expect(args).toMatch(/^--include=.*,linux-image-amd64,/m);
+  expect(args).toContain(`rm -f "$1"/etc/ssh/ssh_host_*`);
 });

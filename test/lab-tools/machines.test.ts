@@ -37,7 +37,7 @@ start*) echo running >"$2" ;;
 kill*) grep -q running "$2" && echo exited >"$2" ;;
 esac`;
 
-/** A folder in place of a project whose lab is up, with stand-ins for the programs that it calls. */
+/** A folder in place of a project whose lab is up, with stand-ins for the binaries that it calls. */
 async function project() {
   const folder = mkdtempSync(join(tmpdir(), "croft-machines-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -62,9 +62,9 @@ async function project() {
   const machines = new Machines({ docker: new Docker({ env: {} }), paths, plan, strays: [] });
   const read = (path: string) => readFileSync(join(folder, path), "utf8");
   /** Runs a command of Croft as in the shell of that lab. @returns what it says */
-  const does = async (command: string, words: readonly string[], variables: NodeJS.ProcessEnv) => {
+  const does = async (command: string, argv: readonly string[], variables: NodeJS.ProcessEnv) => {
     const env = { ...process.env, ...variables, CROFT_OVERLAY: paths.overlay };
-    const args = [resolve("dist/program/croft.js"), command, ...words, "--stack", "maas"];
+    const args = [resolve("dist/program/croft.js"), command, ...argv, "--stack", "maas"];
     return (await promisify(execFile)("node", args, { cwd: folder, env })).stdout;
   };
   return { folder, paths, machines, read, does };
@@ -88,8 +88,8 @@ test(
       join(folder, "stacks/maas.yaml"),
       inventory.replace(/^ +roles: \[(control-plane|worker)\]\n/gm, ""),
     );
-    const maas = (...words: readonly string[]) =>
-      does("maas", words, { CROFT_MAAS_KEY: simulator.key });
+    const maas = (...argv: readonly string[]) =>
+      does("maas", argv, { CROFT_MAAS_KEY: simulator.key });
 
     await maas();
     expect(read("stacks/maas.yaml")).toBe(inventory);

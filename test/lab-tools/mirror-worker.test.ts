@@ -13,7 +13,7 @@ import { host, smallSite } from "../support/site";
 test.each([
   ["worker", []],
   ["control-plane", ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"]],
-] as const)("with a worker's rows, an arm64 %s lacks %j", (role, lacking) => {
+] as const)("with a worker's rows, an arm64 %s lacks %j", (role, missing) => {
   const pi = { ...host("pi", 50, [role]), architecture: "arm64" } as const;
   const site = smallSite({ hosts: [...smallSite().hosts, pi] });
   const added = workerRows("arm64", versionsOf(site)).map(rowKey);
@@ -22,7 +22,7 @@ test.each([
     (row) => row.architecture === "amd64" || added.includes(rowKey(row)),
   );
   const faults = clusterArtifactFaults(site, { ...all, lock });
-  expect(faults.map(({ path }) => path.split(/[./]/)[1])).toEqual(lacking);
+  expect(faults.map(({ path }) => path.split(/[./]/)[1])).toEqual(missing);
 });
 
 test("an image for arm64 does not take the tag of the lab's hosts", () => {

@@ -92,7 +92,7 @@ describe("static server", () => {
   }
   const status = async (request: string) => (await ask(request)).split(" ")[1];
 
-  test("sends a whole file, with its length", async () => {
+  test("sends an entire file, with its length", async () => {
     const text = await ask("GET /tool/file");
     expect(text).toMatch(/^HTTP\/1.1 200 OK\r\n/);
     expect(text.toLowerCase()).toContain("content-length: 11\r\n");
@@ -155,20 +155,20 @@ describe("daemons", () => {
     expect(runningPid(daemon().pidFile)).not.toBe(first);
     expect((await fetch(daemon().url)).status).toBe(200);
   });
-  test("a pid file with the number of another program is stale, and that program is not killed", async () => {
+  test("a pid file with the number of another process is stale, and that process is not killed", async () => {
     writeFileSync(daemon().pidFile, `${process.pid}\nsomething else\n`);
     expect(runningPid(daemon().pidFile)).toBeUndefined();
     await ensureDaemon(daemon());
     const lines = readFileSync(daemon().pidFile, "utf8").split("\n");
     expect(lines[0]).not.toBe(String(process.pid));
   });
-  test("another program at the daemon's address is named, not used in its place", async () => {
+  test("another process at the daemon's address is named, not used in its place", async () => {
     const other = createServer((_, answer) => answer.end("other"));
     await new Promise<void>((resolve) => other.listen(0, "127.0.0.1", resolve));
     const url = `http://127.0.0.1:${(other.address() as AddressInfo).port}/`;
     try {
       await expect(ensureDaemon({ ...daemon(), url })).rejects.toThrow(
-        `another program already answers at ${url}; stop it`,
+        `another process already answers at ${url}; stop it`,
       );
     } finally {
       other.close();

@@ -5,7 +5,7 @@ import { renderReport } from "../../lab/rehearsal/report";
 import { interruptionOf, watch } from "../../lab/rehearsal/watch";
 import { watchedOf } from "../../lab/rehearsal/watched";
 
-const looks = (answers: string) =>
+const samples = (answers: string) =>
   [...answers].map((answer, i) => ({ at: 1000 * i, answered: answer === "+" }));
 
 test.each<[string, string, number, number, number]>([
@@ -16,7 +16,7 @@ test.each<[string, string, number, number, number]>([
   ["never checked", "", 0, 0, 0],
 ])("interruptions: %s", (_, answers, times, longestSeconds, totalSeconds) => {
   const end = 1000 * answers.length;
-  expect(interruptionOf("x", looks(answers), end)).toEqual({
+  expect(interruptionOf("x", samples(answers), end)).toEqual({
     what: "x",
     times,
     longestSeconds,
@@ -25,7 +25,7 @@ test.each<[string, string, number, number, number]>([
 });
 
 // Broken by: counting an error page as an answer.
-test("a page that fails for a while is interrupted once", async () => {
+test("a web app that fails for a while is interrupted once", async () => {
   let status = 200;
   const server = createServer((_, response) => {
     response.statusCode = status;
@@ -47,15 +47,15 @@ test("a page that fails for a while is interrupted once", async () => {
 });
 
 test("the report of a rehearsal", () => {
-  const whole = { times: 0, longestSeconds: 0, totalSeconds: 0 };
+  const uninterrupted = { times: 0, longestSeconds: 0, totalSeconds: 0 };
   const report = renderReport({
     stack: "pi",
     revision: "HEAD",
     upSeconds: 61.25,
     interruptions: [
-      { what: "ssh to pi1", ...whole },
+      { what: "ssh to pi1", ...uninterrupted },
       { what: "the page", times: 2, longestSeconds: 1.5, totalSeconds: 2 },
-      { what: "ssh to pi2", ...whole },
+      { what: "ssh to pi2", ...uninterrupted },
     ],
     quiet: false,
   });

@@ -1,41 +1,41 @@
 /**
- * The tampering matrix is complete: every facet of every kind has a case on real hosts, or a reason to have none. What
+ * The tampering matrix is complete: every input of every kind has a case on real hosts, or a reason to have none. What
  * the cases prove is shown where they run, in test/lab.
  */
 import { expect, test } from "vitest";
 import { loadKinds } from "../../provider/kinds/registry";
 import { meshInventory } from "../lab/support/mesh-site";
 import { inputsWithoutDrift } from "../lab/support/inputs-without-drift";
-import { facetsOf, rounds, row, type Tampering } from "../lab/support/tampering";
+import { inputsOf, rounds, row, type Tampering } from "../lab/support/tampering";
 import { allTamperings, tamperings } from "../lab/support/tamperings";
 import { tincTamperings } from "../lab/support/tamperings/tinc";
 import { workerTamperings } from "../lab/support/tamperings/worker";
 import { type Document, documentOf, labWithWorker, recordingOf } from "../support/stacks";
 
-const tried = new Set(allTamperings.flatMap(facetsOf).map(({ kind, facet }) => `${kind} ${facet}`));
+const tried = new Set(allTamperings.flatMap(inputsOf).map(({ kind, input }) => `${kind} ${input}`));
 const still = new Set(
   Object.entries(inputsWithoutDrift).flatMap(([kind, onChange]) =>
-    Object.keys(onChange).map((facet) => `${kind} ${facet}`),
+    Object.keys(onChange).map((input) => `${kind} ${input}`),
   ),
 );
 const onChange = async () =>
   [...(await loadKinds()).values()].flatMap(({ type, onChange }) =>
-    Object.keys(onChange).map((facet) => `${type} ${facet}`),
+    Object.keys(onChange).map((input) => `${type} ${input}`),
   );
 
-test("every facet of every kind has a case, or a reason to have none", async () => {
-  const without = (await onChange()).filter((facet) => !tried.has(facet) && !still.has(facet));
+test("every input of every kind has a case, or a reason to have none", async () => {
+  const without = (await onChange()).filter((input) => !tried.has(input) && !still.has(input));
   expect(without).toEqual([]);
 });
 
-test("no facet has both a case and a reason to have none", () => {
-  expect([...still].filter((facet) => tried.has(facet))).toEqual([]);
+test("no input has both a case and a reason to have none", () => {
+  expect([...still].filter((input) => tried.has(input))).toEqual([]);
 });
 
-test("no case and no reason is about an unknown facet", async () => {
+test("no case and no reason is about an unknown input", async () => {
   const known = new Set(await onChange());
-  const ours = [...tried, ...still].filter((facet) => facet.startsWith("croft:"));
-  expect(ours.filter((facet) => !known.has(facet))).toEqual([]);
+  const ours = [...tried, ...still].filter((input) => input.startsWith("croft:"));
+  expect(ours.filter((input) => !known.has(input))).toEqual([]);
 });
 
 // Broken by: a resource with another kind or name, or a download at another position in its list.
@@ -55,13 +55,13 @@ test.each<[string, () => Document, readonly Tampering[]]>([
   }
 });
 
-test("every facet whose differences are never shown has a reason to have no case", async () => {
+test("every input whose differences are never shown has a reason to have no case", async () => {
   const silent = [...(await loadKinds()).values()].flatMap(({ type, onChange }) =>
-    Object.entries(onChange).flatMap(([name, facet]) =>
-      facet === "silent" || facet === "kept" ? [`${type} ${name}`] : [],
+    Object.entries(onChange).flatMap(([name, action]) =>
+      action === "silent" || action === "kept" ? [`${type} ${name}`] : [],
     ),
   );
-  expect(silent.filter((facet) => !still.has(facet))).toEqual([]);
+  expect(silent.filter((input) => !still.has(input))).toEqual([]);
 });
 
 test("there are at least 60 cases on the lab's own hosts, and no two titles are equal", () => {

@@ -57,14 +57,14 @@ describe("building a tool", () => {
       "example.org/a/cmd/tool",
       "example.org/a/cmd/other",
     ]));
-  test("a program that uses cgo is linked statically, without the C library's resolver", () =>
+  test("a binary that uses cgo is linked statically, without the C library's resolver", () =>
     expect(goBuildArguments({ ...program, cgo: true, stamps: {} }, "o").slice(5, 9)).toEqual([
       "-tags",
       "netgo,osusergo",
       "-ldflags",
       '-s -w -extldflags "-static"',
     ]));
-  test("a Go that is too old is refused with the version to install, unless the program is in the cache", async () => {
+  test("a Go that is too old is refused with the version to install, unless the binary is in the cache", async () => {
     writeFileSync(join(folder, "go.mod"), "module example.org/a\n\ngo 1.999.0\n");
     const here = { ...program, module: relative(projectRoot(), folder) };
     const required = () => requireGoFor(here, "amd64");
@@ -85,7 +85,7 @@ describe("building a tool", () => {
   );
 });
 
-/** Programs that the lab can build in several versions, by the beginning of their folders' names. */
+/** Binaries that the lab can build in several versions, by the beginning of their folders' names. */
 const versioned = {
   kubernetes: "kubelet",
   containerd: "containerd",
@@ -123,7 +123,7 @@ test("the lab can build all that a site on any of its Kubernetes versions needs"
   expect(goBinary("containerd", defaults.containerd).version).toBe("2.2.0");
 });
 
-test("what the other host programs depend on has one version in all, so that it is compiled once", () => {
+test("what the other host binaries depend on has one version in all, so that it is compiled once", () => {
   // Pulumi needs later versions, and its language host and the old plugin are years older. MetalLB and metrics-server
   // have those of Kubernetes.
   const apart = ["pulumi", "pulumi-language-nodejs", "flannel-cni", "metallb", "metrics-server"];
@@ -195,7 +195,7 @@ describe("a file lock", () => {
       false,
     ]);
   });
-  test("has one holder at a time, and is released if the holder fails", async () => {
+  test("has one owner at a time, and is released if the owner fails", async () => {
     const file = join(folder, "lock");
     const events: string[] = [];
     const job = (name: string, fails: boolean) =>
@@ -221,7 +221,7 @@ describe("workstation packages", () => {
         () => true,
       ),
     ).toEqual([]));
-  test("a package is listed once, however many of its programs are missing", () =>
+  test("a package is listed once, however many of its binaries are missing", () =>
     expect(
       missingPackages(
         (name) => !name.startsWith("docker"),

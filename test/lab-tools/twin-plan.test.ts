@@ -10,7 +10,7 @@ import { inventoryOf } from "../../inventory/project";
 import { grantable } from "../../lab/twin/capabilities";
 import { loopsBelow, renderDiskTable } from "../../lab/twin/disks";
 import { createArguments } from "../../lab/twin/hosts";
-import { hostFacts, movingAddress } from "../../lab/twin/inventory";
+import { hostFacts, virtualIpIn } from "../../lab/twin/inventory";
 import { debianArchitecture, renderOverlay } from "../../lab/twin/overlay";
 import { planTwin, twinNetwork } from "../../lab/twin/plan";
 import { twinServices } from "../../lab/twin/service-addresses";
@@ -172,7 +172,7 @@ test.each(["lab", "pi", "optiplex"])("%s is a valid site with its own overlay", 
   const services = twinServices(text, plan.hosts[0]?.address);
   writeFileSync(
     overlay,
-    renderOverlay(plan, keys, "amd64", movingAddress(text), undefined, services),
+    renderOverlay(plan, keys, "amd64", virtualIpIn(text), undefined, services),
   );
   const site = loadSite(layers, { inventory, overlay });
   expect(site.hosts.map((h) => [h.name, h.address, h.architecture, h.user])).toEqual(

@@ -1,5 +1,5 @@
 /**
- * From bare hosts to the page, and empty previews after that. Not proved here: what a container cannot have: its own
+ * From bare hosts to the web app, and empty previews after that. Not proved here: what a container cannot have: its own
  * kernel, kernel mounts of CephFS, real disks.
  */
 import { beforeAll, expect, test } from "vitest";
@@ -12,10 +12,10 @@ beforeAll(async () => {
 
 const visits = (page: string): number => Number(/visit <b>(\d+)<\/b>/.exec(page)?.[1]);
 
-test("the page counts its visits through the load balancer", async () => {
+test("the web app counts its visits through the load balancer", async () => {
   const url = await site.output("page");
-  const first = await eventually("the page", 60, () => site.fetch(url));
-  const second = await eventually("the page again", 60, () => site.fetch(url));
+  const first = await eventually("the web app", 60, () => site.fetch(url));
+  const second = await eventually("the web app again", 60, () => site.fetch(url));
   expect(visits(second)).toBe(visits(first) + 1);
 });
 

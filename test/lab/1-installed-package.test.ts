@@ -21,7 +21,7 @@ beforeAll(() => {
   cpSync("charts", join(folder, "charts"), { recursive: true });
 });
 
-test("a whole preview of the converged hosts is empty", async () => {
+test("a full preview of the converged hosts is empty", async () => {
   const site = await LabSite.open();
   const preview = `cd "$0" && pulumi preview --diff --non-interactive --expect-no-changes`;
   const { code, stdout, stderr } = await site.run("bash", ["-c", preview, folder]);

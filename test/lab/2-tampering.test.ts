@@ -1,7 +1,7 @@
 /**
  * Somebody changes machines by hand. For every case, a plain preview shows exactly its resource and field and says that
  * the machine has drifted, one `up` executes the preview's steps, and the next preview is empty. Cases that cannot hide
- * each other share a round. OnChangeByInput without a case are listed in support/still-facets, with the reason.
+ * each other share a round. Inputs without a case are listed in support/inputs-without-drift.ts, with the reason.
  *
  * CROFT_CASE='a regular expression' runs the cases whose title it matches. CROFT_LAB_STACK=NAME uses another stack's
  * hosts, with the cases whose resources that site has. CROFT_SEED and CROFT_DRIFTS, both numbers, choose other random

@@ -20,7 +20,7 @@ beforeAll(async () => {
   site = await LabSite.open();
   expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
   rows = await described();
-  machines = await Promise.all(hosts.map(look));
+  machines = await Promise.all(hosts.map(readHost));
 });
 afterAll(async () => {
   writeFileSync(inventory, before);
@@ -40,9 +40,9 @@ async function described(): Promise<unknown> {
     Object.entries(kinds.get(type)?.onChange ?? {}).flatMap(([name, f]) =>
       f === "kept" ? name : [],
     );
-  const told = (type: string, inputs: Record<string, unknown> = {}) =>
+  const comparable = (type: string, inputs: Record<string, unknown> = {}) =>
     Object.entries(inputs).filter(([name]) => !notes(type).includes(name));
-  const rows = deployment.resources.map(({ urn, type, inputs }) => [urn, told(type, inputs)]);
+  const rows = deployment.resources.map(({ urn, type, inputs }) => [urn, comparable(type, inputs)]);
   return Object.fromEntries(rows) as unknown;
 }
 
@@ -77,7 +77,7 @@ findmnt -rno TARGET /srv/home
 true
 `;
 
-async function look(host: string): Promise<HostState> {
+async function readHost(host: string): Promise<HostState> {
   const files = (await site.on(host, FILES)).trim().split("\n");
   return {
     files: new Map(files.map((line) => [line.slice(66), line.slice(0, 64)] as const)),
@@ -105,7 +105,7 @@ test("the previous inventory restores every resource", async () => {
 });
 
 test.each(hosts)("%s is as it was, except for packages, which stay", async (host) => {
-  const now = await look(host);
+  const now = await readHost(host);
   const was = machines[hosts.indexOf(host)]!;
   expect(now.live).toBe(was.live);
   const changed = [...was.files].filter(([path, digest]) => now.files.get(path) !== digest);

@@ -1,6 +1,6 @@
 /**
- * Whole folders, packages, daemons or namespaces are removed at once. The preview shows what is lost, one `up` restores
- * it, the next preview is empty, and every node serves the page, even after a power cut.
+ * Entire folders, packages, daemons or namespaces are removed at once. The preview shows what is lost, one `up` restores
+ * it, the next preview is empty, and every node serves the web app, even after a power cut.
  *
  * CROFT_CASE='a regular expression' runs the cases whose title it matches.
  *

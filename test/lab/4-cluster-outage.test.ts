@@ -1,6 +1,6 @@
 /**
  * What serves a whole cluster is broken on more hosts than it can spare, so the cluster does not answer. The preview
- * shows what is broken and that the cluster is silent; one `up` repairs it all, from the mesh to the page.
+ * shows what is broken and that the cluster is unavailable; one `up` repairs it all, from the mesh to the web app.
  *
  * Not proved here: a majority of hosts lost with their disks.
  */
@@ -16,7 +16,7 @@ beforeAll(async () => {
 
 const rows = async () => (await site.preview()).map(({ kind, name }) => `${kind} ${name}`);
 
-/** Runs `up`, then expects an empty preview within a minute, and the page. */
+/** Runs `up`, then expects an empty preview within a minute, and the web app to respond. */
 async function mended(): Promise<void> {
   await site.up();
   await site.quiet(60);

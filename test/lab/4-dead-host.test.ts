@@ -55,7 +55,7 @@ test("it leaves etcd, Kubernetes and Ceph when the inventory no longer has it", 
   expect(await ceph("osd tree")).not.toMatch(/node3|down/);
   expect(await ceph("mon dump")).not.toContain("node3");
   const page = await site.output("page");
-  await eventually("the page", 60, () => site.fetch(page));
+  await eventually("the web app", 60, () => site.fetch(page));
 });
 
 test("it returns as a new host, once somebody has emptied its disk", async () => {

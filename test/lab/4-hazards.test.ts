@@ -1,7 +1,7 @@
 /**
  * Hazards are brought about, show in no preview, are found by `croft status`, and go away with its advice. The silence is in
  * 5-monitoring. Not proved here: what they lead to, since containers do not boot from disks. Kernels, leases and
- * unattended-upgrades are stand-ins, so for the first two the test does what the advised programs would.
+ * unattended-upgrades are stand-ins, so for the first two the test does what the advised commands would.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -92,7 +92,9 @@ const cases: readonly Case[] = [
   },
 ];
 
-/** Words of each kind of hazard. Whatever else needs a person, such as the workstation's full disk, is not this test's. */
+/**
+ * Keywords of each kind of hazard. Whatever else needs a person, such as the workstation's full disk, is not this test's.
+ */
 const anyHazard = /fstab|initrd|cmdline|has leased|locks Croft out|machine-id|restarts them/;
 const hazards = async () =>
   (await attention(site)).filter(({ problem }) => anyHazard.test(problem));

@@ -18,7 +18,7 @@ const lacks = async (node: string) =>
     (step) => step.kind === "croft:kubernetes:ControlPlane" && step.name === `kubernetes-${node}`,
   );
 
-/** Runs `up`, then expects an empty preview, and a pod of the page that starts on the node and answers there. */
+/** Runs `up`, then expects an empty preview, and a pod of the web app that starts on the node and answers there. */
 async function mended(node: string): Promise<void> {
   await site.up();
   await site.quiet(60);

@@ -1,5 +1,5 @@
 /**
- * Machines without a system become a cluster, and one of them is installed anew. A simulator of MaaS makes a container of the
+ * Machines without a system become a cluster, and one of them is reinstalled. A simulator of MaaS makes a container of the
  * twin for each machine that it installs. The test creates this twin, and removes it. Not proved here: a real MaaS, Ubuntu,
  * and cloud-init.
  */
@@ -38,10 +38,10 @@ afterAll(async () => {
   await LabSite.unopened(stack).lab("down");
 });
 
-async function maas(...words: readonly string[]): Promise<string> {
+async function maas(...args: readonly string[]): Promise<string> {
   const done = await site.run(
     "node",
-    ["dist/program/croft.js", "maas", ...words, "--stack", stack],
+    ["dist/program/croft.js", "maas", ...args, "--stack", stack],
     1800,
   );
   expect(done.code, [done.stdout, done.stderr, ...simulator.failures].join("\n")).toBe(0);
@@ -74,7 +74,7 @@ test("they become a cluster", { timeout: 2_400_000 }, async () => {
   await converged();
 });
 
-test("one is erased, installed anew, and back in the cluster", { timeout: 2_400_000 }, async () => {
+test("one is erased, reinstalled, and back in the cluster", { timeout: 2_400_000 }, async () => {
   const identity = () => site.on("opti3", "cat /etc/machine-id");
   const former = await identity();
   await maas("reset", "opti3", "--yes");

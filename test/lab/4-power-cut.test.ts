@@ -10,7 +10,7 @@ beforeAll(async () => {
 
 const visits = (page: string): number => Number(/visit <b>(\d+)<\/b>/.exec(page)?.[1]);
 
-test("after a power cut of all hosts, the page counts on, and nothing has drifted", async () => {
+test("after a power cut of all hosts, the web app keeps counting, and nothing has drifted", async () => {
   const before = visits(await thePage(site, 60));
   await powerCut(site);
   const after = visits(await thePage(site, 300));

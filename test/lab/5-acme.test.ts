@@ -1,6 +1,6 @@
 /**
- * Pages get certificates from an ACME server, which visits them through the balancer, and keep them in time. Not proved here:
- * Let's Encrypt itself, and DNS.
+ * Web apps get certificates from an ACME server, which visits them through the balancer, and keep them in time. Not proved
+ * here: Let's Encrypt itself, and DNS.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -48,7 +48,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** The page, for somebody who trusts the server's authority and nobody else. */
+/** Fetches the web app, trusting only the ACME server's CA. */
 async function page(): Promise<string | undefined> {
   const root = join(folder, "root.pem");
   await site.on("workstation", `curl -skf ${server!.root} >${root}`);
@@ -59,8 +59,8 @@ async function page(): Promise<string | undefined> {
 
 const certificate = "kubectl -n visits get secret visits-certificate";
 
-test("the page is certified, and the next preview is empty", async () => {
-  expect(await eventually("the page", 60, page)).toContain("Welcome home");
+test("the web app gets a certificate, and the next preview is empty", async () => {
+  expect(await eventually("the web app", 60, page)).toContain("Welcome home");
   expect(await site.preview()).toEqual([]);
 });
 
@@ -79,7 +79,7 @@ test("a certificate that somebody deletes shows, and comes back", async () => {
   ]);
   await site.up();
   expect(await site.preview()).toEqual([]);
-  await eventually("the page", 30, page);
+  await eventually("the web app", 30, page);
 });
 
 test("an old certificate is renewed by itself", async () => {

@@ -46,8 +46,8 @@ afterAll(async () => {
 
 const choose = (text: string) =>
   site.on("workstation", `pulumi config set --secret croft:backupPassphrase '${text}'`);
-const restore = (...words: readonly string[]) =>
-  site.run("node", ["dist/program/croft.js", "restore", "--stack", "lab", ...words], 1200);
+const restore = (...args: readonly string[]) =>
+  site.run("node", ["dist/program/croft.js", "restore", "--stack", "lab", ...args], 1200);
 const rows = async () => (await site.preview()).map(lineOf);
 
 test("a second preview is empty, and no host has a backup yet", async () => {
@@ -59,10 +59,10 @@ test("a second preview is empty, and no host has a backup yet", async () => {
 
 // Broken by: a passphrase in an environment, which every process of root can read.
 test("a backup is made, and shows its passphrase to nobody", async () => {
-  const look =
+  const check =
     "grep -qsaf /etc/borgmatic/croft/passphrase /proc/[0-9]*/cmdline /proc/[0-9]*/environ";
   const make = `systemctl start croft-backup & job=$!
-    while kill -0 $job 2>/dev/null; do ${look} && echo seen; sleep 0.2; done
+    while kill -0 $job 2>/dev/null; do ${check} && echo seen; sleep 0.2; done
     wait $job && echo made; journalctl -q -u croft-backup | grep -cf /etc/borgmatic/croft/passphrase`;
   expect(await site.on("node1", `${make}; true`)).toBe("made\n0\n");
   const { stdout } = await site.run("pulumi", ["stack", "export"]);
@@ -82,11 +82,11 @@ test("a deleted folder comes back as it was", async () => {
 });
 
 // The last 32 bytes of a snapshot are the SHA-256 of the others.
-test("the cluster's snapshot is in the backup of one control plane, and whole", async () => {
+test("the cluster's snapshot is in the backup of one control plane, and intact", async () => {
   await restore("node1", "/var/lib/croft/backups/cluster", "--to", `${papers}/new`, "--yes");
   const sums = `cd ${papers}/new/cluster && head -c -32 etcd.db | sha256sum | cut -c1-64; tail -c 32 etcd.db | od -An -v -tx1 | tr -d ' \\n'`;
-  const [whole, last] = (await site.on("node1", sums)).trim().split("\n");
-  expect(last).toBe(whole);
+  const [computed, last] = (await site.on("node1", sums)).trim().split("\n");
+  expect(last).toBe(computed);
 });
 
 test("a host's key opens its own repository, and nothing else", async () => {
@@ -144,7 +144,7 @@ test("a lost state comes back, and the next preview is empty", async () => {
   ]);
   expect(kept.stdout, kept.stderr).toBe("The state of lab is in the backups of gate.\n");
   expect(await remarks()).toEqual([]);
-  // Without their inputs: each import encrypts the secrets anew.
+  // Without their inputs: each import encrypts the secrets again.
   const names = async () => (await site.resources()).map(({ kind, name }) => `${kind} ${name}`);
   const resources = await names();
   const lose = "import json, sys; s = json.load(sys.stdin); del s['deployment']['resources']";
@@ -163,7 +163,7 @@ test("a lost state comes back, and the next preview is empty", async () => {
   rmSync("restored", { recursive: true });
 });
 
-test("a preview tells of backups that are missing", async () => {
+test("a preview reports backups that are missing", async () => {
   await site.on("node1", "touch -d '3 days ago' /var/lib/croft/backups/done");
   const { steps, remarks } = await site.previewWithRemarks();
   expect(steps).toEqual([]);
@@ -173,7 +173,7 @@ test("a preview tells of backups that are missing", async () => {
 });
 
 const nodes = ["node1", "node2", "node3"];
-const kubectl = (words: string) => site.on("workstation", `kubectl ${words}`);
+const kubectl = (args: string) => site.on("workstation", `kubectl ${args}`);
 
 /** Writes a key of no meaning to etcd so many times. @returns the revision after that */
 async function revisionAfter(writes: number): Promise<number> {
@@ -199,7 +199,7 @@ async function proxiesSee(name: string): Promise<void> {
 test("the cluster comes back from an old snapshot after its data and keys were deleted on all control planes", async () => {
   const page = await site.output("page");
   const visits = async () => {
-    const said = await eventually("the page", 120, () => site.fetch(page));
+    const said = await eventually("the web app", 120, () => site.fetch(page));
     return Number(/visit <b>(\d+)<\/b>/.exec(said)?.[1]);
   };
   await site.on("node1", "systemctl start croft-backup");
@@ -215,7 +215,9 @@ test("the cluster comes back from an old snapshot after its data and keys were d
   const restored = Date.now();
   await site.up();
   const [first, second] = [restored - began, Date.now() - restored].map((ms) => ms / 1000);
-  process.stderr.write(`the cluster was back after ${first} s, and whole after ${second} s more\n`);
+  process.stderr.write(
+    `the cluster was back after ${first} s, and healthy after ${second} s more\n`,
+  );
   expect(await visits()).toBe(count + 1);
   expect(await kubectl("-n visits get service lost --ignore-not-found")).toBe("");
   try {

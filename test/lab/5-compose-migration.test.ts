@@ -1,7 +1,7 @@
 /**
- * Follows docs/moving-in.md on a machine that is the old one and the new one, and goes back again. The test creates this twin,
- * and removes it. Its figures go to docs/benchmarks.md. Not proved here: Docker itself. podman runs the old containers, and apt
- * gets empty packages with the names and conflicts of Docker's.
+ * Follows docs/migrating-from-compose.md on a machine that is the old one and the new one, and goes back again. The test
+ * creates this twin, and removes it. Its figures go to docs/benchmarks.md. Not proved here: Docker itself. podman runs the
+ * old containers, and apt gets empty packages with the names and conflicts of Docker's.
  */
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -101,19 +101,19 @@ beforeEach(({ skip, onTestFailed }) => {
 const on = (text: string) => site.on("solo", `set -e; ${text}`);
 const since = (begin: number) => `${((Date.now() - begin) / 1000).toFixed(0)} s`;
 
-/** All that a program prints, which has to end as `outcome` says. */
-async function said(outcome: "done" | "refused", program: string, ...words: readonly string[]) {
-  const { code, stdout, stderr } = await site.run(program, [...words, "--stack", stack], 900);
+/** Everything that a command prints. It must exit as `outcome` says. */
+async function said(outcome: "done" | "refused", program: string, ...args: readonly string[]) {
+  const { code, stdout, stderr } = await site.run(program, [...args, "--stack", stack], 900);
   expect(code === 0 ? "done" : "refused", (stdout + stderr).slice(-4000)).toBe(outcome);
   return stdout + stderr;
 }
-const croft = (outcome: "done" | "refused", ...words: readonly string[]) =>
-  said(outcome, "node", "dist/program/croft.js", ...words);
+const croft = (outcome: "done" | "refused", ...args: readonly string[]) =>
+  said(outcome, "node", "dist/program/croft.js", ...args);
 const copy = ["import", "--data", "old:/srv/wiki/db", "wiki:/var/lib/mysql"];
 const copied = (text: string) => Number(/^Copied (\d+) file/m.exec(text)?.[1]);
 
-async function curl(...words: readonly string[]): Promise<string> {
-  const { stdout, stderr } = await site.run("curl", ["-sS", "--max-time", "20", ...words]);
+async function curl(...args: readonly string[]): Promise<string> {
+  const { stdout, stderr } = await site.run("curl", ["-sS", "--max-time", "20", ...args]);
   return stdout + stderr;
 }
 async function expectPage(page: readonly string[], ...lines: readonly string[]): Promise<void> {
@@ -145,13 +145,13 @@ async function reboot(): Promise<void> {
   await site.lab("fault", "start", "solo");
 }
 
-test("the file becomes a release, unless two programs publish one port", long, async () => {
-  const words = ["import", file, "--from", "old:/srv/wiki"];
+test("the file becomes a release, unless two containers publish one port", long, async () => {
+  const args = ["import", file, "--from", "old:/srv/wiki"];
   const db = { ...services.db, ports: ["8080:3306"] };
   writeFileSync(file, stringify({ services: { ...services, db } }));
-  expect(await croft("refused", ...words)).toContain("8080");
+  expect(await croft("refused", ...args)).toContain("8080");
   writeFileSync(file, stringify({ services }));
-  expect(await croft("done", ...words)).toContain(copy.join(" "));
+  expect(await croft("done", ...args)).toContain(copy.join(" "));
   appendFileSync(`stacks/${stack}.yaml`, stringify({ backups }));
   // As `npx croft lock`. It also gives the mirror the images that podman pulls.
   await site.lab("hosts");
@@ -171,7 +171,7 @@ test("Croft refuses the machine while it has Docker's packages", long, async () 
   await expectPage(oldPage);
   await sign(oldPage, "early");
   expect(await said("refused", "pulumi", "preview", "--non-interactive")).toMatch(
-    /solo has .*containerd\.io.*which apt would remove.*docs\/moving-in\.md/,
+    /solo has .*containerd\.io.*which apt would remove.*docs\/migrating-from-compose\.md/,
   );
 });
 
@@ -181,9 +181,9 @@ test("data larger than the free space are refused", async () => {
   expect(await on("ls -A /srv/croft; umount /srv/croft")).toBe("");
 });
 
-const figures = { size: "", secondCopy: "", wholeMove: "" };
+const figures = { size: "", secondCopy: "", migration: "" };
 
-test("the program moves, with what was written after the first copy", long, async () => {
+test("the application is migrated, with what was written after the first copy", long, async () => {
   const first = await croft("done", ...copy);
   figures.size = /has (\S+ \w+),/.exec(first)![1]!;
   await sign(oldPage, "late");
@@ -202,7 +202,7 @@ test("the program moves, with what was written after the first copy", long, asyn
   await site.up();
   writeFileSync(root, `${await site.output("webAuthority")}\n`);
   await expectPage(newPage, "early", "late");
-  figures.wholeMove = since(stopped);
+  figures.migration = since(stopped);
 });
 
 test("a copy into the running release asks first, and holds it still", long, async () => {
@@ -210,7 +210,7 @@ test("a copy into the running release asks first, and holds it still", long, asy
   expect(await croft("refused", ...copy)).toContain("will be overwritten");
   await expectPage(newPage, "early", "late", "on trial");
   const begin = Date.now();
-  expect(await croft("done", ...copy, "--yes")).toMatch(/stands still[^]*Copied[^]*starts again/);
+  expect(await croft("done", ...copy, "--yes")).toMatch(/is stopped[^]*Copied[^]*starts again/);
   await expectPage(newPage, "early", "late");
   await writePart(
     "Moving in",
@@ -220,7 +220,7 @@ A page with a MariaDB of ${figures.size}, on one host. Downloads come from the l
 
 | pause | time |
 | --- | --- |
-| the only machine: from stopping the old containers until the page answers, with the first \`pulumi up\` | ${figures.wholeMove} |
+| the only machine: from stopping the old containers until the page answers, with the first \`pulumi up\` | ${figures.migration} |
 | of that, the second \`import --data\` | ${figures.secondCopy} |
 | a site that runs: from the start of a repeated \`import --data\` until the page answers | ${since(begin)} |
 `,

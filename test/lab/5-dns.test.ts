@@ -65,17 +65,17 @@ const client = "node3";
 
 let site: LabSite;
 let kubeadms: string;
-const wordsOn = async (host: string, text: string) =>
+const fieldsOn = async (host: string, text: string) =>
   (await site.on(host, text)).match(/\S+/g) ?? [];
 const corefile = async () =>
   (
-    await wordsOn(
+    await fieldsOn(
       "workstation",
       "kubectl -n kube-system get cm coredns -o 'jsonpath={.data.Corefile}'",
     )
   ).join(" ");
 const inPod = (asked: string) =>
-  wordsOn(
+  fieldsOn(
     "workstation",
     `kubectl -n asker exec asker -- getent ahostsv4 ${asked} | awk '/STREAM/ { print $1 }'`,
   );
@@ -115,7 +115,7 @@ test("two hosts answer; the next preview is empty, and warns of a NetworkPolicy"
 test.each(Object.values(servers))(
   "%s knows all names, and asks the router for others",
   async (at) => {
-    const dig = (asked: string) => wordsOn(client, `dig +short @${at} ${asked}`);
+    const dig = (asked: string) => fieldsOn(client, `dig +short @${at} ${asked}`);
     expect(await dig(all)).toEqual(Object.values(names));
     expect(await dig("example.org")).toEqual(["192.0.2.99"]);
     expect(await dig("+tcp -x 10.77.0.10")).toEqual(["gate.lab.internal."]);
@@ -149,7 +149,7 @@ test("without `dns`, nothing of it is left", async () => {
   expect(await site.preview()).toEqual([]);
   expect(await corefile()).toBe(kubeadms);
   for (const host of Object.keys(servers))
-    expect(await wordsOn(host, "pgrep -x dnsmasq; ls /etc/croft/dns 2>/dev/null; true")).toEqual(
+    expect(await fieldsOn(host, "pgrep -x dnsmasq; ls /etc/croft/dns 2>/dev/null; true")).toEqual(
       [],
     );
 });

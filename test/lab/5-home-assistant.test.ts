@@ -37,8 +37,8 @@ afterAll(async () => {
 });
 
 /** Runs one of Mosquitto's clients, beside the broker. */
-const client = (words: string) =>
-  site.on("workstation", `kubectl -n mosquitto exec deployment/mosquitto -- ${words}`);
+const client = (args: string) =>
+  site.on("workstation", `kubectl -n mosquitto exec deployment/mosquitto -- ${args}`);
 const publish = (topic: string, text: string) =>
   client(`mosquitto_pub -u home -P '${password}' -q 1 -r -t ${topic} -m '${text}'`);
 const temperature = (seconds: number) =>
@@ -51,7 +51,7 @@ test("Mosquitto refuses a client without its password", async () => {
   await expect(client("mosquitto_pub -t cellar -m 0")).rejects.toThrow("not authorised");
 });
 
-test("Home Assistant shows what a sensor tells Mosquitto", async () => {
+test("Home Assistant shows what a sensor publishes to Mosquitto", async () => {
   await eventually("Home Assistant", 300, () => site.fetch(`${url}api/onboarding`));
   await assistant.onboard();
   expect(await assistant.addBroker("mosquitto.mosquitto", "home", password)).toMatchObject({

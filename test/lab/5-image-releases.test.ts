@@ -1,4 +1,4 @@
-/** Releases from images, with page, volumes and passwords. Not proved here: devices, a host's network, and NFS. */
+/** Releases from images, with an ingress route, volumes and secrets. Not proved here: devices, a host's network, and NFS. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { generatedPassword } from "../../components/releases/secrets";
@@ -52,15 +52,15 @@ let keys: Record<"diary" | "guests", string>;
 /** All that Pulumi has printed. */
 let said = "";
 const run = (text: string) => site.on("workstation", text);
-const kubectl = (words: string) => run(`kubectl -n diary ${words}`);
+const kubectl = (argv: string) => run(`kubectl -n diary ${argv}`);
 const inDb = (text: string) => kubectl(`exec deployment/db -c db -- bash -c '${text}'`);
 const log = () => site.on("node1", "cat /srv/home/volumes/diary/db-data/data/log");
 const visit = (page: string) => Number(/<b>(\d+)/.exec(page)?.[1]);
 
-async function pulumi(words: string, succeeds = true): Promise<string> {
+async function pulumi(argv: string, succeeds = true): Promise<string> {
   const { code, stdout, stderr } = await site.run(
     "pulumi",
-    [...words.split(" "), "--non-interactive"],
+    [...argv.split(" "), "--non-interactive"],
     1100,
   );
   said += stdout + stderr;
@@ -94,7 +94,7 @@ test("a missing password is refused with the command that sets it", async () => 
   await pulumi(`${command} ${first}`);
 });
 
-test("passwords arrive as a variable, a file, a chart's value and its Secret", async () => {
+test("secrets arrive as a variable, a file, a chart's value and its Secret", async () => {
   await up();
   expect(await site.preview()).toEqual([]);
   expect(await pageOf(site, "diary")).toContain(`<${first}>`);
@@ -105,7 +105,7 @@ test("passwords arrive as a variable, a file, a chart's value and its Secret", a
   );
 });
 
-test("programs reach each other by name, also one without ports that shares a network", async () => {
+test("containers reach each other by name, also one without ports that shares a network", async () => {
   for (const name of ["diary", "beside"])
     expect(
       await inDb(
@@ -114,7 +114,7 @@ test("programs reach each other by name, also one without ports that shares a ne
     ).toContain("200 OK");
 });
 
-test("the status asks the pages over HTTPS", async () => {
+test("the status probes the web apps over HTTPS", async () => {
   const { layers, problems } = await statusOf(site);
   expect(layers, problems.join("\n")).toMatchObject({
     pages: { state: "ok", summary: expect.stringMatching(/^([2-9]) of \1 pages/) as unknown },
@@ -122,7 +122,7 @@ test("the status asks the pages over HTTPS", async () => {
   });
 });
 
-test("a program is confined as declared, and ready only while its health check passes", async () => {
+test("a container is confined as declared, and ready only while its health check passes", async () => {
   const inside = (text: string) => kubectl(`exec deployment/confined -- sh -c '${text}'`);
   const available = (is: boolean) =>
     kubectl(`wait deployment/confined --for=condition=Available=${is} --timeout=90s`);
@@ -138,7 +138,7 @@ test("a program is confined as declared, and ready only while its health check p
   await available(true);
 });
 
-test("a new folder is on the shared files, and belongs to the program's user", async () => {
+test("a new folder is on the shared files, and belongs to the container's user", async () => {
   await inDb("touch /films/one");
   for (const node of ["node1", "node2"])
     expect((await site.on(node, "stat -c %u /srv/home/diary-films/one")).trim()).toBe("1234");
@@ -150,7 +150,7 @@ test("the successor of a pod does not start while that still writes", async () =
   expect(await log()).toBe("start\nend\nstart\n");
 });
 
-test("drift is shown and mended, and a new password restarts only its program, which keeps its data", async () => {
+test("drift is shown and repaired, and a new secret restarts only its container, which keeps its data", async () => {
   const count = visit(await pageOf(site, "diary"));
   await kubectl("delete service db");
   await kubectl(`patch secret diary-environment -p '{"stringData":{"GREETING":"by hand"}}'`);

@@ -37,13 +37,13 @@ afterAll(async () => {
   await kubectl("delete pvc --all --wait=false");
 });
 
-const kubectl = (words: string) => site.on("workstation", `kubectl -n kafka ${words}`);
+const kubectl = (args: string) => site.on("workstation", `kubectl -n kafka ${args}`);
 
 /** Runs the client on a host that is on. */
-function kcat(words: string): Promise<string> {
+function kcat(args: string): Promise<string> {
   const pod = `deployment/${nodes.find((node) => node !== off)}`;
   const client = "timeout 90 kcat -q -m 30 -b kafka.kafka:9092 -t letters";
-  return site.on("workstation", `kubectl -n kcat exec -i ${pod} -- ${client} ${words}`);
+  return site.on("workstation", `kubectl -n kcat exec -i ${pod} -- ${client} ${args}`);
 }
 
 const send = (text: string) => kcat(`-P -X acks=all -X enable.idempotence=true <<<${text}`);

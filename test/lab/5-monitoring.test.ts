@@ -1,6 +1,6 @@
 /**
- * Everything on the lab is measured, nothing of that can be reached from outside the mesh, and a host that is away is told
- * within two minutes, a silent page after five, a full disk and a failing pod after ten. `kubectl top` answers.
+ * Everything on the lab is measured, nothing of that can be reached from outside the mesh, and a host that is down alerts
+ * within two minutes, an unresponsive web app after five, a full disk and a failing pod after ten. `kubectl top` answers.
  * Not proved here: what disks and sensors say, which containers do not have.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -33,7 +33,7 @@ function monitored(): string {
   return document.toString();
 }
 /** "firing HostAway node3", "firing DiskFull gate /srv/full", in the order of their arrival. */
-const told: string[] = [];
+const notifications: string[] = [];
 const receiver = createServer((request, response) => {
   let body = "";
   request.on("data", (part) => (body += String(part)));
@@ -41,14 +41,14 @@ const receiver = createServer((request, response) => {
     const { alerts } = JSON.parse(body) as Notification;
     for (const { status, labels } of alerts) {
       const { alertname, instance, mountpoint, pod } = labels;
-      told.push([status, alertname, instance, mountpoint, pod].filter(Boolean).join(" "));
+      notifications.push([status, alertname, instance, mountpoint, pod].filter(Boolean).join(" "));
     }
     response.end();
   });
 });
 
-/** True once this was told. */
-const heard = (what: string) => async () => (told.includes(what) ? true : undefined);
+/** True once this alert has arrived. */
+const heard = (what: string) => async () => (notifications.includes(what) ? true : undefined);
 
 /** A disk of 16 MiB, full to the last block: a file of the workstation's that the load balancer mounts. */
 const disk = mkdtempSync(join(tmpdir(), "croft-full-"));
@@ -75,20 +75,20 @@ async function removeDisk(): Promise<void> {
   );
 }
 
-const kubectl = (words: string) => site.on("workstation", `kubectl ${words}`);
+const kubectl = (args: string) => site.on("workstation", `kubectl ${args}`);
 
-/** Without its variables, this program ends at once. Its node is not the one that crashes. */
+/** Without its variables, this container exits at once. Its node is not the one that crashes. */
 const failingPod = `run failing -n default --image=croft.internal/visits:${versions.visits} --overrides='{"spec":{"nodeName":"node1"}}'`;
 const removePod = () => kubectl("delete pod failing -n default --ignore-not-found");
 
-/** How many pods the page had. */
+/** How many pods the web app had. */
 let replicas: string;
 const scalePage = (to: string) => kubectl(`scale -n visits deployment/visits --replicas=${to}`);
 
 /** Waits for a notification, and shows all others if it does not come. */
-async function expectTold(seconds: number, what: string): Promise<void> {
+async function expectAlert(seconds: number, what: string): Promise<void> {
   await inTime(seconds, heard(what), Boolean);
-  expect(told).toContain(what);
+  expect(notifications).toContain(what);
 }
 
 let site: LabSite;
@@ -140,7 +140,7 @@ async function ask<T>(...paths: readonly string[]): Promise<T[]> {
   });
 }
 
-/** Asks until the answer is good, or for this long: the comparison that follows says more than a time limit. */
+/** Polls until the result is good, or for this long: the assertion that follows says more than a timeout error. */
 async function inTime<T>(
   seconds: number,
   question: () => Promise<T>,
@@ -166,7 +166,7 @@ interface Targets {
   }[];
 }
 
-test("Prometheus reads every host and program of the site", async () => {
+test("Prometheus scrapes every host and daemon of the site", async () => {
   const nodes = ["node1", "node2", "node3"];
   const on = (job: string, ...hosts: readonly string[]) => hosts.map((host) => `${job} ${host} up`);
   const expected = [
@@ -230,8 +230,8 @@ test("each layer has numbers", async () =>
     }),
   ).toEqual([]));
 
-// Sockets and sensors are nowhere in the lab, so these panels are asked for an error only.
-test("each panel of Grafana's pages has data", async () => {
+// The lab has no smart plugs or sensors, so these panels are only checked for errors.
+test("each panel of Grafana's dashboards has data", async () => {
   const without = ["Temperature", "Now", "Cost per month, as in the last 30 days", "Hosts"];
   const queries = dashboards.flatMap(({ title: page, panels }) =>
     panels.flatMap(({ title, queries }) =>
@@ -248,7 +248,7 @@ test("each panel of Grafana's pages has data", async () => {
   expect(await unanswered(Object.fromEntries(filled))).toEqual([]);
 });
 
-// Broken by: a program with its package's own options.
+// Broken by: a daemon with its package's own options.
 test("all of it listens in the mesh only", async () => {
   const ports = [2381, 8405, 9090, 9093, 9094, 9100, 9102, 9115, 9283];
   for (const host of ["gate", "node1", "node2", "node3"]) {
@@ -280,9 +280,9 @@ test("the reader of pods cannot stay stopped", async () => {
 });
 
 // Before the tests that read previews, which would show the missing pods.
-test("a page that does not answer is told", async () => {
+test("a web app that does not respond is reported", async () => {
   try {
-    await expectTold(480, "firing PageDown visits");
+    await expectAlert(480, "firing PageDown visits");
   } finally {
     await scalePage(replicas);
     await kubectl("rollout status -n visits deployment/visits --timeout=170s");
@@ -306,7 +306,7 @@ test("the alerts say what their tests expect", async () => {
   expect(await site.on("gate", run)).toContain("SUCCESS");
 });
 
-test("a host that is away is told within two minutes, and that it is back", async () => {
+test("a host that is down is reported within two minutes, and so is its return", async () => {
   await site.lab("fault", "crash", "node3");
   try {
     await eventually("the alert", 120, heard("firing HostAway node3"));
@@ -314,24 +314,28 @@ test("a host that is away is told within two minutes, and that it is back", asyn
     await site.lab("fault", "start", "node3");
   }
   await eventually("the end of the alert", 600, heard("resolved HostAway node3"));
-  expect(told.filter((one) => one.includes("HostAway") && !one.endsWith(" node3"))).toEqual([]);
+  expect(
+    notifications.filter((one) => one.includes("HostAway") && !one.endsWith(" node3")),
+  ).toEqual([]);
   await site.quiet(600);
 }, 1_800_000);
 
-test("a pod that keeps failing is told, and no other", async () => {
-  await expectTold(780, "firing PodFailing failing");
+test("a pod that keeps failing is reported, and no other", async () => {
+  await expectAlert(780, "firing PodFailing failing");
   await removePod();
-  expect(told.filter((one) => one.includes("PodFailing") && !one.endsWith(" failing"))).toEqual([]);
+  expect(
+    notifications.filter((one) => one.includes("PodFailing") && !one.endsWith(" failing")),
+  ).toEqual([]);
 });
 
-test("a full disk is told, with its place", async () => {
+test("a full disk is reported, with its mount point", async () => {
   await eventually("the alert", 900, heard(`firing DiskFull gate ${full}`));
   await removeDisk();
   await eventually("the end of the alert", 600, heard(`resolved DiskFull gate ${full}`));
 });
 
-test("the end of the page's and the pod's trouble is told", async () => {
-  await expectTold(240, "resolved PageDown visits");
-  await expectTold(240, "resolved PodFailing failing");
+test("the alerts for the web app and the pod are reported as resolved", async () => {
+  await expectAlert(240, "resolved PageDown visits");
+  await expectAlert(240, "resolved PodFailing failing");
 });
 test("a forgotten silence of all alerts is found", () => forgottenSilence(site));

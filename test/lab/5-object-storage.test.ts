@@ -1,6 +1,7 @@
 /**
  * A common S3 client uses the object storage. Gateways, pools and users that somebody has changed by hand are shown and repaired, and
- * buckets outlive their user's word. Not proved here: that the internet does not reach it, for which the firewall has 7-firewall.
+ * removing a user keeps its buckets. Not proved here: that the internet does not reach it, for which the firewall has
+ * 7-firewall.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -58,8 +59,8 @@ async function configure(): Promise<void> {
 }
 
 /** What the client prints, errors included. */
-const s3 = (user: string, words: string) =>
-  site.on(client, `s3cmd -c /root/${user}.s3cfg --no-progress ${words} 2>&1 || true`);
+const s3 = (user: string, args: string) =>
+  site.on(client, `s3cmd -c /root/${user}.s3cfg --no-progress ${args} 2>&1 || true`);
 
 test("a client uploads, lists, downloads and deletes", async () => {
   declare("photos", "backups");
@@ -149,7 +150,7 @@ test("a user that leaves the inventory loses its keys, and finds its buckets whe
   expect(await s3("photos", "ls")).toContain("s3://album");
 });
 
-test("without the words, and with the one that allows it, nothing is left", async () => {
+test("without the section, and with the field that allows erasing, nothing is left", async () => {
   writeFileSync(inventory, before);
   await site.up();
   expect(await site.preview()).toEqual([]);

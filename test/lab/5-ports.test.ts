@@ -11,7 +11,7 @@ const before = readFileSync(inventory, "utf8");
 const gate = "10.77.0.10";
 
 let site: LabSite;
-const kubectl = (words: string) => site.on("workstation", `kubectl ${words}`);
+const kubectl = (args: string) => site.on("workstation", `kubectl ${args}`);
 
 beforeAll(async () => {
   site = await LabSite.open();
@@ -52,7 +52,7 @@ test("any Service of type LoadBalancer gets a free address, also for UDP", async
   }
 });
 
-test("a deleted and an edited entrance show in the preview, and are restored", async () => {
+test("a deleted and an edited Service show in the preview, and are restored", async () => {
   await kubectl("-n mqtt delete service croft-ports-mqtt");
   await kubectl("-n mqtt set selector service croft-address-mqtt app=other");
   expect(await site.preview()).toEqual([

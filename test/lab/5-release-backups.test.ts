@@ -24,7 +24,7 @@ const ledger = {
 };
 
 let site: LabSite;
-const kubectl = (words: string) => site.on("workstation", `kubectl ${words}`);
+const kubectl = (args: string) => site.on("workstation", `kubectl ${args}`);
 const replicas = () => kubectl("-n ledger get deployment ledger -o jsonpath={.spec.replicas}");
 
 async function inLedger(text: string): Promise<string> {
@@ -33,8 +33,8 @@ async function inLedger(text: string): Promise<string> {
 }
 
 async function croft(command: string, ...more: readonly string[]): Promise<void> {
-  const words = ["dist/program/croft.js", command, "--release", "ledger", "--stack", "lab"];
-  const { code, stdout, stderr } = await site.run("node", [...words, ...more]);
+  const args = ["dist/program/croft.js", command, "--release", "ledger", "--stack", "lab"];
+  const { code, stdout, stderr } = await site.run("node", [...args, ...more]);
   expect(code, stdout + stderr).toBe(0);
 }
 
@@ -85,7 +85,7 @@ test("a release starts again when its backup is killed", async () => {
   expect(await site.on("node1", "systemctl show -P Result croft-backup")).toBe("signal\n");
 });
 
-test("a preview tells of a failed dump, and has nothing to change", async () => {
+test("a preview reports a failed dump, and has nothing to change", async () => {
   await inLedger("rm rows");
   await site.on("node1", "! systemctl start croft-backup");
   await inLedger("true");

@@ -1,7 +1,7 @@
 /**
- * One machine without a balancer or shared files runs a program and its database, and finds their data again when it is built
- * anew. The test creates this twin, and removes it. Not proved here: the official images, and a second node, since containers
- * have no NFS.
+ * One machine without a balancer or shared files runs an application and its database, and finds their data again when it is
+ * destroyed and recreated. The test creates this twin, and removes it. Not proved here: the official images, and a second
+ * node, since containers have no NFS.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -48,12 +48,12 @@ afterAll(async () => {
   await LabSite.remove(stack);
 });
 
-async function curl(...words: readonly string[]): Promise<string> {
-  const { stdout, stderr } = await site.run("curl", ["-sS", "--max-time", "20", ...words]);
+async function curl(...args: readonly string[]): Promise<string> {
+  const { stdout, stderr } = await site.run("curl", ["-sS", "--max-time", "20", ...args]);
   return stdout + stderr;
 }
 
-/** Both the page and the exposed port answer with this. */
+/** Both the web app and the exposed port answer with this. */
 async function expectServed(text: string): Promise<void> {
   const root = join(folder, "root.pem");
   writeFileSync(root, `${await site.output("webAuthority")}\n`);
@@ -72,7 +72,7 @@ async function refusalOf(nfs: object): Promise<string> {
   return stdout + stderr;
 }
 
-test("the program has its page and its port, and writes to its database", long, async () => {
+test("the application has its URL and its port, and writes to its database", long, async () => {
   await site.up();
   await expectServed("Guestbook\n");
   expect(await curl("--data-binary", "We were here", exposed)).toBe(written);
@@ -96,13 +96,13 @@ test("shared files that would give the database an empty folder are refused", as
   );
 });
 
-// The database takes its password only when its folder is empty, so another one would shut the program out.
+// The database takes its password only when its folder is empty, so another one would lock the application out.
 test(
-  "destroyed and built anew, the site opens its database with the same password",
+  "destroyed and recreated, the site opens its database with the same password",
   long,
   async () => {
-    const words = ["destroy", "--yes", "--skip-preview", "--non-interactive"];
-    const { code, stdout, stderr } = await site.run("pulumi", words, 900);
+    const args = ["destroy", "--yes", "--skip-preview", "--non-interactive"];
+    const { code, stdout, stderr } = await site.run("pulumi", args, 900);
     expect(code, (stdout + stderr).slice(-4000)).toBe(0);
     const database = `/srv/croft/volumes/${claim}/data/guestbook`;
     expect(await site.on("solo", `ls -d /etc/kubernetes ${database} 2>/dev/null || true`)).toBe(

@@ -37,7 +37,7 @@ afterAll(async () => {
   await site.up();
 });
 
-const kubectl = (words: string) => site.on("workstation", `kubectl -n notes ${words}`);
+const kubectl = (args: string) => site.on("workstation", `kubectl -n notes ${args}`);
 /** Lines of files below the volumes' folder; none if they do not exist. */
 const lines = async (path: string) =>
   (await site.on("node1", `cat /srv/home/volumes/notes/${path} 2>/dev/null || true`))
@@ -75,7 +75,7 @@ test("the host takes pods again once it is back", async () => {
   expect(await kubectl("get node node3 -o jsonpath={.spec.taints}")).toBe("");
 });
 
-test("data outlive their release, and go by a word", async () => {
+test("data is kept when its release is removed, and erased only on request", async () => {
   declare({}, false);
   await site.up();
   const volumes = "get pv -o jsonpath={.items[*].spec.claimRef.namespace}";

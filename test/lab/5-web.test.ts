@@ -45,10 +45,10 @@ afterAll(async () => {
   await site.up();
 });
 
-/** Answer of a page on a host of the lab: its status, where it redirects to, and its body. */
+/** Response of a web app on a host of the lab: its status, where it redirects to, and its body. */
 async function ask(url: string, at: string): Promise<string> {
   const { hostname } = new URL(url);
-  const words = [
+  const args = [
     "-sS",
     "--max-time",
     "10",
@@ -58,21 +58,21 @@ async function ask(url: string, at: string): Promise<string> {
     "\n%{http_code} %{redirect_url}",
   ];
   const resolve = [80, 443].flatMap((port) => ["--resolve", `${hostname}:${port}:${at}`]);
-  const { stdout, stderr } = await site.run("curl", [...words, ...resolve, url]);
+  const { stdout, stderr } = await site.run("curl", [...args, ...resolve, url]);
   return stdout + stderr;
 }
 
 const [gate, node1] = ["10.77.0.10", "10.77.0.11"];
 
-/** The first pages are there when one Traefik serves them. The others, and the balancer's checks, follow within seconds. */
+/** The first web apps are up when one Traefik serves them. The others, and the balancer's checks, follow within seconds. */
 const soon = (url: string, at: string) => expect.poll(() => ask(url, at), { timeout: 60_000 });
 
-test("a page whose chart has no such Service is refused, and the Services are named", async () => {
+test("an ingress route whose chart has no such Service is refused, and the Services are named", async () => {
   writeFileSync(inventory, withPages("visit"));
   const { code, output } = await site.tryUp();
   expect(code).not.toBe(0);
   expect(output).toContain(
-    "releases.visits.page.service: visit is no Service of the release's chart, which has only visits",
+    "releases.visits.page.service: visit is not a Service of the release's chart, which has only visits",
   );
 });
 
@@ -96,7 +96,7 @@ test("HTTP redirects to HTTPS", async () =>
     /\n30[18] https:\/\/visits.lab.internal\/a\?b=c$/,
   ));
 
-/** Answers with the address that it is told the visitor has. */
+/** Responds with the client address that was forwarded to it. */
 const mirror = `
 from http.server import BaseHTTPRequestHandler, HTTPServer
 class Mirror(BaseHTTPRequestHandler):
@@ -142,11 +142,11 @@ test("the application sees the visitor's address, through the balancer and witho
   }
 });
 
-test("a name without a page has no trusted certificate", async () =>
+test("a name without an ingress route has no trusted certificate", async () =>
   expect(await ask("https://other.lab.internal/", gate)).toMatch(/certificate/));
 
 // The workstation is not in the mesh, and so like anybody on the internet.
-test("a balancer that faces the internet passes pages home, and nothing else", async () => {
+test("a balancer that faces the internet forwards web traffic home, and nothing else", async () => {
   writeFileSync(inventory, withPages("visits", "internet"));
   await site.up();
   expect(await site.preview()).toEqual([]);
@@ -161,14 +161,14 @@ test("a balancer that faces the internet passes pages home, and nothing else", a
   expect(await site.on("node1", `curl -sk https://10.66.0.10:6443/readyz`)).toBe("ok");
 });
 
-test("without `web`, nothing of it is left, and the plain page is back", async () => {
+test("without `web`, nothing of it is left, and plain HTTP is back", async () => {
   writeFileSync(inventory, before);
   // As docs/security.md says.
   await site.on("gate", "nft delete table inet croft");
   await site.up();
   expect(await site.preview()).toEqual([]);
   const page = await site.output("page");
-  await eventually("the plain page", 30, () => site.fetch(page));
+  await eventually("plain HTTP", 30, () => site.fetch(page));
   const left =
     "kubectl get ingress,ingressclass,secret,clusterrole -A -o name | grep -E 'page|croft-web'";
   expect(await site.on("workstation", `${left} || true`)).toBe("");

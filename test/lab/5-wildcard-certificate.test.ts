@@ -1,5 +1,5 @@
 /**
- * All pages share a certificate by DNS-01, and programs on a host outside the cluster have pages. Not proved here: Let's Encrypt,
+ * All web apps share a DNS-01 certificate, including those on a host outside the cluster. Not proved here: Let's Encrypt,
  * a real DNS provider, and lego's wait for that provider's servers.
  */
 import { randomUUID } from "node:crypto";
@@ -59,8 +59,8 @@ secure.serve_forever()`;
 
 let site: LabSite;
 let server: AcmeServer | undefined;
-const config = (words: string) =>
-  site.on("workstation", `pulumi config --config-file "$PULUMI_OPTION_CONFIG_FILE" ${words}`);
+const config = (args: string) =>
+  site.on("workstation", `pulumi config --config-file "$PULUMI_OPTION_CONFIG_FILE" ${args}`);
 
 beforeAll(async () => {
   site = await LabSite.open();
@@ -87,11 +87,11 @@ afterAll(async () => {
   expect(await site.on("node1", left)).toBe("");
 });
 
-/** Prints body and status of a page. */
+/** Prints body and status of a web app. */
 const curl = (name: string, options: string) =>
   `curl -s -m 5 -w ' %{http_code}' ${options} --resolve ${name}.example.org:443:${gate} https://${name}.example.org/ || true`;
 
-/** The page, for somebody who trusts the server's authority and nobody else. */
+/** Fetches the web app, trusting only the ACME server's CA. */
 const soon = (name: string) =>
   expect.poll(() => site.on("workstation", curl(name, `--cacert ${root}`)), {
     timeout: 90_000,
@@ -102,11 +102,11 @@ test("a provider without its login is refused", async () => {
   const { code, stdout, stderr } = await site.run("pulumi", ["preview", "--non-interactive"]);
   expect(code).not.toBe(0);
   expect(stdout + stderr).toContain(
-    "web.dnsProvider: there is no login for exec; run `pulumi config set --secret lego:EXEC_PATH`",
+    "web.dnsProvider: there are no credentials for exec; run `pulumi config set --secret lego:EXEC_PATH`",
   );
 });
 
-test("a release and two programs have pages with one certificate, and the next preview is empty", async () => {
+test("a release and two external web apps share one certificate, and the next preview is empty", async () => {
   for (const [name, value] of Object.entries(variables))
     await config(`set ${value === token ? "--secret" : "--plaintext"} lego:${name} ${value}`);
   const steps = await site.up();
@@ -120,7 +120,7 @@ test("a release and two programs have pages with one certificate, and the next p
   expect(await site.preview()).toEqual([]);
 });
 
-test("a visitor with a public address gets only the program that is for the internet", async () => {
+test("a visitor with a public address gets only the web app that is for the internet", async () => {
   const visitor = "203.0.113.9";
   const visit = (name: string) =>
     expect.poll(() => site.on("gate", curl(name, `-k --interface ${visitor}`)), {

@@ -34,7 +34,7 @@ afterAll(() => site.lab("down"));
 
 let hits = 0;
 /** Seconds that a complete run takes. */
-let whole: number;
+let upSeconds: number;
 
 async function timed(work: () => Promise<unknown>): Promise<number> {
   const began = Date.now();
@@ -47,8 +47,8 @@ const disturb = () => Promise.all(hosts.map((host) => site.on(host, DISTURB)));
 /** The plugin's process among an engine's children; undefined once the engine has ended. */
 async function providerOf(engine: ChildProcess): Promise<number | undefined> {
   while (engine.exitCode === null) {
-    const words = ["-P", String(engine.pid), "-f", "pulumi-resource-croft"];
-    const found = Number((await site.run("pgrep", words)).stdout);
+    const args = ["-P", String(engine.pid), "-f", "pulumi-resource-croft"];
+    const found = Number((await site.run("pgrep", args)).stdout);
     if (found > 0) return found;
     await sleep(100);
   }
@@ -73,7 +73,7 @@ async function killedRun({ victim, percent }: Point): Promise<void> {
   });
   const ended = new Promise((resolve) => engine.once("exit", resolve));
   const pid = victim === "engine" ? engine.pid : await providerOf(engine);
-  await Promise.race([ended, sleep((whole * 1000 * percent) / 100)]);
+  await Promise.race([ended, sleep((upSeconds * 1000 * percent) / 100)]);
   if (pid !== undefined && engine.exitCode === null) {
     if (wasKilled(pid)) hits += 1;
     await ended;
@@ -96,7 +96,7 @@ async function completes(): Promise<void> {
 
 test("measures a change that is not killed", async () => {
   await disturb();
-  whole = await timed(() => site.up());
+  upSeconds = await timed(() => site.up());
 });
 
 // Only every fifth is followed by a run that completes, so that the others start from half repaired sites.
@@ -111,7 +111,7 @@ test.each(changes.map((point, i) => ({ ...point, i })))(
 
 test("measures a bring-up that is not killed", async () => {
   for (const command of ["down", "hosts"]) await site.lab(command);
-  whole = await timed(() => site.up());
+  upSeconds = await timed(() => site.up());
   for (const command of ["down", "hosts"]) await site.lab(command);
 });
 

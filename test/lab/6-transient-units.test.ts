@@ -67,7 +67,7 @@ test("cancelling ends the unit", async () => {
   expect(await units()).toBe("");
 });
 
-test("a time limit ends the unit, and its last output is kept", async () => {
+test("a timeout stops the unit, and its last output is kept", async () => {
   const { said } = await begin(host.engine(), "echo so far >&2; sleep 300", 2);
   expect(await said).toMatch(/: timed out after 2 s; last output: so far\n/);
   expect(await units()).toBe("");

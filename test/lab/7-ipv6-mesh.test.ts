@@ -37,9 +37,9 @@ test("the site is up, and the next preview is empty", async () => {
 
 // A pod in the host's network needs a kernel route to the API's virtual address.
 test("flannel, kube-proxy and CoreDNS run on both nodes", async () => {
-  const lacking = "get pods -A --no-headers --field-selector status.phase!=Running";
+  const notRunning = "get pods -A --no-headers --field-selector status.phase!=Running";
   await eventually("all pods run", 60, async () =>
-    (await kubectl(`${lacking} 2>/dev/null`)).trim() === "" ? true : undefined,
+    (await kubectl(`${notRunning} 2>/dev/null`)).trim() === "" ? true : undefined,
   );
   await kubectl("-n kube-flannel rollout status daemonset kube-flannel --timeout 60s");
   await kubectl("-n kube-system rollout status daemonset kube-proxy --timeout 60s");

@@ -16,9 +16,9 @@ beforeAll(async () => {
 afterAll(() => MeshSite.remove());
 
 /** Applies a change, then expects an empty preview and that every connection has survived. */
-async function change(words: MeshConfig): Promise<void> {
+async function change(config: MeshConfig): Promise<void> {
   const before = await mesh.heard();
-  mesh.declare(words);
+  mesh.declare(config);
   await mesh.site.up();
   expect(await mesh.site.preview()).toEqual([]);
   const after = await mesh.heard();

@@ -60,7 +60,7 @@ async function give(files: Readonly<Record<string, string>>): Promise<void> {
   }
 }
 
-/** HTTP status that one member gets from another's page: "200". */
+/** HTTP status that one member gets from another's web server: "200". */
 async function asks(member: string, host: string, address: string): Promise<string> {
   await site.on(
     host,

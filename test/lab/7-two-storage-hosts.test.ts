@@ -51,8 +51,8 @@ const ceph = async (host: string, command: string) =>
   ) as unknown;
 
 async function monitors(host: string) {
-  const told = (await ceph(host, "mon stat")) as { leader: string; quorum: { name: string }[] };
-  return { leader: told.leader, quorum: told.quorum.map(({ name }) => name).sort() };
+  const monStat = (await ceph(host, "mon stat")) as { leader: string; quorum: { name: string }[] };
+  return { leader: monStat.leader, quorum: monStat.quorum.map(({ name }) => name).sort() };
 }
 
 test(

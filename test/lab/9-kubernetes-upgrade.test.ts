@@ -1,6 +1,6 @@
 /**
  * A site on old versions is taken to those of new sites, and then to the next minor version of Kubernetes, by edits of its
- * inventory alone. Each preview shows the steps, and the page is loaded twice a second all the while. Run this by itself,
+ * inventory alone. Each preview shows the steps, and the web app is loaded twice a second all the while. Run this by itself,
  * without a lab or on one with the old versions, and take the lab down afterwards: Kubernetes cannot be downgraded. Each step
  * writes its figures to docs/benchmarks.md. Not proved here: an interrupted upgrade.
  */
@@ -40,7 +40,7 @@ test.each([
   ["a patch release", old, today],
   ["the next minor version", today, next],
 ])(
-  "one up takes all nodes to %s, one after another, and the page stays",
+  "one up takes all nodes to %s, one after another, and the web app stays up",
   async (step, from, to) => {
     declare(from);
     expect(await site.preview(), "the site must stand on the versions before").toEqual([]);
@@ -63,13 +63,13 @@ test.each([
     expect(steps.map(({ op, kind, name }) => `${op} ${kind} ${name}`).sort()).toEqual(rows.sort());
 
     const { seconds, gap, lost, loads, away, cordoned } = await watched(() => site.up());
-    const told = `${step}: ${seconds.toFixed(0)} s, longest gap ${gap.toFixed(1)} s, ${lost} of ${loads} loads lost, pods away for ${away.toFixed(1)} s`;
-    process.stderr.write(`${told}\n`);
+    const summary = `${step}: ${seconds.toFixed(0)} s, longest gap ${gap.toFixed(1)} s, ${lost} of ${loads} loads lost, pods away for ${away.toFixed(1)} s`;
+    process.stderr.write(`${summary}\n`);
     await writePart(
       `Upgrading Kubernetes to ${step}`,
       `Measured by \`npx vitest run --project lab test/lab/9-kubernetes-upgrade\` on ${machine()}.
 
-From ${words(from)} to ${words(to)}, with three control planes that also run the pods. The page was loaded twice a second.
+From ${describeVersions(from)} to ${describeVersions(to)}, with three control planes that also run the pods. The page was loaded twice a second.
 
 | \`pulumi up\` | longest time between two answers of the page | loads without an answer |
 | --- | --- | --- |
@@ -77,7 +77,7 @@ From ${words(from)} to ${words(to)}, with three control planes that also run the
 `,
     );
     expect(cordoned).toBe(1);
-    expect(away, told).toBeLessThan(5);
+    expect(away, summary).toBeLessThan(5);
 
     const { stdout } = await site.run("kubectl", ["get", "nodes", "--no-headers"]);
     expect(stdout.split("\n").filter((line) => line.includes(` ${to.version}`))).toHaveLength(3);
@@ -92,7 +92,7 @@ From ${words(from)} to ${words(to)}, with three control planes that also run the
   3_600_000,
 );
 
-const words = ({ version, containerd = "2.2.0" }: Stated) =>
+const describeVersions = ({ version, containerd = "2.2.0" }: Stated) =>
   `${version} with containerd ${containerd}`;
 
 test("the previous version is refused before anything is changed", async () => {
@@ -102,12 +102,12 @@ test("the previous version is refused before anything is changed", async () => {
   expect(stdout + stderr).toContain("Kubernetes cannot be downgraded");
 });
 
-/** Loads the page and asks its pods twice a second, and counts cordoned nodes, until the work is done. */
+/** Loads the web app and polls its pods twice a second, and counts cordoned nodes, until the work is done. */
 async function watched(work: () => Promise<unknown>) {
   const page = await site.output("page");
   const begin = Date.now();
-  // The page writes to Ceph at each load, one after another, and counts a visitor who has left too. Visitors who leave early
-  // and come back would thus keep a busy lab's page from ever answering.
+  // The web app writes to Ceph at each load, one after another, and counts a visitor who has left too. Visitors who leave
+  // early and come back would thus keep a busy lab's web app from ever answering.
   const loads = every500Milliseconds(() => site.fetch(page, 30));
   const pods = every500Milliseconds(() => site.fetch(new URL("readyz", page).href));
   let [cordoned, done] = [0, false];
@@ -129,7 +129,7 @@ async function watched(work: () => Promise<unknown>) {
   return { seconds, cordoned, ...(await loads()), away: (await pods()).gap };
 }
 
-/** @returns ends it, and tells the longest time without an answer, in seconds, and how many were asked for and lost */
+/** @returns stops it, and reports the longest outage in seconds, and how many requests were sent and lost */
 function every500Milliseconds(ask: () => Promise<string | undefined>) {
   const answered = [Date.now()];
   const loads: Promise<void>[] = [];

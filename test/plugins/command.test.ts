@@ -68,7 +68,7 @@ describe("a local command", () => {
 
   test("a failure reports the exit code and the output, but not the command", async () => {
     const failing = command.create(LOCAL, { create: "echo said; : secret-word; exit 3" });
-    await expect(failing).rejects.toThrow(/^the command ended with 3:\nsaid$/);
+    await expect(failing).rejects.toThrow(/^the command exited with 3:\nsaid$/);
   });
 
   test("inputs cause an update, triggers a replacement", async () => {
@@ -87,10 +87,10 @@ describe("a local command", () => {
   });
 
   test("run returns its output; features that only the original has are refused", async () => {
-    const told = await command.invoke("command:local:run", { command: "echo hi" });
-    expect(told).toEqual({ command: "echo hi", stdout: "hi", stderr: "" });
+    const result = await command.invoke("command:local:run", { command: "echo hi" });
+    expect(result).toEqual({ command: "echo hi", stdout: "hi", stderr: "" });
     expect((await command.check(LOCAL, { assetPaths: ["*"], logging: "loud" })).failures).toEqual([
-      "assetPaths: is not part of this edition of the command plugin",
+      "assetPaths: is not part of this stand-in for the command plugin",
       "logging: must be one of stdout, stderr, stdoutAndStderr, none",
     ]);
     await expect(command.check("command:remote:CopyFile", {})).rejects.toThrow(
@@ -195,7 +195,7 @@ describe.runIf(has("sshd"))("a command over SSH", () => {
     mkdirSync(join(folder, "many"));
     const many = { ...inputs, source: { ...file, path: join(folder, "many") } };
     expect((await command.check(COPY, many)).failures).toEqual([
-      "source: this edition of the command plugin copies a file or a text, not a folder or an archive",
+      "source: this stand-in for the command plugin copies a file or a text, not a folder or an archive",
     ]);
   });
 });

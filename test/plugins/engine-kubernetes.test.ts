@@ -67,7 +67,7 @@ const rowProgram = `
 `;
 
 describe.runIf(has("engine", "controlPlane"))(
-  "the kubernetes edition under the real engine",
+  "the kubernetes stand-in under the real engine",
   () => {
     let plane: ControlPlane;
     let project: EngineProject;

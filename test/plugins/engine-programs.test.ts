@@ -1,6 +1,6 @@
 /**
  * Releases from images under the real engine, Helm and API server, in a project's folder that is not Croft's. There is no
- * kubelet, so the programs have no replicas.
+ * kubelet, so the containers have no replicas.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -26,7 +26,7 @@ const program = `
 `;
 
 test.runIf(has("engine", "controlPlane"))(
-  "the API takes changed words, a preview shows them and drift, and nothing shows a password",
+  "the API takes changed fields, a preview shows them and drift, and nothing shows a secret",
   async () => {
     const plane = await ControlPlane.start();
     onTestFinished(() => plane.stop());

@@ -21,7 +21,7 @@ const program = (name: string, uses: string) => `
   module.exports = { cert: cert.certPem, key: key.privateKeyPem, ssh: key.publicKeyOpenssh };
 `;
 
-describe.runIf(has("engine"))("the tls edition under the real engine", () => {
+describe.runIf(has("engine"))("the tls stand-in under the real engine", () => {
   let project: EngineProject;
 
   beforeAll(async () => {

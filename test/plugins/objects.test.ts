@@ -65,8 +65,8 @@ describe.runIf(has("controlPlane"))("objects on a control plane", () => {
     const live = await client.read(MAP, id, inputs, outputs);
     expect(live.inputs).toMatchObject({ data: { k: "tampered" } });
     expect(live.inputs).not.toHaveProperty("metadata.labels.foreign");
-    const anew = await diff(live.outputs, inputs, live.inputs);
-    expect([anew.paths, anew.replaces]).toEqual([["data.k"], ["data"]]);
+    const replacement = await diff(live.outputs, inputs, live.inputs);
+    expect([replacement.paths, replacement.replaces]).toEqual([["data.k"], ["data"]]);
 
     const fewer = await checked(
       MAP,
@@ -192,8 +192,12 @@ describe.runIf(has("controlPlane"))("objects on a control plane", () => {
       ...more,
       spec: { ...(more["spec"] as object), selector: { matchLabels: { app: "e" } } },
     };
-    const anew = await client.diff(DEPLOYMENT, { olds: outputs, oldInputs: inputs, news: other });
-    expect(anew.replaces).toEqual(["spec"]);
+    const replacement = await client.diff(DEPLOYMENT, {
+      olds: outputs,
+      oldInputs: inputs,
+      news: other,
+    });
+    expect(replacement.replaces).toEqual(["spec"]);
 
     const wrong = deployment(0, { image: 7 });
     await expect(client.create(DEPLOYMENT, await checked(DEPLOYMENT, wrong), true)).rejects.toThrow(

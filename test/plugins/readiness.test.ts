@@ -48,7 +48,7 @@ test.each<[string, string, Properties, Properties, Properties]>([
     "Deployment",
     { replicas: 2 },
     { ...pods, replicas: 3 },
-    { on: "old pods to end" },
+    { on: "old pods to terminate" },
   ],
   [
     "overdue",

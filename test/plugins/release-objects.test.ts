@@ -219,9 +219,11 @@ describe.runIf(has("controlPlane"))("the objects of a release", () => {
     const old = await oldPods();
     await site.remove(at.account);
     await site.plane.request("POST", at.account.replace("/hi", ""), { metadata: { name: "hi" } });
-    const words = ((await site.seen()) as Record<string, string>)["ServiceAccount web/hi pods"];
+    const description = ((await site.seen()) as Record<string, string>)[
+      "ServiceAccount web/hi pods"
+    ];
     expect(
-      words
+      description
         ?.replace(/: older than this account$/, "")
         .split(", ")
         .sort(),

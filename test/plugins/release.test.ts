@@ -94,7 +94,7 @@ describe.runIf(has("controlPlane"))("a Helm release", () => {
   test("check refuses unsupported inputs and a missing chart", async () => {
     const wrong = { chart: "./nowhere", values: {}, wait: true, repositoryOpts: { password: "x" } };
     expect((await client.check(RELEASE, wrong)).failures).toEqual([
-      "repositoryOpts: passwords are not part of this edition of the kubernetes plugin",
+      "repositoryOpts: passwords are not part of this stand-in for the kubernetes plugin",
       "wait: is not an input of a release",
     ]);
     expect((await client.check(RELEASE, { chart: "./nowhere" })).failures).toEqual([

@@ -169,7 +169,5 @@ test("a certificate authority's key must belong to its certificate", async () =>
     allowedUses: [],
     validityPeriodHours: 1,
   };
-  await expect(bench.tls.create(LOCAL, inputs)).rejects.toThrow(
-    "does not belong to its certificate",
-  );
+  await expect(bench.tls.create(LOCAL, inputs)).rejects.toThrow("does not match its certificate");
 });

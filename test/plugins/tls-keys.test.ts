@@ -96,7 +96,7 @@ test.each<[string, Properties, string[]]>([
     REQUEST,
     { privateKeyPem: "x", privateKeyPemWo: "y", subjects: {} },
     [
-      "privateKeyPemWo: write-only keys are not part of this edition of the tls plugin; give the key itself",
+      "privateKeyPemWo: write-only keys are not part of this stand-in for the tls plugin; give the key itself",
       "subjects: is not an input of this resource",
     ],
   ],
@@ -106,15 +106,15 @@ test.each<[string, Properties, string[]]>([
 
 test("getPublicKey returns the same as the key's resource; getCertificate is refused", async () => {
   const { id, outputs } = await bench.tls.create(KEY, { algorithm: "ED25519" });
-  const told = await bench.tls.invoke("tls:index/getPublicKey:getPublicKey", {
+  const result = await bench.tls.invoke("tls:index/getPublicKey:getPublicKey", {
     privateKeyPem: outputs["privateKeyPem"],
   });
-  expect(told).toMatchObject({
+  expect(result).toMatchObject({
     id,
     algorithm: "ED25519",
     publicKeyOpenssh: outputs["publicKeyOpenssh"],
   });
   await expect(bench.tls.invoke("tls:index/getCertificate:getCertificate", {})).rejects.toThrow(
-    "not part of this edition of the tls plugin; install the original",
+    "not part of this stand-in for the tls plugin; install the original",
   );
 });

@@ -7,22 +7,22 @@ import { UsageError } from "../../command-line";
 import { type ComposeFile, composeFile, isRelative, type Service, serviceFields } from "./service";
 import { gapsIn, interpolate, parseEnv, type Variables } from "./variables";
 
-/** What is at a path of the workstation; undefined if nothing is. Only a small file of text has a `text`. */
-export type Look = (
+/** Reads a path on the workstation; undefined if it does not exist. Only a small text file has a `text`. */
+export type ReadPath = (
   path: string,
 ) => { readonly isFolder: boolean; readonly text?: string } | undefined;
 
-/** A Compose file with its variables filled in, and with what it extends and what overrides it. */
+/** A Compose file with its variables interpolated, and with `extends` and the override file merged in. */
 export interface Project {
-  /** Empty if Compose takes that of the folder. */
+  /** Empty if Compose would use the folder's name. */
   readonly name: string;
   readonly file: ComposeFile;
   readonly variables: Variables;
-  /** What its owner should know of the file as a whole. */
+  /** Notes for the user about the file in general. */
   readonly notes: readonly string[];
-  /** For paths as the file writes them. */
-  readonly look: Look;
-  /** A line that names the place in the file. */
+  /** Takes paths as they are written in the Compose file. */
+  readonly readPath: ReadPath;
+  /** Formats an error message with its position in the file. */
   readonly fault: (path: Path, reason: string) => string;
 }
 
@@ -33,20 +33,20 @@ export function refusal(faults: readonly string[]): UsageError {
   );
 }
 
-/** The workstation's environment is not the old machine's, so it has no say. These two stand for places there. */
+/** The workstation's environment is ignored: it is not the old machine's. These two refer to paths on that machine. */
 const places: Variables = new Map([
   ["HOME", "~"],
   ["PWD", "."],
 ]);
 
-/** @param envFile stands for the .env beside it @throws UsageError */
-export function loadProject(path: string, look: Look, envFile?: string): Project {
+/** @param envFile replaces the .env next to the Compose file @throws UsageError */
+export function loadProject(path: string, readPath: ReadPath, envFile?: string): Project {
   const usual = beside(path, ".env");
-  const env = envFile === undefined ? look(usual)?.text : textAt(envFile, look);
+  const env = envFile === undefined ? readPath(usual)?.text : textAt(envFile, readPath);
   const variables = new Map([...places, ...parseEnv(env ?? "", places)]);
   const gaps = new Set<string>();
   const read = (file: string) =>
-    parseFile(file, textAt(file, look), (text) => {
+    parseFile(file, textAt(file, readPath), (text) => {
       const filled = interpolate(text, variables);
       for (const name of gapsIn(filled)) gaps.add(name);
       return filled;
@@ -54,20 +54,20 @@ export function loadProject(path: string, look: Look, envFile?: string): Project
   const main = read(path);
   const override = path.replace(/(\.ya?ml)?$/, ".override$1");
   const own = withExtended(main, read);
-  const file = look(override) ? merged(own, withExtended(read(override), read)) : own;
+  const file = readPath(override) ? merged(own, withExtended(read(override), read)) : own;
   const why = env === undefined ? `${usual} is missing` : `not in ${envFile ?? usual}`;
   return {
     name: (variables.get("COMPOSE_PROJECT_NAME") || file.name) ?? "",
     file,
     variables,
     notes: [
-      ...(look(override) ? [`${basename(override)} is merged into it, as Compose does`] : []),
+      ...(readPath(override) ? [`${basename(override)} is merged into it, as Compose does`] : []),
       ...(gaps.size > 0 ? [`no value for ${[...gaps].join(", ")}: ${why}`] : []),
       ...("include" in file ? ["without include: import each of these files by itself"] : []),
     ],
-    look: (written) => {
+    readPath: (written) => {
       const place = beside(path, written);
-      return look(resolve(place) === resolve(usual) ? (envFile ?? usual) : place);
+      return readPath(resolve(place) === resolve(usual) ? (envFile ?? usual) : place);
     },
     fault: main.fault,
   };
@@ -76,8 +76,8 @@ export function loadProject(path: string, look: Look, envFile?: string): Project
 const beside = (file: string, path: string) =>
   isRelative(path) ? join(dirname(file), path) : path;
 
-function textAt(path: string, look: Look): string {
-  const found = look(path);
+function textAt(path: string, readPath: ReadPath): string {
+  const found = readPath(path);
   if (found?.text !== undefined) return found.text;
   const reason = !found
     ? "does not exist; check its path, or copy it from the old machine"
@@ -91,7 +91,7 @@ interface Parsed extends Pick<Project, "file" | "fault"> {
   readonly path: string;
 }
 
-/** No message quotes the text, which has passwords. */
+/** No message quotes the text, because it may contain secrets. */
 function parseFile(file: string, text: string, fill: (text: string) => string): Parsed {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, {
@@ -146,11 +146,11 @@ function shapeReason([section = "services", name, field = ""]: Path): string {
   const advice = example
     ? `write it like \`${field}: ${example}\``
     : "`docker compose config` says why";
-  return `is not what Compose takes here; ${advice}`;
+  return `is not a valid Compose value; ${advice}`;
 }
 
 function withExtended(top: Parsed, read: (path: string) => Parsed): ComposeFile {
-  const whole = (from: Parsed, name: string, seen: readonly string[]): Service => {
+  const resolved = (from: Parsed, name: string, seen: readonly string[]): Service => {
     const { extends: base, ...own } = from.file.services[name]!;
     if (base === undefined) return own;
     const other = base.file === undefined ? from : read(beside(from.path, base.file));
@@ -161,16 +161,16 @@ function withExtended(top: Parsed, read: (path: string) => Parsed): ComposeFile 
       throw refused(
         `${other.path} has no service ${base.service}; ${didYouMean(base.service, names)}`,
       );
-    if (seen.includes(key)) throw refused("leads in a circle; remove this");
-    return merged(rebased(whole(other, base.service, [...seen, key]), base.file ?? "."), own);
+    if (seen.includes(key)) throw refused("is circular; remove it");
+    return merged(rebased(resolved(other, base.service, [...seen, key]), base.file ?? "."), own);
   };
   const services = Object.keys(top.file.services).map(
-    (name) => [name, whole(top, name, [])] as const,
+    (name) => [name, resolved(top, name, [])] as const,
   );
   return { ...top.file, services: Object.fromEntries(services) };
 }
 
-/** Paths in an extended file start at that file. */
+/** Paths in an extended file are relative to that file. */
 function rebased(service: Service, file: string): Service {
   const { volumes = [], env_file = [] } = service;
   return {
@@ -184,7 +184,7 @@ function rebased(service: Service, file: string): Service {
   };
 }
 
-/** Mappings are merged and lists joined, but a command is replaced, and so is a mount at the same place. */
+/** Mappings are merged and lists concatenated, but a command is replaced, and so is a mount with the same target. */
 function merged<Value>(base: Value, over: Value, field = ""): Value {
   if (Array.isArray(base) && Array.isArray(over) && !/^(command|entrypoint|test)$/.test(field)) {
     const key = (it: unknown) =>

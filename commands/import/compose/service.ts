@@ -1,16 +1,16 @@
 import { z } from "zod";
 import { withoutGaps } from "./variables";
 
-/* Compose's spellings of a service, each brought into one form. Every scalar arrives as text. */
+/* Normalises the alternative syntaxes of a Compose service. Every scalar arrives as a string. */
 
 const text = z.string().transform((value) => withoutGaps(value));
 const flag = text.transform((value) => /^(true|yes|on)$/i.test(value));
 const texts = z.union([z.array(text), text.transform((one) => [one])]);
 
-/** The owner knows what the variable is on the old machine, so its name stays. */
+/** An unset variable keeps its name in a path: the user knows its value on the old machine. */
 const path = z.string().transform((value) => withoutGaps(value, (name) => `\${${name}}`));
 
-/** A mapping, or a list of NAME=VALUE. The values keep their gaps. */
+/** A mapping, or a list of NAME=VALUE. The values keep their markers for unset variables. */
 const pairs = z.union([
   z.record(z.string(), z.string().nullable()),
   z.array(z.string()).transform((lines) =>
@@ -31,10 +31,10 @@ const byName = <Entry extends z.ZodType>(entry: Entry) =>
   );
 
 /** Splits as a shell does, and expands nothing. */
-function shellWords(line: string): string[] {
+function shellSplit(line: string): string[] {
   const part = /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/gs;
-  return (line.match(new RegExp(`(?:${part.source}|\\S)+`, "gs")) ?? []).map((word) =>
-    word.replace(
+  return (line.match(new RegExp(`(?:${part.source}|\\S)+`, "gs")) ?? []).map((arg) =>
+    arg.replace(
       part,
       (_, single?: string, double?: string, escaped?: string) =>
         single ?? escaped ?? double!.replace(/\\(["\\$`])/g, "$1"),
@@ -42,7 +42,7 @@ function shellWords(line: string): string[] {
   );
 }
 
-const words = z.union([z.array(text), text.transform(shellWords)]);
+const commandArgs = z.union([z.array(text), text.transform(shellSplit)]);
 
 /** One port of `ports` or `expose`. */
 export interface Port {
@@ -50,7 +50,7 @@ export interface Port {
   /** Undefined if Docker chose it. */
   readonly published: number | undefined;
   readonly udp: boolean;
-  /** Whether only the machine itself reached it. */
+  /** Whether it was published only on the loopback address. */
   readonly local: boolean;
 }
 
@@ -60,7 +60,7 @@ function numbersIn(range = ""): number[] {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }
 
-/** Empty for a text that is no port. */
+/** Empty if the text is not a port. */
 function parsePorts(written: string): Port[] {
   const [, address = "", outer, inner, protocol] =
     /^(?:(?:(.*):)?(\d+(?:-\d+)?)?:)?(\d+(?:-\d+)?)(?:\/(tcp|udp))?$/.exec(written.toLowerCase()) ??
@@ -85,7 +85,7 @@ const port = z
   .transform((written) => parsePorts(withoutGaps(written)));
 const ports = z.array(port).transform((all) => all.flat());
 
-/** "128Mi" for "128m" or a number of bytes, rounded up. Undefined for 0, and for what is no size. */
+/** "128Mi" for "128m" or a number of bytes, rounded up. Undefined for 0, and for anything that is not a size. */
 export function sizeOf(written = ""): string | undefined {
   const [, number, unit = ""] = /^([\d.]+) ?([kmg])?i?b?$/.exec(written.toLowerCase()) ?? [];
   const mebibytes = Math.ceil(Number(number) * 1024 ** (["", "k", "m", "g"].indexOf(unit) - 2));
@@ -136,7 +136,7 @@ const grant = orOnly("source", z.object({ source: text, target: text.optional() 
 const envFile = orOnly("path", z.object({ path, required: flag.optional() }));
 const limits = z.looseObject({ memory: size }).partial();
 
-/** The fields that the import looks at. Each description is an example, for the message about a wrong one. */
+/** The fields that the import reads. Each description is an example, shown in the error for an invalid value. */
 export const serviceFields = {
   image: text.describe("mariadb:11.8"),
   extends: orOnly("service", z.object({ service: text, file: path.optional() })).describe(
@@ -149,8 +149,8 @@ export const serviceFields = {
   depends_on: byName(z.object({ condition: text }).partial()).describe("[db]"),
   restart: text.describe("always"),
   stop_grace_period: seconds.describe("1m30s"),
-  entrypoint: words.describe("[/cron.sh]"),
-  command: words.describe("[--verbose]"),
+  entrypoint: commandArgs.describe("[/cron.sh]"),
+  command: commandArgs.describe("[--verbose]"),
   environment: pairs.describe("{ TZ: Europe/Oslo }"),
   env_file: z.preprocess((it) => [it].flat(), z.array(envFile)).describe("[db.env]"),
   labels: pairs.describe("[traefik.enable=true]"),
@@ -218,5 +218,5 @@ export type Mount = z.infer<typeof mount>;
 /** Whether a mount's source is a path, and not a volume's name. */
 export const isPath = (source: string) => /^[./~$]/.test(source);
 
-/** Whether a path starts at the Compose file. */
+/** Whether a path is relative to the Compose file. */
 export const isRelative = (source: string) => !/^[/~$]/.test(source);

@@ -1,14 +1,14 @@
 /** Values by name. */
 export type Variables = ReadonlyMap<string, string>;
 
-/** A variable without a value stays in its text, between two NULs: what that means depends on the field. */
+/** Marks an unset variable (a "gap") by putting its name between two NULs, since each field treats it differently. */
 export const unset = (name: string) => `\0${name}\0`;
 const gap = /\0([^\0]*)\0/g;
 
-/** The variables of a text that have no value. */
+/** The names of the unset variables in a text. */
 export const gapsIn = (text: string) => [...text.matchAll(gap)].map(([, name]) => name!);
 
-/** @param fill what stands for a variable without a value @default nothing, as in Compose */
+/** @param fill the replacement for an unset variable @default the empty string, as in Compose */
 export function withoutGaps(text: string, fill: (name: string) => string = () => ""): string {
   return text.replace(gap, (_, name: string) => fill(name));
 }
@@ -45,7 +45,7 @@ const assignment =
   /^[ \t]*(?:export +)?([\w.-]+)[ \t]*[=:](?:[ \t]*'((?:\\'|[^'])*)'|[ \t]*"((?:\\[^]|[^"\\])*)"|(.*))/gm;
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$" };
 
-/** The variables of an env file. @param outer others that it may name @see docs.docker.com/compose/env-file */
+/** The variables of an env file. @param outer others that it may reference @see docs.docker.com/compose/env-file */
 export function parseEnv(text: string, outer: Variables): Variables {
   const own = new Map<string, string>();
   const lines = text.replace(/^\ufeff|\r(?=\n)/g, "");

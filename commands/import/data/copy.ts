@@ -13,14 +13,14 @@ import type { Source } from "./plan";
 /** The functions of data.sh. */
 export const dataScript = shellScripts(__dirname, "data.sh");
 
-/** The way of the data. */
+/** Source and destination of a copy. */
 export interface Route {
   readonly source: Source;
   readonly place: Place;
-  /** Both are on one machine, so nothing passes the workstation. */
+  /** Both are on one machine, so no data passes through the workstation. */
   readonly local: boolean;
   readonly pool: Pool;
-  /** For the person's own `ssh`. */
+  /** Environment for the user's own `ssh`. */
   readonly env: NodeJS.ProcessEnv;
 }
 
@@ -32,41 +32,41 @@ function commandLine(step: string, vars: Readonly<Record<string, string>>): stri
 
 const AS_ROOT_IF_ALLOWED = `sh -c '[ "$(id -u)" = 0 ] || ! sudo -n true </dev/null 2>/dev/null || exec sudo -n "$@"; exec "$@"' sh`;
 const SSH_FAILED = 255;
-/** Files went away while rsync worked, as under a program that still runs. */
+/** rsync's exit code when files vanish during the copy, as they do while the application is still running. */
 const VANISHED = 24;
 
 function onSource({ host, folder }: Source, env: NodeJS.ProcessEnv, step: string, flags = "") {
-  // The terminal belongs to this command, which would show a password as it is typed.
+  // This command owns the terminal, and would echo a password as it is typed.
   const options = ["-T", "-o", "BatchMode=yes", "-o", "ServerAliveInterval=15"];
   const line = `${AS_ROOT_IF_ALLOWED} ${commandLine(step, { folder, flags })}`;
   const child = spawn("ssh", [...options, "--", host, line], { env });
-  let said = "";
-  child.stderr.on("data", (data: Buffer) => (said = (said + String(data)).slice(-2000)));
-  child.on("error", ({ message }) => (said = `${message}; install OpenSSH's client`));
+  let stderr = "";
+  child.stderr.on("data", (data: Buffer) => (stderr = (stderr + String(data)).slice(-2000)));
+  child.on("error", ({ message }) => (stderr = `${message}; install OpenSSH's client`));
   child.stdin.on("error", () => undefined);
-  const ended = new Promise<{ code: number | null; said: string }>((resolve) =>
-    child.on("close", (code) => resolve({ code, said: said.trim() })),
+  const exited = new Promise<{ code: number | null; stderr: string }>((resolve) =>
+    child.on("close", (code) => resolve({ code, stderr: stderr.trim() })),
   );
-  return { child, ended };
+  return { child, exited };
 }
 
 /** @throws UsageError if the folder cannot be copied */
-export async function lookAtSource(source: Source, env: NodeJS.ProcessEnv) {
-  const { child, ended } = onSource(source, env, "look_at_source");
+export async function inspectSource(source: Source, env: NodeJS.ProcessEnv) {
+  const { child, exited } = onSource(source, env, "inspect_source");
   child.stdin.end();
-  const [stdout, { code, said }] = await Promise.all([text(child.stdout), ended]);
+  const [stdout, { code, stderr }] = await Promise.all([text(child.stdout), exited]);
   const { host } = source;
   if (code === SSH_FAILED)
-    throw new UsageError(`${said}\n\`ssh ${host}\` must log in without a question; try it first`);
-  if (code !== 0) throw new UsageError(`${host}: ${said}`);
+    throw new UsageError(`${stderr}\n\`ssh ${host}\` must log in without prompting; try it first`);
+  if (code !== 0) throw new UsageError(`${host}: ${stderr}`);
   const [identity = "", kibibytes] = rows(stdout).slice(-2);
   return { identity, bytes: Number(kibibytes) * 1024 };
 }
 
 /**
- * Runs rsync on the volume's host. The workstation joins it to the one on the old machine, so neither machine needs a key or
- * a route to the other.
- * @param take gets each line that rsync prints, and says whether it knows it; others go into an error
+ * Runs rsync on the volume's host. The workstation relays between it and rsync on the old machine, so neither machine needs
+ * a key or a route to the other.
+ * @param take receives each line that rsync prints, and returns whether it recognises it; other lines go into the error
  */
 export async function rsync(
   { source, place, local, pool, env }: Route,
@@ -83,7 +83,7 @@ export async function rsync(
     ),
   );
   channel.on("error", () => undefined);
-  // What passes the bytes there keeps the channel open until its stdin ends.
+  // The relay on the host keeps the channel open until its stdin is closed.
   channel.on("exit", () => channel.end());
 
   let sender: ReturnType<typeof onSource> | undefined;
@@ -102,17 +102,17 @@ export async function rsync(
   });
 
   const closed = new Promise((resolve) => channel.on("close", resolve));
-  const said: string[] = [];
+  const stderr: string[] = [];
   for await (const row of createInterface({ input: channel.stderr })) {
-    // A line of progress has no end, so an error may follow on it.
+    // A progress line has no newline, so an error may follow on the same line.
     const rest = take(row) ? /rsync(?: error)?: .*/.exec(row)?.[0] : row;
-    if (rest && said.length < 6) said.push(rest);
+    if (rest && stderr.length < 6) stderr.push(rest);
   }
   sender?.child.kill();
   sender?.child.stdout.destroy();
   await closed;
-  const old = await sender?.ended;
+  const old = await sender?.exited;
   if (code === 0 || code === VANISHED) return;
-  const why = [...said, ...rows(old?.said)].join("\n") || "the connection was lost";
+  const why = [...stderr, ...rows(old?.stderr)].join("\n") || "the connection was lost";
   throw new Error(`copying to ${host.name}: ${why}`);
 }

@@ -4,15 +4,15 @@ refuse() { echo "$*" >&2; exit 1; }
 
 need_rsync() { command -v rsync >/dev/null || refuse "rsync is missing; run \`sudo apt install rsync\` there"; }
 
-# The same text on two connections means the same folder of the same machine.
+# If two connections print the same identity, they see the same folder of the same machine.
 identity() { echo "$(cat /proc/sys/kernel/random/boot_id) $(stat -Lc %d:%i "$1")"; }
 
-# Prints the old folder's identity, and the KiB that it takes.
-look_at_source() {
+# Prints the source folder's identity and its size in KiB.
+inspect_source() {
   need_rsync
   advice=
   [ "$(id -u)" = 0 ] || advice="; if only root may read it, log in as root or as a user with password-less sudo"
-  [ ! -f "$folder" ] || refuse "$folder is a file; name a folder, or write its text into the program's \`files\`"
+  [ ! -f "$folder" ] || refuse "$folder is a file; name a folder, or write its text into the container's \`files\`"
   cd "$folder" 2>/dev/null || refuse "there is no folder $folder$advice"
   if [ -n "$advice" ] && [ -n "$(find . ! -type l ! -readable -print -quit 2>/dev/null)" ]; then
     refuse "$(id -un) cannot read all of $folder$advice"
@@ -22,7 +22,7 @@ look_at_source() {
   du -sk . 2>/dev/null | cut -f1
 }
 
-look_at_target() {
+inspect_target() {
   need_rsync
   if [ -n "$mount_point" ] && ! mountpoint -q "$mount_point/."; then
     refuse "$mount_point is not mounted; run \`pulumi up\` first"
@@ -40,17 +40,17 @@ send_files() { cd "$folder" && exec rsync --server --sender "$flags" --numeric-i
 
 # Copies $source of this host, or without one what `send_files` sends to stdin. Reports go to stderr.
 receive_files() {
-  # Numbers of users belong to the image, whatever the hosts call them. A database changes a file twice in a second without
-  # changing its size, so times count to the nanosecond.
+  # Numeric user IDs belong to the image, whatever the hosts call them. A database can change a file twice in a second
+  # without changing its size, so times are compared to the nanosecond.
   set -- "$@" --archive --hard-links --sparse --numeric-ids --modify-window=-1 --delete-before --no-human-readable
   exec 3<&0 4>&1 >&2
-  # In the place of ssh: tells the workstation what to start on the old machine, then passes the bytes. rsync waits for it,
-  # so it has to end when the old machine's side does.
+  # Replaces ssh: prints the command that the workstation must start on the old machine, then relays the bytes. rsync waits
+  # for it, so it has to exit when the old machine's side does.
   relay='echo "$*" >&4; exec 5<&0; cat <&5 >&4 & exec cat <&3'
   [ -n "$source" ] || exec rsync "$@" --blocking-io --rsh "sh -c '$relay'" old:./ "$folder/"
   rsync "$@" "$source/" "$folder/" &
   copier=$!
-  # A copy that nobody waits for must not go on under a release that starts again.
+  # Kill the copy if the connection drops: it must not continue under a release that has been started again.
   { cat && kill "$copier"; } <&3 >/dev/null 2>&1 4>&- &
   trap 'kill $! 2>/dev/null' EXIT
   wait "$copier"
@@ -61,7 +61,7 @@ list_changes() { receive_files --dry-run --out-format='%i %l %n'; }
 copy_changes() {
   umask 022
   mkdir -p "$folder" || exit
-  # As the provisioner has it, which takes the folder over if the claim comes later.
+  # The mode that the provisioner would set. It adopts the folder if the claim is created later.
   [ -z "$claim" ] || chmod 0700 "${folder%/*}" || exit
   receive_files --info=progress2
 }

@@ -5,28 +5,28 @@ import { accessOf } from "../../../provider/access";
 import { Pool } from "../../../provider/ssh/pool";
 import { TIMEOUT_SECONDS } from "../../archives";
 import { UsageError } from "../../command-line";
-import { type Place, whileLeased, whileStill } from "../../release-volumes";
+import { type Place, whileLeased, whileStopped } from "../../release-volumes";
 import { agreed, type CommandContext, type Dialogue } from "../../run";
 import type { SiteContext } from "../../site";
-import { dataScript, lookAtSource, type Route, rsync } from "./copy";
+import { dataScript, inspectSource, type Route, rsync } from "./copy";
 import { Losses, parseSource, planTarget, renderSize, type Source } from "./plan";
 
-/** What the command line asks for. */
+/** The parsed command line. */
 export interface DataArgs {
   readonly stack: string;
   /** "HOST:/FOLDER", as it was typed. */
   readonly from: string;
-  /** "RELEASE:/PATH" or "RELEASE/PROGRAM:/PATH", as it was typed. */
+  /** "RELEASE:/PATH" or "RELEASE/CONTAINER:/PATH", as it was typed. */
   readonly to: string;
-  /** Nobody is asked before files of the volume are overwritten or removed. */
+  /** Do not ask before overwriting or removing files in the volume. */
   readonly yes: boolean;
 }
 
 const PROGRESS_MILLISECONDS = 5000;
 
 /**
- * Makes a release's volume equal to a folder of the old machine. All refusals come before the release is stopped.
- * @returns whether the data are there
+ * Mirrors a folder of the old machine into a release's volume. All validation happens before the release is stopped.
+ * @returns whether the volume now has the data
  * @throws UsageError
  */
 export async function importData(
@@ -36,8 +36,8 @@ export async function importData(
   const { site, env, say } = context;
   const source = parseSource(from);
   const { release, place } = planTarget(site, to);
-  const old = await lookAtSource(source, env);
-  const target = await lookAtTarget(place, source, context);
+  const old = await inspectSource(source, env);
+  const target = await inspectTarget(place, source, context);
   const local = old.identity === target.identity;
   const where = `${place.host.name}:${place.folder}`;
   if (local && target.source === target.folder) {
@@ -45,7 +45,7 @@ export async function importData(
     return true;
   }
   if (local && (isWithin(target.source, target.folder) || isWithin(target.folder, target.source)))
-    throw new UsageError(`one of ${from} and ${where} lies in the other; name another folder`);
+    throw new UsageError(`one of ${from} and ${where} is inside the other; name another folder`);
 
   const route = { source, place, local, pool: new Pool(env), env };
   try {
@@ -54,7 +54,7 @@ export async function importData(
     const needed = old.bytes - target.held + Math.min(losses.largest, old.bytes);
     const { free, reserved } = target;
     if (needed > Math.max(0, free - reserved)) {
-      const kept = reserved > 0 ? `, and Kubernetes stops pods below ${renderSize(reserved)}` : "";
+      const kept = reserved > 0 ? `, and Kubernetes evicts pods below ${renderSize(reserved)}` : "";
       throw new UsageError(
         `${from} needs ${renderSize(needed)}, but ${where} has ${renderSize(free)} free${kept}; ` +
           `make room for ${renderSize(needed + reserved - free)} more, or give the volume a \`path\` on another disk`,
@@ -70,7 +70,7 @@ export async function importData(
       if (!yes && !(await agreed(context, "replace them"))) return false;
     }
     await whileLeased(release, context, () =>
-      whileStill(release, context, () => copy(route, context)),
+      whileStopped(release, context, () => copy(route, context)),
     );
     return true;
   } finally {
@@ -78,14 +78,14 @@ export async function importData(
   }
 }
 
-/** Sizes are in bytes, and paths without links. `identity` and `source` are what this host has at the old folder's path. */
-async function lookAtTarget(place: Place, source: Source, { session }: SiteContext) {
+/** Sizes are in bytes, and symlinks are resolved. `identity` and `source` describe the source path on this host. */
+async function inspectTarget(place: Place, source: Source, { session }: SiteContext) {
   const { host, folder, mountPoint = "" } = place;
   const vars = { folder, source: source.folder, mount_point: mountPoint };
-  // A read has two minutes, too few for counting many files.
+  // A probe times out after two minutes, which is too short for counting many files.
   const { facts } = await session.run(
     accessOf(host),
-    { text: dataScript("look_at_target"), vars },
+    { text: dataScript("inspect_target"), vars },
     { timeoutSeconds: TIMEOUT_SECONDS },
   );
   return {

@@ -14,22 +14,22 @@ export interface Source {
   readonly folder: string;
 }
 
-/** @param word "HOST:/FOLDER" @throws UsageError */
-export function parseSource(word: string): Source {
-  const [, host, folder] = /^([^-\s/][^\s/]*):(\/.*)$/.exec(word) ?? [];
+/** @param arg "HOST:/FOLDER" @throws UsageError */
+export function parseSource(arg: string): Source {
+  const [, host, folder] = /^([^-\s/][^\s/]*):(\/.*)$/.exec(arg) ?? [];
   if (host === undefined || folder === undefined)
     throw new UsageError(
-      `${word} is not a machine and an absolute path; write it like old:/srv/wiki/db`,
+      `${arg} is not a machine and an absolute path; write it like old:/srv/wiki/db`,
     );
   return { host: host.replace(/[[\]]/g, ""), folder: posix.resolve(folder) };
 }
 
-/** @param word "RELEASE:/PATH" or "RELEASE/PROGRAM:/PATH" @throws UsageError */
-export function planTarget(site: Site, word: string): { release: Release; place: Place } {
-  const [, name, program, path] = /^([^:/]+)(?:\/([^:/]+))?:(\/.*)$/.exec(word) ?? [];
+/** @param arg "RELEASE:/PATH" or "RELEASE/CONTAINER:/PATH" @throws UsageError */
+export function planTarget(site: Site, arg: string): { release: Release; place: Place } {
+  const [, name, program, path] = /^([^:/]+)(?:\/([^:/]+))?:(\/.*)$/.exec(arg) ?? [];
   if (name === undefined || path === undefined)
     throw new UsageError(
-      `${word} is not a release and the path of its volume; write it like wiki:/var/lib/mysql`,
+      `${arg} is not a release and the path of its volume; write it like wiki:/var/lib/mysql`,
     );
   const release = releaseNamed(site, name);
   if (release.programs === undefined)
@@ -38,38 +38,40 @@ export function planTarget(site: Site, word: string): { release: Release; place:
     );
   const all = volumesOf(site, release);
   if (all.length === 0)
-    throw new UsageError(`${name} has no volume; give its program \`volumes: { ${path}: 10Gi }\``);
+    throw new UsageError(
+      `${name} has no volume; give its container \`volumes: { ${path}: 10Gi }\``,
+    );
   const found = all.filter(
     (one) => one.mountPath === posix.resolve(path) && one.program === (program ?? one.program),
   );
   const [place] = found;
   if (place === undefined) {
     const known = all.map((one) => `${name}${program ? `/${one.program}` : ""}:${one.mountPath}`);
-    throw new UsageError(`${word} is no volume; ${didYouMean(word, [...new Set(known)])}`);
+    throw new UsageError(`${arg} is not a volume; ${didYouMean(arg, [...new Set(known)])}`);
   }
   if (found.some(({ host, folder }) => host !== place.host || folder !== place.folder)) {
     const choices = found.map((one) => `${name}/${one.program}:${one.mountPath}`);
     throw new UsageError(
-      `several programs have a volume at ${path}; write ${choices.join(" or ")}`,
+      `several containers have a volume at ${path}; write ${choices.join(" or ")}`,
     );
   }
   if (hasVolumes(site) && isWithin(placeOfClaim(site, "*", "*").folder, place.folder))
     throw new UsageError(
-      `${word} is ${place.folder}, where a copy would erase the volumes of all releases; give it a folder of its own as \`path\``,
+      `${arg} is ${place.folder}, where a copy would erase the volumes of all releases; give it a folder of its own as \`path\``,
     );
   return { release, place };
 }
 
-/** What a copy would destroy in the volume. */
+/** What a copy would overwrite or remove in the volume. */
 export class Losses {
   overwritten = 0;
   removed = 0;
-  /** Bytes of the largest overwritten file, which is there twice for a moment. */
+  /** Size in bytes of the largest overwritten file, which briefly exists twice. */
   largest = 0;
   /** Some of their names. */
   readonly first: string[] = [];
 
-  /** @param line of rsync's `--out-format='%i %l %n'` @returns whether it is one */
+  /** @param line a line of rsync's output @returns whether it has the format `--out-format='%i %l %n'` */
   take(line: string): boolean {
     const [, change, bytes, name = ""] = /^([*>ch.].{10}) (\d+) (.*)/.exec(line) ?? [];
     if (change === undefined) return false;

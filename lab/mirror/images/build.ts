@@ -13,12 +13,12 @@ import { ensureNetworkRootfs, rootfsArguments } from "./rootfs";
 
 /** Hash of everything an image's bytes depend on; computed without building anything. */
 export function imageKey(recipe: ImageRecipe, version: string, architecture: Architecture): string {
-  const programs = Object.keys(recipe.programs).map((n) =>
+  const binaries = Object.keys(recipe.programs).map((n) =>
     goBinaryKey(goBinary(n, version), architecture),
   );
   const tools = architecture === "amd64" ? rootfsArguments("") : [foreignRootfsKey(architecture)];
   const base = recipe.networkTools === true ? tools : [];
-  return sha256OfTexts(JSON.stringify(recipe), architecture, ...base, ...programs);
+  return sha256OfTexts(JSON.stringify(recipe), architecture, ...base, ...binaries);
 }
 
 /** Where an image came from, for the lock file. */
@@ -28,7 +28,7 @@ export function imageOrigin(recipe: ImageRecipe, version: string): string {
 }
 
 /**
- * Builds an image's programs and writes the image as an OCI layout.
+ * Builds an image's binaries and writes the image as an OCI layout.
  * @param layout folder to write
  */
 export async function buildImage(

@@ -26,7 +26,7 @@ interface Source {
   readonly packages: readonly string[];
   /** Python modules that the manager needs and this release lacks, with their hashes, for pip. @default none */
   readonly modules?: string;
-  /** A program beside this file that every interpreter of the manager runs at its start. @default none */
+  /** A script next to this file that every Python interpreter of the manager runs at startup. @default none */
   readonly start?: string;
 }
 
@@ -130,8 +130,8 @@ export async function buildCephImage(version: string, progress: Progress): Promi
     const rootfs = join(work, "rootfs.tar");
     // No part of the recipe, since it leaves no trace in the image.
     const expiry = await run("apt-config", ["dump", "Acquire::Check-Valid-Until"]);
-    const words = [...rootfsArguments(source), ...expiryHooks(expiry.stdout)];
-    await run("mmdebstrap", [...words, release, rootfs, "-"], {
+    const args = [...rootfsArguments(source), ...expiryHooks(expiry.stdout)];
+    await run("mmdebstrap", [...args, release, rootfs, "-"], {
       input: debianSources(release),
       timeoutSeconds: 1200,
     });
@@ -153,10 +153,10 @@ export async function buildCephImage(version: string, progress: Progress): Promi
 }
 
 /**
- * The cephadm program of the same version, which Debian ships as one file (a zipped Python program).
+ * The cephadm executable of the same version, which Debian ships as one file (a Python zipapp).
  * @returns its bytes
  */
-export async function cephadmProgram(version: string, progress: Progress): Promise<Buffer> {
+export async function cephadmExecutable(version: string, progress: Progress): Promise<Buffer> {
   const layout = await buildCephImage(version, progress);
   const blobs = join(layout, "blobs", "sha256");
   const index = JSON.parse(readFileSync(join(layout, "index.json"), "utf8")) as Manifests;
@@ -173,9 +173,9 @@ export async function cephadmProgram(version: string, progress: Progress): Promi
   }
 }
 
-/** The first line may name a Python that the hosts lack. It keeps its length, since offsets count in the archive after it. */
-export function forAnyPython(program: Buffer): Buffer {
-  const text = program
+/** The shebang may name a Python that the hosts lack. It keeps its length, since the archive after it has offsets. */
+export function forAnyPython(executable: Buffer): Buffer {
+  const text = executable
     .toString("latin1")
     .replace(/^#!\/usr\/bin\/python3\.\d+/, (line) => "#!/usr/bin/python3".padEnd(line.length));
   return Buffer.from(text, "latin1");

@@ -14,7 +14,7 @@ export interface ImageConfig {
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** Where an image looks for programs. */
+/** The PATH of an image. */
 export const searchPath = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
 interface Descriptor {

@@ -4,7 +4,7 @@ import type { ImageConfig } from "./layout";
 export interface ImageRecipe {
   /** Build on a Debian root file system with network tools. @default from scratch */
   readonly networkTools?: true;
-  /** Go program to the path of its file in the image. */
+  /** Maps the name of a Go binary to its path in the image. */
   readonly programs: Readonly<Record<string, string>>;
   readonly start: Omit<ImageConfig, "architecture" | "env">;
 }
@@ -14,7 +14,7 @@ function kubernetes(name: string): ImageRecipe {
   return { programs: { [name]: `usr/local/bin/${name}` }, start: { cmd: [name] } };
 }
 
-/** By the catalogue's image names. Ceph's image contains no Go program and is built in ceph.ts. */
+/** By the catalogue's image names. Ceph's image contains no Go binary and is built in ceph.ts. */
 export const imageRecipes: Readonly<Record<string, ImageRecipe>> = {
   "kube-apiserver": kubernetes("kube-apiserver"),
   "kube-controller-manager": kubernetes("kube-controller-manager"),

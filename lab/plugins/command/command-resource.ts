@@ -11,12 +11,12 @@ import { runOf, type CommandInputs, type Output, type Run } from "./run";
 /** Where a command runs. */
 interface Site {
   /** Inputs in addition to those that all commands have. */
-  readonly words: readonly string[];
+  readonly fields: readonly string[];
   readonly required: readonly string[];
   run(inputs: Properties, run: Run): Promise<Output>;
 }
 
-const WORDS = [
+const FIELDS = [
   "create",
   "update",
   "delete",
@@ -28,13 +28,13 @@ const WORDS = [
 ];
 
 const LOCAL: Site = {
-  words: ["interpreter", "dir"],
+  fields: ["interpreter", "dir"],
   required: [],
   run: (inputs, run) => runLocally(run, inputs as Place),
 };
 
 const REMOTE: Site = {
-  words: ["connection"],
+  fields: ["connection"],
   required: ["connection"],
   async run(inputs, run) {
     const client = await connect(inputs["connection"] as Connection, run.signal);
@@ -53,7 +53,7 @@ export const REMOTE_COMMAND = commandResource(REMOTE);
 
 /** Read returns the state unchanged: a command leaves nothing that it could be compared with. */
 function commandResource(site: Site): StandInResource {
-  const words = [...WORDS, ...site.words];
+  const fields = [...FIELDS, ...site.fields];
 
   async function execute(
     call: OperationCall,
@@ -71,7 +71,7 @@ function commandResource(site: Site): StandInResource {
   return {
     check: ({ news }) => ({
       inputs: withDefaults(news),
-      failures: faults(news, words, site.required),
+      failures: faults(news, fields, site.required),
     }),
 
     diff: ({ oldInputs, news }) => ({ diffs: differences(oldInputs, news) }),

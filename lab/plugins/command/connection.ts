@@ -30,13 +30,13 @@ export const CONNECTION_DEFAULTS = {
 
 /**
  * Connects, and retries while the host does not answer. Wrong credentials and wrong host keys fail at once: trying them ten
- * times, as the original does, can make a server lock us out.
+ * times, as the original does, can trigger a server's lockout.
  */
 export async function connect(connection: Connection, signal: AbortSignal): Promise<Client> {
   const { dialErrorLimit } = { ...CONNECTION_DEFAULTS, ...connection };
   for (let failures = 1; ; failures++) {
     try {
-      return await dial(connection, signal);
+      return await connectOnce(connection, signal);
     } catch (error) {
       const final = error instanceof RefusedError || signal.aborted;
       if (final || (dialErrorLimit >= 0 && failures >= Math.max(dialErrorLimit, 1))) throw error;
@@ -49,7 +49,7 @@ export async function connect(connection: Connection, signal: AbortSignal): Prom
 /** Wrong credentials or a wrong host key: trying again is pointless. */
 class RefusedError extends Error {}
 
-async function dial(connection: Connection, signal: AbortSignal): Promise<Client> {
+async function connectOnce(connection: Connection, signal: AbortSignal): Promise<Client> {
   const { host, port, user, perDialTimeout, proxy } = { ...CONNECTION_DEFAULTS, ...connection };
   const hop = proxy === undefined ? undefined : await connect(proxy, signal);
   const client = new Client();

@@ -8,7 +8,7 @@ import type { StandInResource } from "../stand-in";
 import { connect, type Connection } from "./connection";
 import { differences, faults, newId, withDefaults } from "./inputs";
 
-const WORDS = ["connection", "source", "remotePath", "triggers"];
+const FIELDS = ["connection", "source", "remotePath", "triggers"];
 
 /** An asset as the engine sends it. */
 interface Asset {
@@ -20,11 +20,11 @@ interface Asset {
 /** `command:remote:CopyToRemote` for a single file or text. Folders and archives are not supported. */
 export const COPY_TO_REMOTE: StandInResource = {
   check({ news }) {
-    const failures = faults(news, WORDS, ["connection", "source", "remotePath"]);
+    const failures = faults(news, FIELDS, ["connection", "source", "remotePath"]);
     const source = news["source"];
     if (source !== undefined && !isUnknown(source) && !isFile(source)) {
       const reason =
-        "this edition of the command plugin copies a file or a text, not a folder or an archive";
+        "this stand-in for the command plugin copies a file or a text, not a folder or an archive";
       failures.push({ property: "source", reason });
     }
     return { inputs: withDefaults(news), failures };

@@ -24,15 +24,15 @@ export function newId(name: string): string {
   return `${name}${randomBytes(4).toString("hex")}`;
 }
 
-/** Inputs that are missing, unknown to this edition or invalid. */
+/** Inputs that are missing, unknown to this stand-in or invalid. */
 export function faults(
   news: Properties,
-  words: readonly string[],
+  fields: readonly string[],
   required: readonly string[],
 ): CheckFailure[] {
-  const missing = required.filter((word) => news[word] === undefined || news[word] === null);
+  const missing = required.filter((field) => news[field] === undefined || news[field] === null);
   const foreign = Object.keys(news).filter(
-    (word) => !words.includes(word) && !word.startsWith("__") && news[word] !== null,
+    (field) => !fields.includes(field) && !field.startsWith("__") && news[field] !== null,
   );
   const logging = news["logging"];
   const wrongLogging =
@@ -41,7 +41,7 @@ export function faults(
     ...missing.map((property) => ({ property, reason: "is required" })),
     ...foreign.map((property) => ({
       property,
-      reason: "is not part of this edition of the command plugin",
+      reason: "is not part of this stand-in for the command plugin",
     })),
     ...(wrongLogging
       ? [{ property: "logging", reason: `must be one of ${LOGGING.join(", ")}` }]

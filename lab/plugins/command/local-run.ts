@@ -4,7 +4,7 @@ import { Collector, failure, type Output, type Run } from "./run";
 export interface Place {
   /** @default ["/bin/sh", "-c"] */
   readonly interpreter?: readonly string[];
-  /** @default the folder of the program */
+  /** @default the folder of the Pulumi program */
   readonly dir?: string;
 }
 
@@ -13,12 +13,12 @@ export function runLocally(
   run: Run,
   { interpreter = ["/bin/sh", "-c"], dir }: Place,
 ): Promise<Output> {
-  const [program = "/bin/sh", ...args] = interpreter;
+  const [executable = "/bin/sh", ...args] = interpreter;
   return new Promise((resolve, reject) => {
-    const child = spawn(program, [...args, run.command], {
+    const child = spawn(executable, [...args, run.command], {
       stdio: "pipe",
       env: { ...process.env, ...run.environment, ...run.optional },
-      // Its own process group, so that an abort also ends what the command has started.
+      // Its own process group, so that an abort also kills what the command has started.
       detached: true,
       ...(dir === undefined ? {} : { cwd: dir }),
     });
@@ -32,14 +32,14 @@ export function runLocally(
     child.stderr.on("data", (chunk: Buffer) => stderr.add(chunk));
     child.stdin.on("error", () => undefined);
     child.stdin.end(run.stdin);
-    child.on("error", (error) => reject(new Error(`cannot run ${program}: ${error.message}`)));
+    child.on("error", (error) => reject(new Error(`cannot run ${executable}: ${error.message}`)));
     child.on("close", (code, signal) => {
       run.signal.removeEventListener("abort", end);
       const output = { stdout: stdout.text(), stderr: stderr.text() };
       if (code === 0) {
         resolve(output);
       } else {
-        reject(failure(code === null ? `ended by ${signal}` : `ended with ${code}`, output));
+        reject(failure(code === null ? `was killed by ${signal}` : `exited with ${code}`, output));
       }
     });
   });

@@ -21,9 +21,9 @@ export const COMMAND: StandIn = {
 };
 
 async function runFunction({ args }: InvokeCall): Promise<InvokeAnswer> {
-  const refused = ["assetPaths", "archivePaths"].filter((word) => args[word] !== undefined);
+  const refused = ["assetPaths", "archivePaths"].filter((field) => args[field] !== undefined);
   if (refused.length > 0) {
-    const reason = "is not part of this edition of the command plugin";
+    const reason = "is not part of this stand-in for the command plugin";
     return { failures: refused.map((property) => ({ property, reason })) };
   }
   const call = { signal: new AbortController().signal, progress: () => undefined };

@@ -27,10 +27,12 @@ export async function runRemotely(client: Client, run: Run): Promise<Output> {
       if (ending?.code === 0) {
         resolve(output);
       } else if (ending === undefined) {
-        reject(failure("lost its connection before it ended", output));
+        reject(failure("lost its connection before it exited", output));
       } else {
         const { code, signal } = ending;
-        reject(failure(code === null ? `ended by SIG${signal}` : `ended with ${code}`, output));
+        reject(
+          failure(code === null ? `was killed by SIG${signal}` : `exited with ${code}`, output),
+        );
       }
     });
     channel.end(run.stdin);

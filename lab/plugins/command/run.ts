@@ -90,6 +90,8 @@ const ERROR_TAIL = 4000;
  * here since it may contain secrets.
  */
 export function failure(ending: string, output: Output): Error {
-  const said = [output.stdout, output.stderr].filter((text) => text !== "").join("\n");
-  return new Error(`the command ${ending}${said === "" ? "" : `:\n${said.slice(-ERROR_TAIL)}`}`);
+  const printed = [output.stdout, output.stderr].filter((text) => text !== "").join("\n");
+  return new Error(
+    `the command ${ending}${printed === "" ? "" : `:\n${printed.slice(-ERROR_TAIL)}`}`,
+  );
 }

@@ -31,7 +31,7 @@ interface Body {
 }
 
 const READ_MILLISECONDS = 10_000;
-/** A write waits for etcd's disks. The API server gives up after this time too. */
+/** A write waits for etcd's disks. This is also the API server's own timeout. */
 const WRITE_MILLISECONDS = 60_000;
 
 /** Status codes of a load balancer, or of an API server that is still starting. */
@@ -72,7 +72,7 @@ export class ClusterApi {
 
   /**
    * Waits until the cluster is ready, for changes that follow right after a change of the cluster itself.
-   * @throws UnreachableError with the last reason when the time is over
+   * @throws UnreachableError with the last reason at the timeout
    */
   async ready(milliseconds: number, signal: AbortSignal): Promise<void> {
     const end = Date.now() + milliseconds;

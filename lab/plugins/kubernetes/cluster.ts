@@ -50,7 +50,7 @@ export class Cluster {
     const { context, cluster } = this.settings;
     if (cluster !== undefined) {
       throw new Error(
-        "releases on a cluster other than the context's are not part of this edition",
+        "releases on a cluster other than the context's are not part of this stand-in",
       );
     }
     return ["--kubeconfig", path, ...(context === undefined ? [] : ["--kube-context", context])];

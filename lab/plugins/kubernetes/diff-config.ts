@@ -32,7 +32,7 @@ export function diffConfig({ olds, news }: DiffConfigCall): DiffAnswer {
 }
 
 function meansAnotherCluster(olds: Properties, news: Properties): boolean {
-  if (WHICH_CLUSTER.some((word) => isUnknown(news[word]))) {
+  if (WHICH_CLUSTER.some((field) => isUnknown(news[field]))) {
     return true;
   }
   const [before, now] = [activeEntry(olds), activeEntry(news)];

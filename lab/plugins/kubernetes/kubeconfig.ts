@@ -41,21 +41,21 @@ export interface Credentials {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** Keys of a user entry that need a helper program or a login. */
+/** Keys of a user entry that need a credential plugin or a login. */
 const HELPERS = ["exec", "auth-provider"];
 
-/** @throws Error for users whose credentials come from a helper program */
+/** @throws Error for users whose credentials come from a credential plugin */
 export function credentials(active: ActiveCluster, folder: string): Credentials {
   const { cluster, user } = active;
-  const helper = HELPERS.find((word) => user[word] !== undefined);
+  const helper = HELPERS.find((field) => user[field] !== undefined);
   if (helper !== undefined) {
     throw new Error(
-      `this edition of the kubernetes plugin reads certificates, tokens and passwords from a kubeconfig, not "${helper}"`,
+      `this stand-in for the kubernetes plugin reads certificates, tokens and passwords from a kubeconfig, not "${helper}"`,
     );
   }
-  const bytes = (entry: Readonly<Record<string, unknown>>, word: string): Buffer | undefined => {
-    const data = entry[`${word}-data`];
-    const path = entry[word];
+  const bytes = (entry: Readonly<Record<string, unknown>>, field: string): Buffer | undefined => {
+    const data = entry[`${field}-data`];
+    const path = entry[field];
     if (typeof data === "string") return Buffer.from(data, "base64");
     return typeof path === "string" ? readFileSync(within(folder, path)) : undefined;
   };

@@ -49,7 +49,7 @@ export function settingsOf(config: Properties): Settings {
   return Object.fromEntries([...texts, ...switches]) as unknown as Settings;
 }
 
-/** Refuses what this edition does not support, before anything runs. */
+/** Refuses what this stand-in does not support, before anything runs. */
 export function settingsFaults(config: Properties): CheckFailure[] {
   const faults: CheckFailure[] = [];
   const known: readonly string[] = [...TEXTS, ...SWITCHES, ...QUIET];
@@ -61,7 +61,7 @@ export function settingsFaults(config: Properties): CheckFailure[] {
       if (!isOn(value)) {
         faults.push({
           property,
-          reason: "this edition of the kubernetes plugin always applies server-side",
+          reason: "this stand-in for the kubernetes plugin always applies server-side",
         });
       }
     } else if (property === "helmReleaseSettings") {
@@ -69,11 +69,11 @@ export function settingsFaults(config: Properties): CheckFailure[] {
       if (driver !== undefined && driver !== "secret") {
         faults.push({
           property,
-          reason: `driver "${driver}" is not part of this edition; use "secret"`,
+          reason: `driver "${driver}" is not part of this stand-in; use "secret"`,
         });
       }
     } else if (!known.includes(property) && property !== "version" && !property.startsWith("__")) {
-      faults.push({ property, reason: "is not part of this edition of the kubernetes plugin" });
+      faults.push({ property, reason: "is not part of this stand-in for the kubernetes plugin" });
     }
   }
   return faults;

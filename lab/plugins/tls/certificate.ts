@@ -58,9 +58,9 @@ export interface CertificateRequest {
   readonly issuer: Name;
   /** SubjectPublicKeyInfo, DER. */
   readonly publicKey: Uint8Array;
-  /** Key identifier in hexadecimal, included for authorities and on request. */
+  /** Key identifier in hexadecimal, included for CAs and on request. */
   readonly subjectKeyId: string;
-  /** Key identifier of the authority, in hexadecimal, if it has one. */
+  /** Key identifier of the CA, in hexadecimal, if it has one. */
   readonly authorityKeyId: string | undefined;
   readonly alternativeNames: Extension | undefined;
   readonly signer: Signer;
@@ -101,7 +101,7 @@ export async function issue(
 function extensions(request: CertificateRequest): Extension[] {
   const { inputs, authorityKeyId, alternativeNames } = request;
   const uses = inputs["allowedUses"] as string[];
-  const isAuthority = inputs["isCaCertificate"] === true;
+  const isCa = inputs["isCaCertificate"] === true;
   const result: Extension[] = [];
 
   const flags = uses
@@ -114,8 +114,8 @@ function extensions(request: CertificateRequest): Extension[] {
   if (purposes.length > 0) {
     result.push(new ExtendedKeyUsageExtension(purposes));
   }
-  result.push(new BasicConstraintsExtension(isAuthority, pathLength(inputs), true));
-  if (isAuthority || inputs["setSubjectKeyId"] === true) {
+  result.push(new BasicConstraintsExtension(isCa, pathLength(inputs), true));
+  if (isCa || inputs["setSubjectKeyId"] === true) {
     result.push(new SubjectKeyIdentifierExtension(request.subjectKeyId));
   }
   if (authorityKeyId !== undefined) {

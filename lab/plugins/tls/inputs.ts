@@ -37,7 +37,7 @@ export function inputFaults(inputs: Properties, rules: InputRules): CheckFailure
   for (const property of Object.keys(inputs)) {
     if (!(property in rules) && !property.startsWith("__")) {
       const reason = WRITE_ONLY.test(property)
-        ? "write-only keys are not part of this edition of the tls plugin; give the key itself"
+        ? "write-only keys are not part of this stand-in for the tls plugin; give the key itself"
         : "is not an input of this resource";
       faults.push({ property, reason });
     }

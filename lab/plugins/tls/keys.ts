@@ -109,7 +109,7 @@ function importAlgorithm(key: KeyObject): { name: string; hash?: string; namedCu
       const curve = key.asymmetricKeyDetails?.namedCurve ?? "";
       const known = SIGNING[curve];
       if (known === undefined) {
-        throw new Error(`this edition signs with curves P256, P384 and P521, not with ${curve}`);
+        throw new Error(`this stand-in signs with curves P256, P384 and P521, not with ${curve}`);
       }
       return { name: "ECDSA", ...known };
     }

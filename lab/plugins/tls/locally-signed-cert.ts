@@ -32,7 +32,7 @@ export const LOCALLY_SIGNED_CERT: Generated = {
     const caKey = parsePrivateKey(inputs["caPrivateKeyPem"] as string, "CA private key PEM");
     const ca = new X509Certificate(fromPem("CERTIFICATE", inputs["caCertPem"] as string));
     if (!publicDer(caKey).equals(Buffer.from(ca.publicKey.rawData))) {
-      throw new Error("the private key of the authority does not belong to its certificate");
+      throw new Error("the CA's private key does not match its certificate");
     }
     const subject = request.subjectName;
     const subjectEmpty = subject.toJSON().length === 0;

@@ -28,7 +28,7 @@ export const TLS: StandIn = {
 function publicKey({ args }: InvokeCall): InvokeAnswer {
   const pem = args["privateKeyPem"];
   if (typeof pem !== "string") {
-    const reason = "is required; this edition of the tls plugin reads PEM keys only";
+    const reason = "is required; this stand-in for the tls plugin reads PEM keys only";
     return { failures: [{ property: "privateKeyPem", reason }] };
   }
   const key = parsePrivateKey(pem, "private key PEM");

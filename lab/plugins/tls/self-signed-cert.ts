@@ -28,15 +28,15 @@ export const SELF_SIGNED_CERT: Generated = {
     const key = parsePrivateKey(inputs["privateKeyPem"] as string, "private key PEM");
     const subject = subjectName((inputs["subject"] ?? {}) as Subject);
     const subjectEmpty = subject.toJSON().length === 0;
-    const isAuthority = inputs["isCaCertificate"] === true;
-    if (isAuthority && subjectEmpty) {
+    const isCa = inputs["isCaCertificate"] === true;
+    if (isCa && subjectEmpty) {
       throw new Error("a certificate authority's subject needs at least one distinguished name");
     }
     const algorithm = algorithmOf(key);
     const publicKey = publicDer(key);
     const keyId = subjectKeyId(publicKey, algorithm === "ED25519" ? "ED25519" : "other");
     const wantsAuthority = inputs["setAuthorityKeyId"] === true;
-    if (wantsAuthority && !isAuthority && inputs["setSubjectKeyId"] !== true) {
+    if (wantsAuthority && !isCa && inputs["setSubjectKeyId"] !== true) {
       throw new Error("setAuthorityKeyId needs a subject key identifier: set setSubjectKeyId too");
     }
     const made = await issue({

@@ -31,6 +31,6 @@ export const EXTENDED_USES: Readonly<Record<string, string>> = {
   microsoft_kernel_code_signing: "1.3.6.1.4.1.311.61.1.1",
 };
 
-export function isUse(word: string): boolean {
-  return word in KEY_USES || word in EXTENDED_USES;
+export function isUse(name: string): boolean {
+  return name in KEY_USES || name in EXTENDED_USES;
 }

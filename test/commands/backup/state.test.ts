@@ -81,7 +81,7 @@ test("settings that are there already are not to be copied", async () => {
 });
 
 // Broken by: leaving the passphrase on the host, or asking a host for it that has lost it.
-test("a host that was installed anew is given the passphrase, and does not keep it", async () => {
+test("a reinstalled host is given the passphrase, and does not keep it", async () => {
   const { state, settings, inventory } = stack;
   const host = new StandInHost(
     { borg },

@@ -1,4 +1,6 @@
-/** What a Compose file becomes. Every result has passed the inventory's rules. Not proved here: that the programs run. */
+/**
+ * What a Compose file becomes. Every result has passed the inventory's validation. Not proved here: that the containers run.
+ */
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { interpolate, parseEnv, unset } from "../../../commands/import/compose/variables";
@@ -18,7 +20,7 @@ function imported(services: string, beside: Record<string, string> = {}, section
     (path) => (path in files ? { isFolder: false, text: files[path]! } : undefined),
   );
   const release = renderRelease(plan) as Record<string, unknown>;
-  return { release, passwords: Object.fromEntries(plan.passwords), said: report.join("\n") };
+  return { release, secrets: Object.fromEntries(plan.secrets), said: report.join("\n") };
 }
 const alone = (fields: string, beside = {}, sections = {}) =>
   imported(`shop: { image: a:1, ${fields} }`, beside, sections);
@@ -98,8 +100,8 @@ test.each<[string, object]>([
     'labels: { caddy: buy.example.org, caddy.reverse_proxy: "{{upstreams 81}}" }',
     { page: { name: "buy", service, port: 81 } },
   ],
-])("%s is taken over", (fields, words) =>
-  expect(alone(fields).release).toEqual({ image, ...words }),
+])("%s is imported", (fields, config) =>
+  expect(alone(fields).release).toEqual({ image, ...config }),
 );
 
 test.each([
@@ -118,7 +120,7 @@ test.each([
 ])("%s is left out and named", (fields, line) =>
   expect(alone(fields)).toEqual({
     release: { image },
-    passwords: {},
+    secrets: {},
     said: expect.stringContaining(line),
   }),
 );
@@ -149,7 +151,7 @@ test("anchors, an extended file and the override are merged", () => {
   expect(release).toEqual({ image, command: ["b"], environment: { A: "1", B: "2" } });
 });
 
-test("programs find each other by their new names, at the ports that they name", () => {
+test("containers find each other by their new names, at the ports that they name", () => {
   const { release } = imported(`
   app: { image: a:1, environment: [MQ_HOST=rabbit, "MQ=amqp://my_queue:5672/x", MQ_USER=rabbit] }
   side: { image: a:1, network_mode: "container:rabbit" }
@@ -164,7 +166,7 @@ test("programs find each other by their new names, at the ports that they name",
   });
 });
 
-test("each volume has one line that copies it, before the programs start", () => {
+test("each volume has one line that copies it, before the containers start", () => {
   const { release, said } = imported(`
   one: { image: a:1, volumes: [./my one:/config, html:/www:z] }
   two: { image: a:1, volumes: [kept:/config, html:/html:ro] }
@@ -182,11 +184,11 @@ volumes: { html: , kept: { external: true } }`);
   ]);
 });
 
-describe("pages", () => {
+describe("ingress routes", () => {
   const labels = (name: string, more = "") =>
     `labels: [traefik.http.routers.r.rule=Host(\`${name}.example.org\`), traefik.http.services.s.loadbalancer.server.port=80, ${more}]`;
 
-  test("the first labels of Traefik give the page, and further ones a port", () => {
+  test("the first service with Traefik labels gets the ingress route, and later ones a port", () => {
     const { release } = imported(
       `a: { image: a:1, ${labels("buy")} }\n  b: { image: a:1, ${labels("pay")} }`,
     );
@@ -202,7 +204,7 @@ describe("pages", () => {
       ports: [80],
     }));
 
-  test("a port at home does not become a page on the internet", () => {
+  test("a port on the home network does not become an ingress route on the internet", () => {
     const web = { domain: "example.org", certificates: "letsencrypt" };
     expect(alone("ports: [8000:8000]", {}, { web }).release).toEqual({
       image,
@@ -212,7 +214,7 @@ describe("pages", () => {
   });
 });
 
-describe("passwords", () => {
+describe("secrets", () => {
   test.each([
     ["DB_PASS=$PW", "$(secret:db-pass)", { "db-pass": "hush#hush $5" }],
     ["LOGIN=me:$PW", "me:$(secret:pw)", { pw: "hush#hush $5" }],
@@ -221,10 +223,10 @@ describe("passwords", () => {
     ["API_KEY=$GONE", "$(secret:gone)", { gone: undefined }],
     ["PASSWORD_FILE=/a/b", "/a/b", {}],
     ["RANDOM_ROOT_PASSWORD=yes", "yes", {}],
-  ])("%s", (line, value, passwords) => {
+  ])("%s", (line, value, secrets) => {
     const result = alone(`environment: ["${line}"]`, { ".env": "PW='hush#hush $5'" });
     expect(result.release["environment"]).toEqual({ [line.split("=")[0]!]: value });
-    expect(result.passwords).toStrictEqual(passwords);
+    expect(result.secrets).toStrictEqual(secrets);
   });
 
   test("one that is also a user's name hides only itself", () => {
@@ -237,7 +239,7 @@ describe("passwords", () => {
     });
   });
 
-  test("a program does not start without the password of its command", () => {
+  test("a container does not start without the secret in its command", () => {
     const { release, said } = alone(
       "command: --requirepass hush, healthcheck: { test: redis-cli -a hush ping }",
     );
@@ -246,7 +248,7 @@ describe("passwords", () => {
   });
 
   test("files that have one are secrets, and a missing one is asked for", () => {
-    const { release, passwords, said } = imported(
+    const { release, secrets, said } = imported(
       `shop: { image: a:1, secrets: [pin, gone], volumes: [./a.ini:/a.ini, ./b.ini:/b.ini] }
 secrets: { pin: { file: ./pin }, gone: { file: ./gone } }`,
       { pin: "12\n", "a.ini": "x = 1\n\ny = 2\n", "b.ini": "password = hush\n" },
@@ -257,13 +259,13 @@ secrets: { pin: { file: ./pin }, gone: { file: ./gone } }`,
       "/a.ini": "x = 1\n\ny = 2\n",
       "/b.ini": "$(secret:b-ini)",
     });
-    expect(passwords).toEqual({ pin: "12\n", "b-ini": "password = hush\n" });
+    expect(secrets).toEqual({ pin: "12\n", "b-ini": "password = hush\n" });
     expect(said).toContain("pulumi config set --secret croft:shop.gone --stack home");
   });
 });
 
 describe("bad input", () => {
-  test("two programs with one published port, and the advice followed", () => {
+  test("two containers with one published port, and the advice followed", () => {
     const both = (port: string) =>
       imported(`a: { image: a:1, ports: [8080:80] }\n  b: { image: a:1, ports: [${port}] }`);
     expect(() => both("8080:81")).toThrow(
@@ -288,9 +290,9 @@ describe("bad input", () => {
     ["a: *none", "compose.yml:2:6: is not valid YAML"],
     [
       "a: { ports: [70000:80] }",
-      "compose.yml:2:16 services.a.ports[0]: is not what Compose takes here; write it like `ports: ",
+      "compose.yml:2:16 services.a.ports[0]: is not a valid Compose value; write it like `ports: ",
     ],
-    ["a: { extends: a }", "leads in a circle"],
+    ["a: { extends: a }", "is circular"],
     ["a: { build: . }", "services.a: it has `build:` and no image"],
     ["a_b: { image: a }\n  a-b: { image: a }", "would be called a-b, as a_b is"],
   ])("%j", (services, message) => expect(() => imported(services)).toThrow(message));

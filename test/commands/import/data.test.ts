@@ -33,15 +33,15 @@ test.each([
   ["wiki:/config", "write wiki/app:/config or wiki/db:/config"],
   ["wiki:/all", "would erase the volumes of all releases"],
   ["page:/data", "page is a chart"],
-])("the target %s is refused", (word, said) => expect(() => planTarget(site, word)).toThrow(said));
+])("the target %s is refused", (arg, said) => expect(() => planTarget(site, arg)).toThrow(said));
 
-test("a program's name tells two volumes apart", () =>
+test("a container's name tells two volumes apart", () =>
   expect(planTarget(site, "wiki/db:/config/").place.claim).toBe("db-config"));
 
 test("a source is a machine and an absolute path", () => {
   expect(parseSource("pi@[fd00::9]:/a:/b/")).toEqual({ host: "pi@fd00::9", folder: "/a:/b" });
-  for (const word of ["/srv/db", "old:db", "-v:/db"])
-    expect(() => parseSource(word)).toThrow("write it like old:/srv/wiki/db");
+  for (const arg of ["/srv/db", "old:db", "-v:/db"])
+    expect(() => parseSource(arg)).toThrow("write it like old:/srv/wiki/db");
 });
 
 describe.runIf(has("sshd"))("copying", () => {
@@ -76,7 +76,7 @@ describe.runIf(has("sshd"))("copying", () => {
     const pool = new Pool(env);
     afterFile(() => pool.close());
     const { signal } = new AbortController();
-    real = new HostSession(pool, new Probes(pool), { patient: true, signal, progress() {} });
+    real = new HostSession(pool, new Probes(pool), { waitForHost: true, signal, progress() {} });
     on("solo", "mkdir /srv/croft; mount -t tmpfs -o size=16M none /srv/croft");
   });
 
@@ -164,7 +164,7 @@ describe.runIf(has("sshd"))("copying", () => {
     whenHeld = () => old.stop();
     await expect(run("old:/srv/db")).rejects.toThrow("Connection refused");
     expect(asked).toEqual(["hold"]);
-    await expect(run("old:/srv/db")).rejects.toThrow("`ssh old` must log in without a question");
+    await expect(run("old:/srv/db")).rejects.toThrow("`ssh old` must log in without prompting");
     await old.start();
   });
 
@@ -175,8 +175,8 @@ describe.runIf(has("sshd"))("copying", () => {
       "old:/srv/none": "old: there is no folder /srv/none",
       "old:/srv/empty": "old: /srv/empty is empty",
       "old:/srv/file": "old: /srv/file is a file",
-      "solo:/srv/croft": "lies in the other",
-      [`solo:${volume}/inner`]: "lies in the other",
+      "solo:/srv/croft": "is inside the other",
+      [`solo:${volume}/inner`]: "is inside the other",
     }))
       await expect(run(from, { yes: true })).rejects.toThrow(reason);
     expect(await run(`solo:${volume}`)).toBe(true);

@@ -47,8 +47,8 @@ function projectWith(fields: string) {
         say: (line) => said.push(line),
         askSecretly: async () => typed,
       }),
-    engine: (...words: string[]) =>
-      execFileSync(pulumi!, words, {
+    engine: (...argv: string[]) =>
+      execFileSync(pulumi!, argv, {
         cwd: project,
         env: { ...env, PULUMI_CONFIG_PASSPHRASE: "right" },
         encoding: "utf8",

@@ -6,7 +6,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { parseMachine, parseInit } from "../../../commands/init/command";
 import { projectFiles, siteFiles } from "../../../commands/init/files";
-import { completed, lookAt } from "../../../commands/init/survey";
+import { completed, gatherFacts } from "../../../commands/init/survey";
 import { writeSite } from "../../../commands/init/write";
 import { layers } from "../../../components/layers";
 import { readSite } from "../../../inventory/read";
@@ -50,8 +50,8 @@ describe("the inventory is valid for", () => {
   ])("%j", (texts, roles) => expect(rolesOf(siteFrom(...texts))).toEqual(roles));
 
   test("machines with users, disks and another architecture", () => {
-    const words = `control-plane,worker,storage,${disk}`;
-    const site = siteFrom(`a=192.168.1.11,${words}-a,arm64`, "b=admin@192.168.1.12,load-balancer");
+    const args = `control-plane,worker,storage,${disk}`;
+    const site = siteFrom(`a=192.168.1.11,${args}-a,arm64`, "b=admin@192.168.1.12,load-balancer");
     expect(site.hosts).toMatchObject([
       { architecture: "arm64", user: "root", disks: [`${disk}-a`] },
       { architecture: "amd64", user: "admin", roles: ["load-balancer"] },
@@ -82,10 +82,10 @@ test("a new site has the lab's versions, and the settings of this project", () =
 });
 
 describe.runIf(has("sshd"))("asking a machine", () => {
-  test("it tells its architecture, memory and empty disks", async () => {
+  test("it reports its architecture, memory and empty disks", async () => {
     const sshd = await Sshd.start();
     const pool = new Pool(sshd.environment);
-    const found = await lookAt(sshd.access(), pool);
+    const found = await gatherFacts(sshd.access(), pool);
     await pool.close();
     const architecture = execFileSync("dpkg", ["--print-architecture"], { encoding: "utf8" });
     expect(found.architecture).toBe(architecture.trim());
@@ -110,7 +110,7 @@ test("what the owner has said counts, and a storage host gives all its empty dis
 });
 
 test.each([
-  ["a", "a is not a machine; write it as HOST=[USER@]ADDRESS[,WORD...]"],
+  ["a", "a is not a machine; write it as HOST=[USER@]ADDRESS[,ATTRIBUTE...]"],
   ["a=1.2.3.4,wroker", "a: wroker is unknown; did you mean worker?"],
 ])("%s is refused", (text, reason) => expect(() => parseMachine(text)).toThrow(reason));
 
@@ -119,7 +119,7 @@ describe("in a folder of one's own", () => {
   afterAll(() => rmSync(folder, { recursive: true }));
   const croft = join(folder, "node_modules/croft");
   const at = (path: string) => readFileSync(join(folder, path), "utf8");
-  const write = (...words: string[]) => writeSite(parseInit(words), folder, croft);
+  const write = (...args: string[]) => writeSite(parseInit(args), folder, croft);
 
   test("nothing is written for machines that do not make a site", () => {
     mkdirSync(croft, { recursive: true });

@@ -50,8 +50,8 @@ beforeEach(() => {
   converged = 0;
 });
 
-async function does(words: string, { key = simulator.key, reply = "yes" } = {}): Promise<boolean> {
-  return maas(parseMaas(`${words} --stack rack`.trim().split(" ")), {
+async function does(args: string, { key = simulator.key, reply = "yes" } = {}): Promise<boolean> {
+  return maas(parseMaas(`${args} --stack rack`.trim().split(" ")), {
     site: maasSiteOf(texts(text)),
     client: new MaasClient(await simulator.start(), key),
     say: (line) => lines.push(line),
@@ -131,7 +131,7 @@ test("a failed installation is made again, and erases no other disk", async () =
   expect(simulator.erased).toEqual([]);
 });
 
-test("nothing is released without a word in the inventory", async () => {
+test("nothing is released unless the inventory allows it", async () => {
   await expect(does("reset")).rejects.toThrow(
     "nothing may erase opti1, opti2; to allow it, write under `maas` in the inventory: erase: [opti1, opti2]",
   );
@@ -167,11 +167,11 @@ test.each([
   ["half a key", "", { key: "a:b" }, /has three parts with colons between/],
   ["an unknown host", "deploy opti3", {}, "MaaS knows no host opti3; did you mean opti1?"],
   ["an unknown act", "deplo", {}, "deplo is unknown; did you mean deploy?"],
-])("refused: %s", async (_, words, more, reason) => {
-  await expect(does(words, more)).rejects.toThrow(reason);
+])("refused: %s", async (_, args, more, reason) => {
+  await expect(does(args, more)).rejects.toThrow(reason);
 });
 
-test("an inventory with a wrong word about MaaS is refused", () => {
+test("an inventory with an invalid MaaS field is refused", () => {
   const wrong = inventory("  erase: [opti9]\n  ubuntu: '24.04'\n");
   expect(() => maasSiteOf(texts(wrong))).toThrow(InventoryError);
   const none = inventory().replace(/^maas:[^]*/m, "");

@@ -1,6 +1,6 @@
 /**
- * The order of the steps, with stand-ins for the programs. What etcd itself makes of such a snapshot was tried by hand: one of
- * three members, saved while it was written to, starts alone with all its keys.
+ * The order of the steps, with stand-ins for the binaries. What etcd itself makes of such a snapshot was tried by hand: one
+ * of three members, saved while it was written to, starts alone with all its keys.
  */
 import { expect, test } from "vitest";
 import { restore } from "../../../commands/restore/restore";
@@ -12,7 +12,7 @@ const backups = { to, folders: ["/etc"], keep: { daily: 1, weekly: 1, monthly: 1
 const archives = [{ name: "backup0", start: "2026-11-30T02:13:05.000000" }];
 const manifest = "spec:\n  containers:\n  - command:\n    - etcd\n    - --name=node1\n";
 
-/** Programs that note what they are asked for, and a backup with a snapshot. */
+/** Stand-in binaries that record their arguments, and a backup with a snapshot. */
 const programs = {
   borg: `case $1 in
   list) echo '${JSON.stringify({ archives })}' ;;

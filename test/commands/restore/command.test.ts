@@ -3,8 +3,8 @@ import { parseRestore } from "../../../commands/restore/command";
 
 test("a command line", () => {
   expect(parseRestore(["--stack", "home"])).toEqual({ stack: "home", cluster: false, yes: false });
-  const words = "--stack home gw /etc/nginx --at 2026-11-30 --to /tmp/x --yes".split(" ");
-  expect(parseRestore(words)).toEqual({
+  const args = "--stack home gw /etc/nginx --at 2026-11-30 --to /tmp/x --yes".split(" ");
+  expect(parseRestore(args)).toEqual({
     stack: "home",
     host: "gw",
     path: "/etc/nginx",
@@ -31,7 +31,7 @@ test.each([
   ["--stack home gw /etc/../home", /not an absolute path/],
   ["--stack home gw /etc --to x", /^x is not an absolute path/],
   ["--stack home gw /etc /home", /^\/home: name one path at a time/],
-  ["--stack home gw --at 2026", /none is named/],
+  ["--stack home gw --at 2026", /none is given/],
   ["--stack home gw --cluster", /leave out gw/],
   [
     "--stack home --force",

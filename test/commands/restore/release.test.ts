@@ -40,7 +40,7 @@ case $* in
   *claimName*) [ "$replicas" = 0 ] || echo "db db-1" ;;
 esac`;
 
-/** The real program, after what a test has put into NAME.hook. */
+/** The real binary, after what a test has put into NAME.hook. */
 const hooked = (name: string) =>
   `[ ! -f "$host/${name}.hook" ] || . "$host/${name}.hook"; PATH='${process.env["PATH"]}' exec ${name} "$@"`;
 

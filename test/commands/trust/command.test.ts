@@ -4,8 +4,8 @@ import { parseTrust } from "../../../commands/trust/command";
 const print = `SHA256:${"a".repeat(43)}`;
 
 test("options and hosts may be in any order, and an option can name a host as well", () => {
-  const words = ["node2", "--stack=lab", "--replace", "node1", "--fingerprint", `node3=${print}`];
-  expect(parseTrust(words)).toEqual({
+  const args = ["node2", "--stack=lab", "--replace", "node1", "--fingerprint", `node3=${print}`];
+  expect(parseTrust(args)).toEqual({
     stack: "lab",
     hosts: ["node2", "node1", "node3"],
     replace: ["node1"],
@@ -27,6 +27,6 @@ test.each([
     ["--stack", "lab", "--fingerprint", "node1=MD5:aa:bb"],
     "--fingerprint node1=MD5:aa:bb is invalid; write HOST=SHA256:... as `ssh-keygen -l` prints it",
   ],
-])("%j is refused", (words, message) => {
-  expect(() => parseTrust(words)).toThrow(message);
+])("%j is refused", (args, message) => {
+  expect(() => parseTrust(args)).toThrow(message);
 });

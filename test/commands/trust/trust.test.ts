@@ -64,11 +64,11 @@ ${more.inner ? `    hostKey: ${more.inner}\n` : ""}${more.extra ?? ""}mesh: { ki
     }).split(" ")[1]!;
 
   /** Runs it on an inventory. @param answers to its questions, in order; absent: nobody is there */
-  async function run(text: string, words: readonly string[], answers?: readonly string[]) {
+  async function run(text: string, args: readonly string[], answers?: readonly string[]) {
     writeFileSync(path, text);
     const said: string[] = [];
     const left = [...(answers ?? [])];
-    const complete = await trust(parseTrust(["--stack", "home", ...words]), {
+    const complete = await trust(parseTrust(["--stack", "home", ...args]), {
       project,
       env: gate.environment,
       say: (line) => said.push(line),

@@ -16,7 +16,7 @@ export class AcmeServer {
     readonly authority: string,
     /** Address and port of its DNS server. */
     readonly resolver: string,
-    /** A program for lego's provider `exec`, which sets proofs in that server. */
+    /** A script for lego's provider `exec`, which sets challenge records in that server. */
     readonly dnsHook: string,
   ) {}
 
@@ -48,8 +48,8 @@ export class AcmeServer {
     const log = openSync(join(folder, "pebble.log"), "a");
     // It would wait up to 15 seconds before each visit.
     const env = { ...process.env, PEBBLE_VA_NOSLEEP: "1" };
-    const run = (program: string, ...words: readonly string[]) =>
-      spawn(program, words, { cwd: folder, env, stdio: ["ignore", log, log] });
+    const run = (program: string, ...args: readonly string[]) =>
+      spawn(program, args, { cwd: folder, env, stdio: ["ignore", log, log] });
     const others = ["http01", "https01", "tlsalpn01", "defaultIPv6"].flatMap((it) => [
       `-${it}`,
       "",

@@ -86,7 +86,7 @@ export const BREAKAGES: readonly Breakage[] = [
     change: (b) => firewallKind.update(b.session, shut(b), shut(b), ["rules"]),
   },
   {
-    what: "a firewall in words that nft does not understand",
+    what: "a firewall configuration that nft cannot parse",
     change: (b) => firewallKind.create(b.session, { ...shut(b), rules: "\tchain {\n" }),
     refused: /syntax error/,
   },

@@ -32,7 +32,7 @@ const folders: readonly Blow[] = [
   gone("/etc/cni /opt/cni", "node1", "kubernetes:ControlPlane kubernetes-node1"),
   gone("/usr/local/bin", "node3", "host:Artifact kubernetes-node3-containerd"),
   gone("/etc/ceph", "node1", "storage:CephHost storage-node1"),
-  // This includes the links of enabled units, about which systemd is not told. SSH's are kept, since removing them
+  // This includes the links of enabled units, without notifying systemd. SSH's are kept, since removing them
   // locks everybody out.
   blow(
     "/etc/systemd/system gone from node2, but for SSH",

@@ -95,8 +95,8 @@ export class DataSite {
     if (!document.has("backups")) await this.site.on("gate", "rm -rf /srv/backups");
   }
 
-  kubectl(words: string): Promise<string> {
-    return this.site.on("workstation", `kubectl ${words}`);
+  kubectl(args: string): Promise<string> {
+    return this.site.on("workstation", `kubectl ${args}`);
   }
 
   /** Runs a shell text in the only container of a release, once that is ready. */
@@ -107,19 +107,19 @@ export class DataSite {
     );
   }
 
-  /** `npx croft WORDS --stack lab`; `said` is all that it has printed. */
-  async croft(...words: readonly string[]): Promise<Finished & { readonly said: string }> {
+  /** `npx croft ARGS --stack lab`; `said` is all that it has printed. */
+  async croft(...args: readonly string[]): Promise<Finished & { readonly said: string }> {
     const done = await this.site.run(
       "node",
-      ["dist/program/croft.js", ...words, "--stack", "lab"],
+      ["dist/program/croft.js", ...args, "--stack", "lab"],
       900,
     );
     return { ...done, said: done.stdout + done.stderr };
   }
 
   /** The same for a command that has to succeed. */
-  async must(...words: readonly string[]): Promise<string> {
-    const { code, said } = await this.croft(...words);
+  async must(...args: readonly string[]): Promise<string> {
+    const { code, said } = await this.croft(...args);
     expect(code, said).toBe(0);
     return said;
   }

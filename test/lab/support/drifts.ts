@@ -31,7 +31,7 @@ interface Inputs {
   readonly taints?: readonly string[];
 }
 
-/** One way to make one facet of a kind drift: the command, and the path that must show. */
+/** One way to make one input of a kind drift: the command, and the path that must show. */
 interface Drift {
   readonly command: string;
   readonly field: string;
@@ -166,7 +166,7 @@ const ways: Readonly<Record<string, Ways>> = {
   },
   "croft:kubernetes:ControlPlane": ({ node, labels, taints, version }, random) => [
     {
-      // It leads to the same program, since repairs of other resources may need it meanwhile.
+      // It leads to the same binary, since repairs of other resources may need it meanwhile.
       command: `ln -sfn ../lib/croft/kubernetes/${version}/kubectl /usr/local/bin/kubectl`,
       field: "programs",
     },

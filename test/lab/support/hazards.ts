@@ -4,8 +4,8 @@ import type { LabSite } from "./site";
 
 /** What needs a person, according to `croft status --json`. */
 export async function attention(site: LabSite): Promise<readonly Hazard[]> {
-  const words = ["dist/program/croft.js", "status", "--stack", "lab", "--json"];
-  const { code, stdout, stderr } = await site.run("node", words);
+  const args = ["dist/program/croft.js", "status", "--stack", "lab", "--json"];
+  const { code, stdout, stderr } = await site.run("node", args);
   if (!stdout.startsWith("{")) throw new Error(`status: exit ${code}\n${stdout}\n${stderr}`);
   return (JSON.parse(stdout) as { attention: Hazard[] }).attention;
 }

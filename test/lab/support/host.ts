@@ -43,7 +43,7 @@ export class TestHost {
     const abort = new AbortController();
     const progress: string[] = [];
     const session = new HostSession(pool, new Probes(pool), {
-      patient: true,
+      waitForHost: true,
       signal: abort.signal,
       progress: (text) => progress.push(text),
     });
@@ -51,8 +51,8 @@ export class TestHost {
   }
 
   /** Runs `npm run lab -- fault VERB`. */
-  fault(...words: readonly string[]): Promise<string> {
-    return this.site.lab("fault", ...words, NAME, "--stack", STACK);
+  fault(...args: readonly string[]): Promise<string> {
+    return this.site.lab("fault", ...args, NAME, "--stack", STACK);
   }
 
   /** What a shell text prints, through a separate connection. */

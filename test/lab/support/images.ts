@@ -6,7 +6,7 @@ import { eventually, type LabSite } from "./site";
 export const labImage = (name: "visits" | "flannel") =>
   catalogue().find((row) => row.name === name)!.source;
 
-/** A program that counts the visits to its port 8080 in a volume. */
+/** A container that counts the visits to its port 8080 in a volume. */
 export const counter = {
   image: labImage("visits"),
   environment: { VISITS_DIRECTORY: "/data", NODE_NAME: "an image" },
@@ -27,10 +27,10 @@ export function withReleases(inventory: string, releases: object): string {
   return document.toString();
 }
 
-/** The first answer of a page through the lab's balancer. */
+/** The first response of a web app through the lab's balancer. */
 export function pageOf(site: LabSite, name: string): Promise<string> {
   const host = `${name}.lab.internal`;
-  const words = [
+  const args = [
     "-skf",
     "--max-time",
     "10",
@@ -39,7 +39,7 @@ export function pageOf(site: LabSite, name: string): Promise<string> {
     `https://${host}/`,
   ];
   return eventually(host, 300, async () => {
-    const { code, stdout } = await site.run("curl", words);
+    const { code, stdout } = await site.run("curl", args);
     return code === 0 ? stdout : undefined;
   });
 }

@@ -1,19 +1,18 @@
 /**
- * OnChangeByInput that nobody can make drift on a machine, each with the reason. Every other facet of every kind must have a
- * case, so none is left out silently.
+ * Inputs that cannot be made to drift on a machine, each with the reason. Every other input of every kind must have a case,
+ * so none is left out silently.
  */
 
 const access = "how the host is reached, which is no part of what it is";
 const members = "whom to ask about the cluster, which is no part of what it is";
 const api = "how the API is reached, which is no part of what it holds";
 const identity = "names the object: with another name it is another object, and this one is gone";
-const meshPeers =
-  "who may be known there, a word of the inventory's; each peer is a row of its own";
+const meshPeers = "who may be known there, an inventory field; each peer is a row of its own";
 const peerFiles =
   "what the last read noted of the files of peers or servers for the next one; each file is a row of its own";
 const sources = "where what it is started with lies; what stands there is a row of its own";
 const checked = "what is checked when it is declared; each mount is a row of its own";
-const word = "permission in the inventory for a deletion; it stands on no machine";
+const erasePermission = "permission in the inventory for a deletion; it stands on no machine";
 
 const node = {
   access,
@@ -24,7 +23,7 @@ const node = {
   authority: "what joining trusts; a host that joined under another one shows in `membership`",
   peers: members,
   version:
-    "the running kubelet's own word, said anew every few seconds; another program shows in the row of its Artifact",
+    "reported by the running kubelet every few seconds; another binary shows in the row of its Artifact",
 };
 
 const edited =
@@ -38,7 +37,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   "croft:host:Machine": {
     access,
     architecture: "a running system's; only another machine or another installation has another",
-    power: "a host that is off without a word in the inventory stops the run",
+    power: "a host that is off without being declared so stops the run",
     switching: "what it takes to switch the host, which is no part of what it is",
     minimumMemoryMiB: "memory is not taken out of a running machine",
   },
@@ -70,7 +69,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   },
   "croft:mesh:MeshPeer": { interface: identity, peer: identity },
   "croft:mesh:MeshHandover": {
-    carriers: "a word of the inventory's; what carries on a host stands in the row of its routes",
+    carriers: "an inventory field; what carries on a host stands in the row of its routes",
     members: "whom to ask about the mesh, which is no part of what it is",
     unproven:
       "who is not reached at this moment, which no step mends; it bars a carrier from going",
@@ -89,13 +88,12 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   },
   "croft:loadbalancer:Configuration": {
     access,
-    servers: "which it may have, a word of the inventory's; each server is a row of its own",
+    servers: "which it may have, an inventory field; each server is a row of its own",
     serverFiles: peerFiles,
   },
   "croft:loadbalancer:Server": { access, backend: identity, server: identity },
   "croft:kubernetes:Cluster": {
-    cluster:
-      "a word of the inventory's; kubeadm's own stands in `configuration` of each control plane",
+    cluster: "an inventory field; kubeadm's own stands in `configuration` of each control plane",
     candidates: members,
     version: "what the cluster was initialised with; what runs is `version` of each member",
     authority:
@@ -152,14 +150,14 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     reference: "an image is there by this name or it is gone, which is a case",
   },
   "croft:storage:CephCluster": {
-    name: "a word of the inventory's; the cluster knows itself by `fsid`",
+    name: "an inventory field; the cluster knows itself by `fsid`",
     members,
     fsid: "a cluster's identity never changes; another one is another cluster",
     version: "what the daemons run; another version is an upgrade, which no hand does in passing",
     image: "where daemons come from; pulled in rows of their own",
     monitorAddresses: "of the first monitors only; where monitors run is a CephService",
     disks: "what a deletion empties; each disk is a CephOsd",
-    erase: word,
+    erase: erasePermission,
   },
   "croft:storage:CephHost": { access, members, fsid: "the cluster's own row has it" },
   "croft:storage:CephService": { members, service: identity },
@@ -169,9 +167,9 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     fsid: "guards against disks of other clusters; the cluster's own row has it",
     disk: identity,
     uuid: "what the last read noted of the disk for the next one, which may find it broken",
-    erase: word,
+    erase: erasePermission,
   },
-  "croft:storage:CephFilesystem": { members, filesystem: identity, erase: word },
+  "croft:storage:CephFilesystem": { members, filesystem: identity, erase: erasePermission },
   "croft:storage:CephClient": { members, client: identity },
   "croft:monitoring:PackageSource": {
     access,
@@ -187,7 +185,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     failureDomains: "compared as a filesystem's, which is a case",
     quotas: "compared as a filesystem's, which is a case",
     settings: objects,
-    erase: word,
+    erase: erasePermission,
   },
   "croft:storage:CephObjectUser": {
     members,
@@ -208,9 +206,9 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     disk: identity,
     sizeGiB: virtualDisk,
     lockable: virtualDisk,
-    host: "a word of the inventory's; the mount is a row of its own",
+    host: "an inventory field; the mount is a row of its own",
     hostAway: access,
-    erase: word,
+    erase: erasePermission,
   },
   "croft:storage:CephDiskMount": {
     access,

@@ -14,8 +14,8 @@ export class MeshSite {
 
   private constructor(readonly site: LabSite) {}
 
-  static async make(words: MeshConfig): Promise<MeshSite> {
-    LabSite.declare(stack, meshInventory(words));
+  static async make(config: MeshConfig): Promise<MeshSite> {
+    LabSite.declare(stack, meshInventory(config));
     return new MeshSite(await LabSite.bare(stack));
   }
 
@@ -25,8 +25,8 @@ export class MeshSite {
   }
 
   /** Declares another mesh without applying it. */
-  declare(words: MeshConfig): void {
-    LabSite.declare(stack, meshInventory(words));
+  declare(config: MeshConfig): void {
+    LabSite.declare(stack, meshInventory(config));
   }
 
   /** Address in the mesh. */

@@ -62,12 +62,12 @@ async function repair(site: LabSite, one: Tampering | undefined): Promise<readon
 async function leaveAlone(
   site: LabSite,
   { host }: Tampering,
-  { words, undo }: NonNullable<Tampering["refused"]>,
+  { message, undo }: NonNullable<Tampering["refused"]>,
 ): Promise<void> {
   const { code, output } = await site.tryUp();
   await site.on(host, undo);
   expect(code).not.toBe(0);
-  expect(output).toMatch(words);
+  expect(output).toMatch(message);
   await site.up();
 }
 

@@ -36,16 +36,16 @@ class Pieces {
     }
     for (const line of text.replaceAll(PEM, " ").split("\n")) {
       const to = /^\s*PublicKey\s*=/.test(line) ? this.open : this.secret;
-      for (const word of line.split(/[\s"',]+/)) if (isRandom(word)) this.word(word, to);
+      for (const token of line.split(/[\s"',]+/)) if (isRandom(token)) this.addToken(token, to);
     }
   }
 
   /** A kubeconfig has its certificates and keys in base64. */
-  private word(word: string, to: Set<string>): void {
-    const decoded = Buffer.from(word, "base64").toString("latin1");
-    if (!decoded.startsWith("-----BEGIN ")) to.add(word);
+  private addToken(token: string, to: Set<string>): void {
+    const decoded = Buffer.from(token, "base64").toString("latin1");
+    if (!decoded.startsWith("-----BEGIN ")) to.add(token);
     else {
-      (decoded.includes("PRIVATE KEY") ? this.secret : this.open).add(word);
+      (decoded.includes("PRIVATE KEY") ? this.secret : this.open).add(token);
       this.take(decoded);
     }
   }

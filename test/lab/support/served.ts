@@ -2,21 +2,21 @@ import { eventually, type LabSite } from "./site";
 
 export const nodes = ["node1", "node2", "node3"];
 
-/** The page through the balancer, and then through every node, within a minute each. */
+/** Fetches the web app through the balancer, and then through every node, within a minute each. */
 export async function served(site: LabSite): Promise<void> {
   await thePage(site, 60);
   // A node port leads to pods of all nodes in turn.
   const ask = `for i in 1 2 3 4 5 6; do curl -sf -m 3 -o /dev/null "http://$(hostname):30080/" || exit 0; done; echo yes`;
   for (const node of nodes)
-    await eventually(`all pods of the page by way of ${node}`, 60, async () =>
+    await eventually(`all pods of the web app by way of ${node}`, 60, async () =>
       (await site.on(node, ask)) === "" ? undefined : true,
     );
 }
 
-/** The page's text, through the balancer. */
+/** The web app's response, through the balancer. */
 export async function thePage(site: LabSite, seconds: number): Promise<string> {
   const url = await site.output("page");
-  return eventually("the page", seconds, () => site.fetch(url));
+  return eventually("the web app", seconds, () => site.fetch(url));
 }
 
 /** All hosts lose power at once and get it back. */

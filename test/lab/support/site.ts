@@ -23,7 +23,7 @@ export interface Finished {
 }
 
 /** What a run of the engine reports. */
-export interface Told {
+export interface Diagnostics {
   readonly steps: readonly Step[];
   readonly remarks: readonly Remark[];
 }
@@ -86,7 +86,7 @@ export class LabSite {
     return new LabSite(environment, stack);
   }
 
-  /** Runs a program in the lab's environment. The caller judges the exit code. */
+  /** Runs a command in the lab's environment. The caller judges the exit code. */
   async run(program: string, args: readonly string[], timeoutSeconds = 600): Promise<Finished> {
     try {
       const { stdout, stderr } = await execute(program, [...args], {
@@ -104,9 +104,9 @@ export class LabSite {
 
   /** Runs a lab command on this stack: `npm run lab -- COMMAND --stack STACK ARGS`. */
   async lab(command: string, ...args: readonly string[]): Promise<string> {
-    const words = ["dist/lab/main.js", command, "--stack", this.stack, ...args];
-    const done = await this.run("node", words, 900);
-    if (done.code !== 0) throw new Error(`${words.join(" ")}: exit ${done.code}\n${tail(done)}`);
+    const argv = ["dist/lab/main.js", command, "--stack", this.stack, ...args];
+    const done = await this.run("node", argv, 900);
+    if (done.code !== 0) throw new Error(`${argv.join(" ")}: exit ${done.code}\n${tail(done)}`);
     return done.stdout;
   }
 
@@ -126,7 +126,7 @@ export class LabSite {
   }
 
   /** A preview, with what the provider says about its resources. */
-  async previewWithRemarks(): Promise<Told> {
+  async previewWithRemarks(): Promise<Diagnostics> {
     const done = await this.run("pulumi", ["preview", "--json", "--non-interactive"]);
     if (done.code !== 0) throw new Error(`preview: exit ${done.code}\n${tail(done)}`);
     const { steps, diagnostics } = JSON.parse(done.stdout) as {
@@ -144,13 +144,13 @@ export class LabSite {
   }
 
   /** Applies the declaration, which may fail. */
-  async tryUp(): Promise<Told & { readonly code: number; readonly output: string }> {
+  async tryUp(): Promise<Diagnostics & { readonly code: number; readonly output: string }> {
     const folder = mkdtempSync(join(tmpdir(), "croft-up-"));
     const log = join(folder, "events.json");
-    const words = ["up", "--yes", "--skip-preview", "--non-interactive", "--event-log", log];
+    const argv = ["up", "--yes", "--skip-preview", "--non-interactive", "--event-log", log];
     try {
       // An upgrade takes minutes for each node.
-      const done = await this.run("pulumi", words, 2400);
+      const done = await this.run("pulumi", argv, 2400);
       return { code: done.code, output: tail(done), ...executed(readFileSync(log, "utf8")) };
     } finally {
       rmSync(folder, { recursive: true });
@@ -176,7 +176,7 @@ export class LabSite {
     await eventually("an empty preview", seconds, ask);
   }
 
-  /** Body of a page; undefined if there is none. */
+  /** Response body of a URL; undefined if there is none. */
   async fetch(url: string, seconds = 5): Promise<string | undefined> {
     const done = await this.run("curl", ["-sf", "--max-time", String(seconds), url]);
     return done.code === 0 ? done.stdout : undefined;

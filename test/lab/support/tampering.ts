@@ -22,7 +22,7 @@ export interface Tampering {
   /** What the repaired machine says. @default the empty preview is the proof */
   readonly proof?: { readonly command: string; readonly prints: string };
   /**
-   * What it stops or changes as a whole, so that no other change inside it would be visible.
+   * What it stops or changes entirely, so that no other change inside it would be visible.
    * @default only its resources
    */
   readonly stops?: string;
@@ -31,7 +31,7 @@ export interface Tampering {
   /** Why it needs a round of its own. */
   readonly alone?: string;
   /** For what Croft shows but must not repair: the message of the refusal, and what the person then does. */
-  readonly refused?: { readonly words: RegExp; readonly undo: string };
+  readonly refused?: { readonly message: RegExp; readonly undo: string };
   /** For a resource that waits until something is healthy: the command that heals it while `up` waits. */
   readonly heals?: string;
 }
@@ -51,9 +51,9 @@ export function gone(kind: string, name: string): Row {
 }
 
 /** The onChange that a case makes drift: the properties with which its paths begin. */
-export function facetsOf({ rows }: Tampering): { kind: string; facet: string }[] {
+export function inputsOf({ rows }: Tampering): { kind: string; input: string }[] {
   return rows.flatMap(({ kind, fields }) =>
-    fields.map((path) => ({ kind, facet: topLevel(path) })),
+    fields.map((path) => ({ kind, input: topLevel(path) })),
   );
 }
 

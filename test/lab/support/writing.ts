@@ -25,9 +25,9 @@ export async function startWriting(site: LabSite, host: string, occasion: string
     count: async () => Number(await site.on(host, `wc -l <${notes}/times`)),
     async stop() {
       const ended = `timeout 300 sh -c 'while systemctl -q is-active ${name}; do sleep 1; done'`;
-      const told = await site.on(host, `touch ${notes}/stop; ${ended} && sort -n ${notes}/times`);
-      const times = told.trim().split("\n").map(Number);
-      expect(times, told).not.toContain(NaN);
+      const output = await site.on(host, `touch ${notes}/stop; ${ended} && sort -n ${notes}/times`);
+      const times = output.trim().split("\n").map(Number);
+      expect(times, output).not.toContain(NaN);
       return { files: times.length, longestSeconds: times.at(-1)! / 1000 };
     },
     /** Another host reads all that was written. */

@@ -5,15 +5,15 @@ import { listen, type Serving } from "../../../provider/grpc/serve";
 import { fromStruct, toStruct, type Properties } from "../../../provider/grpc/wire";
 import { standInHandlers, type StandIn } from "../../../lab/plugins/stand-in";
 
-/** Drives an edition over gRPC as the engine does. */
+/** Drives a stand-in over gRPC as the engine does. */
 export class StandInClient {
   private constructor(
     private readonly serving: Serving,
     private readonly client: ResourceProviderClient,
   ) {}
 
-  static async start(edition: StandIn): Promise<StandInClient> {
-    const serving = await listen(standInHandlers(edition));
+  static async start(standIn: StandIn): Promise<StandInClient> {
+    const serving = await listen(standInHandlers(standIn));
     const address = `127.0.0.1:${serving.port}`;
     return new StandInClient(
       serving,

@@ -9,7 +9,7 @@ import { type ApplicationRecipe, recipeFile } from "./recipe";
 
 const release = "trixie";
 
-/** Packages are only unpacked: these need none of their scripts, and so none of the programs that those would call. */
+/** Packages are only unpacked: these need no maintainer scripts, and so none of the tools that those would call. */
 const rootfsArguments = ({ packages }: ApplicationRecipe): string[] => [
   "--variant=extract",
   `--include=${["base-files", "busybox", ...packages].join(",")}`,
@@ -38,10 +38,10 @@ export const applicationOrigin = ({ downloads }: ApplicationRecipe): string =>
  */
 export async function buildApplication(recipe: ApplicationRecipe, layout: string): Promise<void> {
   const { downloads, start } = recipe;
-  const words = rootfsArguments(recipe);
+  const args = rootfsArguments(recipe);
   const cached = [
-    await cachedLayer(words, (tar) =>
-      run("mmdebstrap", [...words, tar, "-"], {
+    await cachedLayer(args, (tar) =>
+      run("mmdebstrap", [...args, tar, "-"], {
         env: { ...process.env, SOURCE_DATE_EPOCH: "0" },
         input: debianSources(release),
         timeoutSeconds: 1200,

@@ -8,7 +8,7 @@ export interface ApplicationRecipe {
   readonly image: string;
   /** Debian's, beside BusyBox. Images with the same list share a layer. */
   readonly packages: readonly string[];
-  /** Path of a program in the image to the file of this folder that it is. */
+  /** Maps the path of an executable in the image to its source file in this folder. */
   readonly programs: Readonly<Record<string, string>>;
   /** The image's user beside root, with a group of the same name and number. @default absent: none */
   readonly user?: {

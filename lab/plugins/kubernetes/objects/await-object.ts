@@ -41,7 +41,7 @@ export async function awaitReady(
     if (Date.now() > end) return { live, problem: `after ${seconds} s still ${waits}` };
     call.progress(waits);
     await pause(POLL_MILLISECONDS, undefined, { signal: call.signal }).catch(() => undefined);
-    const now = await look(client, object, live);
+    const now = await pollObject(client, object, live);
     if (now === undefined) return { live, problem: "it was deleted by somebody else" };
     live = now;
   }
@@ -57,7 +57,7 @@ export async function awaitGone(
   const end = Date.now() + seconds * 1000;
   const uid = object.metadata["uid"];
   for (;;) {
-    const live = await look(client, object, object);
+    const live = await pollObject(client, object, object);
     // Another object of the same name may have been created since.
     if (live === undefined || (uid !== undefined && live.metadata["uid"] !== uid)) return;
     if (call.signal.aborted) throw new Error("cancelled while waiting for the deletion");
@@ -72,7 +72,7 @@ export async function awaitGone(
 }
 
 /** A short outage of the cluster does not end a wait. */
-async function look(
+async function pollObject(
   client: ObjectClient,
   object: Manifest,
   last: Manifest,

@@ -39,10 +39,10 @@ export function checkObject(
   ) {
     metadata["namespace"] = defaultNamespace;
   }
-  for (const annotation of REFUSED.filter((word) => word in annotationsOf(metadata))) {
+  for (const annotation of REFUSED.filter((key) => key in annotationsOf(metadata))) {
     failures.push({
       property: `metadata.annotations["${annotation}"]`,
-      reason: "is not part of this edition of the kubernetes plugin",
+      reason: "is not part of this stand-in for the kubernetes plugin",
     });
   }
   const namespace = metadata["namespace"];

@@ -18,9 +18,9 @@ interface Discovered {
   readonly namespaced: boolean;
 }
 
-/** Accesses objects by their manifests. Kubernetes' own client would take longer to load than a preview asks it. */
+/** Accesses objects by their manifests. Loading the official client would take longer than a preview's requests. */
 export class ObjectClient {
-  /** By path of group and version. Asked again for a kind that is not there: its definition may have come since. */
+  /** Discovery results by API path. Fetched again for a missing kind: its CRD may have been created since. */
   private readonly known = new Map<string, readonly Discovered[]>();
 
   /** @param namespace of objects that name none */

@@ -195,13 +195,13 @@ export class ObjectResource implements StandInResource {
   /** The API's result of a dry run; undefined if only the real change can tell. */
   private async dryRun(
     inputs: Properties,
-    ask: (client: Awaited<ReturnType<Cluster["objects"]>>) => Promise<Manifest>,
+    request: (client: Awaited<ReturnType<Cluster["objects"]>>) => Promise<Manifest>,
   ): Promise<Properties | undefined> {
     if (containsUnknown(inputs)) {
       return undefined;
     }
     try {
-      const made = without(await ask(this.cluster().objects()), "status");
+      const made = without(await request(this.cluster().objects()), "status");
       return checkpoint(made as Manifest, inputs, "");
     } catch (error) {
       const invalid = error instanceof ApiError && (error.status === 400 || error.status === 422);
@@ -239,6 +239,6 @@ async function retryWhileMissing<T>(call: OperationCall, work: () => Promise<T>)
   }
 }
 
-function capital(word: string): string {
-  return word.charAt(0).toUpperCase() + word.slice(1);
+function capital(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -46,8 +46,8 @@ const RULES: Readonly<Record<string, Rule>> = {
     }
     const wanted = number(spec["replicas"], 1);
     const updated = number(status["updatedReplicas"], 0);
-    if (updated < wanted) return waiting(`${updated} of ${wanted} pods to be made`);
-    if (number(status["replicas"], 0) > updated) return waiting("old pods to end");
+    if (updated < wanted) return waiting(`${updated} of ${wanted} pods to be created`);
+    if (number(status["replicas"], 0) > updated) return waiting("old pods to terminate");
     return counted(number(status["availableReplicas"], 0), wanted);
   },
 
@@ -69,7 +69,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     if (status["observedGeneration"] === undefined) return waiting("the controller");
     const wanted = number(status["desiredNumberScheduled"], 0);
     const updated = number(status["updatedNumberScheduled"], 0);
-    if (updated < wanted) return waiting(`${updated} of ${wanted} pods to be made`);
+    if (updated < wanted) return waiting(`${updated} of ${wanted} pods to be created`);
     return counted(number(status["numberAvailable"], 0), wanted);
   },
 
@@ -136,8 +136,8 @@ function waiting(on: string): Readiness {
   return { state: "waiting", on };
 }
 
-function failed(told: Record<string, unknown>, otherwise: string): Readiness {
-  const message = told["message"];
+function failed(source: Record<string, unknown>, otherwise: string): Readiness {
+  const message = source["message"];
   const reason = typeof message === "string" && message !== "" ? message : otherwise;
   return { state: "failed", reason };
 }

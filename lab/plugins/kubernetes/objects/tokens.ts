@@ -8,7 +8,7 @@ export interface ObjectKind {
 /** Groups of tokens that are not kinds of the cluster. */
 const NO_KINDS = ["helm.sh/", "yaml", "kustomize"];
 
-/** undefined for tokens of components, patches and lists, which this edition does not support. */
+/** undefined for tokens of components, patches and lists, which this stand-in does not support. */
 export function objectKind(type: string): ObjectKind | undefined {
   const [pkg, groupVersion, kind] = type.split(":");
   if (pkg !== "kubernetes" || groupVersion === undefined || kind === undefined) {

@@ -145,7 +145,7 @@ export function runHelm(run: HelmRun): Promise<string> {
     run.signal.addEventListener("abort", end, { once: true });
     child.stdout.on("data", (chunk: Buffer) => output.push(chunk));
     child.stderr.on("data", (chunk: Buffer) => errors.push(chunk));
-    // Helm may end before it has read the values.
+    // Helm may exit before it has read the values.
     child.stdin.on("error", () => undefined);
     child.stdin.end(run.stdin ?? "");
     child.on("error", (error) => reject(new Error(`cannot run ${binary}: ${error.message}`)));
@@ -166,7 +166,7 @@ export function runHelm(run: HelmRun): Promise<string> {
 function reason(stderr: string, end: number | string | null): string {
   const at = stderr.lastIndexOf("Error: ");
   const text = (at < 0 ? stderr : stderr.slice(at + "Error: ".length)).trim();
-  return text === "" ? `helm ended with ${end}` : text;
+  return text === "" ? `helm exited with ${end}` : text;
 }
 
 function flag(name: string, on: boolean): string[] {

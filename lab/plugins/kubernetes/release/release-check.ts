@@ -62,9 +62,9 @@ export async function checkRelease(
   const { news, olds } = call;
   const failures = unknownFields(news);
   const inputs: Properties = { ...ZERO };
-  for (const word of [...Object.keys(ZERO), ...OPTIONAL]) {
-    if (news[word] !== undefined && news[word] !== null) {
-      inputs[word] = news[word];
+  for (const field of [...Object.keys(ZERO), ...OPTIONAL]) {
+    if (news[field] !== undefined && news[field] !== null) {
+      inputs[field] = news[field];
     }
   }
   if (inputs["name"] === "") {
@@ -81,7 +81,7 @@ export async function checkRelease(
   }
   inputs["values"] = withFiles(inputs["values"], news["valueYamlFiles"], failures);
 
-  const source = ["chart", "version", "repositoryOpts"].map((word) => inputs[word]);
+  const source = ["chart", "version", "repositoryOpts"].map((field) => inputs[field]);
   if (failures.length === 0 && !containsUnknown(source)) {
     try {
       // Resolved as in the original: not the constraint (">= 1.2"), but the version that it selects today.
@@ -109,11 +109,13 @@ function unknownFields(news: Properties): CheckFailure[] {
     }
     const why = REFUSED[property];
     if (why !== undefined && value === true) {
-      return [{ property, reason: `is not part of this edition of the kubernetes plugin: ${why}` }];
+      return [
+        { property, reason: `is not part of this stand-in for the kubernetes plugin: ${why}` },
+      ];
     }
     const options = value as Record<string, unknown> | null;
     if (property === "repositoryOpts" && (options?.["username"] || options?.["password"])) {
-      const reason = "passwords are not part of this edition of the kubernetes plugin";
+      const reason = "passwords are not part of this stand-in for the kubernetes plugin";
       return [{ property, reason }];
     }
     return [];
@@ -134,7 +136,7 @@ function withFiles(values: unknown, files: unknown, failures: CheckFailure[]): u
     const text =
       file.text ?? (file.path === undefined ? undefined : readFileSync(file.path, "utf8"));
     if (text === undefined) {
-      const reason = "must be a file or a text; other assets are not part of this edition";
+      const reason = "must be a file or a text; other assets are not part of this stand-in";
       failures.push({ property: `valueYamlFiles[${position}]`, reason });
     } else {
       merged = mergeMaps(merged, parse(text) ?? {});

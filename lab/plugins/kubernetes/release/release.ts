@@ -152,9 +152,9 @@ export class ReleaseResource implements StandInResource {
     }
     const outputs = { ...declared, ...liveOutputs(after, {}), __inputs: secret(declared) };
     if (failure !== undefined) {
-      const said = [failure.message, ...(await this.unready(after))].join("; ");
-      const message = `Helm release "${id}" failed to initialize completely: ${said}`;
-      const reasons = [said];
+      const reason = [failure.message, ...(await this.unready(after))].join("; ");
+      const message = `Helm release "${id}" failed to initialize completely: ${reason}`;
+      const reasons = [reason];
       throw new InitFailedError(message, {
         id,
         inputs: declared,

@@ -33,7 +33,7 @@ export const addonTamperings: readonly Tampering[] = [
     inside: haproxy,
   },
   {
-    title: "CoreDNS scaled to nothing, and kube-proxy told otherwise",
+    title: "CoreDNS scaled to zero, and kube-proxy reconfigured",
     host: "workstation",
     command:
       "kubectl -n kube-system scale deployment coredns --replicas=0 && " +
@@ -137,7 +137,7 @@ export const addonTamperings: readonly Tampering[] = [
     proof: { command: olderThan("kube-flannel", "flannel"), prints: "0" },
   },
   {
-    title: "flannel's account made anew by hand, which its pods have outlived",
+    title: "flannel's account recreated by hand, which its pods have outlived",
     host: "workstation",
     command:
       "kubectl -n kube-flannel delete serviceaccount flannel && kubectl -n kube-flannel create serviceaccount flannel",

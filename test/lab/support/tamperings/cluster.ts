@@ -223,14 +223,14 @@ export const clusterTamperings: readonly Tampering[] = [
     },
   },
   {
-    title: "a file of the cluster's authorities",
+    title: "a file of the cluster's CAs",
     host: "node2",
     command: "echo >>/etc/kubernetes/pki/sa.pub",
     rows: [row(controlPlane, "kubernetes-node2", 'authorities["sa.pub"]')],
     proof: { command: "tail -c 2 /etc/kubernetes/pki/sa.pub | wc -l", prints: "1" },
   },
   {
-    title: "the authority's certificate on one control plane",
+    title: "the CA certificate on one control plane",
     host: "node1",
     command: "echo >>/etc/kubernetes/pki/ca.crt",
     rows: [row(controlPlane, "kubernetes-node1", 'authorities["ca.crt"]')],
@@ -256,7 +256,7 @@ export const clusterTamperings: readonly Tampering[] = [
     },
   },
   {
-    title: "a member that etcd was told to expect, and that never starts",
+    title: "a member that was added to etcd, and never starts",
     host: "node1",
     command:
       "cd /etc/kubernetes/pki/etcd && curl -sS --fail --cacert ca.crt --cert healthcheck-client.crt --key healthcheck-client.key " +

@@ -40,7 +40,7 @@ export const hostTamperings: readonly Tampering[] = [
     proof: { command: "systemctl get-default | grep -c rescue || true", prints: "0" },
   },
   {
-    title: "a boot that would write /etc/hosts anew",
+    title: "a boot that would rewrite /etc/hosts",
     host: "node2",
     command:
       "mkdir /etc/cloud && printf 'manage_etc_hosts: true\\ncloud_init_modules:\\n - update_etc_hosts\\n' >/etc/cloud/cloud.cfg",
@@ -56,7 +56,7 @@ export const hostTamperings: readonly Tampering[] = [
     command: "echo 'Evil yes' >/etc/ssh/sshd_config.d/evil.conf",
     rows: [row("croft:host:Machine", "node3", "sshAtBoot")],
     refused: {
-      words:
+      message:
         /node3 has an SSH server that would not start at the next boot.*Bad configuration option: Evil/,
       undo: "rm /etc/ssh/sshd_config.d/evil.conf",
     },
@@ -67,7 +67,7 @@ export const hostTamperings: readonly Tampering[] = [
     command: "mount --bind /var/log/pods /var/log/pods && mount -o remount,bind,ro /var/log/pods",
     rows: [row("croft:host:Machine", "node3", "fileSystems")],
     refused: {
-      words: /node3 can start no pod, since nothing can be written to \/var\/log\/pods/,
+      message: /node3 can start no pod, since nothing can be written to \/var\/log\/pods/,
       undo: "umount --lazy /var/log/pods",
     },
   },
@@ -80,7 +80,7 @@ export const hostTamperings: readonly Tampering[] = [
       row("croft:storage:CephOsd", "storage-node3.croft-node3-disk0", "up"),
     ],
     refused: {
-      words: /node3 has no disk \/dev\/disk\/by-id\/croft-node3-disk0/,
+      message: /node3 has no disk \/dev\/disk\/by-id\/croft-node3-disk0/,
       undo: "mv /run/croft-node3-disk0 /dev/disk/by-id/",
     },
   },

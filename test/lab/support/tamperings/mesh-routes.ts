@@ -50,7 +50,7 @@ export const meshRoutesTamperings: readonly Tampering[] = [
     proof: { command: "ip address show dev lo | grep -c 10.66 || true", prints: "0" },
   },
   {
-    title: "a second way for the whole mesh",
+    title: "a second route for the whole mesh",
     host: "node3",
     command: "ip route add 10.66.0.0/24 dev eth0 src 10.66.0.13 metric 900",
     rows: [row(routes, "mesh-node3", "carriers[1]")],

@@ -13,7 +13,7 @@ export const packageTamperings: readonly Tampering[] = [
     },
   },
   {
-    title: "a package without one of its programs",
+    title: "a package without one of its binaries",
     host: "gate",
     command: "rm /usr/sbin/update-ca-certificates",
     rows: [row("croft:host:Packages", "gate", 'packages["ca-certificates"]')],
@@ -23,14 +23,14 @@ export const packageTamperings: readonly Tampering[] = [
     },
   },
   {
-    title: "a package whose program is empty",
+    title: "a package whose binary is empty",
     host: "node1",
     command: ": >/usr/sbin/conntrack",
     rows: [row("croft:host:Packages", "node1", "packages.conntrack")],
     proof: { command: "test -s /usr/sbin/conntrack && echo full", prints: "full" },
   },
   {
-    title: "a package whose program must not be executed",
+    title: "a package whose binary is not executable",
     host: "node2",
     command: "chmod -x /usr/bin/chronyc",
     rows: [row("croft:host:Packages", "node2", "packages.chrony")],

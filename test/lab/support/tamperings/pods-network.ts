@@ -3,7 +3,7 @@ import { haproxy } from "./balancer";
 
 const controlPlane = "croft:kubernetes:ControlPlane";
 
-/** The pods' network on a node: its configuration, flannel's interface and routes, and the bridge. */
+/** The pod network on a node: its configuration, flannel's interface and routes, and the bridge. */
 export const podsNetworkTamperings: readonly Tampering[] = [
   {
     title: "the configuration of a node's pod network lost",
@@ -13,7 +13,7 @@ export const podsNetworkTamperings: readonly Tampering[] = [
     proof: { command: "grep -c portmap /etc/cni/net.d/10-flannel.conflist", prints: "1" },
   },
   {
-    title: "another configuration of the pods' network that comes first",
+    title: "another configuration of the pod network that comes first",
     host: "node1",
     command: "echo '{}' >/etc/cni/net.d/00-evil.conflist",
     rows: [row(controlPlane, "kubernetes-node1", "network")],
@@ -24,21 +24,21 @@ export const podsNetworkTamperings: readonly Tampering[] = [
     },
   },
   {
-    title: "the interface of the pods' network gone",
+    title: "the interface of the pod network gone",
     host: "node2",
     command: "ip link delete flannel.1",
     rows: [row(controlPlane, "kubernetes-node2", "network")],
     proof: { command: "ls -d /sys/class/net/flannel.1", prints: "/sys/class/net/flannel.1" },
   },
   {
-    title: "the interface of the pods' network down",
+    title: "the interface of the pod network down",
     host: "node1",
     command: "ip link set dev flannel.1 down",
     rows: [row(controlPlane, "kubernetes-node1", "network")],
     proof: { command: "ip route show dev flannel.1 | wc -l", prints: "2" },
   },
   {
-    title: "what other nodes are told of the way to a node's pods",
+    title: "the route to a node's pods that is announced to other nodes",
     host: "workstation",
     command:
       "kubectl annotate node node3 --overwrite flannel.alpha.coreos.com/public-ip=192.0.2.9 flannel.alpha.coreos.com/backend-type-",
@@ -58,7 +58,7 @@ export const podsNetworkTamperings: readonly Tampering[] = [
     proof: { command: "ip route show dev flannel.1 | wc -l", prints: "2" },
   },
   {
-    title: "what flannel tells the plugin of a node's next pods",
+    title: "what flannel passes to the CNI plugin for a node's next pods",
     host: "node2",
     command: "rm /run/flannel/subnet.env",
     rows: [row(controlPlane, "kubernetes-node2", "network")],

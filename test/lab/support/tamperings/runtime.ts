@@ -11,7 +11,7 @@ const inventory = parse(readFileSync(join(projectRoot(), "stacks/lab.yaml"), "ut
 };
 /** Of Kubernetes, as the lab's inventory states it. */
 export const { version } = inventory.kubernetes;
-/** Folder with this version's Kubernetes programs on a node. */
+/** Folder with this version's Kubernetes binaries on a node. */
 export const programs = `/usr/local/lib/croft/kubernetes/${version}`;
 const images = "croft:kubernetes:Images";
 const coredns = "registry.k8s.io/coredns/coredns:v1.14.2";

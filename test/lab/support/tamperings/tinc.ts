@@ -161,7 +161,7 @@ export const tincTamperings: readonly Tampering[] = [
     proof: { command: `cat ${folder}/conf.d/node_3.conf`, prints: "ConnectTo = node_3" },
   },
   {
-    title: "a peer's file that tinc was not told of",
+    title: "a peer's file that tinc has not reloaded",
     host: "node-3",
     command: `touch ${folder}/hosts/node2`,
     rows: [row(peer, "tinc-node2", 'hosts["node-3"].loaded')],

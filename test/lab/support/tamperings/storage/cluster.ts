@@ -13,7 +13,7 @@ import {
 const managersAgain =
   'sleep 10; until ceph mgr dump -f json | grep -q "available.:true.*standbys.:.{"; do sleep 2; done';
 
-/** If the monitor that a stopping daemon has told is gone, the next one takes the daemon for alive for a while. */
+/** If the monitor that a stopping daemon has notified is gone, the next one considers the daemon alive for a while. */
 const monitor = "a monitor";
 
 /** The cluster as its monitors and its orchestrator know it: options, keys, services, flags, health. */
@@ -85,7 +85,7 @@ export const cephClusterTamperings: readonly Tampering[] = [
     alone: "an election, in which Ceph answers nobody",
   },
   {
-    title: "a monitor that the others were told to forget",
+    title: "a monitor that was removed from the monitor map",
     host: "node1",
     command: `${ceph("ceph mon remove node3")}; sleep 15`,
     rows: [row("croft:storage:CephService", "storage-mon", "hosts[2]")],

@@ -1,7 +1,7 @@
 import { gone, row, type Tampering } from "../../tampering";
 import { ceph, everyMount, mount } from "./ceph";
 
-/** Turns the image of the site's page into a separate pod. */
+/** Turns the image of the site's web app into a separate pod. */
 const holder = {
   spec: {
     nodeName: "node3",
@@ -192,7 +192,7 @@ export const filesystemTamperings: readonly Tampering[] = [
     inside: "CephFS",
   },
   {
-    title: "CephFS mounted anew by hand, and a pod that holds the former mount",
+    title: "CephFS remounted by hand, and a pod that holds the former mount",
     host: "node3",
     command:
       "export KUBECONFIG=/etc/kubernetes/admin.conf; " +
