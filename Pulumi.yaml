@@ -5,7 +5,7 @@ runtime:
   options:
     typescript: false
 options:
-  # A preview reads all that there is, also what belongs to plugins that read nothing unasked.
+  # Every preview refreshes all resources, including those of plugins that would not read anything otherwise.
   refresh: always
 plugins:
   providers:

@@ -47,7 +47,7 @@ const { outputs } = new Datacentre(site.name, {
   },
 });
 
-/** The program ends when MaaS has been asked, too. */
+/** Keeps the Pulumi program running until MaaS has been queried, too. */
 async function withRemarks(): Promise<typeof outputs> {
   const { askMaas } = await import("./devices/maas/ask.js");
   const secret = config.getSecret("maasKey") ?? pulumi.output<string | undefined>(undefined);

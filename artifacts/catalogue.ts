@@ -17,7 +17,7 @@ export interface ArtifactRow {
   readonly source: string;
   /** URL at which upstream publishes the SHA-256, alone or as a line of a list. @default absent: none is published */
   readonly checksum?: string;
-  /** Published nowhere, so upstream cannot be asked for its hash. @default absent: it is published */
+  /** Not published, so its hash cannot be fetched from upstream. @default absent: it is published */
   readonly unpublished?: true;
 }
 

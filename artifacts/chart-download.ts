@@ -1,11 +1,11 @@
 import { parse } from "yaml";
 import type { PublishedChart } from "../inventory/published-chart";
 import { chartOnMirror, sha256Of, type WantedChart } from "./charts";
-import { askRegistry, registryAt } from "./registry-digest";
+import { registryRequest, registryAt } from "./registry-digest";
 
 /**
  * The .tgz of a published chart, from the site's mirror if it holds it, else from the chart's registry or repository.
- * @throws Error if that has none, or other bytes than it says
+ * @throws Error if the chart is not found there, or does not match its digest
  */
 export async function downloadChart(chart: WantedChart): Promise<Buffer> {
   if (chart.mirror !== undefined) {
@@ -16,7 +16,7 @@ export async function downloadChart(chart: WantedChart): Promise<Buffer> {
   return chart.url.startsWith("oci:") ? fromRegistry(chart) : fromRepository(chart);
 }
 
-async function answered(response: Response, url: string): Promise<Response> {
+async function successful(response: Response, url: string): Promise<Response> {
   if (!response.ok) throw new Error(`fetching ${url}: HTTP ${response.status}`);
   return response;
 }
@@ -41,8 +41,8 @@ async function fromRegistry({ url, version }: PublishedChart): Promise<Buffer> {
   const scheme = /^(localhost|127\..*|\[::1\])$/.test(hostname) ? "http" : "https";
   const base = `${scheme}://${registryAt(host)}/v2${pathname}`;
   const get = async (path: string, accept: string) => {
-    const response = await askRegistry(`${base}/${path}`, { headers: { accept } }, fetch);
-    return answered(response, `${base}/${path}`);
+    const response = await registryRequest(`${base}/${path}`, { headers: { accept } }, fetch);
+    return successful(response, `${base}/${path}`);
   };
   const tag = version.replaceAll("+", "_");
   const manifest = (await (await get(`manifests/${tag}`, manifestType)).json()) as Manifest;
@@ -67,7 +67,7 @@ async function fromRepository({ url, version }: PublishedChart): Promise<Buffer>
   const split = url.lastIndexOf("/") + 1;
   const [repository, name] = [url.slice(0, split), url.slice(split)];
   const get = async (place: string) =>
-    answered(await fetch(place, { signal: AbortSignal.timeout(60_000) }), place);
+    successful(await fetch(place, { signal: AbortSignal.timeout(60_000) }), place);
   const index = parse(await (await get(`${repository}index.yaml`)).text()) as Index | null;
   const published = index?.entries?.[name] ?? [];
   const entry = published.find((one) => one.version === version);

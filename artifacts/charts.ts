@@ -45,9 +45,10 @@ export function chartsIn(inventory: unknown): WantedChart[] {
 }
 
 /**
- * Puts every wanted chart into the project, as its locked hash says, and removes those that nobody names any more.
+ * Puts every wanted chart into the project, verified against its locked hash, and removes those that no inventory uses any
+ * more.
  *
- * @param known rows of the present lock file
+ * @param known rows of the current lock file
  * @param download fetches a chart that is not in the project
  * @returns the charts' rows
  */

@@ -4,13 +4,13 @@ import { rowKey, type LockRow } from "./lock";
 import { registryDigest } from "./registry-digest";
 import { Upstream } from "./upstream";
 
-/** Result of asking upstream: rows to write, and one sentence for each row whose hash could not be learned. */
+/** Result of querying upstream: rows to write, and an error message for each row whose hash could not be fetched. */
 export interface Learned {
   readonly rows: readonly LockRow[];
   readonly missed: readonly string[];
 }
 
-/** The hash that upstream gives for a row. @throws Error if it gives none */
+/** The hash that upstream publishes for a row. @throws Error if there is none */
 export async function learnHash(row: ArtifactRow, upstream = new Upstream()): Promise<string> {
   if (row.kind === "image") return registryDigest(row.source);
   if (row.checksum !== undefined) return upstream.checksum(row.checksum, fileName(row));
@@ -23,15 +23,15 @@ export async function learnHash(row: ArtifactRow, upstream = new Upstream()): Pr
 }
 
 /**
- * Lock rows for everything that is wanted, and for nothing else. A hash that is already locked is kept and not asked
- * for again: the lock file exists to refuse a version whose bytes change upstream.
+ * Lock rows for everything that is wanted, and for nothing else. A hash that is already locked is kept and not fetched
+ * again: the lock file exists to refuse a version whose bytes change upstream.
  *
- * @param known rows of the present lock file
- * @param ask returns the hash of a row
+ * @param known rows of the current lock file
+ * @param fetchHash returns the hash of a row
  */
 export async function learn(
   known: readonly LockRow[],
-  ask: (row: ArtifactRow) => Promise<string>,
+  fetchHash: (row: ArtifactRow) => Promise<string>,
   wanted: readonly ArtifactRow[],
 ): Promise<Learned> {
   const rows: LockRow[] = [];
@@ -42,7 +42,7 @@ export async function learn(
     if (locked !== undefined) rows.push(locked);
     else
       try {
-        rows.push({ name, version, architecture, source, sha256: await ask(row) });
+        rows.push({ name, version, architecture, source, sha256: await fetchHash(row) });
       } catch (error) {
         missed.push(`${rowKey(row)}: ${(error as Error).message}`);
       }

@@ -12,8 +12,8 @@ import { Upstream } from "./upstream";
 
 const usage = `${command("lock", "[FILE.yaml]")}
 
-Adds missing hashes of what the stacks' inventories name to a lock file (artifacts/lock.yaml by default), and removes the
-rows that none of them names any more. Helm charts are kept in artifacts/charts/.
+Adds the missing hashes of the artifacts that the stacks' inventories use to a lock file (artifacts/lock.yaml by default),
+and removes the rows that no inventory uses any more. Helm charts are kept in artifacts/charts/.
 `;
 
 async function main(named?: string): Promise<number> {
@@ -31,16 +31,16 @@ async function main(named?: string): Promise<number> {
     return 1;
   }
   const upstream = new Upstream();
-  const ask = async (row: ArtifactRow) => {
+  const fetchHash = async (row: ArtifactRow) => {
     const site = row.kind === "image" ? `https://${row.source}` : row.source;
     if (!(await upstream.answers(site))) throw new Error(`${new URL(site).host} does not answer`);
     return learnHash(row, upstream);
   };
-  const learned = await learn(known, ask, wantedRows(statedByStacks(project)));
+  const learned = await learn(known, fetchHash, wantedRows(statedByStacks(project)));
   const charts = await keepCharts(project, known, chartsOfStacks(project), downloadChart);
   const rows = [...learned.rows, ...charts.rows];
   const missed = [...learned.missed, ...charts.missed];
-  // If nothing was learned, an absent file stays absent: an empty one would look intentional.
+  // If there are no rows, an absent file stays absent: an empty one would look intentional.
   if (rows.length > 0) {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, renderLock(rows));

@@ -57,7 +57,7 @@ export function parseLock(text: string): { rows: readonly LockRow[]; faults: Art
       rows: [],
       faults: parsed.error.issues.map((i) => ({
         path: ["lock", ...i.path].join("."),
-        reason: `${words(i)}; correct it, or delete the file and run "${command("lock")}"`,
+        reason: `${describeIssue(i)}; correct it, or delete the file and run "${command("lock")}"`,
       })),
     };
   const rows = parsed.data.artifacts;
@@ -70,7 +70,7 @@ export function parseLock(text: string): { rows: readonly LockRow[]; faults: Art
   return faults.length > 0 ? { rows: [], faults } : { rows, faults };
 }
 
-/** Undefined if aliases repeat each other excessively: no program of ours writes such a file. */
+/** Undefined if aliases repeat each other excessively: Croft never writes such a file. */
 function plain(document: ReturnType<typeof parseDocument>): unknown {
   try {
     return document.toJS() as unknown;
@@ -79,18 +79,20 @@ function plain(document: ReturnType<typeof parseDocument>): unknown {
   }
 }
 
-function words(issue: z.core.$ZodIssue): string {
+function describeIssue(issue: z.core.$ZodIssue): string {
   if (issue.code === "unrecognized_keys") return `has unknown keys: ${issue.keys.join(", ")}`;
   if (issue.code === "invalid_format") return issue.message;
   if (issue.input === undefined || issue.input === null || issue.input === "") return "is missing";
   if (issue.code === "invalid_value")
     return `must be one of ${issue.values.map(String).join(", ")}`;
   if (issue.code !== "invalid_type") return issue.message;
-  const wanted = { array: "a list", object: "a mapping", string: "text" }[issue.expected as string];
+  const wanted = { array: "a list", object: "a mapping", string: "a string" }[
+    issue.expected as string
+  ];
   return `must be ${wanted ?? issue.expected}`;
 }
 
-/** Text of a lock file. Rows are in key order, so that learning a hash again changes one line. */
+/** Text of a lock file. Rows are in key order, so that updating a hash changes one line. */
 export function renderLock(rows: readonly LockRow[]): string {
   const sorted = [...rows].sort((a, b) => (rowKey(a) < rowKey(b) ? -1 : 1));
   const artifacts = sorted.map(({ name, version, architecture, source, sha256 }) => ({

@@ -12,17 +12,17 @@ export function splitReference(reference: string): {
   return { host, repository, tag };
 }
 
-/** Who serves what is named after this host. Docker Hub's images and charts are named after its website. */
+/** The registry endpoint for the host in a reference. Docker Hub's images and charts are named after its website. */
 export function registryAt(host: string): string {
   return host === "docker.io" ? "registry-1.docker.io" : host;
 }
 
 /** URL where a registry issues tokens, from its WWW-Authenticate header. */
 export function tokenUrl(challenge: string): string | undefined {
-  const words = Object.fromEntries(
+  const parameters = Object.fromEntries(
     [...challenge.matchAll(/(\w+)="([^"]*)"/g)].map(([, name, value]) => [name, value]),
   ) as Record<string, string>;
-  const { realm, ...query } = words;
+  const { realm, ...query } = parameters;
   if (!/^bearer /i.test(challenge) || realm === undefined) return undefined;
   return `${realm}?${new URLSearchParams(query).toString()}`;
 }
@@ -34,31 +34,35 @@ const accept = [
   "application/vnd.docker.distribution.manifest.v2+json",
 ].join(", ");
 
-/** What a public registry answers, with the token that it may ask for. */
-export async function askRegistry(url: string, init: RequestInit, ask: Fetch): Promise<Response> {
+/** Sends a request to a public registry, and repeats it with an anonymous token if the registry requires one. */
+export async function registryRequest(
+  url: string,
+  init: RequestInit,
+  send: Fetch,
+): Promise<Response> {
   const signal = () => AbortSignal.timeout(60_000);
-  const response = await ask(url, { ...init, signal: signal() });
+  const response = await send(url, { ...init, signal: signal() });
   const place = tokenUrl(response.headers.get("www-authenticate") ?? "");
   if (response.status !== 401 || place === undefined) return response;
-  const answer = await ask(place, { signal: signal() });
+  const answer = await send(place, { signal: signal() });
   const { token, access_token: other } = (await answer.json()) as Record<string, string>;
   const authorization = `Bearer ${token ?? other ?? ""}`;
-  return ask(url, { ...init, headers: { ...init.headers, authorization }, signal: signal() });
+  return send(url, { ...init, headers: { ...init.headers, authorization }, signal: signal() });
 }
 
 /**
- * Digest that a public registry gives for a tag; for an image with several architectures, that of the index.
+ * Digest that a public registry returns for a tag; for an image with several architectures, that of the index.
  *
  * @returns 64 hexadecimal digits
  * @throws Error when the registry refuses or names no digest
  * @see OCI distribution specification, "Pulling manifests"; the token exchange is Docker's
  */
-export async function registryDigest(reference: string, ask: Fetch = fetch): Promise<string> {
+export async function registryDigest(reference: string, send: Fetch = fetch): Promise<string> {
   const { host, repository, tag } = splitReference(reference);
   const url = `https://${registryAt(host)}/v2/${repository}/manifests/${tag}`;
-  const response = await askRegistry(url, { method: "HEAD", headers: { accept } }, ask);
+  const response = await registryRequest(url, { method: "HEAD", headers: { accept } }, send);
   const digest = response.headers.get("docker-content-digest") ?? "";
   if (!response.ok || !/^sha256:[0-9a-f]{64}$/.test(digest))
-    throw new Error(`asking for ${reference}: HTTP ${response.status}, digest "${digest}"`);
+    throw new Error(`resolving ${reference}: HTTP ${response.status}, digest "${digest}"`);
   return digest.slice("sha256:".length);
 }

@@ -89,5 +89,5 @@ function imagesIn(inventory: unknown): ImageReference[] {
   const { releases } = (inventory ?? {}) as { releases?: Entries };
   return Object.values(releases ?? {})
     .flatMap((release) => [release, ...Object.values(release?.programs ?? {})])
-    .flatMap((program) => parseImage(String(program?.image)) ?? []);
+    .flatMap((container) => parseImage(String(container?.image)) ?? []);
 }

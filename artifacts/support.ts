@@ -1,13 +1,17 @@
 import type { Site } from "../inventory/site";
 
 /** The last day of support, by the first two numbers of a version. */
-type Ends = Readonly<Record<string, string>>;
+type EndOfLife = Readonly<Record<string, string>>;
 
 /** @see kubernetes.io/releases */
-const kubernetes: Ends = { "v1.35": "2027-02-28", "v1.36": "2027-06-28", "v1.37": "2027-10-28" };
+const kubernetes: EndOfLife = {
+  "v1.35": "2027-02-28",
+  "v1.36": "2027-06-28",
+  "v1.37": "2027-10-28",
+};
 
 /** @see containerd's RELEASES.md, section "Current State of containerd Releases" */
-const containerd: Ends = {
+const containerd: EndOfLife = {
   "2.1": "2026-07-03",
   "2.2": "2026-11-06",
   "2.3": "2028-04-30",
@@ -15,7 +19,7 @@ const containerd: Ends = {
 };
 
 /** @see docs.ceph.com/en/latest/releases */
-const ceph: Ends = {
+const ceph: EndOfLife = {
   "18.2": "2026-03-20",
   "19.2": "2026-10-31",
   "20.2": "2027-06-01",
@@ -27,7 +31,7 @@ const ceph: Ends = {
  * @param day today, "2026-12-31"
  */
 export function outOfSupport(site: Pick<Site, "kubernetes" | "storage">, day: string): string[] {
-  const stated: [path: string, version: string | undefined, ends: Ends][] = [
+  const stated: [path: string, version: string | undefined, ends: EndOfLife][] = [
     ["kubernetes.version", site.kubernetes?.version, kubernetes],
     ["kubernetes.containerd", site.kubernetes?.containerd, containerd],
     ["storage.version", site.storage?.version, ceph],
@@ -35,8 +39,6 @@ export function outOfSupport(site: Pick<Site, "kubernetes" | "storage">, day: st
   return stated.flatMap(([path, version = "", ends]) => {
     const end = ends[version.split(".", 2).join(".")];
     if (end === undefined || day <= end) return [];
-    return [
-      `${path}: ${version} has been out of support since ${end}; follow "Upgrades" in docs/operating.md`,
-    ];
+    return [`${path}: ${version} has been out of support since ${end}; follow docs/upgrading.md`];
   });
 }

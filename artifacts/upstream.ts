@@ -2,7 +2,7 @@ import { createWriteStream } from "node:fs";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 
-/** Longer than any working site takes to answer a HEAD request, and short enough to ask a dozen dead ones. */
+/** Longer than any working site takes to answer a HEAD request, and short enough to try a dozen dead ones. */
 const answerMilliseconds = 3000;
 
 /** Twice what a release of 150 MB takes at 1 MB/s. */
@@ -11,17 +11,17 @@ const downloadMilliseconds = 300_000;
 /** The hash published for `fileName`. The text is either a single hash or lines of "hash  name", as sha256sum writes them. */
 export function parseChecksum(text: string, fileName: string): string | undefined {
   const hash = /^[0-9a-f]{64}$/i;
-  const words = text
+  const entries = text
     .split("\n")
     .map((line) => line.trim().split(/\s+/))
     .filter((line) => hash.test(line[0] ?? ""));
-  const only = words.length === 1 ? words[0] : undefined;
+  const only = entries.length === 1 ? entries[0] : undefined;
   if (only !== undefined && only.length === 1) return only[0]?.toLowerCase();
-  const named = words.find((line) => line[1]?.replace(/^\*/, "").split("/").pop() === fileName);
+  const named = entries.find((line) => line[1]?.replace(/^\*/, "").split("/").pop() === fileName);
   return named?.[0]?.toLowerCase();
 }
 
-/** Queries upstream sites. It remembers which of them do not answer, so each costs its time-out only once. */
+/** Queries upstream sites. It remembers which of them do not answer, so each costs its timeout only once. */
 export class Upstream {
   private readonly sites = new Map<string, Promise<boolean>>();
 

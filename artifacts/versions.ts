@@ -3,7 +3,7 @@ import type { ImageReference } from "../inventory/image-reference";
 /**
  * Every version that Croft installs or builds with, without a leading "v". An inventory states its own versions of
  * Kubernetes, containerd and Ceph. If they differ from these, the site gets a catalogue with its versions (`versionsOf`),
- * and a fault for each row that its lock file lacks.
+ * and a fault for each row that is missing from its lock file.
  */
 export interface Versions {
   readonly kubernetes: string;
@@ -22,7 +22,7 @@ export interface Versions {
   readonly flannel: string;
   readonly ceph: string;
   readonly visits: string;
-  /** What the programs of a site's releases run. @default absent: none */
+  /** Images of the containers of a site's releases. @default absent: none */
   readonly images?: readonly ImageReference[];
   readonly traefik: string;
   /** components/web/dns-providers.ts lists the providers of this version. */
@@ -87,7 +87,7 @@ export const versions: Versions = {
   localPathProvisioner: "0.0.37",
 };
 
-/** Programs of the workstation, which never reach a host. */
+/** Binaries for the workstation, which never reach a host. */
 export const workstationVersions = {
   pulumi: "3.259.0",
   /** Last release whose Go module still contains the language host. It works with newer SDKs. */

@@ -10,35 +10,35 @@ export function apiName(site: Pick<Site, "name">): string {
 /**
  * The mesh addresses that `apiName` resolves to on one host, in the order in which kubelet, kubeadm and kubectl try them
  * when one refuses or does not answer. They are the load balancers', or the control planes' on a site without balancers
- * or with all of them on the internet: nodes at home must not lose the API when their line is down.
+ * or with all of them on the internet: nodes at home must not lose the API when their internet connection is down.
  *
  * Each host has its own order, which spreads the load and limits the effect of losing one. A host that is in the list
  * itself comes first, so that a control plane is not cut off by what happens to the others.
  */
 export function apiMeshAddresses(site: Site, host: Host): readonly string[] {
   const controlPlanes = withRole(site, "control-plane");
-  const away = fronts(site).every(isAway) && !controlPlanes.every(isAway);
-  return (away ? controlPlanes : fronts(site))
-    .map((front) => ({ front, rank: front === host ? "" : rank(host, front) }))
+  const away = apiEndpoints(site).every(facesInternet) && !controlPlanes.every(facesInternet);
+  return (away ? controlPlanes : apiEndpoints(site))
+    .map((endpoint) => ({ endpoint, rank: endpoint === host ? "" : rank(host, endpoint) }))
     .sort((a, b) => (a.rank < b.rank ? -1 : 1))
-    .map(({ front }) => front.meshAddress);
+    .map(({ endpoint }) => endpoint.meshAddress);
 }
 
-function isAway({ facing }: Host): boolean {
+function facesInternet({ facing }: Host): boolean {
   return facing === "internet";
 }
 
-/** Depends on the two names only, so adding or removing a front keeps the order of the others. */
-function rank(host: Host, front: Host): string {
-  return sha256(`${host.name} ${front.name}`);
+/** Depends on the two names only, so adding or removing an endpoint keeps the order of the others. */
+function rank(host: Host, endpoint: Host): string {
+  return sha256(`${host.name} ${endpoint.name}`);
 }
 
-/** Balancers that pass the API on. One that is a control plane has an API server of its own at that port. */
+/** Balancers that proxy the API. One that is a control plane has an API server of its own at that port. */
 export function apiBalancers(site: Site): readonly Host[] {
   return withRole(site, "load-balancer").filter(({ roles }) => !roles.includes("control-plane"));
 }
 
-function fronts(site: Site): readonly Host[] {
+function apiEndpoints(site: Site): readonly Host[] {
   const balancers = apiBalancers(site);
   return balancers.length > 0 ? balancers : withRole(site, "control-plane");
 }
@@ -54,30 +54,32 @@ export interface WorkstationApi {
 /**
  * The API server for the workstation's kubeconfig, which can hold only one. The first that exists of:
  *
- * - the nearest balancer (control plane on a site without balancers), if the workstation can dial it
- * - another balancer that it can dial, then such a control plane
+ * - the nearest balancer (control plane on a site without balancers), if the workstation can connect to it
+ * - another balancer that it can connect to, then such a control plane
  * - the nearest one's mesh address, for which the workstation must be a member of the mesh
  *
  * While that host is down, `kubectl --server` takes the URL of another.
  */
 export function apiForWorkstation(site: Site): WorkstationApi | undefined {
-  const front = nearest(fronts(site));
-  if (front === undefined) return undefined;
-  if (canDial(front)) return { server: urlOf(front.address) };
-  const inHouse = (hosts: readonly Host[]) => {
-    const host = nearest(hosts.filter(canDial));
+  const endpoint = nearest(apiEndpoints(site));
+  if (endpoint === undefined) return undefined;
+  if (isReachable(endpoint)) return { server: urlOf(endpoint.address) };
+  const nearestReachable = (hosts: readonly Host[]) => {
+    const host = nearest(hosts.filter(isReachable));
     // A host at home that is declared offline is no better than a present one on the internet.
-    return host?.state === front.state ? host : undefined;
+    return host?.state === endpoint.state ? host : undefined;
   };
-  const home = inHouse(fronts(site));
+  const home = nearestReachable(apiEndpoints(site));
   if (home !== undefined) return { server: urlOf(home.address) };
-  const behind = inHouse(withRole(site, "control-plane"));
+  const behind = nearestReachable(withRole(site, "control-plane"));
   return behind === undefined
-    ? { server: urlOf(front.meshAddress) }
+    ? { server: urlOf(endpoint.meshAddress) }
     : { server: urlOf(behind.address), serverName: apiName(site) };
 }
 
-/** The same for people, who get the address that moves if the site has one. All certificates hold the API's name. */
+/**
+ * The same for the user's kubeconfig, which gets the virtual IP if the site has one. All certificates hold the API's name.
+ */
 export function apiForPeople(site: Site): WorkstationApi | undefined {
   const { address } = site.kubernetes ?? {};
   return address === undefined
@@ -86,7 +88,7 @@ export function apiForPeople(site: Site): WorkstationApi | undefined {
 }
 
 /** Whether the workstation can use a host's own address. Hosts that face the internet serve the API to the mesh only. */
-function canDial({ facing, jump }: Host): boolean {
+function isReachable({ facing, jump }: Host): boolean {
   return facing === "home" && jump === undefined;
 }
 

@@ -40,17 +40,17 @@ import { Web } from "./web/web";
 export interface DatacentreArgs {
   readonly site: Site;
   readonly artifacts: ArtifactSources;
-  /** What encrypts the backups; secret. @default absent: a site with backups is refused */
+  /** Encrypts the backups; secret. @default absent: a site with backups is refused */
   readonly backupPassphrase?: pulumi.Output<string>;
-  /** Of Grafana's user "admin"; secret. @default absent: a site with Grafana is refused */
+  /** Password of Grafana's user "admin"; secret. @default absent: a site with Grafana is refused */
   readonly grafanaPassword?: pulumi.Output<string>;
-  /** Of `web.dnsProvider`, by name; secret. @default {}: a site with one is refused */
+  /** Variables of `web.dnsProvider`, by name; secret. @default {}: a site with one is refused */
   readonly dnsVariables?: Readonly<Record<string, pulumi.Output<string>>>;
-  /** Where the passwords of releases come from. @default absent: a site with any is refused */
+  /** Where the secrets of releases come from. @default absent: a site with any is refused */
   readonly stackSecret?: StackSecret;
-  /** Of what switches hosts; secret. @default {} */
+  /** Passwords of the power devices; secret. @default {} */
   readonly powerPasswords?: PowerPasswords;
-  /** When this run began. @default absent: no preview says that the state was not backed up after it */
+  /** When this run began. @default absent: no preview warns that the state was not backed up after it */
   readonly startedAt?: string;
 }
 
@@ -64,7 +64,7 @@ export interface DatacentreOutputs {
   readonly roamingCeph?: Readonly<Record<string, pulumi.Output<ClientFiles>>>;
   /** Addresses of the DNS servers, by host, for the router to hand out. */
   readonly dns?: Readonly<Record<string, string>>;
-  /** URL of the object storage, for programs that speak S3. */
+  /** URL of the S3 endpoint. */
   readonly objects?: string;
   /** Keys of its users, by name; secret. */
   readonly objectUsers?: Readonly<Record<string, pulumi.Output<ObjectKeys>>>;
@@ -72,9 +72,9 @@ export interface DatacentreOutputs {
   readonly kubeconfig?: pulumi.Output<string>;
   /** URL of the release that is exposed on port 80. */
   readonly page?: string;
-  /** URLs of the releases' HTTPS pages, by release. */
+  /** URLs of the releases' web apps, by release. */
   readonly pages?: Readonly<Record<string, string>>;
-  /** Root certificate of the site's own authority for these pages, PEM. */
+  /** Root certificate of the site's own CA for these web apps, PEM. */
   readonly webAuthority?: pulumi.Output<string>;
   /** URL of Prometheus, for members of the mesh. */
   readonly prometheus?: string;
@@ -96,7 +96,7 @@ export class Datacentre extends pulumi.ComponentResource {
 
   constructor(name: string, args: DatacentreArgs, opts?: pulumi.ComponentResourceOptions) {
     const { site, artifacts, dnsVariables = {}, stackSecret } = args;
-    // Check all layers before the first resource is created: a run that fails halfway has already changed hosts.
+    // Validate all layers before the first resource is created: a run that fails halfway has already changed hosts.
     refuse(`${Datacentre.type} "${name}"`, [
       ...clusterArtifactFaults(site, artifacts),
       ...storageArtifactFaults(site, artifacts),

@@ -1,7 +1,7 @@
 import type { LayerValidation } from "../inventory/validate/contract";
 import type { Host, Site } from "../inventory/site";
 
-/** What the inventory's reader and the preparation of hosts learn from a layer. All of it is pure. */
+/** A layer's part in validating the inventory and preparing hosts. All of it is pure. */
 export interface Layer extends LayerValidation {
   readonly preparation?: PreparationOf;
 }
@@ -21,7 +21,10 @@ export interface Preparation {
   readonly udpPorts?: readonly number[];
   /** Network interfaces from which that firewall accepts everything. */
   readonly trustedInterfaces?: readonly string[];
-  /** Files by path, whole configurations too. They are written before the packages, which start their programs at once. */
+  /**
+   * Files by path, including complete configurations. They are written before the packages, which start their daemons at
+   * once.
+   */
   readonly files?: Readonly<Record<string, string>>;
 }
 

@@ -6,7 +6,7 @@ export interface ComponentFault {
   readonly reason: string;
 }
 
-/** A site that a component cannot build. It is a person's mistake, so no stack trace is printed. */
+/** A site that a component cannot build. It is a user error, so no stack trace is printed. */
 export class RefusedSiteError extends pulumi.RunError {
   constructor(
     component: string,

@@ -12,7 +12,7 @@ import { storageSection } from "./storage/schema";
 import { volumesSection } from "./volumes/schema";
 import { webSection } from "./web/schema";
 
-/** The sections that layers add to the inventory, by name. No words.ts may import `Site`, which is derived from this. */
+/** The sections that layers add to the inventory, by name. No schema.ts may import `Site`, which is derived from this. */
 export const sections = {
   maas: maasSection,
   mesh: meshSection,

@@ -3,12 +3,12 @@ import { planNfs } from "./nfs/plan";
 
 /** A filesystem that several hosts have at the same path. Layers that use one need not know which layer provides it. */
 export interface SharedFiles {
-  /** Tells these files from others at the same mount point: "nas:/volume1/home". */
+  /** Distinguishes this filesystem from others at the same mount point: "nas:/volume1/home". */
   readonly source: string;
   readonly mountPoint: string;
-  /** Those that have it there, in name order. */
+  /** The hosts that have it mounted, in name order. */
   readonly hosts: readonly Host[];
-  /** Whether it is mounted as soon as anything looks into the folder. Otherwise, that may be empty after a boot. */
+  /** Whether it is mounted on first access. Otherwise, the folder may be empty after a boot. */
   readonly onDemand: boolean;
   /** The one host that has the files on its own disk, and where. @default absent: no single one does */
   readonly origin?: { readonly host: Host; readonly directory: string };
@@ -17,7 +17,7 @@ export interface SharedFiles {
 /** Sections of the inventory that give a site such a filesystem. */
 export const sharingSections = ["storage", "nfs"] as const;
 
-/** The best one first: Ceph's files are there whichever host fails. */
+/** The best one first: CephFS stays available whichever host fails. */
 export function sharedFilesOf(site: Site): SharedFiles[] {
   return [...ofCeph(site), ...ofNfs(site)];
 }

@@ -7,7 +7,7 @@ export async function ask(url: string, request: RequestInit = {}): Promise<Respo
   return successful(await send(url, request));
 }
 
-/** One request with any answer. @throws Error that names the device if there is none */
+/** One request, whatever its status. @throws Error that names the device if it does not respond */
 export async function send(
   url: string,
   request: RequestInit = {},
@@ -26,7 +26,7 @@ export async function send(
   }
 }
 
-/** @throws Error that names the device, if this is no success */
+/** @throws Error that names the device, unless the status is a success */
 export function successful(answer: Response): Response {
   if (answer.ok) return answer;
   throw new Error(`${new URL(answer.url).host} answers ${answer.status} ${answer.statusText}`);
@@ -49,10 +49,10 @@ export function digestAuthorization(
   uri: string,
   cnonce = randomBytes(8).toString("hex"),
 ): string {
-  const said = (name: string) =>
+  const parameter = (name: string) =>
     new RegExp(`[ ,]${name}=(?:"([^"]*)"|([^ ,]*))`, "i").exec(challenge)?.slice(1).join("") ?? "";
-  const [realm, nonce, opaque] = [said("realm"), said("nonce"), said("opaque")];
-  const algorithm = said("algorithm") || "MD5";
+  const [realm, nonce, opaque] = [parameter("realm"), parameter("nonce"), parameter("opaque")];
+  const algorithm = parameter("algorithm") || "MD5";
   const hash = (...parts: readonly string[]) =>
     createHash(algorithm.replace("-", "")).update(parts.join(":")).digest("hex");
   const nc = "00000001";

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 
-/** Where the password of the devices of a kind is, or the API key of MaaS: a secret of the stack, or a variable. */
+/** The stack secret and environment variable for the password of each kind of device, and for the MaaS API key. */
 export const names = {
   "digital-loggers": {
     secret: "digitalLoggersPassword",
@@ -27,7 +27,7 @@ export function passwordsOf(stack: string, environment = process.env): Passwords
   };
 }
 
-/** From the environment, or else what the program has found in the stack's secrets. */
+/** From the environment, or else what the Pulumi program found in the stack's secrets. */
 export async function knownPassword(
   kind: keyof typeof names,
   found: string | undefined,
@@ -36,21 +36,21 @@ export async function knownPassword(
   const { secret, variable } = names[kind];
   const password = environment[variable] || found;
   if (password) return password;
-  throw new Error(lacking(secret, variable));
+  throw new Error(missingMessage(secret, variable));
 }
 
-function lacking(secret: string, variable: string): string {
-  const what = secret === "maasKey" ? "API key of MaaS" : "password";
+function missingMessage(secret: string, variable: string): string {
+  const what = secret === "maasKey" ? "MaaS API key" : "password";
   return `there is no ${what}: set ${variable}, or run \`pulumi config set --secret ${secret}\``;
 }
 
 async function secretOf(stack: string, secret: string, variable: string): Promise<string> {
-  const words = ["config", "get", secret, "--stack", stack, "--non-interactive"];
+  const args = ["config", "get", secret, "--stack", stack, "--non-interactive"];
   try {
-    return (await promisify(execFile)("pulumi", words)).stdout.replace(/\n$/, "");
+    return (await promisify(execFile)("pulumi", args)).stdout.replace(/\n$/, "");
   } catch (error) {
     const { stderr, message } = error as Error & { stderr?: string };
     const reason = (stderr?.trim() || message).split("\n").at(-1);
-    throw new Error(`${lacking(secret, variable)} (${reason})`);
+    throw new Error(`${missingMessage(secret, variable)} (${reason})`);
   }
 }

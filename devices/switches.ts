@@ -6,21 +6,21 @@ import type { Power } from "../inventory/site";
 import { ask, digestAuthorization, send, successful } from "./http";
 import type { Passwords } from "./passwords";
 
-/** What gives a machine power, of any kind. Errors say what the device did, and not which machine it was about. */
+/** A device of any kind that controls a machine's power. Errors name the device, not the machine. */
 export interface Switch {
   on(): Promise<void>;
   /** Cuts the power at once. @default absent: it can only switch on */
   off?(): Promise<void>;
-  /** Whether there is power now. @default absent: it cannot tell */
+  /** Whether there is power now. @default absent: the device does not report it */
   state?(): Promise<"on" | "off">;
   /** Address of the network card that must be allowed to wake the machine before it shuts down. @default absent: none */
   readonly wakingCard?: string;
 }
 
-/** Asks for the password of the devices of one kind. @throws Error if there is none */
+/** Returns the password of the devices of one kind. @throws Error if there is none */
 export type Password = () => Promise<string>;
 
-/** What switches a machine; undefined if nothing does, or only tells its watts. */
+/** The switch of a machine; undefined if it has no power device, or only a meter. */
 export function switchOf(power: Power | undefined, passwords: Passwords): Switch | undefined {
   if (power === undefined) return undefined;
   const device = `http://${isIPv6(power.address) ? `[${power.address}]` : power.address}`;
@@ -58,9 +58,9 @@ export function shelly(device: string): Switch {
 
 /** @param device "http://192.168.1.62" @see tasmota.github.io, Commands, Power */
 export function tasmota(device: string): Switch {
-  const command = async (words: string) => {
-    const url = `${device}/cm?cmnd=${encodeURIComponent(words)}`;
-    const answer = await (await ask(url, { headers: { Referer: await ownPage(device) } })).text();
+  const command = async (cmnd: string) => {
+    const url = `${device}/cm?cmnd=${encodeURIComponent(cmnd)}`;
+    const answer = await (await ask(url, { headers: { Referer: await referer(device) } })).text();
     // A device with several relays numbers them. One that refuses a command answers with success as well.
     const state = /"POWER1?": *"(ON|OFF)"/.exec(answer)?.[1];
     if (state === undefined) throw new Error(`${new URL(device).host} answers ${answer}`);
@@ -74,19 +74,19 @@ export function tasmota(device: string): Switch {
 }
 
 /**
- * Tasmota answers only what comes from its own page. It knows that by its IPv4 address, and not by the name that a router
- * gives it.
+ * Tasmota accepts only requests whose Referer is its own web UI. It recognises that by its IPv4 address, not by the name
+ * that a router gives it.
  * @see tasmota.github.io, Commands, SetOption128
  */
-async function ownPage(device: string): Promise<string> {
+async function referer(device: string): Promise<string> {
   const { hostname } = new URL(device);
-  // The request itself tells that a name is unknown.
+  // The request itself will report an unknown name.
   const found = await lookup(hostname, 4).catch(() => undefined);
   return `http://${found?.address ?? hostname}/`;
 }
 
 /**
- * One outlet of a switch whose REST interface is allowed, on its page "External APIs".
+ * One outlet of a switch whose REST API is enabled, under "External APIs" in its web UI.
  * @param device "http://192.168.1.70" @param outlet from 1, as on the switch; the interface counts from 0
  * @see digital-loggers.com/rest.html
  */
@@ -99,7 +99,7 @@ export function digitalLoggers(
   const path = `/restapi/relay/outlets/${outlet - 1}/state/`;
   const request = async (method: "GET" | "PUT", value?: boolean) => {
     const body = value === undefined ? {} : { body: new URLSearchParams({ value: String(value) }) };
-    // The switch refuses changes without the first header, which no foreign page can make a browser send.
+    // The switch refuses changes without the first header, which protects against cross-site request forgery.
     const headers = { "X-CSRF": "x", Accept: "application/json" };
     const first = await send(device + path, { method, headers, ...body });
     if (first.status !== 401) return successful(first);
@@ -124,7 +124,7 @@ export function digitalLoggers(
 
 const IPMI_SECONDS = 30;
 
-/** The machine's own controller, through Debian's ipmitool on this workstation. @see ipmitool(1), chassis power */
+/** The machine's BMC, through Debian's ipmitool on this workstation. @see ipmitool(1), chassis power */
 export function ipmi(address: string, user: string, password: Password): Switch {
   // Enough to switch. By default it asks for an administrator's session, which is refused to a user with fewer rights.
   const device = ["-I", "lanplus", "-H", address, "-U", user, "-L", "OPERATOR", "-E"];
@@ -138,16 +138,16 @@ export function ipmi(address: string, user: string, password: Password): Switch 
 }
 
 /** The password is in its environment, where no process list shows it. */
-function ipmitool(words: readonly string[], password: string): Promise<string> {
+function ipmitool(args: readonly string[], password: string): Promise<string> {
   const env = { ...process.env, IPMI_PASSWORD: password };
   return new Promise((resolve, reject) =>
-    execFile("ipmitool", words, { env, timeout: IPMI_SECONDS * 1000 }, (error, out, said) => {
+    execFile("ipmitool", args, { env, timeout: IPMI_SECONDS * 1000 }, (error, out, stderr) => {
       if (error === null) return resolve(out);
       if (error.code === "ENOENT")
         return reject(new Error("ipmitool is not on this machine; install Debian's package of it"));
       const reason = error.killed
         ? `no answer within ${IPMI_SECONDS} seconds`
-        : said.trim().split("\n").at(-1);
+        : stderr.trim().split("\n").at(-1);
       reject(new Error(`ipmitool: ${reason}; check its address, user and password`));
     }),
   );
@@ -156,7 +156,7 @@ function ipmitool(words: readonly string[], password: string): Promise<string> {
 /**
  * Wakes a machine whose firmware and network card allow it. Nothing answers, so whether it worked shows only on the
  * machine itself.
- * @param network last address of the machine's network, which reaches all that is there
+ * @param network broadcast address of the machine's network
  * @see AMD, "Magic Packet Technology", publication 20213
  */
 export function wakeOnLan(network: string, mac: string, port = 9): Switch {

@@ -14,7 +14,7 @@ type Loose<T> = T extends readonly (infer Item)[]
     : T;
 
 /**
- * An inventory without the values that the schema refused, so that the checks can examine the rest and a person sees
+ * An inventory without the values that the schema refused, so that validation can continue with the rest and the user sees
  * all faults in one run. Every value in it is valid by itself; anything may be missing.
  */
 export interface Draft {
@@ -23,7 +23,7 @@ export interface Draft {
   readonly hosts: readonly DraftHost[];
   /**
    * False if the schema refused something that decides which host does what. Counting control planes would
-   * then only repeat that fault in other words.
+   * then only report that fault a second time.
    */
   readonly rolesKnown: boolean;
   /** Whether the schema refused the value at exactly this path, so that its absence is not another fault. */
@@ -125,8 +125,8 @@ function isUnknownSection(name: string | number | undefined, below: Path): boole
 function decidesRoles([section, name, field]: Path): boolean {
   if (section !== "hosts" && section !== "classes") return false;
   if (name === undefined || field === undefined) return true;
-  const words = ["class", "roles"];
-  return words.includes(String(field)) || suggest(String(field), words) !== undefined;
+  const fields = ["class", "roles"];
+  return fields.includes(String(field)) || suggest(String(field), fields) !== undefined;
 }
 
 /** A copy without the values at the findings' paths: entries of mappings are removed, items of lists become undefined. */
@@ -136,15 +136,15 @@ function without(value: unknown, findings: readonly Finding[]): unknown {
   for (const { path } of findings) {
     const last = path.at(-1);
     if (last === undefined) return {};
-    const around = path.slice(0, -1).reduce<unknown>(child, copy);
-    if (Array.isArray(around)) around[Number(last)] = undefined;
-    else if (isMapping(around)) delete around[last];
+    const parent = path.slice(0, -1).reduce<unknown>(child, copy);
+    if (Array.isArray(parent)) parent[Number(last)] = undefined;
+    else if (isMapping(parent)) delete parent[last];
   }
   return copy;
 }
 
-function child(around: unknown, step: string | number): unknown {
-  return typeof around === "object" && around !== null
-    ? (around as Record<string | number, unknown>)[step]
+function child(parent: unknown, step: string | number): unknown {
+  return typeof parent === "object" && parent !== null
+    ? (parent as Record<string | number, unknown>)[step]
     : undefined;
 }

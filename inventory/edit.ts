@@ -19,7 +19,7 @@ export function withHostKey(text: string, host: string, hostKey: string): string
 
 /**
  * An inventory's text with one field of a host written into it. Only that line changes: comments, order, quotes and spaces
- * stay. Printing the parsed document anew would lose the layout that its owner gave it.
+ * stay. Serialising the parsed document again would lose the user's formatting.
  * @param written the value, as YAML on one line
  * @throws Error when the host is written in a way that cannot be edited safely
  */

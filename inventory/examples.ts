@@ -7,8 +7,8 @@ import { shown } from "./one-line";
 const usual = { local: parseNetwork("192.168.1.0/24")!, mesh: parseNetwork("10.66.0.0/24")! };
 
 /**
- * The schema's examples know no site, and people copy them. Here they get a class that exists, and addresses that
- * neither a machine nor another example has.
+ * Users copy the schema's examples, which are not specific to a site. This adapts them to use a class that exists, and
+ * addresses that no machine or other example has.
  */
 export function withFittingExamples(findings: readonly Finding[], draft: Draft): Finding[] {
   const { classes = {}, peers = {}, mesh } = draft.inventory;

@@ -1,8 +1,8 @@
 import { printable, quoted, shown } from "./one-line";
 
-/** A person's mistake in an inventory, at the place in the file where it has to be corrected. */
+/** A validation error in an inventory, at the place in the file where it has to be corrected. */
 export interface Fault {
-  /** As the person named it, so that an editor or terminal can open it. */
+  /** As the user named it, so that an editor or terminal can open it. */
   readonly file: string;
   /** From 1. */
   readonly line: number;
@@ -17,7 +17,7 @@ export interface Fault {
 /** Where a value is: keys of mappings and indices of sequences, from the root. */
 export type Path = readonly (string | number)[];
 
-/** What a check finds. Checks only know paths; files and lines are looked up later. */
+/** The result of a validation. Validators know only paths; files and lines are looked up later. */
 export interface Finding {
   readonly path: Path;
   readonly reason: string;

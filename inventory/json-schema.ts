@@ -16,10 +16,11 @@ export interface JsonSchema {
   readonly properties?: Readonly<Record<string, JsonSchema>>;
   readonly required?: readonly string[];
   readonly items?: JsonSchema;
+  readonly anyOf?: readonly JsonSchema[];
   readonly additionalProperties?: JsonSchema | false;
 }
 
-/** The schema of an inventory for editors: completion, descriptions, and simple faults while typing. */
+/** The schema of an inventory for editors: completion, descriptions, and basic validation while typing. */
 export function inventoryJsonSchema(): JsonSchema {
   const { $schema, ...rest } = z.toJSONSchema(inventory, {
     target: "draft-7",

@@ -5,16 +5,16 @@ import { schemaAt } from "./schema-at";
 import { isMapping } from "./source";
 
 /**
- * Finds lists without their brackets, and mappings inside a list. What was meant is plain in both cases.
- * @returns the data as they were meant too, so that what else is wrong with them is reported in the same run
+ * Finds lists without their brackets, and mappings inside a list. The intent is clear in both cases.
+ * @returns also the corrected data, so that any other fault in it is reported in the same run
  */
-export function withListsMended(written: unknown): { value: unknown; findings: Finding[] } {
+export function withListsCorrected(written: unknown): { value: unknown; findings: Finding[] } {
   const findings: Finding[] = [];
-  const mended = (value: unknown, path: Path): unknown => {
+  const corrected = (value: unknown, path: Path): unknown => {
     const schema = schemaAt(path);
     if (schema instanceof z.ZodArray && typeof value === "string") {
       const isCommand = ["command", "entrypoint"].includes(String(path.at(-1)));
-      // Only a shell knows where the words of such a command end.
+      // Only a shell knows how to split such a command into arguments.
       if (isCommand && /["'\\]/.test(value)) return value;
       const list = isCommand ? value.trim().split(/\s+/) : value.split(/\s*,\s*/);
       if (!schema.safeParse(list).success) return value;
@@ -25,14 +25,14 @@ export function withListsMended(written: unknown): { value: unknown; findings: F
     if (schema instanceof z.ZodObject && isListed && path.length > 0) {
       const reason = "must be a mapping, not a list; write each field once, without [ ] or hyphens";
       findings.push({ path, reason });
-      return mended(Object.assign({}, ...value.filter(isMapping).reverse()), path);
+      return corrected(Object.assign({}, ...value.filter(isMapping).reverse()), path);
     }
     if (schema === undefined || !isMapping(value)) return value;
     return Object.fromEntries(
-      Object.entries(value).map(([key, inner]) => [key, mended(inner, [...path, key])]),
+      Object.entries(value).map(([key, inner]) => [key, corrected(inner, [...path, key])]),
     );
   };
-  return { value: mended(written, []), findings };
+  return { value: corrected(written, []), findings };
 }
 
 /** Between brackets, more characters need quotes than elsewhere. */

@@ -19,7 +19,7 @@ export interface SiteFiles {
 /**
  * Reads an inventory and looks for the charts it names. Faults name the files as they were given here.
  * @param layers the list in components/layers.ts
- * @param warn is given a line for each thing that is accepted but probably does not work
+ * @param warn receives a line for each setting that is valid but probably does not work
  * @throws InventoryError with all faults at once
  */
 export function loadSite(
@@ -30,7 +30,7 @@ export function loadSite(
   return readSite(layers, textsOf(files), warn);
 }
 
-/** What there is to read of an inventory. @throws InventoryError if a file cannot be read */
+/** Reads the files of an inventory. @throws InventoryError if a file cannot be read */
 export function textsOf(files: SiteFiles): Texts {
   const project = files.project ?? projectFolder(process.cwd());
   return {

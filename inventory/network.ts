@@ -9,7 +9,7 @@ export interface Network {
   readonly prefix: number;
 }
 
-/** Accepts only four decimal parts, or IPv6 without a zone. Programs disagree about lenient forms ("10.1", "010.0.0.1"). */
+/** Accepts only four decimal parts, or IPv6 without a zone. Parsers disagree about lenient forms ("10.1", "010.0.0.1"). */
 export function parseAddress(text: string): Address | undefined {
   if (ipaddr.IPv4.isValidFourPartDecimal(text)) return ipaddr.IPv4.parse(text);
   if (text.includes(":") && !text.includes("%") && ipaddr.IPv6.isValid(text)) {
@@ -71,7 +71,7 @@ export function overlap(one: Network, other: Network): boolean {
   return contains(one, other.address) || contains(other, one.address);
 }
 
-/** One spelling per address, for comparison: lower case, and the shortest form of IPv6. */
+/** The normalised form of an address, for comparison: lower case, and the shortest form of IPv6. */
 export function canonical(text: string): string {
   return parseAddress(text)?.toString() ?? text.toLowerCase();
 }
@@ -124,7 +124,10 @@ export function specialRangeOf(text: string): string | undefined {
   return address && specialRange({ address, prefix: bits(address) });
 }
 
-/** Whether it is a public IPv4 address. IPv6 tells nothing: homes have public addresses too, behind a router that blocks. */
+/**
+ * Whether it is a public IPv4 address. An IPv6 address proves nothing: home networks have public ones too, behind the
+ * router's firewall.
+ */
 export function isPublic(text: string): boolean {
   const address = parseAddress(text);
   return address?.kind() === "ipv4" && address.range() === "unicast";
@@ -136,8 +139,8 @@ export function isPrivate(text: string): boolean {
 }
 
 /**
- * Whether people use this address or name for the machine itself, on whichever machine. The rest of 127.0.0.0/8 is
- * never written by mistake: it tells hosts apart that one machine simulates.
+ * Whether this is a customary loopback address or name. The rest of 127.0.0.0/8 is
+ * never written by mistake: it distinguishes hosts that are simulated on one machine.
  */
 export function isLoopback(text: string): boolean {
   const address = parseAddress(text);

@@ -3,7 +3,7 @@ import type { Path } from "./fault";
 import { schemaAt, shapeAt } from "./schema-at";
 import { suggest } from "./suggest";
 
-/** Entries that are not indented, and so stand beside their section, which is empty. */
+/** Entries that are not indented, and so are siblings of their section, which is left empty. */
 export interface NotIndented {
   readonly section: Path;
   /** Key of the first entry. */
@@ -12,8 +12,8 @@ export interface NotIndented {
 }
 
 /**
- * Found before anything else is: each of these entries would be a fault of its own, and those of a second host would
- * seem to be written twice.
+ * Detected before any other validation. Otherwise, each of these entries would be a fault of its own, and those of a second
+ * host would seem to be written twice.
  */
 export function notIndented(map: YAMLMap, path: Path): NotIndented[] {
   const found: (NotIndented & { entries: Pair[] })[] = [];
@@ -36,7 +36,7 @@ function belongsInside(section: Path, { key, value }: Pair): boolean {
   const fields = shapeAt(section);
   if (Object.hasOwn(beside, name)) return false;
   if (fields !== undefined) return Object.hasOwn(fields, name);
-  // Any name is allowed there, but this one may be a misspelt neighbour's.
+  // Any name is allowed there, but this one may be a misspelt sibling key.
   if (schemaAt([...section, name]) === undefined || suggest(name, Object.keys(beside)))
     return false;
   const entry = shapeAt([...section, name]);

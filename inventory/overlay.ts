@@ -33,7 +33,7 @@ function merge(
     return over;
   }
   const merged: Record<string, unknown> = { ...base };
-  // A host that is elsewhere is no longer reached in its former way, nor plugged in or installed there.
+  // A host at another address is another machine, so its former SSH address, power device and MaaS no longer apply.
   if (path.length === 2 && path[0] === "hosts" && Object.hasOwn(over, "address")) {
     delete merged["ssh"];
     delete merged["power"];

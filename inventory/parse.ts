@@ -12,7 +12,7 @@ export interface Parsed {
 }
 
 /** Maximum length of a file in characters. Hundreds of hosts need a tenth of it, and a larger file is not an inventory. */
-const most = 2 ** 20;
+const maxLength = 2 ** 20;
 
 /**
  * Parses YAML 1.2 into plain data with positions. Anchors, aliases, merge keys and tags are refused on purpose: an
@@ -71,8 +71,8 @@ export function parseYaml({ file, text: written }: SourceText, least: string): P
 
 /** Faults that show that a file is not text. Parsing it would give as many faults as bytes, and none of them would help. */
 function textFault(file: string, text: string): Fault | undefined {
-  if (text.length > most) {
-    const reason = `has ${text.length} characters, but the limit is ${most}; name another file, or shorten this one`;
+  if (text.length > maxLength) {
+    const reason = `has ${text.length} characters, but the limit is ${maxLength}; name another file, or shorten this one`;
     return { file, line: 1, column: 1, path: "", reason };
   }
   const found = noCharacter.exec(text);
@@ -87,7 +87,8 @@ function textFault(file: string, text: string): Fault | undefined {
 }
 
 /**
- * Control characters except tab and line ends, what replaces bytes that are not UTF-8, and a byte order mark inside the text.
+ * Control characters except tab and line endings, the replacement character for invalid UTF-8, and a byte order mark inside
+ * the text.
  */
 const noCharacter = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f\ufffd\ufeff]|\r(?!\n)/;
 

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import { parse } from "yaml";
 import { didYouMean } from "./suggest";
 
-/** The nearest folder upwards with a Pulumi.yaml: the engine starts programs and plugins in folders below it. */
+/** The nearest folder upwards with a Pulumi.yaml: the engine starts the Pulumi program and plugins in folders below it. */
 export function projectFolder(from: string): string {
   if (existsSync(join(from, "Pulumi.yaml"))) return from;
   const parent = dirname(from);

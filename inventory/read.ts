@@ -5,7 +5,7 @@ import { type Draft, draftOf } from "./draft";
 import { withFittingExamples } from "./examples";
 import { type Fault, type Finding, inReadingOrder, type Path, renderFault } from "./fault";
 import { InventoryError } from "./inventory-error";
-import { withListsMended } from "./lists";
+import { withListsCorrected } from "./lists";
 import { isFromOverlay, overlaid } from "./overlay";
 import { parseYaml } from "./parse";
 import { schemaFindings } from "./schema-findings";
@@ -13,10 +13,10 @@ import { inventory as schema } from "./schema/inventory";
 import type { Site } from "./site";
 import { isMapping, locate, type Source, type SourceText } from "./source";
 
-/** The texts of an inventory, and a way to look at the charts it names. */
+/** The texts of an inventory, and a way to check the charts it names. */
 export interface Texts {
   readonly inventory: SourceText;
-  /** Merged over the inventory before anything is checked. */
+  /** Merged over the inventory before validation. */
   readonly overlay?: SourceText;
   /** What is found at a path relative to the project. @default every path is a chart */
   readonly chartAt?: (path: string) => ChartPlace;
@@ -25,7 +25,7 @@ export interface Texts {
 /**
  * Turns the text of an inventory into a site; pure.
  * @param layers the list in components/layers.ts
- * @param warn is given a line for each thing that is accepted but probably does not work
+ * @param warn receives a line for each setting that is valid but probably does not work
  * @throws InventoryError with all faults at once, in reading order
  */
 export function readSite(
@@ -39,7 +39,7 @@ export function readSite(
   return siteOf(schema.parse(source.value), draft);
 }
 
-/** The result of examining an inventory. */
+/** The result of validating an inventory. */
 export interface Examination {
   readonly source: Source;
   /** Its valid parts. */
@@ -54,10 +54,10 @@ export interface Examination {
 export function examine(layers: readonly LayerValidation[], texts: Texts): Examination {
   const { source, faults: unreadable } = sourceOf(texts);
   const files = [texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];
-  // A file that could not be parsed as a whole lacks things that are in it, and faults about those would mislead.
+  // A partly parsed file is missing values that were written, and faults about those would mislead.
   if (unreadable.length > 0) throw new InventoryError(inReadingOrder(unreadable, files));
 
-  const meant = withListsMended(source.value);
+  const meant = withListsCorrected(source.value);
   const refused = schemaFindings(meant.value);
   const draft = draftOf(meant.value, refused);
   const cross = crossFindings(draft, {

@@ -37,7 +37,7 @@ function inside(schema: z.ZodType | undefined, step: string | number): z.ZodType
   return undefined;
 }
 
-/** Of a value that has a short form and one with fields, the latter. */
+/** For a value that has both a short form and a mapping form, the mapping form. */
 function asMapping(schema: z.ZodType | undefined): z.ZodType | undefined {
   return schema instanceof z.ZodUnion
     ? schema.options.find((option) => option instanceof z.ZodObject)

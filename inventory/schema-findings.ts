@@ -9,7 +9,7 @@ import { hostGroups, misplacedSections, unknownKey } from "./unknown-keys";
 
 const missing = "is missing";
 
-/** What the schema finds in plain data, in words that say what to write instead. */
+/** Validates plain data against the schema. Each message says what to write instead. */
 export function schemaFindings(value: unknown): Finding[] {
   const result = inventory.safeParse(value, { reportInput: true });
   const misplaced = [...misplacedSections(value), ...hostGroups(value)];
@@ -30,7 +30,7 @@ function once(all: readonly Finding[]): Finding[] {
 
 function findings(issue: z.core.$ZodIssue): Finding[] {
   const path = issue.path.map((step) => (typeof step === "symbol" ? String(step) : step));
-  // Of one mapping or a list of them, only the form that is written has faults.
+  // Of one mapping or a list of them, only the form that was written is validated.
   if (issue.code === "invalid_union" && schemaAt(path) instanceof z.ZodObject)
     return issue.errors[Array.isArray(issue.input) ? 1 : 0]!.flatMap((inner) =>
       findings({ ...inner, path: [...path, ...inner.path] }),
@@ -55,7 +55,7 @@ function reason(issue: z.core.$ZodIssue, path: Path): string {
       return issue.input === undefined || issue.input === null
         ? typeReason("value", issue.input, path)
         : typeof issue.input === "string" && issue.values.some((value) => value === +issue.input!)
-          ? "must be a whole number; remove the quotes"
+          ? "must be an integer; remove the quotes"
           : issue.message.startsWith("Invalid")
             ? `must be ${issue.values.length === 1 ? "" : "one of "}${issue.values.map(String).join(", ")}`
             : issue.message;
@@ -76,15 +76,15 @@ function typeReason(expected: string, input: unknown, path: Path): string {
   switch (expected) {
     case "string":
       return typeof input === "object"
-        ? `must be text; ${instead(path)}`
+        ? `must be a string; ${instead(path)}`
         : schemaAt(path)?.safeParse(String(input)).success === false
-          ? `must be text; ${instead(path)}`
-          : "must be text; put the value in quotes";
+          ? `must be a string; ${instead(path)}`
+          : "must be a string; put the value in quotes";
     case "int":
     case "number":
       return typeof input === "string" && /^\d+$/.test(input)
-        ? "must be a whole number; remove the quotes"
-        : `must be a whole number; ${instead(path)}`;
+        ? "must be an integer; remove the quotes"
+        : `must be an integer; ${instead(path)}`;
     case "boolean":
       return "must be true or false";
     case "array":

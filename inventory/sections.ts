@@ -1,39 +1,39 @@
 import type { z } from "zod";
 
 /** A layer's part of the inventory, which has the layer's name. */
-export interface Section<Words extends z.ZodType, Facts> {
-  /** Its fields, each with a description and an example; what is wrong with one value by itself. */
-  readonly words: Words;
-  /** What the site has under the same name: defaults filled in, one spelling of everything. Undefined if the site has no such layer. */
-  readonly facts: (section: z.output<Words>) => Facts;
+export interface Section<Schema extends z.ZodType, Facts> {
+  /** Its fields, each with a description, an example and the validation of its own value. */
+  readonly schema: Schema;
+  /** Its value in the `Site`: normalised, with defaults filled in. Undefined if the site does not have this layer. */
+  readonly facts: (section: z.output<Schema>) => Facts;
 }
 
 /** Lets the compiler see both types. */
-export function section<Words extends z.ZodType, Facts>(
-  words: Words,
-  facts: (section: z.output<Words>) => Facts,
-): Section<Words, Facts> {
-  return { words, facts };
+export function section<Schema extends z.ZodType, Facts>(
+  schema: Schema,
+  facts: (section: z.output<Schema>) => Facts,
+): Section<Schema, Facts> {
+  return { schema, facts };
 }
 
 /** Sections by name. */
 export type Sections = Readonly<
-  Record<string, { readonly words: z.ZodType; readonly facts: (section: never) => unknown }>
+  Record<string, { readonly schema: z.ZodType; readonly facts: (section: never) => unknown }>
 >;
 
 type Optional<All extends Sections> = {
   [Name in keyof All]: undefined extends ReturnType<All[Name]["facts"]> ? Name : never;
 }[keyof All];
 
-/** What a site has of each section. */
+/** The value of each section in the `Site`. */
 export type SectionFacts<All extends Sections> = {
   readonly [Name in Exclude<keyof All, Optional<All>>]: ReturnType<All[Name]["facts"]>;
 } & { readonly [Name in Optional<All>]?: Exclude<ReturnType<All[Name]["facts"]>, undefined> };
 
 /** The sections' schemas, by name. */
 export function sectionSchemas<All extends Sections>(sections: All) {
-  const words = Object.entries(sections).map(([name, { words }]) => [name, words]);
-  return Object.fromEntries(words) as { [Name in keyof All]: All[Name]["words"] };
+  const schemas = Object.entries(sections).map(([name, { schema }]) => [name, schema]);
+  return Object.fromEntries(schemas) as { [Name in keyof All]: All[Name]["schema"] };
 }
 
 /** @param inventory one that these schemas have accepted */

@@ -3,9 +3,9 @@ import type { architectures, facings, roles, states } from "./schema/host";
 import type { SectionFacts } from "./sections";
 
 /**
- * A checked inventory, with defaults filled in and all references resolved. Everything downstream (plans,
- * renders, components) takes this and nothing else; it holds no secret. Addresses, names and networks have the
- * spelling that hosts report, whatever the file's.
+ * A validated inventory, with defaults filled in and all references resolved. Everything downstream (plans,
+ * renders, components) takes this and nothing else; it holds no secret. Addresses, names and networks are normalised to the
+ * form that hosts report.
  */
 export interface Site extends SectionFacts<typeof sections> {
   /** Name of the environment, a DNS label; also the cluster's name. */
@@ -14,7 +14,7 @@ export interface Site extends SectionFacts<typeof sections> {
   readonly hosts: readonly Host[];
   /** Members of the mesh that are not managed hosts, sorted by name. */
   readonly peers: readonly RoamingPeer[];
-  /** Domain of the hosts' names, in lower case. @default absent: they are short */
+  /** Domain of the hosts' names, in lower case. @default absent: they are unqualified */
   readonly domain?: string;
   /** Machines that are known by name and not managed, sorted by name. @default absent: there are none */
   readonly neighbours?: readonly Neighbour[];
@@ -26,7 +26,7 @@ export interface Site extends SectionFacts<typeof sections> {
 export interface Neighbour {
   readonly name: string;
   readonly address: string;
-  /** Port of its metrics. @default absent: it tells none */
+  /** Port of its metrics. @default absent: it exposes none */
   readonly exporter?: number;
 }
 
@@ -42,15 +42,15 @@ export interface Host {
   readonly roles: readonly Role[];
   /** Address or name on the local network. */
   readonly address: string;
-  /** What SSH dials. @default `address` */
+  /** The address that SSH connects to. @default `address` */
   readonly ssh?: string;
   readonly port: number;
   readonly user: string;
   /** Pinned public host key, "ssh-ed25519 AAAA...". */
   readonly hostKey: string;
-  /** The host through which SSH reaches it. @default absent: it is dialled directly */
+  /** The host through which SSH reaches it. @default absent: it is contacted directly */
   readonly jump?: Host;
-  /** The router (NAT) that it is behind. Only hosts behind the same one can connect to it. @default absent: everybody can */
+  /** The router (NAT) that it is behind. Only hosts behind the same one can connect to it. @default absent: any host can */
   readonly behind?: string;
   /** Address in the mesh, which identifies the host inside the cluster. */
   readonly meshAddress: string;
@@ -59,9 +59,9 @@ export interface Host {
   readonly facing: (typeof facings)[number];
   /** Whole disks given to storage, by stable path (/dev/disk/by-id/...), sorted. */
   readonly disks: readonly string[];
-  /** What switches it on and off, or tells its watts. @default absent */
+  /** The device that powers it on and off, or meters its power. @default absent */
   readonly power?: Power;
-  /** Debian packages that its owner wants, sorted. @default absent: none */
+  /** Debian packages that the inventory adds, sorted. @default absent: none */
   readonly packages?: readonly string[];
   /** Kubernetes node labels beyond those of the roles. */
   readonly labels: Readonly<Record<string, string>>;
@@ -69,14 +69,14 @@ export interface Host {
   readonly taints: readonly string[];
 }
 
-/** `address` is that of the socket, switch or controller, and with `wake-on-lan` of all machines in the host's network. */
+/** `address` is that of the smart plug, power switch or BMC. With `wake-on-lan`, it is the network's broadcast address. */
 export type Power = { readonly address: string } & (
   | { readonly kind: "shelly" | "tasmota" }
   | {
       readonly kind: "json";
-      /** Path and query of the page, without the first slash. */
+      /** Path and query of the meter's URL, without the leading slash. */
       readonly page: string;
-      /** Where the watts are in the page's JSON: "meters.0.power". */
+      /** Path of the power reading in the JSON response: "meters.0.power". */
       readonly watts: string;
     }
   | {
@@ -111,7 +111,7 @@ export function isNode({ roles }: Pick<Host, "roles">): boolean {
 /** The taint of control planes, with any value. */
 export const controlPlaneTaint = /^node-role\.kubernetes\.io\/control-plane(=[^:]*)?:NoSchedule$/;
 
-/** Whether CoreDNS can run on a node: it tolerates no taint that keeps pods off except the control planes'. */
+/** Whether CoreDNS can run on a node: the only blocking taint that it tolerates is the control-plane taint. */
 export function takesDns({ taints }: Pick<Host, "taints">): boolean {
   return taints.every(
     (taint) => controlPlaneTaint.test(taint) || taint.endsWith(":PreferNoSchedule"),

@@ -13,7 +13,7 @@ export interface Position {
   /** From 1. */
   readonly column: number;
   /**
-   * The text of an unquoted value that is read as something else, here or by other programs.
+   * The text of an unquoted value that is read as something else, here or by other YAML parsers.
    * @default absent: it is what it looks like
    */
   readonly written?: string;

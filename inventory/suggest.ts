@@ -39,9 +39,10 @@ export function suggest(word: string, known: readonly string[]): string | undefi
 export function didYouMean(word: string, known: readonly string[]): string {
   const meant = suggest(word, known);
   if (meant !== undefined) return `did you mean ${shown(meant)}?`;
-  const words = [...known].sort().map(shown);
-  if (words.length <= 1) return words.length === 0 ? "none is defined yet" : `write ${words[0]}`;
-  return `write one of ${words.join(", ")}`;
+  const choices = [...known].sort().map(shown);
+  if (choices.length <= 1)
+    return choices.length === 0 ? "none is defined yet" : `write ${choices[0]}`;
+  return `write one of ${choices.join(", ")}`;
 }
 
 /**
@@ -66,7 +67,7 @@ function distance(one: string, other: string): number {
   return row[b.length]!;
 }
 
-/** What a person types to call one of Croft's commands. @param words for the command, as one text */
-export function command(name: string, words = ""): string {
-  return `npx croft ${name} ${words}`.trimEnd();
+/** The command line that runs one of Croft's subcommands. @param args its arguments, as one string */
+export function command(name: string, args = ""): string {
+  return `npx croft ${name} ${args}`.trimEnd();
 }

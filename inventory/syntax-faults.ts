@@ -1,8 +1,8 @@
 import { type Document, visit, type YAMLError } from "yaml";
 import { codeOf } from "./one-line";
-import { isQuote, noEntry, words } from "./syntax-messages";
+import { isQuote, noEntry, describeSyntaxError } from "./syntax-messages";
 
-/** An error in YAML syntax, in words for a person. */
+/** A YAML syntax error, with a message for the user. */
 export interface SyntaxFault {
   /** Characters from the beginning of the text. */
   readonly offset: number;
@@ -15,10 +15,10 @@ export interface SyntaxFault {
 export function syntaxFaults(document: Document.Parsed, text: string): SyntaxFault[] {
   const first = oddSpace(document, text) ?? indentedStart(document, text) ?? title(document, text);
   if (first !== undefined) return [first];
-  return worthTelling([...document.errors, ...document.warnings]).map((error) => ({
+  return worthReporting([...document.errors, ...document.warnings]).map((error) => ({
     offset: openQuote(document, error) ?? error.pos[0],
     wholeLine: error.code === "RESOURCE_EXHAUSTION",
-    reason: goesOn(text, error) ? tooFarIn : words(error),
+    reason: continuesOnNextLine(text, error) ? overIndented : describeSyntaxError(error),
   }));
 }
 
@@ -73,16 +73,16 @@ function openQuote(document: Document.Parsed, error: YAMLError): number | undefi
 }
 
 /** Whether a value that contains a colon continues on the next line, which was meant to be a line of its own. */
-function goesOn(text: string, { code, pos: [start] }: YAMLError): boolean {
+function continuesOnNextLine(text: string, { code, pos: [start] }: YAMLError): boolean {
   if (code !== "BLOCK_AS_IMPLICIT_KEY") return false;
   const [line = ""] = text.slice(start).split("\n", 1);
   return !/:(\s|$)/.test(line);
 }
 
-const tooFarIn = "the next line is read as part of this value; align it with this value's key";
+const overIndented = "the next line is read as part of this value; align it with this value's key";
 
 /** After a tab or a broken line the parser guesses, and most further errors only follow from that. */
-function worthTelling(errors: readonly YAMLError[]): YAMLError[] {
+function worthReporting(errors: readonly YAMLError[]): YAMLError[] {
   const tabs = errors.filter(({ code }) => code === "TAB_AS_INDENT");
   const plain = errors.filter(({ code }) => code === "TAG_RESOLVE_FAILED");
   if (tabs.length > 0) return tabs;

@@ -5,14 +5,14 @@ export const noDirectives =
   "lines that begin with % are not supported; remove this one (the file is read as YAML 1.2)";
 
 export const noEntry =
-  "this line is not `name: value`; write a colon and a plain space after a name, or # before a remark";
+  "this line is not `name: value`; write a colon and a plain space after a name, or # before a comment";
 
 export function isQuote(message: string): boolean {
   return /^Missing closing .quote$/.test(message);
 }
 
-/** What is wrong and what to do. The former is in the library's words where they are clear, or the slip is rare. */
-export function words({ code, message }: YAMLError): string {
+/** What is wrong and what to do. The library's own message is kept where it is clear, or the mistake is rare. */
+export function describeSyntaxError({ code, message }: YAMLError): string {
   switch (code) {
     case "TAB_AS_INDENT":
       return "this line is indented with a tab; use spaces";

@@ -15,7 +15,7 @@ export function unknownKey(path: Path, mapping: Readonly<Record<string, unknown>
     const reason = `has no space after the colon; write \`${name}: ${rest}\``;
     return { path, reason, meant: [...around, name] };
   }
-  if (path[0] === "releases" && path.length === 3 && ofRepositories.includes(key)) {
+  if (path[0] === "releases" && path.length === 3 && repositoryKeys.includes(key)) {
     const reason =
       "is unknown here; remove it, and write the repository's URL and the chart's name together, like `chart: https://charts.example.org/wiki` and `version: 1.2.3`";
     return { path, reason };
@@ -23,21 +23,21 @@ export function unknownKey(path: Path, mapping: Readonly<Record<string, unknown>
   const absent = known.filter((other) => !Object.hasOwn(mapping, other));
   const similar = suggest(key, absent);
   // Misspelt `values` may look like a release of that name.
-  const isSlip = similar && schemaAt([...around, similar])?.safeParse(mapping[key]).success;
-  const outside = tooFarIn(path, mapping[key]);
-  if (outside?.meant && (!isSlip || shapeAt(outside.meant.slice(0, -1)))) return outside;
+  const isTypo = similar && schemaAt([...around, similar])?.safeParse(mapping[key]).success;
+  const outside = overIndented(path, mapping[key]);
+  if (outside?.meant && (!isTypo || shapeAt(outside.meant.slice(0, -1)))) return outside;
   const meant = similar ?? byValue(path, mapping[key], absent);
   return meant === undefined
     ? { path, reason: `is unknown here; remove it (known here: ${known.sort().join(", ")})` }
     : { path, reason: `is unknown; did you mean ${meant}?`, meant: [...around, meant] };
 }
 
-/** Where other tools have a repository's URL. */
-const ofRepositories = ["repo", "repository"];
+/** The keys that other tools use for a repository's URL. */
+const repositoryKeys = ["repo", "repository"];
 
 /**
- * The only absent key that takes the value, if more speaks for it: it is required (`ip` for `address`), ends like the
- * written one (`mtu` for `linkMtu`), or is a whole section (`k8s` for `kubernetes`).
+ * The only absent key that accepts the value, if there is further evidence for it: it is required (`ip` for `address`), ends
+ * like the written one (`mtu` for `linkMtu`), or is a top-level section (`k8s` for `kubernetes`).
  */
 function byValue(path: Path, value: unknown, absent: readonly string[]): string | undefined {
   const written = String(path.at(-1)).toLowerCase();
@@ -52,13 +52,13 @@ function byValue(path: Path, value: unknown, absent: readonly string[]): string 
 }
 
 /** If the key is valid at an outer level, a finding that names the nearest one. */
-function tooFarIn(path: Path, value: unknown): Finding | undefined {
+function overIndented(path: Path, value: unknown): Finding | undefined {
   const key = path.at(-1)!;
   for (let depth = path.length - 2; depth >= 0; depth -= 1) {
     const outer = [...path.slice(0, depth), key];
     if (!fits(schemaAt(outer), value)) continue;
-    const stands = pathText(path.slice(0, -1));
-    const reason = `belongs outside ${stands}; align it with ${pathText([path[depth]!])}`;
+    const parent = pathText(path.slice(0, -1));
+    const reason = `belongs outside ${parent}; align it with ${pathText([path[depth]!])}`;
     return { path, reason, meant: outer };
   }
   return undefined;
@@ -107,6 +107,6 @@ export function misplacedSections(value: unknown): Finding[] {
       : Object.entries(entries)
           .filter(([name]) => Object.hasOwn(inventory.shape, name) && !Object.hasOwn(value, name))
           .filter(([, entry]) => isMapping(entry) && Object.keys(entry).length > 0)
-          .flatMap(([name, entry]) => tooFarIn([section, name], entry) ?? []),
+          .flatMap(([name, entry]) => overIndented([section, name], entry) ?? []),
   );
 }

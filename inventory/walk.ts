@@ -3,7 +3,7 @@ import { type Fault, type Path, pathText } from "./fault";
 import { notIndented } from "./not-indented";
 import { type Position, positionKey } from "./source";
 
-/** Maximum nesting of mappings and lists: far more than any chart needs, far less than would exhaust the program. */
+/** Maximum nesting of mappings and lists: far more than any chart needs, far less than would overflow the stack. */
 const deepest = 64;
 
 export const tooDeep = `is nested more than ${deepest} levels deep; flatten it`;
@@ -56,7 +56,7 @@ export class Walk {
     for (const { key, value } of map.items.filter((pair) => !lost.includes(pair))) {
       const keyNode = key as Node;
       if (!isScalar(keyNode) || keyNode.value === null || keyNode.value === "") {
-        this.fault(keyNode ?? map, path, "a key must be a plain word; write `name: value`");
+        this.fault(keyNode ?? map, path, "a key must be a plain scalar; write `name: value`");
         continue;
       }
       // 1 and true are names too if they are left of the colon.
@@ -89,7 +89,9 @@ export class Walk {
   }
 }
 
-/** 1.10, 0644 and 1e3 are not the numbers they look like. "no" is text here, but false to Helm and others with YAML 1.1. */
+/**
+ * 1.10, 0644 and 1e3 are not the numbers they look like. "no" is a string here, but false to Helm and others with YAML 1.1.
+ */
 function deceptive(node: Node | null): string | undefined {
   if (!isScalar(node) || node.type !== "PLAIN" || node.source === undefined) return undefined;
   const { value, source } = node;

@@ -11,7 +11,7 @@ classes:
   rack:
     architecture: amd64
     roles: [load-balancer]
-  # Their roles are at each host, where `npx croft maas --stack maas` writes what the tags say.
+  # Roles are set on each host, where `npx croft maas --stack maas` writes them from the MaaS tags.
   optiplex:
     architecture: amd64
     user: ubuntu
@@ -49,7 +49,7 @@ hosts:
 maas:
   url: http://192.168.40.10:5240/MAAS
   roles: { k8s-master: [control-plane], k8s-node: [worker] }
-  # Release and deploy are a habit here, and nothing on these machines is worth keeping.
+  # These machines are often released and redeployed, and nothing on them is worth keeping.
   erase: [opti1, opti2, opti3]
 
 mesh:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 # Six Dell OptiPlex 9020 Micro as the cluster, and two Lenovo M93 outside it: the load balancer, and the monitoring host,
-# which takes over the balancer's address if that one fails.
+# which takes over the virtual IP if that one fails.
 #
 # Before the first preview: put your addresses and disks here, and run `npx croft trust --stack optiplex` to add each
 # machine's public host key. The preview then names the secrets to set.
-# A twin of this site needs none of these, but the internet for Grafana.
+# A twin of this site needs none of these, but it needs internet access for Grafana.
 site: optiplex
 
 classes:
@@ -73,7 +73,7 @@ mesh:
   network: 10.67.0.0/24
 
 kubernetes:
-  # On one of the two balancers: here is the API, and here are the pages.
+  # The virtual IP, on one of the two balancers. It serves the API and the web apps.
   address: 192.168.10.10
   version: v1.36.8
   containerd: 2.3.8
@@ -88,19 +88,19 @@ storage:
   filesystem:
     name: home
     mountPoint: /srv/home
-  # Buckets for programs that speak S3, at port 7480 of the load balancer.
+  # S3-compatible object storage, at port 7480 of the load balancer.
   objects:
     users: [photos]
 
 volumes:
   class: shared
 
-# What m93-watch measures, the watts of each socket too: `pulumi stack output prometheus` shows where to look.
+# Prometheus on m93-watch, which also reads each smart plug. `pulumi stack output prometheus` prints its URL.
 monitoring:
   keep: 90d
   grafana: true
 
-# The two M93 answer for the names below optiplex.internal. Have the router's DHCP hand out their addresses.
+# The two M93 serve DNS for optiplex.internal. Have the router's DHCP hand out their addresses.
 dns: {}
 
 # With a domain of yours, `certificates: letsencrypt` and `dnsProvider: cloudflare` need no open port.
@@ -111,7 +111,7 @@ web:
     grafana: http://10.67.0.12:3000
 
 releases:
-  # Sensors and sockets log in at 192.168.10.10:1883, as `home`.
+  # Sensors and smart plugs log in at 192.168.10.10:1883, as `home`.
   mosquitto:
     image: docker.io/library/eclipse-mosquitto:2.0.21
     ports: [1883]

@@ -3,12 +3,12 @@
 #
 # Before the first preview: put your addresses here, and run `npx croft trust --stack pi` to add each machine's public
 # host key. The preview then names the secrets to set.
-# A twin of this site needs none of these, but the internet for Drupal and Grafana.
+# A twin of this site needs none of these, but it needs internet access for Drupal and Grafana.
 site: pi
 
 classes:
-  # arm64 is the architecture of the user land. The 32-bit Raspberry Pi OS runs under a 64-bit kernel on the same board,
-  # but Kubernetes' programs are not made for it: install the 64-bit edition.
+  # arm64 is the architecture of the userland. The 32-bit Raspberry Pi OS runs under a 64-bit kernel on the same board,
+  # but there are no Kubernetes binaries for it: install the 64-bit edition.
   controller:
     architecture: arm64
     roles: [control-plane]
@@ -52,7 +52,7 @@ kubernetes:
   # For releases with an `address`, and Services of type LoadBalancer (MetalLB). The router must not hand them out.
   serviceAddresses: [192.168.1.240-192.168.1.250]
 
-# One board has the files of all, on a disk at its USB port. Releases get their volumes there.
+# One board is the NFS server for all, with a USB disk. Releases get their volumes there.
 nfs:
   host: pi1
   directory: /srv/share
@@ -61,12 +61,12 @@ nfs:
 volumes:
   class: shared
 
-# What pi4 measures, the boards' temperatures too. A short history spares its card.
+# Prometheus on pi4, which also records the boards' temperatures. A short retention spares its SD card.
 monitoring:
   keep: 14d
   grafana: true
 
-# pi1 and pi2 answer for the names below pi.internal. Have the router's DHCP hand out their addresses.
+# pi1 and pi2 serve DNS for pi.internal. Have the router's DHCP hand out their addresses.
 dns: {}
 
 # Traefik on every worker. With a domain of yours, `certificates: letsencrypt` and `dnsProvider: cloudflare` need no open port.
@@ -114,6 +114,6 @@ releases:
         memory: 512Mi
 
 # Not supported yet:
-# - Limits on processor time, and on the memory of the pods that kubeadm makes.
+# - CPU limits, and memory limits for the pods that kubeadm creates.
 # - Switching a board by its PoE port.
 # - Raspberry Pi OS and Ubuntu: everything has been tested on Debian 12 only.

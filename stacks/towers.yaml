@@ -4,7 +4,7 @@
 #
 # Before the first preview: put your addresses and disks here, and run `npx croft trust --stack towers` to add each
 # machine's public host key. The preview then names the secrets to set.
-# A twin of this site needs none of these, but the internet for Jellyfin.
+# A twin of this site needs none of these, but it needs internet access for Jellyfin.
 site: towers
 
 classes:
@@ -14,9 +14,9 @@ classes:
     labels: { topology.kubernetes.io/zone: home }
   vps:
     architecture: amd64
-    # Not a worker: it has only 4 GB of memory. As load balancer it passes the pages on to the towers, through the mesh.
+    # Not a worker: it has only 4 GB of memory. As load balancer it proxies the web apps to the towers, through the mesh.
     roles: [control-plane, load-balancer]
-    # From the internet, only SSH, the mesh and the pages are reachable: not the API, nor any other port.
+    # From the internet, only SSH, the mesh and the web apps are reachable: not the API, nor any other port.
     facing: internet
     labels: { topology.kubernetes.io/zone: provider }
     # Keeps CoreDNS and everything else that tolerates a control plane at home as well.
@@ -61,7 +61,7 @@ peers:
     mesh: 10.69.0.100
 
 # What runs here today. To move to WireGuard without losing a connection, write `both`, run `pulumi up`, write
-# `wireguard`, and run it again (docs/operating.md, "The mesh").
+# `wireguard`, and run it again (docs/mesh.md).
 mesh:
   kind: tinc
   network: 10.69.0.0/24
@@ -87,7 +87,7 @@ storage:
       # Your user on the laptop.
       films: { owner: 1000 }
     peers: [laptop]
-  # Buckets for programs that speak S3: `pulumi stack output objects` shows where.
+  # S3-compatible object storage: `pulumi stack output objects` prints its URL.
   objects:
     users: [photos]
   # A disk of its own for one tower, which the other takes over when you edit `host` (docs/virtual-disks.md). It needs a
@@ -99,16 +99,16 @@ storage:
 volumes:
   class: shared
 
-# Pages that the whole internet reaches: their names lead to the server's address. Once the domain is yours, write
+# Public web apps: their names resolve to the server's address. Once the domain is yours, write
 # `certificates: letsencrypt`.
 web:
   domain: towers.example.org
   certificates: own
 
-# The towers answer for the site's names at home. Have the router's DHCP hand out their addresses.
+# The towers serve DNS for the site at home. Have the router's DHCP hand out their addresses.
 dns: {}
 
-# Each night, Borg saves every machine onto Ceph.
+# Each night, Borg backs up every machine onto Ceph.
 backups:
   to: /srv/home/backups
   # That includes one copy of the shared files. If the films are too large, write [/etc, /home, /srv/home/volumes].

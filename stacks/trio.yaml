@@ -4,7 +4,7 @@
 # API's name resolves to its own API server first.
 #
 # Before the first preview: put your addresses and disks here, and run `npx croft trust --stack trio` to add each
-# machine's public host key. A twin of this site needs none of these, but the internet for Cassandra.
+# machine's public host key. A twin of this site needs none of these, but it needs internet access for Cassandra.
 site: trio
 
 classes:
@@ -35,7 +35,7 @@ mesh:
   network: 10.68.0.0/24
 
 kubernetes:
-  # The workstation's kubeconfig names pc1. With a free address of your network, it works with any one PC off:
+  # The workstation's kubeconfig names pc1. With a virtual IP (a free address of your network), it works with any one PC off:
   # address: 192.168.30.5
   version: v1.36.8
   containerd: 2.3.8
@@ -53,7 +53,7 @@ storage:
 volumes:
   class: shared
 
-# Each has one member on each PC, and asks for no password. Their other values are in charts/*/values.yaml.
+# Each has one member on each PC, and requires no password. Their other values are in charts/*/values.yaml.
 releases:
   # Pods reach it at kafka.kafka:9092.
   kafka:

@@ -9,13 +9,13 @@ export interface Backups {
   readonly to: Target;
   /** Absolute paths, sorted. "/" is the whole machine. */
   readonly folders: readonly string[];
-  /** How many of the newest are kept, one of each day, week and month. */
+  /** Retention: the number of days, weeks and months whose last backup is kept. */
   readonly keep: { readonly daily: number; readonly weekly: number; readonly monthly: number };
-  /** In name order. @default absent: none has backups of its own */
+  /** In name order. @default absent: no release is backed up separately */
   readonly releases?: readonly ReleaseBackup[];
 }
 
-/** A release whose volumes have backups of their own. */
+/** A release whose volumes are backed up separately. */
 export interface ReleaseBackup {
   readonly name: string;
   /** Shell commands by the name of the container that runs them, in their order. */
@@ -37,7 +37,7 @@ export interface OthersServer {
   readonly hostKey: string;
 }
 
-/** At a provider that names each repository itself. */
+/** For a hosting provider that assigns each repository's URL itself. */
 export interface Repositories {
   /** By host, for every host. Each URL is that of the repository itself. */
   readonly repositories: Readonly<Record<string, OthersServer>>;
@@ -48,7 +48,7 @@ export const defaults = {
   keep: { daily: 7, weekly: 4, monthly: 12 },
 };
 
-/** @returns undefined for a text that names no folder of the site's own */
+/** @returns undefined if the value is not a folder on the site itself */
 export function folderOf(to: string): OwnFolder | undefined {
   const [, host, folder = ""] = /^(?:([^/:]+):)?(\/.*)$/s.exec(to) ?? [];
   if (!absolutePath.safeParse(folder).success) return undefined;
@@ -62,8 +62,10 @@ const sshUrl = /^ssh:\/\/([\w.-]+@)?([\w.-]+|\[[\da-f:]+\])(:\d+)?(\/[\w.~-]+)+$
 const place = (known: (value: string) => boolean, instead: string) =>
   text((value) => {
     if (/^ssh:\/\/[^/]*:[^/]*@/.test(value))
-      return "has a password, but an inventory holds no secrets; remove the password: hosts log in with keys of their own, and need only the server's as `hostKey`";
-    return known(value) ? undefined : `${shown(value)} is no place for backups; write ${instead}`;
+      return "has a password, but an inventory holds no secrets; remove the password: hosts log in with their own SSH keys, and need only the server's public key as `hostKey`";
+    return known(value)
+      ? undefined
+      : `${shown(value)} is not a backup destination; write ${instead}`;
   });
 
 const target = place(
@@ -77,10 +79,10 @@ const exampleKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI...";
 
 const repository = z.strictObject({
   url: place((value) => sshUrl.test(value), `a URL like ${exampleUrl}`)
-    .describe("URL of the repository, as its provider shows it.")
+    .describe("URL of the repository, as shown by the hosting provider.")
     .meta({ examples: [exampleUrl] }),
   hostKey: hostKey
-    .describe("Public ed25519 host key of its server.")
+    .describe("Public ed25519 host key of the repository's server.")
     .meta({ examples: [exampleKey] }),
 });
 
@@ -94,13 +96,13 @@ const kept = (what: string, least: number, usual: number) =>
     .min(least)
     .max(1000)
     .optional()
-    .describe(`How many ${what} to keep the last backup of.`)
+    .describe(`Number of ${what} whose last backup is kept.`)
     .meta({ default: usual });
 
 const shellCommand = text((value) => {
   if (value.trim() === "") return "is empty; remove this";
   return value.includes("$(secret:")
-    ? "would show a password in the list of processes; name a variable of the program's environment in its place, like $MARIADB_ROOT_PASSWORD"
+    ? "would expose a secret in the process list; use one of the container's environment variables instead, like $MARIADB_ROOT_PASSWORD"
     : undefined;
 });
 
@@ -109,41 +111,49 @@ const release = z
     before: named(shellCommand)
       .optional()
       .describe(
-        "Shell commands that run first, by the name of their program, or of a chart's container. What they write into a volume is in the backup. If one fails, the backup counts as failed.",
+        "Shell commands to run before the backup, by container name (one of the `programs`, or a container of the " +
+          "chart). What they write to a volume is included in the backup. If a command fails, the backup counts as " +
+          "failed.",
       )
       .meta({ examples: [{ db: "mariadb-dump --all-databases >/var/lib/mysql/dump.sql" }] }),
   })
-  .describe("The backups of one release; `{}` if nothing has to run before them.");
+  .describe("Backup settings of one release. Write `{}` if no command has to run first.");
 
-const words = z
+const schema = z
   .strictObject({
     to: target
       .optional()
       .describe(
-        "Where they go: a folder of a host (`nas:/srv/backups`), a folder of the shared filesystem (`/srv/home/backups`), or somebody else's server (`ssh://u123@box.example.com/./home`). Letters, digits and . _ - between the slashes. Each host gets a repository of its own in it. Required unless there are `repositories`.",
+        "Backup destination: a folder on a host (`nas:/srv/backups`), a folder on the shared filesystem " +
+          "(`/srv/home/backups`), or an external server (`ssh://u123@box.example.com/./home`). Path segments may " +
+          "contain letters, digits and . _ - only. Each host gets its own repository there. Required unless " +
+          "`repositories` is set.",
       )
       .meta({ examples: ["nas:/srv/backups"] }),
     hostKey: hostKey
       .optional()
-      .describe("Public ed25519 host key of the server, for `ssh://` only.")
+      .describe("Public ed25519 host key of the backup server. Only for an `ssh://` destination.")
       .meta({ examples: [exampleKey] }),
     repositories: named(repository)
       .optional()
       .describe(
-        "In place of `to`, for a provider that names each repository itself, like BorgBase: one for every host, by the host's name.",
+        "One repository for every host, by host name. Use it instead of `to` with a hosting provider that assigns " +
+          "repository URLs itself, such as BorgBase.",
       ),
     folders: z
       .array(source)
       .min(1, { error: "is empty; name a folder, or remove it to use the default" })
       .optional()
       .describe(
-        "What is backed up of each host; `/` is the whole machine. A host may lack some of them. What is on the shared filesystem is backed up once.",
+        "Folders to back up on each host; `/` is the entire machine. They need not exist on every host. Files on the " +
+          "shared filesystem are backed up only once.",
       )
       .meta({ default: defaults.folders }),
     releases: named(release)
       .optional()
       .describe(
-        "Releases whose volumes get backups of their own, by name. Each stops for a moment in the night, so that a database comes back whole.",
+        "Releases whose volumes are backed up separately, by name. Each is stopped briefly at night, so that the " +
+          "backup of a database is consistent.",
       )
       .meta({ examples: [{ wiki: {} }] }),
     keep: z
@@ -153,13 +163,13 @@ const words = z
         monthly: kept("months", 0, defaults.keep.monthly),
       })
       .optional()
-      .describe("How long backups are kept."),
+      .describe("Retention policy for backups."),
   })
   .describe(
-    "Encrypted backups of every host, each night. They need a passphrase ([backups.md](backups.md)).",
+    "Nightly encrypted Borg backups of every host. They require a passphrase ([backups.md](backups.md)).",
   );
 
-function targetOf({ to, hostKey = "", repositories = {} }: z.infer<typeof words>): Target {
+function targetOf({ to, hostKey = "", repositories = {} }: z.infer<typeof schema>): Target {
   const server = ({ url, hostKey }: OthersServer) => ({ url, hostKey: withoutComment(hostKey) });
   if (to !== undefined) return folderOf(to) ?? server({ url: to, hostKey });
   const each = Object.entries(repositories).map(([host, one]) => [host, server(one)] as const);
@@ -167,7 +177,7 @@ function targetOf({ to, hostKey = "", repositories = {} }: z.infer<typeof words>
 }
 
 export const backupsSection = section(
-  words.optional(),
+  schema.optional(),
   (backups): Backups | undefined =>
     backups && {
       to: targetOf(backups),

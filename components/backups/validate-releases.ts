@@ -5,11 +5,13 @@ import { ownValue } from "../../inventory/source";
 import { didYouMean, suggest } from "../../inventory/suggest";
 import { draftContainers, found } from "../releases/drafts";
 
-/** Each of `backups.releases` exists, with volumes and with the programs that it names. What a chart has is unknown. */
+/**
+ * Each of `backups.releases` exists, with volumes and with the containers that it names. A chart's containers are unknown.
+ */
 export function releaseFindings(draft: Draft): Finding[] {
   const { inventory, isRefused } = draft;
   const { releases = {}, backups } = inventory;
-  return Object.entries(backups?.releases ?? {}).flatMap(([name, words]) => {
+  return Object.entries(backups?.releases ?? {}).flatMap(([name, backup]) => {
     const path = ["backups", "releases", name];
     if (isRefused(["releases"]) || isRefused(["releases", name])) return [];
     const release = ownValue(releases, name);
@@ -20,17 +22,17 @@ export function releaseFindings(draft: Draft): Finding[] {
         !("volumes" in inventory || isRefused(["volumes"]) || mayClaim(draft)) &&
           "has no volumes to back up, since there is no `volumes` section; remove this",
       );
-    const programs = draftContainers(draft).filter((one) => one.release === name);
-    if (programs.length === 0) return [];
-    if (!mayClaim(draft, programs))
+    const containers = draftContainers(draft).filter((one) => one.release === name);
+    if (containers.length === 0) return [];
+    if (!mayClaim(draft, containers))
       return found(
         path,
         "has no volume with a size, and a `path` is backed up by `folders`; remove this",
       );
-    const names = programs.map((one) => one.name);
-    return Object.keys(words?.before ?? {})
+    const names = containers.map((one) => one.name);
+    return Object.keys(backup?.before ?? {})
       .filter((one) => !names.includes(one) && !isRefused(["releases", name, "programs", one]))
-      .flatMap((one) => unknown([...path, "before", one], `${name} has no program`, names));
+      .flatMap((one) => unknown([...path, "before", one], `${name} has no container`, names));
   });
 }
 
@@ -42,8 +44,8 @@ function unknown(path: Path, what: string, known: readonly string[]): Finding[] 
 }
 
 /** What the schema has refused may be a volume with a size. */
-function mayClaim(draft: Draft, programs = draftContainers(draft)): boolean {
-  return programs.some(({ path, words: { volumes } }) => {
+function mayClaim(draft: Draft, containers = draftContainers(draft)): boolean {
+  return containers.some(({ path, words: { volumes } }) => {
     if (volumes === undefined)
       return draft.isRefused(path) || draft.isRefused([...path, "volumes"]);
     const all = Object.values(volumes);

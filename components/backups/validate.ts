@@ -15,12 +15,12 @@ function backupsFindings(draft: Draft): Finding[] {
   if (repositories !== undefined) return repositoriesFindings(draft);
   if (to === undefined) {
     if (["to", "repositories"].some((field) => draft.isRefused(["backups", field]))) return [];
-    // An only host would back up to itself.
+    // A single host would back up to itself.
     const example =
       draft.hosts.length > 1
         ? `\`to: ${exampleHost(draft)}:/srv/backups\``
         : "`to: ssh://u123@box.example.com/./home`, with that server's public key as `hostKey`";
-    return [{ path: ["backups"], reason: `lacks \`to\`; add it like ${example}` }];
+    return [{ path: ["backups"], reason: `is missing \`to\`; add it like ${example}` }];
   }
   if (/^ssh:\/\/[^/]*\.repo\.borgbase\.com[:/]/.test(to)) {
     const reason = `is one repository at BorgBase, and every host needs its own; in place of \`to\` and \`hostKey\`, write \`repositories: { ${draft.hosts[0]?.name ?? "nas"}: { url: ${to}, hostKey: ... } }\`, with an entry for each host`;
@@ -30,7 +30,7 @@ function backupsFindings(draft: Draft): Finding[] {
   const wrong = own && (placeFault(draft, own) ?? loopFault(draft, own));
   return [
     ...(wrong === undefined ? [] : [{ path: ["backups", "to"], reason: wrong }]),
-    // Whether a key is needed depends on how that is mended.
+    // Whether a key is needed depends on how that is corrected.
     ...(wrong === undefined ? hostKeyFindings(draft, isUrl(to)) : []),
   ];
 }
@@ -43,7 +43,7 @@ function repositoriesFindings({ inventory, hosts, isRefused }: Draft): Finding[]
     .filter(([, value]) => value !== undefined)
     .map(([field]) => ({
       path: ["backups", field],
-      reason: "does not go with `repositories`; remove this",
+      reason: "cannot be combined with `repositories`; remove this",
     }));
   const names = hosts.map(({ name }) => name);
   const without = names.filter(
@@ -54,7 +54,7 @@ function repositoriesFindings({ inventory, hosts, isRefused }: Draft): Finding[]
     const advice = without.length === 0 ? "remove this" : didYouMean(name, without);
     findings.push({ path: [...path, name], reason: `there is no host ${shown(name)}; ${advice}` });
   }
-  // A misspelt name is one slip.
+  // A misspelt name is one mistake.
   if (without.length > unknown.length) {
     const reason = `has none for ${without.join(", ")}; add one for each host, like \`${without[0]}: { url: ssh://..., hostKey: ... }\``;
     findings.push({ path, reason });
@@ -63,7 +63,7 @@ function repositoriesFindings({ inventory, hosts, isRefused }: Draft): Finding[]
   for (const [name, one] of entries) {
     const [first] = entries.find(([, other]) => other?.url === one?.url)!;
     if (one?.url === undefined || first === name) continue;
-    const reason = `is already the repository of ${first}; make another one at the provider, and write its URL`;
+    const reason = `is already the repository of ${first}; create another one at the provider, and write its URL`;
     findings.push({ path: [...path, name, "url"], reason });
   }
   return findings;
@@ -88,11 +88,11 @@ function hostFault(
     return `${host} is a neighbour, which Croft does not manage; ${server(neighbour.address)}`;
   const meant = hosts.find(({ address }) => address === host)?.name ?? suggest(host, names);
   return meant === undefined
-    ? `${shown(host)} is none of the hosts that Croft manages; ${server()}`
+    ? `${shown(host)} is not a managed host; ${server()}`
     : `there is no host ${shown(host)}; did you mean ${meant}:${folder}?`;
 }
 
-/** Why there is no such place on the site. */
+/** Why the site has no such destination. */
 function placeFault(draft: Draft, { host, folder }: OwnFolder): string | undefined {
   if (host !== undefined) return hostFault(draft, host, folder);
   const { inventory, isRefused } = draft;
@@ -104,10 +104,10 @@ function placeFault(draft: Draft, { host, folder }: OwnFolder): string | undefin
   return `${folder} is not on a shared filesystem; write which host has it, like ${exampleHost(draft)}:${folder}${below}`;
 }
 
-/** Why a backup would contain earlier ones, or go with what makes it. That of a whole machine leaves them out. */
+/** Why a backup would contain earlier ones, or be deleted with Croft's files. A backup of `/` excludes the repositories. */
 function loopFault({ inventory }: Draft, { folder: target }: OwnFolder): string | undefined {
   if (isWithin(target, "/var/lib/croft"))
-    return `${target} is in Croft's own folder, which goes when a host leaves; choose another one`;
+    return `${target} is in Croft's own folder, which is deleted when a host is removed; choose another one`;
   const folders = inventory.backups?.folders ?? defaults.folders;
   const around = folders.find(
     (folder) => folder !== undefined && (isWithin(target, folder) || isWithin(folder, target)),
@@ -118,15 +118,16 @@ function loopFault({ inventory }: Draft, { folder: target }: OwnFolder): string 
   );
 }
 
-/** Nobody else's server is trusted at first sight. */
+/** An external server is never trusted on first use. */
 function hostKeyFindings({ inventory, isRefused }: Draft, needed: boolean): Finding[] {
   const path = ["backups", "hostKey"];
   const has = inventory.backups?.hostKey !== undefined || isRefused(path);
   if (has === needed) return [];
-  const lacks = "lacks `hostKey`, the server's public key; add it as its provider publishes it";
+  const missing =
+    "is missing `hostKey`, the server's public key; add it as its provider publishes it";
   return has
     ? [{ path, reason: "is only for a server in `to: ssh://...`; remove this" }]
-    : [{ path: ["backups"], reason: lacks }];
+    : [{ path: ["backups"], reason: missing }];
 }
 
 export const backupsValidation: LayerValidation = {

@@ -15,7 +15,7 @@ function addressesOf(server: DraftHost): string[] {
   return [homeAddress(server), server.mesh].flatMap((it) => (it ? [canonical(it)] : []));
 }
 
-/** Of machines and of pages; undefined where there is none, or it was refused. */
+/** The domains of machines and of web apps; undefined where there is none, or it was refused. */
 function domainsOf({ inventory: { site, domain, dns, web }, isRefused }: Draft) {
   const own = dns && site && !isRefused(["domain"]) ? ownDomain(site, domain) : domain;
   return { own: own?.toLowerCase(), pages: web?.domain?.toLowerCase() };
@@ -64,7 +64,7 @@ function upstreamFindings(draft: Draft): Finding[] {
     const own = serversOf(draft).find((it) => addressesOf(it).includes(canonical(address)));
     const range = specialRangeOf(address);
     if (own === undefined && range === undefined) return [];
-    const what = own ? `hosts.${own.name}, which would ask itself` : `in ${range}`;
+    const what = own ? `hosts.${own.name}, which would forward to itself` : `in ${range}`;
     const reason = `${address} is ${what}; write another server, like 9.9.9.9`;
     return [{ path: ["dns", "upstream", index], reason }];
   });
@@ -84,40 +84,40 @@ function podFindings(draft: Draft): Finding[] {
   const { corefile } = kubernetes;
   if (corefile === undefined) return [];
   const hosts = serversOf(draft);
-  const lacking = domains.filter((domain) => {
-    const asked = forwardedTo(corefile, domain);
-    return !hosts.every((host) => addressesOf(host).some((it) => asked.includes(it)));
+  const missing = domains.filter((domain) => {
+    const targets = forwardedTo(corefile, domain);
+    return !hosts.every((host) => addressesOf(host).some((it) => targets.includes(it)));
   });
-  if (lacking.length === 0) return [];
+  if (missing.length === 0) return [];
   const servers = hosts.flatMap(({ mesh }) => (mesh ? [canonical(mesh)] : []));
-  const lines = forwardingLines({ domains: lacking, servers }).map((it) => `\`${it.trim()}\``);
-  const reason = `does not ask the servers of \`dns\`, so pods may not find the site's names; add these lines at its end, in place of any block for the same domain: ${lines.join(", ")}`;
+  const lines = forwardingLines({ domains: missing, servers }).map((it) => `\`${it.trim()}\``);
+  const reason = `does not forward to the servers of \`dns\`, so pods may not find the site's names; add these lines at its end, in place of any block for the same domain: ${lines.join(", ")}`;
   return [{ path: ["kubernetes", "corefile"], reason, warning: true }];
 }
 
-/** Two things of one name. */
-function namesakeFindings(draft: Draft): Finding[] {
+/** Two DNS records with the same name. */
+function nameClashFindings(draft: Draft): Finding[] {
   const { inventory } = draft;
   const { own, pages } = domainsOf(draft);
   if (own === undefined) return [];
   const served = inventory.dns !== undefined;
-  const holders = new Map<string, string>();
+  const owners = new Map<string, string>();
   for (const section of ["hosts", "neighbours"] as const)
     for (const name of Object.keys(inventory[section] ?? {}))
-      holders.set(name, pathText([section, name]));
+      owners.set(name, pathText([section, name]));
   const taken = (name: string, path: Path): Finding[] => {
-    const holder = holders.get(name);
-    const reason = `${name}.${own} is already the name of ${holder}; choose another name`;
-    return holder === undefined ? [] : [{ path, reason }];
+    const owner = owners.get(name);
+    const reason = `${name}.${own} is already the name of ${owner}; choose another name`;
+    return owner === undefined ? [] : [{ path, reason }];
   };
   const releases = Object.entries(inventory.releases ?? {});
   const findings: Finding[] = [];
   for (const [name, release] of releases) {
-    // Its page takes the name.
+    // Its ingress route takes the name.
     const yields = pages === own && release?.page?.name === name;
     if (!served || release?.address === undefined || yields) continue;
     findings.push(...taken(name, ["releases", name]));
-    holders.set(name, pathText(["releases", name]));
+    owners.set(name, pathText(["releases", name]));
   }
   if (pages !== own) return findings;
   return [
@@ -125,14 +125,14 @@ function namesakeFindings(draft: Draft): Finding[] {
     ...Object.keys(inventory.web?.pages ?? {}).flatMap((it) => taken(it, ["web", "pages", it])),
     ...releases
       .flatMap(([name, it]) => taken(it?.page?.name ?? "", ["releases", name, "page", "name"]))
-      // With DNS of the owner's, the page works everywhere but on the hosts, whose /etc/hosts has the name.
+      // With the user's own DNS server, the web app works everywhere but on the hosts, whose /etc/hosts has the name.
       .map((finding): Finding => (served ? finding : { ...finding, warning: true })),
   ];
 }
 
 function findings(draft: Draft): Finding[] {
-  const checks = [chosenFindings, addressFindings, upstreamFindings, podFindings];
-  return [namesakeFindings, ...(draft.inventory.dns ? checks : [])].flatMap((it) => it(draft));
+  const validators = [chosenFindings, addressFindings, upstreamFindings, podFindings];
+  return [nameClashFindings, ...(draft.inventory.dns ? validators : [])].flatMap((it) => it(draft));
 }
 
 export const dnsValidation: LayerValidation = { findings, listeners };

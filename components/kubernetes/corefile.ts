@@ -13,16 +13,16 @@ export const corefile = text((value) => {
   const count = (brace: string) => bare.split(brace).length - 1;
   if (count("{") !== count("}"))
     return `has ${count("{")} opening and ${count("}")} closing braces; balance them`;
-  const words = new Set(lines.map((line) => line.trim().split(/\s+/)[0]));
-  const missing = needed.filter((plugin) => !words.has(plugin));
+  const plugins = new Set(lines.map((line) => line.trim().split(/\s+/)[0]));
+  const missing = needed.filter((plugin) => !plugins.has(plugin));
   return missing.length === 0
     ? undefined
-    : `lacks the plugins ${missing.join(", ")}, which resolve services, report readiness and load changes; add a line for each`;
+    : `is missing the plugins ${missing.join(", ")}, which resolve services, report readiness and load changes; add a line for each`;
 });
 
 /**
- * kubeadm's configuration and one more block. Other names go where they went before, so pods find them while these servers
- * are down. The indentation is that in which kubeadm rewrites a Corefile when it upgrades CoreDNS.
+ * kubeadm's configuration plus a forwarding block. Other names are resolved as before, so pods can resolve them while these
+ * servers are down. The indentation is that in which kubeadm rewrites a Corefile when it upgrades CoreDNS.
  */
 export function renderCorefile(forwarding: Forwarding): string {
   return `.:53 {

@@ -14,11 +14,11 @@ export interface Kubernetes {
   readonly containerd: string;
   readonly podNetwork: string;
   readonly serviceNetwork: string;
-  /** Address on the local network that moves to another host when its own is down. @default absent: there is none */
+  /** Virtual IP on the local network, which fails over to another host. @default absent: there is none */
   readonly address?: string;
   /** Ranges of the local network for Services: "192.168.1.240-192.168.1.250". @default absent: there are none */
   readonly serviceAddresses?: readonly string[];
-  /** @default absent: nothing answers `kubectl top` */
+  /** @default absent: metrics-server is not installed */
   readonly metricsServer?: true;
   /** CoreDNS's configuration. @default "" kubeadm's own */
   readonly corefile: string;
@@ -32,7 +32,7 @@ export const defaults = {
   containerd: "2.2.0",
 } as const;
 
-/** What messages and the reference offer. */
+/** The example in messages and in the reference. */
 export const exampleVersion = "v1.36.8";
 
 function unknownImages(version: string): string | undefined {
@@ -41,45 +41,49 @@ function unknownImages(version: string): string | undefined {
   return `${version} needs images that Croft does not know; write a version of ${known}, like ${exampleVersion}`;
 }
 
-const movingAddress = text((value) => {
+const virtualIp = text((value) => {
   const address = parseAddress(value);
   return address?.kind() === "ipv4" && !/\.(0|255)$/.test(value)
     ? undefined
-    : `${shown(value)} is not an IPv4 address of a host; write a free one of your local network, like 192.168.1.5`;
+    : `${shown(value)} is not an IPv4 host address; write a free one of your local network, like 192.168.1.5`;
 });
 
 const addressRange = text((value) => {
   const stem = stemOf(value.split(/[ /-]/)[0]) ?? "192.168.1";
   return parseRange(value) === undefined
-    ? `${shown(value)} is not a range of IPv4 addresses that differ in their last number, from 1 to 254; write one like ${stem}.240-${stem}.250`
+    ? `${shown(value)} is not a range of IPv4 addresses that differ in their last octet, from 1 to 254; write one like ${stem}.240-${stem}.250`
     : undefined;
 });
 
-const words = z
+const schema = z
   .strictObject({
     version: version(/^v(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/, exampleVersion, unknownImages)
       .describe(
-        "Version of all Kubernetes programs. To upgrade, one node at a time, write a later patch release or the next minor version.",
+        "Version of all Kubernetes components. To upgrade, set a later patch release or the next minor version. Nodes " +
+          "are upgraded one at a time.",
       )
       .meta({ examples: [exampleVersion] }),
     containerd: version(/^2(\.(0|[1-9]\d*)){2}$/, "2.3.8")
       .optional()
       .describe(
-        "Version of containerd, which runs the containers. Write one that is supported: the default is what sites have that state none.",
+        "Version of containerd, the container runtime. Set a supported version: the default stays at 2.2.0, so that " +
+          "existing sites are not upgraded unasked.",
       )
       .meta({ default: defaults.containerd, examples: ["2.3.8"] }),
     podNetwork: network(defaults.podNetwork)
       .optional()
-      .describe("Network of all pods; each node gets a /24 of it (a /64 with IPv6).")
+      .describe("Pod network (CIDR). Each node gets a /24 of it, or a /64 with IPv6.")
       .meta({ default: defaults.podNetwork }),
     serviceNetwork: network(defaults.serviceNetwork)
       .optional()
-      .describe("Network of the services' virtual addresses.")
+      .describe("Service network (CIDR), from which Services get their cluster IPs.")
       .meta({ default: defaults.serviceNetwork }),
-    address: movingAddress
+    address: virtualIp
       .optional()
       .describe(
-        "A free address of the local network, which leads to the API and, on load balancers and workers, to the pages. It is on one of the load balancers if there are two, or else of the control planes, and moves when that host is down.",
+        "Virtual IP for the Kubernetes API: an unused address on the local network. One of the load balancers holds " +
+          "it if there are at least two, otherwise one of the control planes, and it fails over when that host is down. " +
+          "On a load balancer or worker, it also serves the web apps.",
       )
       .meta({ examples: ["192.168.1.5"] }),
     serviceAddresses: z
@@ -87,26 +91,29 @@ const words = z
       .min(1, { error: "is empty; remove it" })
       .optional()
       .describe(
-        "Free addresses or ranges beside those of the nodes at home, which the router does not hand out. MetalLB gives them to releases with an `address`, and to Services of type LoadBalancer.",
+        "Unused addresses or ranges in the subnet of the nodes at home, outside the router's DHCP pool. MetalLB " +
+          "assigns them to releases with an `address` and to Services of type LoadBalancer.",
       )
       .meta({ examples: [["192.168.1.240-192.168.1.250"]] }),
     metricsServer: z
       .boolean()
       .optional()
       .describe(
-        "Whether the cluster runs metrics-server, which `kubectl top` and autoscalers ask for the CPU and memory in use.",
+        "Whether to install metrics-server, which provides CPU and memory usage to `kubectl top` and autoscalers.",
       )
       .meta({ default: false, examples: [true] }),
     corefile: corefile
       .optional()
       .describe(
-        "The whole CoreDNS configuration, instead of kubeadm's. CoreDNS's `reload` plugin applies it within a minute.",
+        "A complete CoreDNS Corefile that replaces kubeadm's. CoreDNS's `reload` plugin applies it within a minute.",
       ),
   })
-  .describe("The cluster that kubeadm builds on the hosts with the role control-plane or worker.");
+  .describe(
+    "The Kubernetes cluster, which kubeadm builds on the hosts with the role `control-plane` or `worker`.",
+  );
 
 export const kubernetesSection = section(
-  words.optional(),
+  schema.optional(),
   (kubernetes): Kubernetes | undefined =>
     kubernetes && {
       version: kubernetes.version,

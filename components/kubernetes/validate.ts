@@ -15,7 +15,7 @@ import { command } from "../../inventory/suggest";
 import { apiName } from "../api-endpoint";
 import { defaults } from "./schema";
 
-/** Ports of the cluster's own programs. @see kubernetes.io, "Ports and Protocols" */
+/** Ports of the cluster's own components. @see kubernetes.io, "Ports and Protocols" */
 function kubernetesListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   const controls = roles.includes("control-plane");
   return [
@@ -50,11 +50,11 @@ function kubernetesFindings(draft: Draft): Finding[] {
   return [
     ...roleWithoutSection(draft, ["control-plane", "worker"], "kubernetes", clusterAdvice(draft)),
     ...withoutControlPlane(draft),
-    ...withoutMajority(draft),
-    ...wordFindings(draft),
+    ...withoutQuorum(draft),
+    ...fieldFindings(draft),
     ...withoutNode(draft),
     ...withoutDns(draft),
-    ...apiNamesakes(draft),
+    ...apiNameClashes(draft),
   ];
 }
 
@@ -66,8 +66,8 @@ function withoutControlPlane(draft: Draft): Finding[] {
   return [{ path: ["kubernetes"], reason }];
 }
 
-/** Nobody could take the pods of a host that is to stop, nor let it back in. One that is dead is a fact, and no wish. */
-function withoutMajority({ hosts, rolesKnown }: Draft): Finding[] {
+/** Without quorum, a host can neither be drained nor rejoin. Only `stopped` is refused: `offline` merely states a fact. */
+function withoutQuorum({ hosts, rolesKnown }: Draft): Finding[] {
   const members = hosts.filter(({ roles }) => roles.includes("control-plane"));
   const needed = Math.floor(members.length / 2) + 1;
   const on = members.filter(({ state }) => state === "present").length;
@@ -96,8 +96,10 @@ function withoutDns({ inventory, hosts, rolesKnown }: Draft): Finding[] {
   ];
 }
 
-/** In every /etc/hosts, the API's name would lead to that machine too. */
-function apiNamesakes({ inventory: { kubernetes, domain = "", ...inventory } }: Draft): Finding[] {
+/** In every /etc/hosts, the API's name would resolve to that machine too. */
+function apiNameClashes({
+  inventory: { kubernetes, domain = "", ...inventory },
+}: Draft): Finding[] {
   const name = apiName({ name: inventory.site ?? "" });
   if (kubernetes === undefined || name !== `api.${domain.toLowerCase()}`) return [];
   return (["hosts", "neighbours"] as const)
@@ -134,7 +136,7 @@ function withoutNode(draft: Draft): Finding[] {
   );
 }
 
-function wordFindings({ inventory }: Draft): Finding[] {
+function fieldFindings({ inventory }: Draft): Finding[] {
   return (["classes", "hosts"] as const).flatMap((section) =>
     Object.entries(inventory[section] ?? {}).flatMap(([name, entry]) => [
       ...Object.keys(entry?.labels ?? {}).flatMap((key): Finding[] => {

@@ -6,7 +6,7 @@ import {
   tcp,
 } from "../../inventory/validate/contract";
 import { networkAround } from "../../inventory/validate/networks";
-import { hasPages } from "../../inventory/validate/roles";
+import { hasTrafficToBalance } from "../../inventory/validate/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { contains, networkOf, parseAddress, parseNetwork } from "../../inventory/network";
@@ -18,20 +18,20 @@ function loadBalancerListeners({ inventory }: Draft, { roles }: DraftHost): List
     : [];
 }
 
-/** Faults of balancers, and of the address that moves between them. */
+/** Faults of balancers, and of their virtual IP. */
 function loadBalancerFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
   return [...idleFindings(draft), ...addressFindings(draft, layers)];
 }
 
 function idleFindings({ inventory, hosts, rolesKnown, isRefused }: Draft): Finding[] {
   const refused = isRefused(["web"]) || isRefused(["releases"]) || isRefused(["storage"]);
-  if (!rolesKnown || hasPages(inventory) || refused) return [];
+  if (!rolesKnown || hasTrafficToBalance(inventory) || refused) return [];
   return hosts
     .filter(({ roles }) => roles.includes("load-balancer") && roles.includes("control-plane"))
     .map((host) => ({
       path: ["hosts", host.name, "roles"],
       reason:
-        "a control plane can only balance pages, and there are none; remove the role load-balancer, or add a `web` section",
+        "a control plane can only balance web apps, and there are none; remove the role load-balancer, or add a `web` section",
     }));
 }
 
@@ -48,20 +48,20 @@ function addressFindings(draft: Draft, layers: readonly LayerValidation[]): Find
   if (around !== undefined)
     return finding(`${text} lies in ${around.label}; write a free address of the local network`);
   if (!rolesKnown) return [];
-  const holders = virtualIpHosts(hosts);
-  if (holders.length === 0)
+  const candidates = virtualIpHosts(hosts);
+  if (candidates.length === 0)
     return finding(
-      "no second host could take the address over; give the role load-balancer to two hosts at home, or remove this",
+      "no second host could take over the virtual IP; give the role load-balancer to two hosts at home, or remove this",
     );
-  // The hosts' real network may be smaller. Each finds out when it takes the address.
-  const known = holders.flatMap(
+  // The hosts' real network may be smaller. Each host checks that when it takes the virtual IP.
+  const known = candidates.flatMap(
     (host) => parseNetwork(networkOf(`${host.address}/16`) ?? "") ?? [],
   );
   return known.length === 0 ||
     known.some((network) => network.address.kind() === "ipv4" && contains(network, address))
     ? []
     : finding(
-        `${text} is in no network of ${holders.map(({ name }) => name).join(", ")}; write a free address of theirs`,
+        `${text} is in no network of ${candidates.map(({ name }) => name).join(", ")}; write a free address of theirs`,
       );
 }
 

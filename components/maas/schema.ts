@@ -5,11 +5,11 @@ import { httpUrl, text, word } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 
 export interface Maas {
-  /** "http://192.168.1.2:5240/MAAS", without a slash at its end. */
+  /** "http://192.168.1.2:5240/MAAS", without a trailing slash. */
   readonly url: string;
-  /** Name of the Ubuntu release that machines get: "noble". */
+  /** Name of the Ubuntu release to deploy: "noble". */
   readonly ubuntu: string;
-  /** What the machines with a tag do. */
+  /** Host roles, by MaaS tag. */
   readonly roles: Readonly<Record<string, readonly (typeof roles)[number][]>>;
   /** Hosts that may be released, by name; the site's name stands for all. */
   readonly erase: readonly string[];
@@ -17,10 +17,10 @@ export interface Maas {
 
 export const defaults = { ubuntu: "noble" } as const;
 
-const words = z
+const schema = z
   .strictObject({
     url: httpUrl("http://192.168.1.2:5240/MAAS", { path: true })
-      .describe("Where MaaS answers, as its web page's address begins.")
+      .describe("Base URL of MaaS, as in the address of its web UI.")
       .meta({ examples: ["http://192.168.1.2:5240/MAAS"] }),
     ubuntu: text((value) =>
       /^[a-z]+$/.test(value)
@@ -28,27 +28,27 @@ const words = z
         : `${quoted(value)} is not the name of a release; write one like noble`,
     )
       .optional()
-      .describe("The Ubuntu release that machines get, by the first word of its name.")
+      .describe("Ubuntu release to deploy, by the first word of its code name.")
       .meta({ default: defaults.ubuntu }),
     roles: z
       .record(z.string(), z.array(word(roles)))
       .optional()
-      .describe("Roles of the machines with a tag, by tag.")
+      .describe("Host roles by MaaS tag. A machine gets the roles of all its tags.")
       .meta({ examples: [{ "k8s-master": ["control-plane"], "k8s-node": ["worker"] }] }),
     erase: z
       .array(z.string())
       .optional()
       .describe(
-        "Hosts that may be released, which erases them, by name. The site's name stands for all.",
+        "Names of the hosts that may be released in MaaS, which erases them. The site's name allows this for all hosts.",
       )
       .meta({ examples: [["opti1"]] }),
   })
   .describe(
-    "Canonical's MaaS, which installs Ubuntu on the hosts that it knows ([maas.md](maas.md)).",
+    "Canonical's MaaS, which installs Ubuntu on the hosts that are enlisted in it ([maas.md](maas.md)).",
   );
 
 export const maasSection = section(
-  words.optional(),
+  schema.optional(),
   (maas): Maas | undefined =>
     maas && {
       url: maas.url.replace(/\/+$/, ""),

@@ -3,7 +3,7 @@ import { canonicalNetwork } from "../../inventory/network";
 import { network, port, word } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 
-/** A program that carries the mesh's packets from host to host. */
+/** The VPN that carries the mesh's packets between hosts. */
 export type Carrier = (typeof carriers)[number];
 
 export interface Mesh {
@@ -23,7 +23,7 @@ export const defaults = {
   port: 51820,
   /** Assigned to tinc by IANA. */
   tincPort: 655,
-  /** tinc passes every packet through a process with one thread. */
+  /** tinc passes every packet through a single-threaded process. */
   prefer: "wireguard",
   /** Ethernet's MTU, in bytes. */
   linkMtu: 1500,
@@ -31,22 +31,25 @@ export const defaults = {
 
 const carriers = ["wireguard", "tinc"] as const;
 
-const words = z
+const schema = z
   .strictObject({
     kind: word([...carriers, "both"])
       .describe(
-        "What carries the mesh. `both` runs tinc and WireGuard side by side with the same addresses, to switch from one to the other: the old one can be removed once the new one connects every pair of hosts.",
+        "The VPN that the mesh uses. `both` runs tinc and WireGuard side by side with the same addresses, for " +
+          "migrating from one to the other. The old one can be removed once the new one connects every pair of hosts.",
       )
       .meta({ examples: ["wireguard"] }),
     prefer: word(carriers)
       .optional()
       .describe(
-        "With `kind: both` only: which of the two carries the traffic. A host switches to it once all its peers have answered on it.",
+        "Only with `kind: both`: the VPN that carries the traffic. A host switches to it once all its peers are " +
+          "reachable over it.",
       )
       .meta({ default: defaults.prefer }),
     network: network("10.66.0.0/24")
       .describe(
-        "Network of all mesh addresses; it must not overlap the site's other networks. Like them, it must be IPv6 or inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16.",
+        "Mesh network (CIDR). It must not overlap the site's other networks. Like them, it must be IPv6 or inside " +
+          "10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16.",
       )
       .meta({ examples: ["10.66.0.0/24"] }),
     port: port
@@ -70,7 +73,7 @@ const words = z
   .describe("The encrypted network between all hosts and peers.");
 
 export const meshSection = section(
-  words.meta({ examples: [{ kind: "wireguard", network: "10.66.0.0/24" }] }),
+  schema.meta({ examples: [{ kind: "wireguard", network: "10.66.0.0/24" }] }),
   (mesh): Mesh => ({
     carriers: carriersOf(mesh),
     network: canonicalNetwork(mesh.network),
@@ -80,7 +83,7 @@ export const meshSection = section(
   }),
 );
 
-function carriersOf({ kind, prefer = defaults.prefer }: z.infer<typeof words>): Carrier[] {
+function carriersOf({ kind, prefer = defaults.prefer }: z.infer<typeof schema>): Carrier[] {
   if (kind !== "both") return [kind];
   return prefer === "wireguard" ? ["wireguard", "tinc"] : ["tinc", "wireguard"];
 }

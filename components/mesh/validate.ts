@@ -16,15 +16,15 @@ function meshNetworks({ inventory }: Draft): OwnNetwork[] {
 }
 
 /** The mesh's settings, and whether its members can reach each other. */
-function meshFindings(draft: Draft, around: ValidationContext): Finding[] {
+function meshFindings(draft: Draft, context: ValidationContext): Finding[] {
   const unrelayed = unrelayedFindings(draft);
   return [
     ...preferenceFindings(draft),
     ...portFindings(draft),
     ...hiddenFindings(draft),
     ...unrelayed,
-    // Both ask for the same line.
-    ...privateWarnings(draft, around).filter(
+    // Both advise adding the same field.
+    ...privateWarnings(draft, context).filter(
       ({ path }) => !unrelayed.some((fault) => fault.path[1] === path[1]),
     ),
     ...peerFindings(draft),
@@ -73,8 +73,8 @@ function forwarding(kind: Carrier | "both", to: string): string {
 }
 
 /**
- * A host behind a router connects to those behind none, and finds no private address of another home. That is no fault,
- * since its router may stand inside their network, as the routers between an overlay's machines do.
+ * A host behind NAT connects to the hosts that are not, and cannot reach a private address in another home. This is only a
+ * warning, since its router may be inside their network, as the routers between an overlay's machines are.
  */
 function privateWarnings(
   { hosts, inventory, isRefused }: Draft,
@@ -90,7 +90,7 @@ function privateWarnings(
   );
   const relay = open.find((host) => !unreached.includes(host)) ?? unreached[0];
   const router = hosts.find(({ behind }) => behind !== undefined)?.behind ?? "home";
-  // tinc finds a way through any host that both reach.
+  // tinc routes through any host that both reach.
   return unreached
     .filter((host) => kind !== "tinc" || host === relay)
     .map((host) => ({

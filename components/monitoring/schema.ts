@@ -4,7 +4,7 @@ import { text } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 
 export interface Monitoring {
-  /** How long measurements are kept, in Prometheus's words: "90d". */
+  /** Retention period of metrics, in Prometheus's syntax: "90d". */
   readonly keep: string;
   /** URL that alerts are sent to. @default absent: they only show in Prometheus and Alertmanager */
   readonly webhook?: string;
@@ -17,12 +17,12 @@ const defaults = { keep: "90d", grafana: false } as const;
 const duration = text((value) => {
   const [, count, unit] = /^([1-9]\d{0,3})([dwy])$/.exec(value) ?? [];
   if (count === undefined)
-    return `${shown(value)} is not a time; write days, weeks or years, like 90d, 12w or 1y`;
+    return `${shown(value)} is not a duration; write days, weeks or years, like 90d, 12w or 1y`;
   // Prometheus counts nanoseconds, and does not start with more than 292 years of them.
   return unit === "y" && Number(count) > 100 ? `${value} is too long; write up to 100y` : undefined;
 });
 
-/** What messages and the reference offer. */
+/** The example in messages and in the reference. */
 export const exampleWebhook = "https://ntfy.example.org/home?template=alertmanager";
 
 const webhook = text((value) => {
@@ -31,39 +31,44 @@ const webhook = text((value) => {
     return `has a user or password, but an inventory holds no secrets; write one like ${exampleWebhook}`;
   return /^https?:\/\/[^\s/]/.test(value) && !/\s/.test(value) && URL.canParse(value)
     ? undefined
-    : `${shown(value)} is not a web address; write one like ${exampleWebhook}`;
+    : `${shown(value)} is not an HTTP or HTTPS URL; write one like ${exampleWebhook}`;
 });
 
-const words = z
+const schema = z
   .strictObject({
     keep: duration
       .optional()
-      .describe("How long measurements are kept: days, weeks or years.")
+      .describe("Retention period of metrics, in days (`d`), weeks (`w`) or years (`y`).")
       .meta({ default: defaults.keep }),
     alerts: z
       .strictObject({
         webhook: webhook
           .describe(
-            "URL that Alertmanager sends each alert to, as JSON. ntfy makes messages of it with `?template=alertmanager`; Discord, Pushover and Slack do not take it.",
+            "Webhook URL to which Alertmanager posts each alert as JSON. ntfy turns it into a notification with " +
+              "`?template=alertmanager`. Discord, Pushover and Slack do not accept this format.",
           )
           .meta({ examples: [exampleWebhook] }),
       })
       .optional()
-      .describe("Where alerts go. Without this, they only show in Prometheus and Alertmanager."),
+      .describe(
+        "Alert notifications. Without this section, alerts are only visible in Prometheus and Alertmanager.",
+      ),
     grafana: z
       .boolean()
       .optional()
       .describe(
-        "Whether Grafana is installed too, from its own package source on the internet. Needs a password: `pulumi config set --secret grafanaPassword`.",
+        "Whether to install Grafana, from Grafana's package repository on the internet. It requires a password: " +
+          "`pulumi config set --secret grafanaPassword`.",
       )
       .meta({ default: defaults.grafana }),
   })
   .describe(
-    "Prometheus and Alertmanager on the host with the role monitoring, for the whole site.",
+    "Monitoring of the entire site by Prometheus and Alertmanager, which run on the host with the role " +
+      "`monitoring`.",
   );
 
 export const monitoringSection = section(
-  words.optional(),
+  schema.optional(),
   (monitoring): Monitoring | undefined =>
     monitoring && {
       keep: monitoring.keep ?? defaults.keep,

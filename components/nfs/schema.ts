@@ -3,33 +3,36 @@ import { mountPoint } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 
 export interface Nfs {
-  /** Name of the host or neighbour that has the files. */
+  /** Name of the host or neighbour that is the NFS server. */
   readonly host: string;
-  /** The shared directory there. */
+  /** The exported directory on the server. */
   readonly directory: string;
-  /** Where the site's hosts have it. */
+  /** Where the site's hosts mount it. */
   readonly mountPoint: string;
 }
 
-const words = z
+const schema = z
   .strictObject({
     host: z
       .string()
-      .describe("Who has the files: one of `hosts`, or a NAS among the `neighbours`.")
+      .describe("The NFS server: one of the `hosts`, or a NAS listed in `neighbours`.")
       .meta({ examples: ["pi1"] }),
     directory: mountPoint
       .describe(
-        "The directory that it shares. On a host it is created; a NAS must export it, without mapping root to another user.",
+        "The exported directory. On a managed host, Croft creates it. A NAS must already export it, without root " +
+          "squashing.",
       )
       .meta({ examples: ["/srv/share"] }),
     mountPoint: mountPoint
       .describe(
-        "Where every cluster node has it; on a site without a cluster, every host; from a NAS, every host at home. Not in a system folder.",
+        "Mount point on every cluster node, or on every host if the site has no cluster. An export of a NAS is " +
+          "mounted on every host at home. It must not be in a system folder.",
       )
       .meta({ examples: ["/srv/home"] }),
   })
   .describe(
-    "A directory of one host for all others, over the mesh, or of a NAS: a shared filesystem for sites without Ceph. It is away while that machine is.",
+    "An NFS share, as the shared filesystem of a site without Ceph. The server is a NAS, or a host that exports a " +
+      "directory over the mesh. The share is unavailable while the server is down.",
   );
 
-export const nfsSection = section(words.optional(), (nfs): Nfs | undefined => nfs);
+export const nfsSection = section(schema.optional(), (nfs): Nfs | undefined => nfs);

@@ -23,7 +23,7 @@ function nfsFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
     const reason = `there is no ${what} ${shown(host)}; ${didYouMean(host, names)}`;
     findings.push({ path: ["nfs", "host"], reason });
   }
-  // A NAS has its exports where its maker likes, below /var too.
+  // A NAS may have its exports anywhere, even below /var.
   const paths = neighbours.includes(host ?? "") ? { mountPoint } : { directory, mountPoint };
   for (const [field, path] of Object.entries(paths)) {
     const reason = path === undefined ? undefined : mountReason(path, hosts);

@@ -14,38 +14,38 @@ interface FromImages extends Container {
     { readonly service?: string | undefined; readonly port?: number | undefined } | undefined;
 }
 
-/** "1883" and "53/udp", by program. Undefined if they are a chart's, or if a port was refused. */
+/** "1883" and "53/udp", by container. Undefined if they are a chart's, or if a port was refused. */
 function portsByContainer(name: string, release: FromImages): Map<string, string[]> | undefined {
   const { image, page, programs = image === undefined ? {} : { [name]: release } } = release;
   const all = Object.entries(programs);
   if (all.length === 0 || all.some(([, it]) => it?.ports?.includes(undefined))) return undefined;
   return new Map(
-    all.map(([program, it]) => {
-      const paged = program === (page?.service ?? name) ? page?.port : undefined;
-      const ports = [...(it?.ports ?? []), paged];
-      return [program, ports.flatMap((port) => port?.toString().replace("/tcp", "") ?? [])];
+    all.map(([container, it]) => {
+      const routePort = container === (page?.service ?? name) ? page?.port : undefined;
+      const ports = [...(it?.ports ?? []), routePort];
+      return [container, ports.flatMap((port) => port?.toString().replace("/tcp", "") ?? [])];
     }),
   );
 }
 
-/** Ports and addresses that lead to no program. Unlike a chart's Services, these are known from the inventory. */
+/** Ports and addresses that lead to no container. Unlike a chart's Services, these are known from the inventory. */
 export function deadEndFindings({ inventory, isRefused }: Draft): Finding[] {
   return Object.entries(inventory.releases ?? {}).flatMap(([name, release = {}]) => {
     const at: Path = ["releases", name];
-    const programs = portsByContainer(name, release);
+    const containers = portsByContainer(name, release);
     const unsure =
       isRefused([...at, "ports"]) ||
       isRefused([...at, "page"]) ||
       (release.page && release.page.port === undefined);
-    if (programs === undefined || unsure) return [];
-    const [some] = [...programs].find(([, ports]) => ports.length > 0) ?? programs.keys();
+    if (containers === undefined || unsure) return [];
+    const [some] = [...containers].find(([, ports]) => ports.length > 0) ?? containers.keys();
     const unknown = (service: string, line: string) =>
-      `${service} is no program of this release; write one like \`${line}\``;
+      `${service} is not a container of this release; write one like \`${line}\``;
     const exposed = exposedPorts(name, release);
     const ofPorts = exposed.flatMap(({ service, servicePort, nodePort, path }): Finding[] => {
       if (nodePort !== undefined)
         return [{ path: [...path, "nodePort"], reason: "is for charts; remove this" }];
-      const ports = programs.get(service);
+      const ports = containers.get(service);
       if (ports?.includes(String(servicePort))) return [];
       const reason =
         ports === undefined
@@ -57,10 +57,10 @@ export function deadEndFindings({ inventory, isRefused }: Draft): Finding[] {
     });
     if (ofPorts.length > 0 || release.address === undefined) return ofPorts;
     return servicesAtAddress(name, release).flatMap((service): Finding[] => {
-      const ports = programs.get(service);
+      const ports = containers.get(service);
       if (ports?.length) return [];
       const reason = ports
-        ? `${service} has no ports to answer at; add them as its \`ports\``
+        ? `${service} has no ports to expose; add them as its \`ports\``
         : unknown(service, `atAddress: [${some}]`);
       return [{ path: [...at, "address"], reason }];
     });

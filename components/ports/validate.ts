@@ -15,7 +15,7 @@ import { deadEndFindings } from "./validate-containers";
 const allPorts = ({ inventory }: Draft): ExposedPort[] =>
   Object.entries(inventory.releases ?? {}).flatMap(([name, it]) => exposedPorts(name, it));
 
-function takers({ hosts }: Draft, exposed: ExposedPort): readonly DraftHost[] {
+function listeningHosts({ hosts }: Draft, exposed: ExposedPort): readonly DraftHost[] {
   const nodes = exposed.nodePort === undefined ? hosts.filter(isNode) : [];
   return [...frontsOf(hosts, exposed), ...nodes];
 }
@@ -26,7 +26,7 @@ function portsListeners(draft: Draft, host: DraftHost): Listener[] {
     const { release, port, nodePort } = exposed;
     return tcp(
       `releases.${release}`,
-      ...(isWebPort(port) && takers(draft, exposed).includes(host) ? [port] : []),
+      ...(isWebPort(port) && listeningHosts(draft, exposed).includes(host) ? [port] : []),
       ...(nodePort !== undefined && isNode(host) ? [nodePort] : []),
     );
   });
@@ -67,7 +67,7 @@ function besideWeb({ inventory }: Draft, { release, service, path }: ExposedPort
 
 const pagesAdvice = "write a `page` for each of them in place of `expose`, and a `web` section";
 
-/** The Service keeps its port, whichever the clients get. */
+/** The Service keeps its port, whichever port is exposed to clients. */
 function portAdvice({ port, nodePort, entry }: ExposedPort): string {
   return nodePort === undefined && entry.servicePort === undefined
     ? `write another, with \`servicePort: ${port}\``
@@ -92,7 +92,10 @@ function tlsReason(
   );
 }
 
-/** Another release on port 80 that differs from this one only in its node port: one program does not speak both. */
+/**
+ * Another release on port 80 that differs from this one only in its node port: one server does not speak both HTTP and TLS
+ * on a port.
+ */
 function plainTwin(draft: Draft, own: ExposedPort): string | undefined {
   const containerOf = ({ release, nodePort }: ExposedPort) => {
     const { chart, version, values = {} } = draft.inventory.releases?.[release] ?? {};
@@ -129,7 +132,7 @@ function takenReason(
 ): string | undefined {
   const { port } = exposed;
   if (isWebPort(port)) return undefined;
-  for (const host of takers(draft, exposed)) {
+  for (const host of listeningHosts(draft, exposed)) {
     const who =
       allListeners(draft, layers, host).find((it) => it.protocol === "tcp" && it.port === port)
         ?.who ?? userInMesh(draft, host, port);
@@ -139,18 +142,18 @@ function takenReason(
   return undefined;
 }
 
-/** Who listens at a host's mesh address alone. kube-proxy would take their connections away without a word. */
+/** What listens on a host's mesh address only. kube-proxy would silently take over its connections. */
 function userInMesh({ inventory }: Draft, { roles }: DraftHost, port: number): string | undefined {
   // Ceph's ms_bind_port_min and ms_bind_port_max.
   if (roles.includes("storage") && port >= 6800 && port <= 7568) return "Ceph (6800 to 7568)";
   const { exporter, balancer, ceph, prometheus, alertmanager, power, probe } = monitoringPorts;
-  const watches = [
+  const isMonitoringPort = [
     exporter,
     ...(roles.includes("load-balancer") ? [balancer] : []),
     ...(roles.includes("storage") ? [ceph] : []),
     ...(roles.includes("monitoring") ? [prometheus, alertmanager, power, probe] : []),
   ].includes(port);
-  return inventory.monitoring !== undefined && watches ? "monitoring" : undefined;
+  return inventory.monitoring !== undefined && isMonitoringPort ? "monitoring" : undefined;
 }
 
 function nodePortFindings(
@@ -159,10 +162,10 @@ function nodePortFindings(
 ): Finding[] {
   if (nodePort === undefined) return [];
   const findings: Finding[] = (["service", "servicePort"] as const)
-    .filter((word) => field === "port" && entry[word] !== undefined)
-    .map((word) => ({
-      path: [...path, word],
-      reason: "means nothing beside `nodePort`, which leads to a Service already; remove this",
+    .filter((key) => field === "port" && entry[key] !== undefined)
+    .map((key) => ({
+      path: [...path, key],
+      reason: "has no effect with `nodePort`, which already selects a Service; remove this",
     }));
   const other = before.find((it) => it.nodePort === nodePort);
   if (other !== undefined)

@@ -7,7 +7,7 @@ import { capability } from "./capabilities";
 
 export const containerDefaults = { memory: "1Gi", replicas: 1 } as const;
 
-/** What a program is sure to get, and so its lowest limit. */
+/** A container's memory request, and therefore its lowest possible limit. */
 export const leastMebibytes = 16;
 
 const image = text((value) => {
@@ -15,7 +15,7 @@ const image = text((value) => {
   const tagged = value.replace(/@|$/, ":latest$&");
   return parseImage(tagged)
     ? `has no tag; write one like ${tagged}`
-    : "is not an image's name; write one like docker.io/library/mariadb:11.8";
+    : "is not an image reference; write one like docker.io/library/mariadb:11.8";
 });
 
 function sizeReason(value: string): string | undefined {
@@ -31,7 +31,7 @@ const memory = text((value) =>
     : sizeReason(value),
 );
 
-/** A number, or a text with more to it. */
+/** A number, or a string that adds a suffix to one. */
 function numberOrText(isValid: (value: string) => boolean, error: string) {
   return z
     .union([z.number(), z.string()], { error })
@@ -40,15 +40,15 @@ function numberOrText(isValid: (value: string) => boolean, error: string) {
 
 const port = numberOrText(
   (value) => /^[1-9]\d*(\/(tcp|udp))?$/.test(value) && parseInt(value) <= 65535,
-  "is not a port that the program listens on; write one like 8080 or 53/udp",
+  "is not a container port; write one like 8080 or 53/udp",
 );
 
 const user = numberOrText(
   (value) => /^\d{1,9}(:\d{1,9})?$/.test(value),
-  'is not the number of a user, alone or with that of a group; write one like 1000 or "1000:100"',
+  'is not a numeric UID or UID:GID; write one like 1000 or "1000:100"',
 );
 
-/** "90s" or "5m" in seconds; NaN for any other text. */
+/** "90s" or "5m" in seconds; NaN for any other string. */
 export function secondsOf(duration: string): number {
   const [, number, unit] = /^([1-9]\d*)([sm])$/.exec(duration) ?? [];
   return Number(number) * (unit === "m" ? 60 : 1);
@@ -82,116 +82,135 @@ const device = text((value) =>
     : `${shown(value)} is not the path of one device; write one like /dev/ttyUSB0`,
 );
 
-/** What describes a program: in a release that has only one, or in each of its `programs`. */
-export const programFields = {
+/** A container's fields. They appear in a release that has only one container, or in each of its `programs`. */
+export const containerFields = {
   image: image
     .optional()
-    .describe("Container image with its tag. `npx croft lock` locks its digest.")
+    .describe("Container image, with a tag. `npx croft lock` pins its digest.")
     .meta({ examples: ["docker.io/library/mariadb:11.8"] }),
   entrypoint: z
     .array(z.string())
     .optional()
-    .describe("What starts in place of the image's ENTRYPOINT and CMD.")
+    .describe("Overrides the image's ENTRYPOINT, and discards its CMD.")
     .meta({ examples: [["/cron.sh"]] }),
   command: z
     .array(z.string())
     .optional()
-    .describe("What replaces the image's CMD, as in Docker Compose: its entrypoint's arguments.")
+    .describe(
+      "Overrides the image's CMD, as in Docker Compose. These are the arguments of the entrypoint.",
+    )
     .meta({ examples: [["--verbose"]] }),
   environment: z
     .record(
       z.string(),
       z.union([z.string(), z.number(), z.boolean()], {
-        error: 'must be text; write one like "text" or $(secret:NAME)',
+        error: 'must be a string; write one like "text" or $(secret:NAME)',
       }),
     )
     .optional()
-    .describe("Environment variables. `$(secret:NAME)` in a value stands for one of the `secrets`.")
+    .describe(
+      "Environment variables. `$(secret:NAME)` in a value is replaced by one of the `secrets`.",
+    )
     .meta({ examples: [{ TZ: "Europe/Oslo" }] }),
   files: z
     .record(z.string(), z.string())
     .optional()
-    .describe("Texts of small read-only files, by path. They may contain `$(secret:NAME)`.")
+    .describe(
+      "Contents of small read-only files, by path in the container. They may contain `$(secret:NAME)`.",
+    )
     .meta({ examples: [{ "/etc/motd": "Welcome" }] }),
   ports: z
     .array(port)
     .optional()
     .describe(
-      "Ports at which other programs reach it by its name, besides that of its page. It is ready when the page's port answers, or else the first TCP port.",
+      "Ports that other containers can reach under this container's name, in addition to the port of `page`. The " +
+        "readiness probe uses the port of `page`, or else the first TCP port.",
     )
     .meta({ examples: [[1883, "53/udp"]] }),
   volumes: z
     .record(z.string(), volume)
     .optional()
     .describe(
-      "Folders that outlive the program, by the path at which it sees them. A size is a volume of its own, " +
-        "`{ size: 10Gi, name: html }` one that programs of a release share, and `{ path: /srv/home/films }` a folder " +
-        "of the shared files or of its `host`. Both mappings take `readOnly: true`.",
+      "Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: " +
+        "html }` is a named volume that the release's containers can share. `{ path: /srv/home/films }` mounts a " +
+        "folder of the shared filesystem or of the container's `host`. Both mappings accept `readOnly: true`.",
     )
     .meta({ examples: [{ "/config": "10Gi" }] }),
   memory: memory
     .optional()
-    .describe("Limit of its memory. A program that takes more is ended, and starts again.")
+    .describe("Memory limit. A container that exceeds it is killed and restarted.")
     .meta({ default: containerDefaults.memory, examples: ["2Gi"] }),
   user: user
     .optional()
     .describe(
-      'Number of the user and group that it runs as, or `"USER:GROUP"`, in place of the image\'s. Its empty volumes become theirs.',
+      'Numeric ID to run as, used for both user and group, or `"UID:GID"`. It overrides the image\'s user, and ' +
+        "becomes the owner of the container's empty volumes.",
     )
     .meta({ examples: [1000] }),
   devices: z
     .array(device)
     .optional()
-    .describe("Devices of its `host`. A program with devices is a privileged container.")
+    .describe(
+      "Devices of the container's `host` to pass through. A container with devices runs privileged.",
+    )
     .meta({ examples: [["/dev/ttyUSB0"]] }),
   capabilities: z
     .strictObject({
       add: z
         .array(capability)
         .optional()
-        .describe("Those that it gets besides a container's usual ones.")
+        .describe("Capabilities to add to the runtime's default set.")
         .meta({ examples: [["NET_ADMIN"]] }),
       drop: z
         .array(capability)
         .optional()
-        .describe("Those that it loses, or `ALL`.")
+        .describe("Capabilities to drop, or `ALL`.")
         .meta({ examples: [["ALL"]] }),
     })
     .optional()
-    .describe("Its Linux capabilities. A program with `devices` has all of them.")
+    .describe(
+      "Linux capabilities of the container. A container with `devices` has all capabilities.",
+    )
     .meta({ examples: [{ add: ["NET_ADMIN"] }] }),
   readOnlyRoot: z
     .boolean()
     .optional()
-    .describe("Whether it can write only to its `volumes` and `tmpfs`.")
+    .describe(
+      "Whether the root filesystem is read-only, so that the container can write only to its `volumes` and `tmpfs`.",
+    )
     .meta({ default: false, examples: [true] }),
   tmpfs: z
     .record(z.string(), text(sizeReason))
     .optional()
-    .describe("Sizes of folders in memory, by path. What they hold counts towards its `memory`.")
+    .describe(
+      "Sizes of tmpfs mounts, by mount path. Their contents count towards the `memory` limit.",
+    )
     .meta({ examples: [{ "/dev/shm": "128Mi" }] }),
   healthcheck: z
     .array(z.string())
     .min(1, { error: "is empty; remove it" })
     .optional()
     .describe(
-      "A command that runs in it every ten seconds, and says in place of a port whether it is ready. It gets connections only then.",
+      "Readiness probe: a command that runs in the container every ten seconds, instead of the check of a port. The " +
+        "container receives traffic only while it is ready.",
     )
     .meta({ examples: [["redis-cli", "ping"]] }),
   stopTimeout: stopTimeout
     .optional()
     .describe(
-      "How long it may take to stop after SIGTERM before it is killed: its pod's termination grace period. The default is `2m` with a writable volume, and `30s` without.",
+      "Time allowed between SIGTERM and SIGKILL, that is, the pod's termination grace period. The default is `2m` " +
+        "with a writable volume, and `30s` without.",
     )
     .meta({ examples: ["5m"] }),
   host: dnsLabel
     .optional()
-    .describe("The worker that it runs on. Without this, it runs on any.")
+    .describe("The worker to run on. By default, any worker.")
     .meta({ examples: ["node1"] }),
   network: dnsLabel
     .optional()
     .describe(
-      "Another program of the release, whose pod and `localhost` it shares; or `host`, for the network of its host.",
+      "Name of another container of the release, whose pod and `localhost` this one shares, or `host` for host " +
+        "networking.",
     )
     .meta({ examples: ["host"] }),
   replicas: z
@@ -199,15 +218,15 @@ export const programFields = {
     .min(0)
     .max(100)
     .optional()
-    .describe("How many of it run; 0 stops it. They all have the same volumes.")
+    .describe("Number of replicas; 0 stops the container. All replicas share the same volumes.")
     .meta({ default: containerDefaults.replicas, examples: [2] }),
 };
 
-export const program = z
+export const container = z
   .strictObject({
-    ...programFields,
-    image: image.meta({ ...programFields.image.meta() }),
+    ...containerFields,
+    image: image.meta({ ...containerFields.image.meta() }),
   })
-  .describe("One of a release's programs. The others reach it by its name.");
+  .describe("One container of a release. The other containers reach it by its name.");
 
-export type ContainerConfig = z.infer<typeof program>;
+export type ContainerConfig = z.infer<typeof container>;

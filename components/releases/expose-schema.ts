@@ -8,44 +8,50 @@ const nodePort = z.int().min(30000).max(32767);
 
 const exposure = z.strictObject({
   port: port
-    .describe("TCP port that clients connect to. 80 is plain HTTP; all others pass bytes through.")
+    .describe(
+      "TCP port that clients connect to. Port 80 is proxied as plain HTTP, and all others as raw TCP.",
+    )
     .meta({ examples: [80, 1883] }),
   service: dnsLabel
     .optional()
-    .describe("The Service or program that answers. Without this, the one named like the release.")
+    .describe("The target Service or container. The default is the one named like the release.")
     .meta({ examples: ["mosquitto"] }),
   servicePort: port
     .optional()
-    .describe("Port of that Service, if it is not `port`.")
+    .describe("Port of the target Service, if it differs from `port`.")
     .meta({ examples: [22] }),
   from: word(["home", "internet"])
     .optional()
     .describe(
-      "`internet` opens the port on hosts that face the internet too. That is the default for 80 and 443, and `home` for all others.",
+      "`internet` also opens the port on hosts that face the internet. The default is `internet` for ports 80 and " +
+        "443, and `home` for all others.",
     )
     .meta({ examples: ["internet"] }),
   nodePort: nodePort
     .optional()
     .describe(
-      "In place of `service`: a NodePort that the chart sets, so the chart's values must say the same. To rename the release, or to give its port to another one, remove it, run `pulumi up`, and only then add the new one.",
+      "A NodePort that the chart defines, instead of `service`. It must match the chart's values. To rename the " +
+        "release or move its port to another release, first remove it and run `pulumi up`, then add the new one.",
     )
     .meta({ examples: [30080] }),
   tlsNodePort: nodePort
     .optional()
     .describe(
-      "For a release that serves both ports, as an ingress controller does: `port` is 80, and this is the NodePort for 443.",
+      "The NodePort for port 443, for a release that serves both HTTP and HTTPS, such as an ingress controller. " +
+        "`port` must be 80.",
     )
     .meta({ examples: [30443] }),
 });
 
 export type Exposure = Readonly<z.infer<typeof exposure>>;
 
-/** The words of a release that say how it is reached, other than by a page. */
+/** The fields that expose a release other than through an ingress route (`page`). */
 export const exposeFields = {
   expose: oneOrList(exposure)
     .optional()
     .describe(
-      "A TCP port, or a list of them, on the load balancers, or on the nodes of a site without any. Beside `web`, any but 80 and 443.",
+      "A TCP port, or a list of ports, to expose on the load balancers, or on the nodes if the site has no load " +
+        "balancer. Ports 80 and 443 are not available on a site with `web`.",
     ),
   address: text((value) =>
     stemOf(value) === undefined
@@ -54,7 +60,8 @@ export const exposeFields = {
   )
     .optional()
     .describe(
-      "An address of its own, one of `kubernetes.serviceAddresses`, with all TCP and UDP ports of its Service.",
+      "A dedicated IP address from `kubernetes.serviceAddresses`, which exposes all TCP and UDP ports of the " +
+        "release's Service.",
     )
     .meta({ examples: ["192.168.1.241"] }),
   atAddress: z
@@ -62,23 +69,24 @@ export const exposeFields = {
     .min(1, { error: "is empty; remove it" })
     .optional()
     .describe(
-      "The Services or programs that answer at `address`. Without this, those of `expose`, or else the one named like the release.",
+      "The Services or containers to expose at `address`. The default is those of `expose`, or else the one named " +
+        "like the release.",
     )
     .meta({ examples: [["pihole-dns", "pihole-web"]] }),
 };
 
-/** What a release has of these words. */
+/** The values of these fields for one release. */
 export interface Reach {
   /** As written; `exposedPorts` fills in the defaults. @default absent: no ports */
   readonly expose?: Exposure | readonly Exposure[];
-  /** IPv4, in the home's network. @default absent: none */
+  /** IPv4, in the home network. @default absent: none */
   readonly address?: string;
   /** @default absent: see `servicesAtAddress` */
   readonly atAddress?: readonly string[];
 }
 
-export function reachOf(words: z.infer<z.ZodObject<typeof exposeFields>>): Reach {
-  const { expose, address, atAddress } = words;
+export function reachOf(config: z.infer<z.ZodObject<typeof exposeFields>>): Reach {
+  const { expose, address, atAddress } = config;
   return {
     ...(expose && { expose }),
     ...(address && { address }),

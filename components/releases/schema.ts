@@ -7,7 +7,7 @@ import { type Reach, reachOf, exposeFields } from "./expose-schema";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { page, type Page } from "./page-schema";
 import { type Allowance, allowField } from "./allowances";
-import { program, programFields } from "./container-schema";
+import { container, containerFields } from "./container-schema";
 import { type Container, containerOf } from "./containers";
 
 export interface Release extends Reach {
@@ -17,13 +17,13 @@ export interface Release extends Reach {
   readonly chart?: string;
   /** In name order. @default absent: it has a `chart` */
   readonly programs?: readonly Container[];
-  /** Where each of its passwords comes from, by name. @default absent: it has none */
+  /** Where each of its secrets comes from, by name. @default absent: it has none */
   readonly secrets?: Readonly<Record<string, "generated" | "given">>;
   /** Where that file came from. @default absent: the chart is the project's own */
   readonly published?: PublishedChart;
   /** Helm values, plain data. */
   readonly values: Readonly<Record<string, unknown>>;
-  /** Its HTTPS page. @default absent: none */
+  /** Its ingress route. @default absent: none */
   readonly page?: Page;
   /** @default absent: none */
   readonly allow?: readonly Allowance[];
@@ -43,10 +43,10 @@ const chart = text((value) => {
 
 const origins = ["generated", "given"] as const;
 
-// The value may be the password itself, so the message does not repeat it.
+// The value may be the secret itself, so the message does not repeat it.
 const origin = z.enum(origins, {
   error: ({ input }) =>
-    `says where a password comes from, since an inventory holds none; ${didYouMean(typeof input === "string" ? input : "", origins)}`,
+    `must name the secret's source, since an inventory holds no secret values; ${didYouMean(typeof input === "string" ? input : "", origins)}`,
 });
 
 const release = z
@@ -54,47 +54,55 @@ const release = z
     namespace: dnsLabel
       .optional()
       .describe(
-        "Namespace to install it into, created if it does not exist. Without this, a release from images has one of its own name.",
+        "Namespace to install the release into; it is created if it does not exist. For a release from images, the " +
+          "default is the release's name.",
       )
       .meta({ default: defaults.namespace }),
     chart: chart
       .optional()
       .describe(
-        "Chart directory or .tgz, relative to the project; or, with a `version`, the URL of a published one: " +
-          "`oci://registry.example.org/charts/wiki`, or that of a repository and the chart's name, " +
-          "`https://charts.example.org/wiki`. If the values.schema.json of a chart in the project forbids unknown " +
-          "values, allow `global` in it: Croft passes `global.chartDigest`.",
+        "Path of a chart directory or .tgz, relative to the project, or the URL of a published chart, which also " +
+          "requires `version`. The URL is either an OCI reference (`oci://registry.example.org/charts/wiki`) or a " +
+          "repository's URL followed by the chart's name (`https://charts.example.org/wiki`). Croft passes " +
+          "`global.chartDigest` to a chart in the project, so its values.schema.json must allow `global` if it forbids " +
+          "unknown values.",
       )
       .meta({ examples: ["charts/visits", "oci://registry.example.org/charts/wiki"] }),
     version: version(/^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/, "1.2.3")
       .optional()
-      .describe("Version of a published chart. `npx croft lock` fetches it and locks its hash.")
+      .describe(
+        "Version of a published chart. `npx croft lock` downloads the chart and pins its hash.",
+      )
       .meta({ examples: ["1.2.3"] }),
-    ...programFields,
-    programs: named(program)
+    ...containerFields,
+    programs: named(container)
       .optional()
-      .describe("Several programs by name, in place of one `image`.")
+      .describe("Several containers by name, instead of a single `image`.")
       .meta({ examples: [{ db: { image: "docker.io/library/mariadb:11.8" } }] }),
     secrets: z
       .record(z.string(), origin)
       .optional()
       .describe(
-        "Passwords by name: `generated` from the stack's `croft:secretSeed`, or `given` as its `croft:RELEASE.NAME`. " +
-          "`$(secret:NAME)` stands for one in `environment`, `files` and `values`, and `$(secret:RELEASE.NAME)` for " +
-          "one of another release. A chart also finds them in the Secret `RELEASE-secrets`.",
+        "The release's secrets, by name. A `generated` secret is derived from the stack secret `croft:secretSeed`, " +
+          "and a `given` one is read from the stack secret `croft:RELEASE.NAME`. Refer to one as `$(secret:NAME)` in " +
+          "`environment`, `files` and `values`, or as `$(secret:RELEASE.NAME)` from another release. A chart can also " +
+          "read them from the Secret `RELEASE-secrets`.",
       )
       .meta({ examples: [{ password: "generated" }] }),
     values: z
       .record(z.string(), z.unknown())
       .optional()
       .describe(
-        "Helm values, as plain data. Passwords do not belong here: write `$(secret:NAME)` for one of the `secrets`.",
+        "Helm values, as plain data. Do not put secret values here: write `$(secret:NAME)` to refer to one of the " +
+          "`secrets`.",
       ),
     ...exposeFields,
     page: page.optional(),
     allow: allowField,
   })
-  .describe("A Helm release: of a `chart`, an `image`, or several `programs`.");
+  .describe(
+    "A Helm release, defined by a `chart`, an `image`, or several containers in `programs`.",
+  );
 
 export const releasesSection = section(
   named(release)
@@ -104,14 +112,14 @@ export const releasesSection = section(
   (releases = {}): readonly Release[] => Object.entries(releases).map(releaseOf),
 );
 
-type Words = z.infer<typeof release>;
+type ReleaseConfig = z.infer<typeof release>;
 
-function releaseOf([name, release]: [string, Words]): Release {
+function releaseOf([name, release]: [string, ReleaseConfig]): Release {
   const { chart, version, secrets = {} } = release;
   return {
     name,
     namespace: namespaceOf(name, release),
-    ...(chart === undefined ? { programs: programsOf(name, release) } : chartOf(chart, version)),
+    ...(chart === undefined ? { programs: containersOf(name, release) } : chartOf(chart, version)),
     ...(Object.keys(secrets).length > 0 && { secrets }),
     values: release.values ?? {},
     ...reachOf(release),
@@ -120,16 +128,16 @@ function releaseOf([name, release]: [string, Words]): Release {
   };
 }
 
-/** Programs have names like "db", which would meet in a common namespace. */
+/** Containers have names like "db", which would collide in a shared namespace. */
 export function namespaceOf(
   name: string,
-  { namespace, chart }: Pick<Words, "namespace" | "chart">,
+  { namespace, chart }: Pick<ReleaseConfig, "namespace" | "chart">,
 ): string {
   return namespace ?? (chart === undefined ? name : defaults.namespace);
 }
 
-function programsOf(release: string, words: Words): Container[] {
-  const { page, programs = { [release]: { ...words, image: words.image! } } } = words;
+function containersOf(release: string, config: ReleaseConfig): Container[] {
+  const { page, programs = { [release]: { ...config, image: config.image! } } } = config;
   return sortedEntries(programs).map(([name, own]) =>
     containerOf(name, own, name === (page?.service ?? release) ? page?.port : undefined),
   );

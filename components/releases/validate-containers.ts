@@ -3,33 +3,33 @@ import { type Finding, pathText } from "../../inventory/fault";
 import { labelReason } from "../../inventory/schema/texts";
 import { didYouMean } from "../../inventory/suggest";
 import { type DraftContainer, draftContainers, type DraftRelease, found } from "./drafts";
-import { programFields } from "./container-schema";
+import { containerFields } from "./container-schema";
 import { hostNetwork, isWithin } from "./containers";
 import { secretFindings } from "./validate-secrets";
 import { mountFindings } from "./validate-volumes";
 
-/** Faults of releases from images, and of the passwords of all releases. */
+/** Faults of releases from images, and of the secrets of all releases. */
 export function containerFindings(draft: Draft): Finding[] {
-  const programs = draftContainers(draft);
+  const containers = draftContainers(draft);
   return [
     ...Object.entries(draft.inventory.releases ?? {}).flatMap(([name, release = {}]) => [
       ...sourceFindings(draft, name, release),
-      ...pageFindings(draft, name, release, programs),
+      ...pageFindings(draft, name, release, containers),
     ]),
-    ...programs.flatMap((program) => [
-      ...found(program.path, nameReason(program, programs)),
-      ...networkFindings(draft, program, programs),
-      ...hostFindings(draft, program, programs),
-      ...Object.keys(program.words.environment ?? {}).flatMap((name) =>
+    ...containers.flatMap((container) => [
+      ...found(container.path, nameReason(container, containers)),
+      ...networkFindings(draft, container, containers),
+      ...hostFindings(draft, container, containers),
+      ...Object.keys(container.words.environment ?? {}).flatMap((name) =>
         found(
-          [...program.path, "environment", name],
+          [...container.path, "environment", name],
           !/^[a-z_][\w.-]*$/i.test(name) &&
-            "is not a variable's name; rename it with letters, digits and _, like TIME_ZONE",
+            "is not a valid variable name; rename it with letters, digits and _, like TIME_ZONE",
         ),
       ),
     ]),
-    ...mountFindings(draft, programs),
-    ...secretFindings(draft, programs),
+    ...mountFindings(draft, containers),
+    ...secretFindings(draft, containers),
   ];
 }
 
@@ -41,25 +41,25 @@ function sourceFindings({ isRefused }: Draft, name: string, release: DraftReleas
   );
   const stray = (fields: readonly string[], reason: string) =>
     fields.flatMap((field) => found(at(field), field in release && reason));
-  const ofProgram = Object.keys(programFields);
+  const containerKeys = Object.keys(containerFields);
   if (source === undefined)
-    return ofProgram.some((field) => field in release)
+    return containerKeys.some((field) => field in release)
       ? found(at("image"), "is missing; write a line like `image: docker.io/library/mariadb:11.8`")
       : found(at("chart"), "is missing; write a line like `chart: charts/visits`");
   if (source === "chart")
     return stray(
-      [...ofProgram, "programs"],
+      [...containerKeys, "programs"],
       "is for releases from images, and a `chart` takes only `values`; remove this",
     );
   const isEmpty = release.programs !== undefined && Object.keys(release.programs).length === 0;
   return [
     ...stray(["version", "values"], "is for releases with a `chart`; remove this"),
     ...(source === "programs"
-      ? stray(ofProgram, "belongs to one of the `programs`; remove it here, and write it there")
+      ? stray(containerKeys, "belongs to one of the `programs`; remove it here, and write it there")
       : []),
     ...found(
       at("programs"),
-      isEmpty && "has no program; write a line like `programs: { db: { image: mariadb:11.8 } }`",
+      isEmpty && "is empty; write a line like `programs: { db: { image: mariadb:11.8 } }`",
     ),
   ];
 }
@@ -75,7 +75,7 @@ function pageFindings(
   const { service } = page;
   const missing = (example: string) => `is missing; write a line like \`service: ${example}\``;
   if (chart !== undefined) return found(path, service === undefined && missing("wiki"));
-  const names = all.filter(({ release }) => release === name).map((program) => program.name);
+  const names = all.filter(({ release }) => release === name).map((container) => container.name);
   const meant = service ?? name;
   if (
     names.length === 0 ||
@@ -86,25 +86,26 @@ function pageFindings(
   return found(
     path,
     service === undefined
-      ? `${missing(names[0]!)}, with the program that has the page`
-      : `${service} is no program of this release; ${didYouMean(service, names)}`,
+      ? `${missing(names[0]!)}, with the container that serves the web app`
+      : `${service} is not a container of this release; ${didYouMean(service, names)}`,
   );
 }
 
-/** A program's name is that of a Service. The chart makes further names from it, with "--". */
-function nameReason(program: DraftContainer, all: readonly DraftContainer[]): string | undefined {
-  const { name, namespace, path } = program;
+/** A container's name is also that of its Service. The chart derives further names from it, with "--". */
+function nameReason(container: DraftContainer, all: readonly DraftContainer[]): string | undefined {
+  const { name, namespace, path } = container;
   const general =
     labelReason(name) ?? (name.length > 53 ? "has more than 53 characters; shorten it" : undefined);
-  // The same is said of every release's name.
+  // The same fault is already reported for the release's name.
   if (general !== undefined) return path.length > 2 ? general : undefined;
-  if (/^\d/.test(name)) return "a program's name cannot begin with a digit; begin it with a letter";
+  if (/^\d/.test(name))
+    return "a container's name cannot begin with a digit; begin it with a letter";
   if (name.includes("--"))
-    return 'names with "--" are for what Croft adds to a program; choose another name';
+    return 'names with "--" are reserved for objects that Croft adds; choose another name';
   if (name === hostNetwork)
-    return "`network: host` would not mean this program; choose another name";
+    return "`network: host` would not mean this container; choose another name";
   const first = all.find((other) => other.name === name && other.namespace === namespace)!;
-  return first === program
+  return first === container
     ? undefined
     : `${pathText(first.path)} has the same name in the namespace ${namespace}; rename one of the two`;
 }
@@ -114,12 +115,12 @@ const joins = ({ words: { network } }: DraftContainer) =>
 
 function networkFindings(
   { isRefused }: Draft,
-  program: DraftContainer,
+  container: DraftContainer,
   all: readonly DraftContainer[],
 ): Finding[] {
-  const { words, path, release } = program;
+  const { words, path, release } = container;
   const { network = "" } = words;
-  if (!joins(program) || isRefused(["releases", release, "programs", network])) return [];
+  if (!joins(container) || isRefused(["releases", release, "programs", network])) return [];
   const leaders = all
     .filter((other) => other.release === release && !joins(other))
     .map(({ name }) => name);
@@ -127,41 +128,41 @@ function networkFindings(
     const advice = leaders.length === 0 ? "remove this" : didYouMean(network, leaders);
     return found(
       [...path, "network"],
-      `${network} is no program of this release with a network of its own; ${advice}`,
+      `${network} is not a container of this release with a network of its own; ${advice}`,
     );
   }
   return ["host", "replicas"].flatMap((field) =>
     found(
       [...path, field],
-      field in words && `is decided by ${network}, whose pod this program shares; remove this`,
+      field in words && `is decided by ${network}, whose pod this container shares; remove this`,
     ),
   );
 }
 
-/** What only one machine has ties a pod to it. */
+/** A device or local folder ties a pod to one host. */
 function hostFindings(
   draft: Draft,
-  program: DraftContainer,
+  container: DraftContainer,
   all: readonly DraftContainer[],
 ): Finding[] {
   const workers = draft.hosts
     .filter(({ roles }) => roles.includes("worker"))
     .map(({ name }) => name);
-  const path = [...program.path, "host"];
-  if (!draft.rolesKnown || workers.length === 0 || joins(program) || draft.isRefused(path))
+  const path = [...container.path, "host"];
+  if (!draft.rolesKnown || workers.length === 0 || joins(container) || draft.isRefused(path))
     return [];
-  const { host } = program.words;
+  const { host } = container.words;
   if (host !== undefined)
     return found(
       path,
       !workers.includes(host) &&
-        `${host} is no host with the role worker; ${didYouMean(host, workers)}`,
+        `${host} is not a host with the role worker; ${didYouMean(host, workers)}`,
     );
   const [local] = all
     .filter(
       (other) =>
-        other === program ||
-        (other.release === program.release && other.words.network === program.name),
+        other === container ||
+        (other.release === container.release && other.words.network === container.name),
     )
     .flatMap(({ words: { devices = [], volumes = {} } }) => [
       ...devices.map(() => "/dev"),

@@ -12,8 +12,8 @@ export const longestRelease = 53;
 /** Start of a private key in text form, of any type. @see RFC 7468; PGP's block has the same form */
 export const privateKey = /-----BEGIN [A-Z0-9 ]*PRIVATE KEY/;
 
-/** Faults of the releases' `secrets`, and of the texts that name them. */
-export function secretFindings(draft: Draft, programs: readonly DraftContainer[]): Finding[] {
+/** Faults of the releases' `secrets`, and of the strings that refer to them. */
+export function secretFindings(draft: Draft, containers: readonly DraftContainer[]): Finding[] {
   const longest = longestRelease - secretsRelease("").length;
   return [
     ...Object.entries(draft.inventory.releases ?? {}).flatMap(
@@ -29,7 +29,7 @@ export function secretFindings(draft: Draft, programs: readonly DraftContainer[]
           found(
             ["releases", release, "secrets", name],
             !/^[a-z][\w-]{0,99}$/i.test(name) &&
-              "is not a password's name; rename it with letters, digits, _ and -, like smtp-password",
+              "is not a valid secret name; rename it with letters, digits, _ and -, like smtp-password",
           ),
         ),
         ...eachText(values, ["releases", release, "values"], (text) =>
@@ -37,7 +37,7 @@ export function secretFindings(draft: Draft, programs: readonly DraftContainer[]
         ),
       ],
     ),
-    ...programs.flatMap(({ release, path, words }) => [
+    ...containers.flatMap(({ release, path, words }) => [
       ...eachText({ environment: words.environment, files: words.files }, path, (text) =>
         privateKey.test(text)
           ? "holds a private key, which does not belong here; remove it and write $(secret:NAME), with NAME as `given` in `secrets`"
@@ -46,7 +46,7 @@ export function secretFindings(draft: Draft, programs: readonly DraftContainer[]
       ...eachText(commandsOf(words), path, (text) =>
         mentionsIn(text).length === 0
           ? undefined
-          : "would show a password in the host's list of processes; remove it here, and pass it in `environment` or `files`",
+          : "would expose a secret in the host's process list; remove it here, and pass it in `environment` or `files`",
       ),
     ]),
   ];
@@ -75,10 +75,10 @@ function unknownReason(
   own: string,
   text: string,
 ): string | undefined {
-  // The program would take these very letters for its password.
-  const [slip, meant] =
+  // The container would use the misspelt reference itself as its secret.
+  const [typo, meant] =
     /\$(?:\{secrets?[:.]|\(secrets[:.]|\(secret\.)([\w][\w.-]*)[)}]/.exec(text) ?? [];
-  if (slip !== undefined) return `${slip} stands for no password; write $(secret:${meant})`;
+  if (typo !== undefined) return `${typo} is not a secret reference; write $(secret:${meant})`;
   for (const mention of mentionsIn(text)) {
     const [release = "", name = ""] = fullName(own, mention).split(/\.(.*)/s);
     const path = ["releases", release, "secrets", name];
@@ -87,7 +87,7 @@ function unknownReason(
     if (names.includes(name) || [2, 3, 4].some((depth) => isRefused(path.slice(0, depth))))
       continue;
     if (entry === undefined)
-      return `names a password of ${shown(release)}, which is no release; write the name of one before the dot`;
+      return `refers to a secret of ${shown(release)}, which is not a release; write the name of one before the dot`;
     const near = suggest(name, names);
     const advice = near
       ? `write $(secret:${release === own ? "" : `${release}.`}${near})`

@@ -5,10 +5,10 @@ import { type DraftContainer, found } from "./drafts";
 import { claimName, isWithin } from "./containers";
 
 /** Helm keeps a release in one Secret of at most 1 MiB, with each file twice, and encoded. */
-const mostKibibytes = 200;
+const maxKibibytes = 200;
 
 interface Claim {
-  readonly program: DraftContainer;
+  readonly container: DraftContainer;
   readonly path: Path;
   readonly name: string;
   /** Whether the inventory gives that name. */
@@ -16,31 +16,31 @@ interface Claim {
   readonly size: string;
 }
 
-/** Faults of the programs' `volumes` and `files`. */
+/** Faults of the containers' `volumes` and `files`. */
 export function mountFindings(
   { isRefused }: Draft,
-  programs: readonly DraftContainer[],
+  containers: readonly DraftContainer[],
 ): Finding[] {
-  const findings = programs.flatMap(placeFindings);
+  const findings = containers.flatMap(placeFindings);
   const claims: Claim[] = [];
-  for (const program of programs) {
-    for (const [mountPath, written = {}] of Object.entries(program.words.volumes ?? {})) {
-      const path = [...program.path, "volumes", mountPath];
+  for (const container of containers) {
+    for (const [mountPath, written = {}] of Object.entries(container.words.volumes ?? {})) {
+      const path = [...container.path, "volumes", mountPath];
       const volume = typeof written === "string" ? { size: written } : written;
       if (volume.path !== undefined) {
-        const reason = "is for a volume that Croft makes, not for a `path`; remove this";
+        const reason = "is for a volume that Croft creates, not for a `path`; remove this";
         findings.push(
           ...["size", "name"].flatMap((field) =>
             found([...path, field], field in volume && reason),
           ),
         );
       } else if (volume.size !== undefined) {
-        const { size, name = claimName(program.name, mountPath) } = volume;
-        const claim = { program, path, name, named: "name" in volume, size };
+        const { size, name = claimName(container.name, mountPath) } = volume;
+        const claim = { container, path, name, named: "name" in volume, size };
         findings.push(...claims.flatMap((other) => clash(claim, other)).slice(0, 1));
         claims.push(claim);
       } else if (!isRefused([...path, "size"]) && !isRefused([...path, "path"]))
-        findings.push({ path, reason: "lacks `size` or `path`; add it like `size: 10Gi`" });
+        findings.push({ path, reason: "is missing `size` or `path`; add it like `size: 10Gi`" });
     }
   }
   return findings;
@@ -48,23 +48,23 @@ export function mountFindings(
 
 function clash(claim: Claim, other: Claim): Finding[] {
   if (claim.name !== other.name) return [];
-  const { name, path, program } = claim;
-  // Whoever writes one name twice means one volume. In two namespaces, they would silently get two.
+  const { name, path, container } = claim;
+  // The same name written twice means one volume. In two namespaces, it would silently become two.
   const meant = claim.named && other.named;
-  if (meant && program.release === other.program.release)
+  if (meant && container.release === other.container.release)
     return found(
       [...path, "size"],
       claim.size !== other.size &&
-        `${name} has another size in ${pathText(other.program.path)}; write ${other.size}`,
+        `${name} has another size in ${pathText(other.container.path)}; write ${other.size}`,
     );
   if (meant)
     return found(
       [...path, "name"],
-      `${name} is already claimed by releases.${other.program.release}, and releases can share only a \`path\`; write another`,
+      `${name} is already claimed by releases.${other.container.release}, and releases can share only a \`path\`; write another`,
     );
   return found(
     path,
-    program.namespace === other.program.namespace &&
+    container.namespace === other.container.namespace &&
       `would be the volume ${name}, as ${pathText(other.path)} is; write { size: ${claim.size}, name: ${name.slice(0, 61)}-2 }`,
   );
 }
@@ -81,7 +81,7 @@ function placeFindings({ path, words }: DraftContainer): Finding[] {
       if (!absolutePath.safeParse(one.place).success || one.place.includes(":"))
         return found(
           at,
-          "is not a plain absolute path; rename it to where the program sees it, like /data",
+          "is not a plain absolute path; rename it to the mount path in the container, like /data",
         );
       if (one.field === "tmpfs")
         return found(at, one.place in volumes && "is one of the `volumes` too; remove this");
@@ -90,13 +90,14 @@ function placeFindings({ path, words }: DraftContainer): Finding[] {
         places.some((other) => other !== one && isWithin(other.place, one.place));
       return found(
         at,
-        covers && "is a folder by the program's other `files` and `volumes`; remove this",
+        covers &&
+          "must be a folder, since the container has other `files` or `volumes` in it; remove this",
       );
     }),
     ...found(
       [...path, "files"],
-      size > mostKibibytes &&
-        `have ${size} KiB, but only ${mostKibibytes} fit; remove them here, and keep them in a volume`,
+      size > maxKibibytes &&
+        `have ${size} KiB, but only ${maxKibibytes} fit; remove them here, and keep them in a volume`,
     ),
   ];
 }

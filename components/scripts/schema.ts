@@ -14,7 +14,7 @@ export interface OwnScript {
   readonly delete: string;
 }
 
-/** A text travels as a variable of the environment, which Linux limits to twice as much. */
+/** A script is passed in an environment variable, which Linux limits to twice this size. */
 const longestBytes = 65_536;
 
 const commands = text((value) => {
@@ -27,39 +27,44 @@ const commands = text((value) => {
     : undefined;
 });
 
-const names = z.array(z.string()).min(1, "names nobody; remove the line");
+const names = z.array(z.string()).min(1, "is empty; remove the line");
 
 const script = z
   .strictObject({
     create: commands
-      .describe("Commands that `bash -e` runs as root, once on each of its hosts.")
+      .describe("Commands that `bash -e` runs as root, once on each target host.")
       .meta({ examples: ["timedatectl set-timezone Europe/Lisbon"] }),
     update: commands
       .optional()
-      .describe("What runs when `create` or `update` has changed. Without it, `create` runs again.")
+      .describe(
+        "Commands to run when `create` or `update` has changed. By default, `create` runs again.",
+      )
       .meta({ examples: ["systemctl restart fan"] }),
     delete: commands
       .optional()
-      .describe("What runs when the script is removed, or a host is no longer one of its hosts.")
+      .describe("Commands to run when the script is removed, or when a host is no longer a target.")
       .meta({ examples: ["timedatectl set-timezone UTC"] }),
     hosts: names
       .optional()
-      .describe("Names of its hosts. Without `hosts` and `classes`, it runs on all.")
+      .describe(
+        "Names of the target hosts. Without `hosts` and `classes`, the script runs on all hosts.",
+      )
       .meta({ examples: [["pi1"]] }),
     classes: names
       .optional()
-      .describe("Names of classes on all of whose hosts it runs, besides `hosts`.")
+      .describe("Names of classes whose hosts are targets, in addition to `hosts`.")
       .meta({ examples: [["node"]] }),
   })
-  .describe("A script of your own. What it has done is not read back.");
+  .describe("A custom script. Croft does not detect drift in what it has changed.");
 
-const words = named(script)
+const schema = named(script)
   .optional()
   .describe(
-    "[Scripts](scripts.md) for what Croft has no word for, by name. Each host runs them in this order.",
+    "Custom [scripts](scripts.md), by name, for anything that the inventory has no field for. Each host runs them " +
+      "in the order listed.",
   );
 
-export const scriptsSection = section(words, (scripts = {}): readonly OwnScript[] | undefined => {
+export const scriptsSection = section(schema, (scripts = {}): readonly OwnScript[] | undefined => {
   const all = Object.entries(scripts).map(([name, its]) => ({
     name,
     hosts: its.hosts ?? [],

@@ -24,7 +24,7 @@ function addressesFindings(draft: Draft, { layers }: ValidationContext): Finding
   return ofRanges.length > 0 ? ofRanges : releaseFindings(draft);
 }
 
-/** Who has which address, as far as the inventory tells. */
+/** The owner of each address that the inventory declares. */
 function owners({ inventory, hosts }: Draft): Map<string | undefined, string> {
   return new Map([
     ...hosts.map(({ name, address }) => [address, `the address of hosts.${name}`] as const),
@@ -35,7 +35,7 @@ function owners({ inventory, hosts }: Draft): Map<string | undefined, string> {
   ]);
 }
 
-/** A range that nobody in the inventory has a part of. */
+/** Suggests a range that contains no address from the inventory. */
 function advice(draft: Draft, stem: string): string {
   const taken = owners(draft);
   const free = [240, 220, 200, 180]
@@ -48,11 +48,12 @@ function rangeFindings(draft: Draft, layers: readonly LayerValidation[]): Findin
   const { inventory, hosts, rolesKnown } = draft;
   const { serviceAddresses: ranges, serviceNetwork } = inventory.kubernetes ?? {};
   if (ranges === undefined || !rolesKnown || !hosts.some(isNode)) return [];
-  const whole = (reason: string) => [{ path: rangesPath, reason: `${reason}; remove this` }];
+  const removeAll = (reason: string) => [{ path: rangesPath, reason: `${reason}; remove this` }];
   if (serviceNetwork?.includes(":"))
-    return whole("are IPv4, and the cluster's Services have IPv6 only");
+    return removeAll("are IPv4, and the cluster's Services have IPv6 only");
   const atHome = hosts.filter((host) => isNode(host) && host.facing === "home");
-  if (atHome.length === 0) return whole("only nodes at home announce addresses, and there is none");
+  if (atHome.length === 0)
+    return removeAll("only nodes at home announce addresses, and there is none");
   const home = [...addressesIn(ranges), ...atHome.map(({ address }) => address)]
     .map((address) => stemOf(address))
     .find((stem) => stem !== undefined && announcers(hosts, stem).length > 0)!;
@@ -62,7 +63,7 @@ function rangeFindings(draft: Draft, layers: readonly LayerValidation[]): Findin
     if (range === undefined) return [];
     const finding = (reason: string) => [{ path: [...rangesPath, index], reason }];
     if (range.stem !== home)
-      return finding(`${text} is outside the home's network, ${home}.0/24; ${advice(draft, home)}`);
+      return finding(`${text} is outside the home network, ${home}.0/24; ${advice(draft, home)}`);
     const around = networkAround(draft, layers, range.addresses[0]!);
     if (around !== undefined)
       return finding(`${text} lies in ${around.label}; write free addresses of the local network`);
@@ -93,7 +94,7 @@ function releaseFindings({ inventory, isRefused }: Draft): Finding[] {
         : finding("is for a release with an `address`; remove this", "atAddress");
     if (ranges === undefined)
       return finding(
-        `the cluster has no addresses to give; add \`serviceAddresses: [${address}]\` to \`kubernetes\``,
+        `the cluster has no addresses to assign; add \`serviceAddresses: [${address}]\` to \`kubernetes\``,
       );
     if (!all.includes(address))
       return finding(`${address} is not in \`kubernetes.serviceAddresses\`; ${instead}`);

@@ -20,7 +20,7 @@ export interface Storage {
   readonly tiebreaker?: string | false;
   /** The one CephFS, mounted on every cluster node at `mountPoint`. */
   readonly filesystem: Filesystem;
-  /** Buckets for programs that speak S3. @default absent: none */
+  /** S3-compatible object storage. @default absent: none */
   readonly objects?: Objects;
   /** In name order. @default absent: none */
   readonly virtualDisks?: readonly VirtualDisk[];
@@ -48,7 +48,7 @@ export interface Objects {
   readonly users: readonly string[];
 }
 
-/** A disk whose data are in Ceph, and which one host at a time has mounted. */
+/** An RBD image, which one host at a time mounts. */
 export interface VirtualDisk {
   readonly name: string;
   readonly sizeGiB: number;
@@ -62,7 +62,7 @@ export const defaults = {
   filesystem: "home",
 } as const;
 
-/** What messages and the reference offer. */
+/** The example in messages and in the reference. */
 export const exampleVersion = "20.2.4";
 
 /** The filesystem's metadata servers and its client have the same name. @see cephadm, MDSSpec; Ceph, "User Management" */
@@ -97,21 +97,26 @@ const diskSize = text((value) => {
 const virtualDisk = z
   .strictObject({
     size: diskSize
-      .describe("In whole Gi or Ti. It can grow, but not shrink. Only what is written takes space.")
+      .describe(
+        "Size, as a whole number of Gi or Ti. It can grow but not shrink. The disk is thin-provisioned: only written " +
+          "data takes space.",
+      )
       .meta({ examples: ["100Gi"] }),
     host: z
       .string()
-      .describe("The host that has it, of any role. Write another to move it there with its data.")
+      .describe(
+        "The host that mounts the disk; it may have any role. Change it to move the disk and its data to another host.",
+      )
       .meta({ examples: ["nas"] }),
     mountPoint: mountPoint
       .describe(
-        "Where that host mounts it: an empty or new folder, outside the system's and other mounts.",
+        "Mount point on that host: an empty or new folder, outside system folders and other mounts.",
       )
       .meta({ examples: ["/srv/vault"] }),
   })
-  .describe("A disk with ext4, by its name.");
+  .describe("A virtual disk, formatted with ext4.");
 
-const words = z
+const schema = z
   .strictObject({
     version: version(/^(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/, exampleVersion)
       .describe("Version of all Ceph daemons.")
@@ -121,7 +126,7 @@ const words = z
       .min(1)
       .max(7)
       .optional()
-      .describe("Copies of every object, each on a different host.")
+      .describe("Number of replicas of every object, each on a different host.")
       .meta({ default: defaults.replicas }),
     tiebreaker: z
       .union([dnsLabel, z.literal(false)], {
@@ -129,7 +134,8 @@ const words = z
       })
       .optional()
       .describe(
-        "With two storage hosts: the host of the third monitor, or `false` for a single monitor. By default Croft chooses one ([volumes.md](volumes.md#two-storage-hosts)).",
+        "Only with two storage hosts: the host of the third Ceph monitor, or `false` for a single monitor. By " +
+          "default, Croft chooses one ([ceph.md](ceph.md#two-storage-hosts)).",
       )
       .meta({ examples: ["edge"] }),
     filesystem: z
@@ -140,57 +146,67 @@ const words = z
           .meta({ default: defaults.filesystem }),
         mountPoint: mountPoint
           .describe(
-            "Where every cluster node mounts it. Only letters, digits and . _ - between the slashes; not in a system folder, and not over the SSH login keys (`/home/USER/.ssh`).",
+            "Mount point on every cluster node. Path segments may contain letters, digits and . _ - only. It must not be " +
+              "in a system folder or hide the SSH login keys (`/home/USER/.ssh`).",
           )
           .meta({ examples: ["/srv/home"] }),
         directories: z
           .record(z.string(), directory)
           .optional()
           .describe(
-            "Directories to create on it, by path relative to its root. One removed from here is kept.",
+            "Directories to create, by path relative to the filesystem's root. Removing an entry does not delete the " +
+              "directory.",
           )
           .meta({ examples: [{ visits: { owner: 65532 } }] }),
         peers: z
           .array(z.string())
           .optional()
           .describe(
-            "Names of `peers` that may mount it over the mesh. Each gets its own key, in the stack's outputs.",
+            "Names of the `peers` that may mount the filesystem over the mesh. Each gets its own key, which is in the " +
+              "stack outputs.",
           )
           .meta({ examples: [["laptop"]] }),
       })
-      .describe("The one shared filesystem."),
+      .describe("The site's shared filesystem (CephFS)."),
     objects: z
       .strictObject({
         users: z
           .array(dnsLabel)
           .describe(
-            "Names of its users. Each gets an access key and a secret key, in the stack's outputs, and sees only its own buckets. One removed from here loses its keys, and its buckets are kept.",
+            "Names of the S3 users. Each gets an access key and a secret key, which are in the stack outputs, and sees " +
+              "only its own buckets. Removing a user revokes its keys but does not delete its buckets.",
           )
           .meta({ examples: [["photos", "backups"]] }),
       })
       .optional()
       .describe(
-        "Buckets for programs that speak S3 ([volumes.md](volumes.md#object-storage)). If this section is removed, the buckets are kept, unless `erase` has the site's name.",
+        "S3-compatible object storage ([object-storage.md](object-storage.md)). Removing this section does not delete " +
+          "the buckets, unless `erase` lists the site's name.",
       ),
     virtualDisks: z
       .record(z.string(), virtualDisk)
       .optional()
       .describe(
-        "Disks from the cluster (RBD), each for one host at a time ([virtual-disks.md](virtual-disks.md)). One removed from here keeps its data, unless `erase` has its name or the site's.",
+        "Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual-disks.md](virtual-disks.md)). " +
+          "Removing an entry does not delete its data, unless `erase` lists its name or the site's name.",
       )
       .meta({ examples: [{ vault: { size: "100Gi", host: "nas", mountPoint: "/srv/vault" } }] }),
     erase: z
       .array(z.string())
       .optional()
       .describe(
-        "What may be destroyed: the site's name lets `pulumi destroy` erase all of Ceph; a disk's path, or a virtual disk's name, lets that disk be wiped when it is removed. Takes effect after the next `pulumi up`.",
+        "Data that Croft may destroy. The site's name lets `pulumi destroy` erase all of Ceph. A disk's path or a " +
+          "virtual disk's name lets that disk be wiped when it is removed. An entry takes effect after the next `pulumi " +
+          "up`.",
       )
       .meta({ examples: [["home"]] }),
   })
-  .describe("Ceph on the hosts with the role storage, below Kubernetes and independent of it.");
+  .describe(
+    "Ceph, on the hosts with the role `storage`. It runs outside Kubernetes and does not depend on it.",
+  );
 
 export const storageSection = section(
-  words.optional(),
+  schema.optional(),
   (storage): Storage | undefined =>
     storage && {
       version: storage.version,

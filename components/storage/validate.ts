@@ -31,7 +31,7 @@ function storageFindings(draft: Draft): Finding[] {
     ...diskFindings(draft),
     ...replicaFindings(draft),
     ...tiebreakerFindings(draft),
-    ...standstillFindings(draft),
+    ...outageFindings(draft),
     ...filesystemFindings(draft),
     ...mountingPeerFindings(draft),
     ...userFindings(draft),
@@ -53,12 +53,12 @@ function sectionAdvice({ hosts }: Draft): string {
 function eraseFindings({ inventory, hosts }: Draft): Finding[] {
   const virtual = Object.keys(inventory.storage?.virtualDisks ?? {});
   const known = [inventory.site, ...virtual, ...hosts.flatMap(({ disks }) => disks)];
-  return (inventory.storage?.erase ?? []).flatMap((word, index) => {
-    if (word === undefined || known.includes(word)) return [];
+  return (inventory.storage?.erase ?? []).flatMap((entry, index) => {
+    if (entry === undefined || known.includes(entry)) return [];
     // The entry may be right, and the site's name missing or wrong.
-    if (inventory.site === undefined && !word.startsWith("/")) return [];
+    if (inventory.site === undefined && !entry.startsWith("/")) return [];
     const name = inventory.site === undefined ? "" : ` (${inventory.site})`;
-    const reason = `${shown(word)} is neither this site's name${name} nor a disk of its hosts; write one of these, or remove it`;
+    const reason = `${shown(entry)} is neither this site's name${name} nor a disk of its hosts; write one of these, or remove it`;
     return [{ path: ["storage", "erase", index], reason }];
   });
 }
@@ -91,8 +91,8 @@ function diskFindings(draft: Draft): Finding[] {
   });
 }
 
-/** Data with fewer copies than Ceph needs cannot be read, nor any without most of the monitors. */
-function standstillFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
+/** Ceph is unavailable with fewer replicas than it needs, and without a quorum of monitors. */
+function outageFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
   const copies = inventory.storage?.replicas ?? defaults.replicas;
   const voter = copies > 1 ? tiebreakerOf(hosts, inventory.storage) : undefined;
   const away = hosts.filter(
@@ -102,7 +102,7 @@ function standstillFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] 
     return [];
   const reason =
     copies > 1
-      ? "stops Ceph, which can do without one of its hosts at a time; start the other one first"
+      ? "stops Ceph, which tolerates only one host down at a time; start the other one first"
       : "stops Ceph, which keeps a single copy of all data; switch the whole site off instead";
   return away
     .filter(({ state }) => state === "stopped")
@@ -148,7 +148,7 @@ function userFindings({ inventory, isRefused }: Draft): Finding[] {
   const users = inventory.storage?.objects?.users;
   if (users === undefined || isRefused(path)) return [];
   if (users.length === 0)
-    return [{ path, reason: "names nobody; write at least one user, or remove `objects`" }];
+    return [{ path, reason: "is empty; write at least one user, or remove `objects`" }];
   return users.flatMap((name, index): Finding[] => {
     if (name === undefined || users.indexOf(name) === index) return [];
     return [{ path: [...path, index], reason: `${name} is listed twice; remove one` }];

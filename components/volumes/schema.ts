@@ -12,7 +12,7 @@ export interface Volumes {
   readonly abandon?: readonly string[];
 }
 
-/** Also of a site that has volumes without the section. */
+/** They also apply to a site that has volumes but no `volumes` section. */
 export const volumesDefaults: Volumes = { class: "shared", erase: [] };
 
 const label = "[a-z0-9]([a-z0-9-]*[a-z0-9])?";
@@ -24,7 +24,7 @@ const claim = text((value) =>
     : `${shown(value)} is not a claim; write its namespace and name, like wiki/pages`,
 ).meta({ pattern: claimPattern.source });
 
-const words = z
+const schema = z
   .strictObject({
     class: dnsLabel
       .optional()
@@ -34,23 +34,26 @@ const words = z
       .array(claim)
       .optional()
       .describe(
-        "Claims whose data may be erased, as `NAMESPACE/NAME`. `pulumi up` erases those of claims that are gone; the others go with their claim.",
+        "PersistentVolumeClaims whose data may be erased, as `NAMESPACE/NAME`. If the claim no longer exists, `pulumi " +
+          "up` erases its data. Otherwise, the data is erased when the claim is deleted.",
       )
       .meta({ examples: [["wiki/pages"]] }),
     abandon: z
       .array(claim)
       .optional()
       .describe(
-        "Claims whose data a release may leave behind to start on an empty volume, as `NAMESPACE/NAME`. The data stay on disk.",
+        "PersistentVolumeClaims that a release may stop using, as `NAMESPACE/NAME`, even though it then starts on an " +
+          "empty volume. The old data stays on disk.",
       )
       .meta({ examples: [["wiki/db-var-lib-mysql"]] }),
   })
   .describe(
-    "Volumes on demand: each PersistentVolumeClaim gets a folder on the shared filesystem, or else on the disk of the only node. Charts need this section, at least as `{}`; releases from images do not.",
+    "Dynamic volume provisioning: each PersistentVolumeClaim gets a folder on the shared filesystem or, without " +
+      "one, on the disk of the only node. Charts need this section, at least as `{}`; releases from images do not.",
   );
 
 export const volumesSection = section(
-  words.optional(),
+  schema.optional(),
   (volumes): Volumes | undefined =>
     volumes && {
       class: volumes.class ?? volumesDefaults.class,

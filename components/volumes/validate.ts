@@ -13,7 +13,7 @@ function volumesFindings(draft: Draft): Finding[] {
   if (path === undefined) return [];
   if (!has("kubernetes")) {
     const reason = `there is no \`kubernetes\` section, which this needs; ${clusterAdvice(draft)}, or remove this`;
-    // Releases say that themselves.
+    // The validation of releases already reports that.
     return "volumes" in inventory ? [{ path, reason }] : [];
   }
   if (!rolesKnown || has("storage")) return [];
@@ -23,7 +23,7 @@ function volumesFindings(draft: Draft): Finding[] {
   // A site that has grown from one node has its data on that one, which was a control plane.
   const first = nodes.find(({ roles }) => roles.includes("control-plane")) ?? nodes[0]!;
   const reason =
-    `volumes on ${nodes.length} nodes need shared files, but there is no \`storage\` or \`nfs\` section; ` +
+    `volumes on ${nodes.length} nodes need a shared filesystem, but there is no \`storage\` or \`nfs\` section; ` +
     `add one like \`${sharingLine(first.name)}\`, which keeps the volumes that ${first.name} has`;
   return [{ path, reason }];
 }
@@ -31,12 +31,12 @@ function volumesFindings(draft: Draft): Finding[] {
 /** The volumes with a size in releases from images. */
 function claimPaths({ inventory }: Draft): Path[] {
   return Object.entries(inventory.releases ?? {}).flatMap(([name, release]) => {
-    const programs = Object.entries(release?.programs ?? {});
+    const containers = Object.entries(release?.programs ?? {});
     return [
-      { at: [name], words: release },
-      ...programs.map(([program, words]) => ({ at: [name, "programs", program], words })),
-    ].flatMap(({ at, words }) =>
-      Object.entries(words?.volumes ?? {})
+      { at: [name], config: release },
+      ...containers.map(([container, config]) => ({ at: [name, "programs", container], config })),
+    ].flatMap(({ at, config }) =>
+      Object.entries(config?.volumes ?? {})
         .filter(([, volume]) => typeof volume === "string" || volume?.size !== undefined)
         .map(([folder]) => ["releases", ...at, "volumes", folder]),
     );

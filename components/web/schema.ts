@@ -17,31 +17,31 @@ import { dnsProviders, providersManual } from "./dns-providers";
 export interface Web {
   /** "home.internal" */
   readonly domain: string;
-  /** Who certifies the pages. @default absent: the site's own authority */
+  /** The CA that issues the web apps' certificates. @default absent: the site's own CA */
   readonly acme?: Acme;
   /** In name order. @default absent: none */
   readonly pages?: readonly OutsidePage[];
 }
 
-/** The page of a program outside the cluster. */
+/** The ingress route of a web app that runs outside the cluster. */
 export interface OutsidePage {
   /** A label below the domain: "files". */
   readonly name: string;
-  /** Where the program answers: "http://192.168.1.5:5000". */
+  /** URL of the backend: "http://192.168.1.5:5000". */
   readonly url: string;
   /** Who may visit it. */
   readonly from: "home" | "internet";
 }
 
-/** A certificate authority that speaks ACME. */
+/** A certificate authority that supports ACME. */
 export interface Acme {
   /** URL of its directory. */
   readonly server: string;
-  /** Under which it knows the site. */
+  /** Email address of the site's ACME account. */
   readonly email: string;
-  /** Certificates that the server itself is trusted by, PEM. @default absent: the usual authorities */
+  /** CA certificates for verifying the ACME server itself, PEM. @default absent: the system's trust store */
   readonly authority?: string;
-  /** For one wildcard certificate by DNS-01. @default absent: one for each page, by HTTP-01 */
+  /** For one wildcard certificate by DNS-01. @default absent: one for each web app, by HTTP-01 */
   readonly dns?: {
     /** As lego calls it: "cloudflare". */
     readonly provider: string;
@@ -72,10 +72,10 @@ const provider = text((value) => {
   if (dnsProviders.includes(value)) return undefined;
   const meant = suggest(value, dnsProviders);
   const advice = meant === undefined ? "write one like cloudflare" : `did you mean ${meant}?`;
-  return `${shown(value)} is none of lego's providers (${providersManual}); ${advice}`;
+  return `${shown(value)} is not one of lego's providers (${providersManual}); ${advice}`;
 });
 
-/** Cloudflare's and Quad9's. A server at home may answer for the domain by itself, and hide the provider's. */
+/** Cloudflare's and Quad9's. A DNS server at home may serve the domain itself, and so hide the provider's records. */
 const publicResolvers = ["1.1.1.1", "9.9.9.9"];
 
 const resolver = text((value) => {
@@ -85,36 +85,40 @@ const resolver = text((value) => {
     : `${shown(value)} is not an IP address, with or without a port; write one like 9.9.9.9`;
 });
 
-export const exampleProgram = "http://192.168.1.5:5000";
+export const exampleBackend = "http://192.168.1.5:5000";
 
-const program = text((value) => {
-  const form = httpUrl(exampleProgram, { path: true }).safeParse(value).error?.issues[0]?.message;
+const backend = text((value) => {
+  const form = httpUrl(exampleBackend, { path: true }).safeParse(value).error?.issues[0]?.message;
   if (form !== undefined) return form;
   const [host, { origin, pathname }] = [hostOf(value), new URL(value)];
   if (isLoopback(host) || specialRangeOf(host) !== undefined)
-    return `${host} cannot be reached from a pod; write one like ${exampleProgram}`;
-  // Pods know other names than hosts do, and the page's own would lead in a circle.
+    return `${host} cannot be reached from a pod; write one like ${exampleBackend}`;
+  // Pods resolve names differently from hosts, and the web app's own name would cause a routing loop.
   if (parseAddress(host) === undefined)
-    return `${host} is not an IP address; write one like ${exampleProgram}`;
+    return `${host} is not an IP address; write one like ${exampleBackend}`;
   return pathname === "/"
     ? undefined
-    : `${shown(value)} has a path, but a page leads to the whole program; write ${origin}`;
-}).meta({ examples: [exampleProgram] });
+    : `${shown(value)} has a path, but a route cannot target a path on its backend; write ${origin}`;
+}).meta({ examples: [exampleBackend] });
 
-const words = z
+const schema = z
   .strictObject({
     domain: domainName
-      .describe("Domain of all pages. Its names have to lead to the load balancers.")
+      .describe("Domain of all web apps. Their host names must resolve to the load balancers.")
       .meta({ examples: ["home.internal"] }),
     certificates: word(["own", "letsencrypt"])
       .describe(
-        "Who certifies the pages. `own`: an authority of the site, whose root certificate is the stack output `webAuthority`. `letsencrypt`: Let's Encrypt, which visits each page's name on port 80 from the internet, unless there is a `dnsProvider`.",
+        "Issuer of the TLS certificates. `own`: the site's own CA, whose root certificate is the stack output " +
+          "`webAuthority`. `letsencrypt`: Let's Encrypt, which must be able to reach each host name on port 80 from the " +
+          "internet (HTTP-01), unless `dnsProvider` is set.",
       )
       .meta({ examples: ["own"] }),
     dnsProvider: provider
       .optional()
       .describe(
-        "Who keeps the domain's DNS, as lego calls it. All pages then share one wildcard certificate, which needs no open port. The provider's variables are secrets of the stack: `pulumi config set --secret lego:VARIABLE`.",
+        "The domain's DNS provider, by its name in lego, for the DNS-01 challenge. All web apps then share one " +
+          "wildcard certificate, and no port has to be open. Set the provider's variables as stack secrets: `pulumi " +
+          "config set --secret lego:VARIABLE`.",
       )
       .meta({ examples: ["cloudflare"] }),
     dnsResolvers: z
@@ -122,47 +126,52 @@ const words = z
       .min(1, "is empty; write a line like `dnsResolvers: [9.9.9.9]`, or remove the line")
       .optional()
       .describe(
-        "DNS servers through which lego finds those of the `dnsProvider`. Not the site's own.",
+        "Resolvers that lego uses to find the name servers of the `dnsProvider`. Do not list the site's own DNS " +
+          "servers.",
       )
       .meta({ default: publicResolvers, examples: [["9.9.9.9"]] }),
     email: email
       .optional()
       .describe(
-        "Address of the site's account at the authority, if not `hostmaster@` and the domain. Let's Encrypt sends no reminders to it.",
+        "Email address of the ACME account. The default is `hostmaster@` followed by the domain. Let's Encrypt sends " +
+          "no expiry reminders to it.",
       )
       .meta({ examples: ["me@example.org"] }),
     acme: z
       .strictObject({
         server: httpUrl("https://acme.example.org/directory", { path: true })
-          .describe("URL of its directory.")
+          .describe("URL of the ACME directory.")
           .meta({ examples: ["https://acme.example.org/directory"] }),
         authority: certificates
           .optional()
           .describe(
-            "PEM of the certificate authority that has signed the server's own certificate, if the hosts do not know it.",
+            "PEM certificate of the CA that signed the ACME server's own certificate, if the hosts do not already trust it.",
           ),
       })
       .optional()
-      .describe("Another authority that speaks ACME, in place of Let's Encrypt."),
-    pages: named(program)
+      .describe("An ACME certificate authority to use instead of Let's Encrypt."),
+    pages: named(backend)
       .optional()
       .describe(
-        "Pages for programs outside the cluster: the first part of each name, and where its program answers. With `https://`, any certificate of the program is accepted.",
+        "Ingress routes for web apps outside the cluster: the backend's URL, by subdomain. The certificate of an " +
+          "`https://` backend is not verified.",
       )
-      .meta({ examples: [{ files: exampleProgram }] }),
+      .meta({ examples: [{ files: exampleBackend }] }),
     fromInternet: z
       .array(dnsLabel)
       .optional()
       .describe(
-        "Those of `pages` that anybody may visit. The others are for the home and the mesh.",
+        "Entries of `pages` that are reachable from the internet. The others are reachable only from the home network " +
+          "and the mesh.",
       )
       .meta({ examples: [["files"]] }),
   })
   .describe(
-    "HTTPS for the releases that have a `page`, and for programs outside the cluster. It takes ports 80 and 443 of the load balancers and of every worker.",
+    "HTTPS reverse proxy (Traefik) for the releases that have a `page`, and for web apps outside the cluster. It " +
+      "uses ports 80 and 443 on the load balancers and on every worker.",
   );
 
-export const webSection = section(words.optional(), (web): Web | undefined => {
+export const webSection = section(schema.optional(), (web): Web | undefined => {
   if (web === undefined) return undefined;
   const domain = canonical(web.domain);
   const pages = Object.entries(web.pages ?? {})

@@ -4,14 +4,14 @@ import type { Finding } from "../../inventory/fault";
 import { canonical } from "../../inventory/network";
 import { hostOf } from "../../inventory/schema/texts";
 import { suggest } from "../../inventory/suggest";
-import { exampleProgram } from "./schema";
+import { exampleBackend } from "./schema";
 
-/** Faults of the pages of programs outside the cluster. */
+/** Faults of the ingress routes to web apps outside the cluster. */
 export function outsideFindings(draft: Draft): Finding[] {
-  return [...nameFindings(draft), ...circleFindings(draft), ...internetFindings(draft)];
+  return [...nameFindings(draft), ...loopFindings(draft), ...internetFindings(draft)];
 }
 
-/** A release's own name counts too: its page has that among the outputs and the resources. */
+/** A release's own name counts too: its route uses that name in the stack outputs and resource names. */
 function nameFindings({ inventory: { web, releases = {} } }: Draft): Finding[] {
   return entryNameFindings("pages", web?.pages, (name) => {
     const user = Object.entries(releases).find(
@@ -22,16 +22,16 @@ function nameFindings({ inventory: { web, releases = {} } }: Draft): Finding[] {
 }
 
 /** Traefik would pass each request on to itself. */
-function circleFindings({ inventory, hosts }: Draft): Finding[] {
-  const fronts = hosts
+function loopFindings({ inventory, hosts }: Draft): Finding[] {
+  const proxies = hosts
     .filter(({ roles }) => roles.includes("load-balancer") || roles.includes("worker"))
     .flatMap(({ address, mesh }) => [address, mesh])
     .concat(inventory.kubernetes?.address)
     .map((address) => address && canonical(address));
   return Object.entries(inventory.web?.pages ?? {}).flatMap(([name, url]) => {
-    if (url === undefined || !fronts.includes(canonical(hostOf(url)))) return [];
+    if (url === undefined || !proxies.includes(canonical(hostOf(url)))) return [];
     if (!["", "80", "443"].includes(new URL(url).port)) return [];
-    const reason = `${url} is where the pages themselves answer; write one like ${exampleProgram}`;
+    const reason = `${url} is the reverse proxy itself; write one like ${exampleBackend}`;
     return [{ path: ["web", "pages", name], reason }];
   });
 }
@@ -42,7 +42,7 @@ function internetFindings({ inventory: { web }, isRefused }: Draft): Finding[] {
   return (web?.fromInternet ?? []).flatMap((name, index) => {
     if (name === undefined || names.includes(name) || isRefused(["web", "pages", name])) return [];
     const meant = suggest(name, names);
-    const reason = `${name} is not in web.pages, and the pages of releases are open to all anyway; ${meant ? `did you mean ${meant}?` : "remove this"}`;
+    const reason = `${name} is not in web.pages, and the web apps of releases are public anyway; ${meant ? `did you mean ${meant}?` : "remove this"}`;
     return [{ path: ["web", "fromInternet", index], reason }];
   });
 }

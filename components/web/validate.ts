@@ -13,7 +13,7 @@ function webListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
 /** Domains that only mean something inside a network. */
 const unowned = /(^|\.)(internal|local|localhost|lan|home|home\.arpa|test|invalid)$/i;
 
-/** What Let's Encrypt needs, and the site's own authority does not. */
+/** What Let's Encrypt needs, and the site's own CA does not. */
 function certificateFindings({ inventory, isRefused }: Draft): Finding[] {
   const { certificates, email, acme, dnsProvider, dnsResolvers, domain = "" } = inventory.web ?? {};
   const certifiable = acme !== undefined || isRefused(["web", "acme"]) || !unowned.test(domain);
@@ -32,7 +32,7 @@ function certificateFindings({ inventory, isRefused }: Draft): Finding[] {
   const needless = Object.entries({ email, dnsProvider, dnsResolvers })
     .flatMap(([field, value]) => (value === undefined ? [] : [`\`${field}\``]))
     .join(" and ");
-  const reason = `${domain} is unknown outside your network, so Let's Encrypt cannot certify its names; write a domain that you own, or \`certificates: own\`${needless && ` without ${needless}`}`;
+  const reason = `${domain} is unknown outside your network, so Let's Encrypt cannot issue certificates for it; write a domain that you own, or \`certificates: own\`${needless && ` without ${needless}`}`;
   return [{ path: ["web", "domain"], reason }];
 }
 
@@ -62,10 +62,10 @@ function webFindings(draft: Draft): Finding[] {
     } else if (page?.name !== undefined) users.set(page.name, name);
     return found;
   });
-  // With releases, their check reports the same.
+  // If there are releases, their validation reports the same.
   const isAlone = hasWeb && Object.keys(inventory.releases ?? {}).length === 0;
   return [
-    ...(isAlone ? workerFindings(draft, "web", "pages are for releases in a cluster") : []),
+    ...(isAlone ? workerFindings(draft, "web", "the reverse proxy needs a cluster") : []),
     ...certificateFindings(draft),
     ...resolverFindings(draft),
     ...outsideFindings(draft),

@@ -1,10 +1,10 @@
 import type { Site } from "../../inventory/site";
 import { MaasClient } from "./client";
-import { knownHosts, remarks, standingRemarks } from "./remarks";
+import { knownHosts, remarks, statusRemarks } from "./remarks";
 
 /**
- * How MaaS and the inventory differ, a sentence each.
- * @param key of its API; none is a remark too, since nothing would show then
+ * How MaaS and the inventory differ, one message for each difference.
+ * @param key the API key; a missing key is reported too, since differences would otherwise go unnoticed
  */
 export async function askMaas(site: Site, stack: string, key?: string): Promise<string[]> {
   const { maas } = site;
@@ -14,7 +14,7 @@ export async function askMaas(site: Site, stack: string, key?: string): Promise<
     const machines = await new MaasClient(maas.url, key).machines();
     return remarks({ ...site, maas }, machines, stack);
   } catch (error) {
-    return [`MaaS was not asked: ${(error as Error).message}`];
+    return [`MaaS was not queried: ${(error as Error).message}`];
   }
 }
 
@@ -30,5 +30,5 @@ export async function reasonsOfMaas(
   const machines = await new MaasClient(maas.url, key).machines();
   return knownHosts({ ...site, maas }, machines)
     .filter(({ host }) => silent.includes(host.name))
-    .flatMap((known) => standingRemarks(known, stack));
+    .flatMap((known) => statusRemarks(known, stack));
 }

@@ -17,38 +17,38 @@ export interface MaasMachine {
 }
 
 /**
- * Version 2.0 of its REST interface.
+ * Client for version 2.0 of the MaaS REST API.
  * @see canonical.com/maas/docs, "API v2 reference" and "API login"
  */
 export class MaasClient {
   private readonly base: string;
 
-  /** @param url "http://192.168.1.2:5240/MAAS" @param key "CONSUMER:TOKEN:SECRET", from the user's page of MaaS */
+  /** @param url "http://192.168.1.2:5240/MAAS" @param key "CONSUMER:TOKEN:SECRET", from the user's preferences in MaaS */
   constructor(
     url: string,
     private readonly key: string,
   ) {
     if (!/^[^\s:]+:[^\s:]+:[^\s:]+$/.test(key))
-      throw new Error("the API key of MaaS has three parts with colons between; copy all of it");
+      throw new Error("a MaaS API key has three parts separated by colons; copy all of it");
     this.base = `${url}/api/2.0/`;
   }
 
   async machines(): Promise<readonly MaasMachine[]> {
-    return (await (await this.ask("machines/", TIMEOUT_SECONDS.list)).json()) as MaasMachine[];
+    return (await (await this.call("machines/", TIMEOUT_SECONDS.list)).json()) as MaasMachine[];
   }
 
-  /** Installs a machine that is ready. Returns when that has begun. @param userData for cloud-init */
+  /** Deploys a machine that is ready. Returns once the deployment has started. @param userData for cloud-init */
   async deploy(id: string, ubuntu: string, userData: string): Promise<void> {
     const user_data = Buffer.from(userData).toString("base64");
     await this.act(`${encodeURIComponent(id)}/?op=deploy`, { distro_series: ubuntu, user_data });
   }
 
-  /** Takes a machine that is ready. */
+  /** Allocates a machine that is ready. */
   async allocate(id: string): Promise<void> {
     await this.act("?op=allocate", { system_id: id });
   }
 
-  /** Switches a machine off and gives it up. Returns when that has begun. */
+  /** Powers a machine off and releases it. Returns once the release has started. */
   async release(id: string, disks: "erase" | "keep"): Promise<void> {
     // Both ends of each disk. Overwriting all of it takes hours.
     const fields = disks === "erase" ? { erase: "true", quick_erase: "true" } : {};
@@ -58,17 +58,17 @@ export class MaasClient {
   private async act(path: string, fields: Record<string, string>): Promise<void> {
     const body = new FormData();
     for (const [name, value] of Object.entries(fields)) body.append(name, value);
-    await this.ask(`machines/${path}`, TIMEOUT_SECONDS.change, { method: "POST", body });
+    await this.call(`machines/${path}`, TIMEOUT_SECONDS.change, { method: "POST", body });
   }
 
-  private async ask(path: string, seconds: number, request: RequestInit = {}): Promise<Response> {
+  private async call(path: string, seconds: number, request: RequestInit = {}): Promise<Response> {
     const headers = { Authorization: authorization(this.key), Accept: "application/json" };
     const answer = await send(this.base + path, { ...request, headers }, seconds);
     if (answer.ok) return answer;
     const { host } = new URL(this.base);
     if (answer.status === 401) throw new Error(`MaaS at ${host} refuses the API key`);
-    const said = (await answer.text()).trim().slice(0, 300);
-    throw new Error(`MaaS at ${host} answers ${answer.status}: ${said || answer.statusText}`);
+    const body = (await answer.text()).trim().slice(0, 300);
+    throw new Error(`MaaS at ${host} answers ${answer.status}: ${body || answer.statusText}`);
   }
 }
 

@@ -2,7 +2,7 @@ import type { Host, Role, Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import type { MaasMachine } from "./client";
 
-/** What matters here of an inventory, which may lack what MaaS has yet to say. */
+/** The relevant part of an inventory. It may be missing values that MaaS has yet to provide. */
 export interface MaasSite {
   readonly name: string;
   readonly maas: NonNullable<Site["maas"]>;
@@ -31,33 +31,33 @@ export function rolesOf(site: MaasSite, { tag_names }: MaasMachine): readonly Ro
   return given.length === 0 ? undefined : [...new Set(given)].sort();
 }
 
-/** How MaaS and the inventory differ, a sentence each. */
+/** How MaaS and the inventory differ, one message for each difference. */
 export function remarks(site: MaasSite, machines: readonly MaasMachine[], stack: string): string[] {
   return knownHosts(site, machines).flatMap((known) => [
-    ...standingRemarks(known, stack),
+    ...statusRemarks(known, stack),
     ...installedRemarks(site, known, stack),
     ...roleRemarks(site, known, stack),
   ]);
 }
 
 /** Why a machine cannot answer, as far as MaaS knows. */
-export function standingRemarks({ host, machine }: Known, stack: string): string[] {
+export function statusRemarks({ host, machine }: Known, stack: string): string[] {
   const { status_name: status } = machine;
   if (status === "Deployed" || host.state !== "present") return [];
   if (status === "Deploying") return [`${host.name}: MaaS is installing it`];
-  const way = command("maas", `deploy --stack ${stack}`);
-  return [`${host.name}: MaaS has installed nothing there (${status}); \`${way}\` does it`];
+  const remedy = command("maas", `deploy --stack ${stack}`);
+  return [`${host.name}: MaaS has not deployed it (${status}); \`${remedy}\` does it`];
 }
 
 function installedRemarks(site: MaasSite, { host, machine }: Known, stack: string): string[] {
   const { status_name, distro_series: has, ip_addresses: addresses } = machine;
   if (status_name !== "Deployed") return [];
   const { ubuntu } = site.maas;
-  const way = command("maas", `reset --stack ${stack} ${host.name}`);
+  const remedy = command("maas", `reset --stack ${stack} ${host.name}`);
   return [
     ...(has === ubuntu
       ? []
-      : [`${host.name}: has Ubuntu's ${has}, not ${ubuntu}; \`${way}\` installs it anew`]),
+      : [`${host.name}: has Ubuntu ${has}, not ${ubuntu}; \`${remedy}\` reinstalls it`]),
     ...(addresses.length === 0 || host.address === undefined || addresses.includes(host.address)
       ? []
       : [`${host.name}: its address in MaaS is ${addresses.join(", ")}, not ${host.address}`]),
@@ -68,8 +68,8 @@ function roleRemarks(site: MaasSite, { host, machine }: Known, stack: string): s
   const given = rolesOf(site, machine);
   if (given === undefined || given.join() === host.roles.join()) return [];
   const has = host.roles.join(", ") || "no role";
-  const way = command("maas", `--stack ${stack}`);
+  const remedy = command("maas", `--stack ${stack}`);
   return [
-    `${host.name}: its tags in MaaS make it ${given.join(", ")}, and the inventory ${has}; \`${way}\` writes the former there`,
+    `${host.name}: its tags in MaaS make it ${given.join(", ")}, and the inventory ${has}; \`${remedy}\` updates the inventory`,
   ];
 }

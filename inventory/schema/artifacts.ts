@@ -8,7 +8,9 @@ export const artifacts = z
       value.trim() === "" ? `is empty; write a path like ${defaults.lock}` : undefined,
     )
       .optional()
-      .describe("Lock file with the hash of every artifact, relative to the project or absolute.")
+      .describe(
+        "Path of the lock file, which holds the hash of every artifact. It is absolute or relative to the project.",
+      )
       .meta({ default: defaults.lock }),
     mirror: z
       .strictObject({
@@ -21,7 +23,8 @@ export const artifacts = z
       })
       .optional()
       .describe(
-        "Single source of all artifacts, for sites without internet access. It cannot be in the mesh, which is set up later. Without it, they come from upstream.",
+        "A mirror that serves all artifacts, for sites without internet access. It cannot be in the mesh, which is " +
+          "set up later. Without a mirror, artifacts are downloaded from upstream.",
       ),
   })
-  .describe("Sources and hashes of programs and images.");
+  .describe("Sources and hashes of the binaries and images that hosts download.");

@@ -6,13 +6,15 @@ import { artifacts } from "./artifacts";
 import { host, hostClass, neighbour, peer } from "./host";
 import { addressOrName, dnsLabel, domainName, named } from "./texts";
 
-/** One inventory file: its structure, and each value by itself. Whether values fit together is for the checks. */
+/**
+ * Schema of an inventory file: its structure, and each value on its own. Validation across fields is in inventory/validate.
+ */
 export const inventory = z
   .strictObject({
     site: dnsLabel.describe("Name of the site and of its cluster.").meta({ examples: ["home"] }),
     classes: named(hostClass)
       .optional()
-      .describe("Kinds of host, by name. Hosts of one class are configured identically."),
+      .describe("Host classes, by name. Hosts of one class are configured identically."),
     hosts: named(host)
       .refine((hosts) => Object.keys(hosts).length > 0, {
         error: "there are no hosts; add at least one",
@@ -25,13 +27,14 @@ export const inventory = z
     domain: domainName
       .optional()
       .describe(
-        "Domain of the hosts' names: `hostname -f` on `node1` then says `node1.home.internal`. Without it, names are short.",
+        "DNS domain of the hosts: `hostname -f` on `node1` then prints `node1.home.internal`. Without it, host names " +
+          "are unqualified.",
       )
       .meta({ examples: ["home.internal"] }),
     neighbours: named(neighbour)
       .optional()
       .describe(
-        "Machines that all hosts know by name and that Croft does not manage, such as a NAS or a router. It never logs in to them.",
+        "Unmanaged machines whose names every host resolves, such as a NAS or a router. Croft never logs in to them.",
       )
       .meta({ examples: [{ nas: { address: "192.168.1.5" } }] }),
     ...sectionSchemas(sections),

@@ -24,21 +24,21 @@ export const labelValue = text((value) =>
 
 export const labels = z
   .record(z.string(), labelValue)
-  .describe("Kubernetes node labels, besides those of the roles.")
+  .describe("Kubernetes node labels, in addition to those that the roles set.")
   .meta({ examples: [{ "topology.kubernetes.io/zone": "cellar" }] });
 
 export const taint = text((value) => {
   const [key = "", effect, ...rest] = value.split(":");
   const [name = "", taintValue = "", ...more] = key.split("=");
-  const sound =
+  const isValid =
     rest.length + more.length === 0 &&
     isQualifiedName(name) &&
     (taintValue === "" || namePart.test(taintValue)) &&
     effects.includes(effect ?? "");
   // Every run would add it, and Kubernetes would remove it in between.
-  if (sound && /^node\.(cloudprovider\.)?kubernetes\.io\//.test(name))
+  if (isValid && /^node\.(cloudprovider\.)?kubernetes\.io\//.test(name))
     return `${value} is a taint that Kubernetes itself sets; write a key of your own`;
-  return sound
+  return isValid
     ? undefined
     : `${shown(value)} is not a taint; write key=value:Effect or key:Effect (effects: ${effects.join(", ")})`;
 });

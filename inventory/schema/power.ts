@@ -5,13 +5,13 @@ import { addressOrName, text, word } from "./texts";
 const page = text((value) =>
   /^[^\s/][^\s]*$/.test(value)
     ? undefined
-    : "is not the end of a URL; write what follows http://ADDRESS/, like meter/0",
+    : "is not a URL path; write what follows http://ADDRESS/, like meter/0",
 );
 
 const watts = text((value) =>
   /^[^\s.]+(\.[^\s.]+)*$/.test(value)
     ? undefined
-    : "is not a path of keys; write them with dots between, like meters.0.power",
+    : "is not a JSON path; write the keys separated by dots, like meters.0.power",
 );
 
 const mac = text((value) => {
@@ -33,22 +33,28 @@ export const power = z
   .strictObject({
     kind: word(["shelly", "tasmota", "json", "digital-loggers", "ipmi", "wake-on-lan"])
       .describe(
-        "`shelly` (of the second generation or later) and `tasmota`: a smart socket, which also tells its watts. `json`: any other, which only tells its watts, on a `page` of JSON. `digital-loggers`: an outlet of such a switch. `ipmi`: the machine's own controller. `wake-on-lan`: it can only be switched on.",
+        "Type of device. `shelly` (generation 2 or later) and `tasmota`: a smart plug, which also meters power. " +
+          "`json`: any other meter that reports power as JSON at the path in `page`; it cannot switch the host. " +
+          "`digital-loggers`: an outlet of a Digital Loggers power switch. `ipmi`: the machine's BMC. `wake-on-lan`: " +
+          "the host can only be powered on.",
       )
       .meta({ examples: ["shelly"] }),
     address: addressOrName
       .describe(
-        "Address or name of the socket, switch or controller; with `wake-on-lan`, the host's network's last address, which reaches all machines there.",
+        "IP address or DNS name of the smart plug, power switch or BMC. With `wake-on-lan`, the broadcast address of " +
+          "the host's network.",
       )
       .meta({ examples: ["192.168.1.61"] }),
     page: page
       .optional()
-      .describe("With `kind: json` only: the page, as what follows `http://ADDRESS/`.")
+      .describe(
+        "Only with `kind: json`: the URL path of the reading, that is, what follows `http://ADDRESS/`.",
+      )
       .meta({ examples: ["meter/0"] }),
     watts: watts
       .optional()
       .describe(
-        "With `kind: json` only: where the watts are in its answer, as keys with dots between.",
+        "Only with `kind: json`: the dot-separated path of the power reading, in watts, in the JSON response.",
       )
       .meta({ examples: ["power"] }),
     outlet: z
@@ -56,19 +62,22 @@ export const power = z
       .min(1)
       .max(64)
       .optional()
-      .describe("With `kind: digital-loggers` only: the outlet's number, as on the switch.")
+      .describe(
+        "Only with `kind: digital-loggers`: the outlet's number, as labelled on the switch.",
+      )
       .meta({ examples: [3] }),
     mac: mac
       .optional()
-      .describe("With `kind: wake-on-lan` only: the MAC address of the machine's network card.")
+      .describe("Only with `kind: wake-on-lan`: the MAC address of the machine's network card.")
       .meta({ examples: ["8c:ec:4b:00:1a:2f"] }),
     user: user
       .optional()
-      .describe("With `kind: digital-loggers` and `ipmi` only: the user to log in as.")
+      .describe("Only with `kind: digital-loggers` or `ipmi`: the login user.")
       .meta({ examples: ["admin"] }),
   })
   .describe(
-    "What switches the machine on and off ([power.md](power.md)), and tells its watts to [monitoring](monitoring.md#watts).",
+    "The device that powers the machine on and off ([power.md](power.md)) and meters its power for " +
+      "[monitoring](monitoring.md#power-metering).",
   );
 
 export type PowerConfig = z.infer<typeof power>;

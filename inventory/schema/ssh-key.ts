@@ -22,8 +22,8 @@ export const hostKey = text((value) => {
   }
   if (kind !== "ssh-ed25519") return `is not an ed25519 key; ${example}`;
   const bytes = Buffer.from(blob, "base64");
-  const whole = bytes.length === blobLength && bytes.toString("base64") === blob;
-  return whole && bytes.subarray(4, 15).toString("latin1") === "ssh-ed25519"
+  const isComplete = bytes.length === blobLength && bytes.toString("base64") === blob;
+  return isComplete && bytes.subarray(4, 15).toString("latin1") === "ssh-ed25519"
     ? undefined
     : `is damaged: not the ${blobLength} bytes of an ed25519 key; copy the whole key again`;
 });

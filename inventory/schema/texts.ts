@@ -4,8 +4,8 @@ import { didYouMean } from "../suggest";
 import { networkOf, parseAddress, parseNetwork } from "../network";
 
 /**
- * Kinds of text in an inventory. Each says what is wrong with a value, and what to write instead.
- * Whether values fit together is for the checks.
+ * The string types of an inventory. Each reports what is wrong with a value, and what to write instead. Validation across
+ * fields is in inventory/validate.
  */
 
 /** RFC 1123: a name that is valid for a host, a Kubernetes object and a Ceph filesystem. */
@@ -19,32 +19,32 @@ export function labelLike(name: string): string | undefined {
     .replace(/\..*|[\p{M}\p{C}']/gu, "")
     .replace(/[ _-]+/g, "-")
     .replace(/^-|-$/g, "");
-  return labelPattern.test(label) && /[a-z]/.test(label) && !otherThanText.test(label)
+  return labelPattern.test(label) && /[a-z]/.test(label) && !nonString.test(label)
     ? label
     : undefined;
 }
 
 /**
- * Why a name is not a DNS label, or would not be read as text; undefined if it is valid.
- * @param taken names that cannot be offered in its place
+ * Why a name is not a DNS label, or would not be parsed as a string; undefined if it is valid.
+ * @param taken names that must not be suggested instead
  */
 export function labelReason(name: string, taken: readonly string[] = []): string | undefined {
   if (!labelPattern.test(name)) {
     const meant = labelLike(name);
     return meant === undefined || taken.includes(meant)
       ? `${quoted(name)} is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)`
-      : `${quoted(name)} may have only a-z, digits and inner hyphens; write ${meant} wherever this name stands`;
+      : `${quoted(name)} may have only a-z, digits and inner hyphens; write ${meant} wherever this name appears`;
   }
-  return otherThanText.test(name)
-    ? `"${name}" is a boolean, number or date in YAML 1.1, which some programs on the hosts use; choose another name`
+  return nonString.test(name)
+    ? `"${name}" is a boolean, number or date in YAML 1.1, which some tools on the hosts use; choose another name`
     : undefined;
 }
 
 /**
- * Words that YAML 1.1, which kubeadm and Ceph's orchestrator read, does not take for text.
+ * Values that are not strings in YAML 1.1, which kubeadm and Ceph's orchestrator use.
  * Names of digits alone are quoted for them.
  */
-const otherThanText =
+const nonString =
   /^(y|yes|n|no|on|off|true|false|null|0x[0-9a-f]+|0b[01]+|\d+e\d+|\d{4}-\d\d?-\d\d?)$/;
 
 /** A string for which `reason` returns nothing. */
@@ -57,12 +57,12 @@ export function text(reason: (value: string) => string | undefined) {
 
 export const dnsLabel = text(labelReason).meta({ pattern: labelPattern.source });
 
-/** One of a few words. */
-export function word<const Words extends readonly [string, ...string[]]>(words: Words) {
-  return z.enum(words, {
+/** An enumeration, whose error suggests the closest value. */
+export function word<const Values extends readonly [string, ...string[]]>(values: Values) {
+  return z.enum(values, {
     error: (issue) =>
       typeof issue.input === "string"
-        ? `${quoted(issue.input)} is unknown; ${didYouMean(issue.input, words)}`
+        ? `${quoted(issue.input)} is unknown; ${didYouMean(issue.input, values)}`
         : undefined,
   });
 }
@@ -106,7 +106,7 @@ export const sshAddress = text((value) => {
 
 function addressReason(value: string): string | undefined {
   if (parseAddress(value)) return undefined;
-  // Many programs read a name that ends in a number as an address, and one that begins like an address was meant as one.
+  // Many tools read a name that ends in a number as an address, and one that begins like an address was meant as one.
   const numeric = /(^|\.)\d+$|^\d+\.\d+\./.test(value) || value.includes(":");
   return hostNamePattern.test(value) && !numeric
     ? undefined
@@ -167,7 +167,7 @@ export function httpUrl(example: string, { path }: { readonly path: boolean }) {
   });
 }
 
-/** @param reason why a version of this form is refused nevertheless; undefined if it is not */
+/** @param reason why a well-formed version is refused anyway; undefined if it is not */
 export function version(
   pattern: RegExp,
   example: string,

@@ -19,24 +19,24 @@ export function addressFindings(draft: Draft, isOverlaid: (path: Path) => boolea
 }
 
 function lanFindings({ hosts, inventory }: Draft, isOverlaid: (path: Path) => boolean): Finding[] {
-  const dialled = new Map<string, string>();
-  const called = new Map<string, string>();
+  const sshTargets = new Map<string, string>();
+  const meshEndpoints = new Map<string, string>();
   const pathOf = (name: string) => ["hosts", name, "address"];
   const names = Object.keys(inventory.hosts ?? {});
   return inWrittenOrder(names, pathOf, isOverlaid).flatMap((name): Finding[] => {
     const host = hosts.find((candidate) => candidate.name === name);
     if (host?.address === undefined) return [];
-    const nowhere = unfoundReason(host, hosts);
+    const nowhere = unreachableReason(host, hosts);
     const finding = (reason: string) => [{ path: pathOf(name), reason }];
     if (nowhere !== undefined) return finding(nowhere);
     const { address, ssh = address, port, jump, behind } = host;
     // Through different jump hosts, or behind different routers, one address can belong to two machines.
-    const first = firstAt(dialled, [canonical(ssh), port, jump], name);
+    const first = firstAt(sshTargets, [canonical(ssh), port, jump], name);
     if (first !== undefined)
       return finding(
         `${ssh} port ${port} is already used by hosts.${first}; write this host's own address`,
       );
-    const other = firstAt(called, [canonical(address), behind], name);
+    const other = firstAt(meshEndpoints, [canonical(address), behind], name);
     if (other === undefined) return [];
     return finding(
       `${address} is also the address of hosts.${other}, so the mesh would reach only one of them; write this host's own ` +
@@ -54,12 +54,12 @@ function firstAt(places: Map<string, string>, place: unknown, name: string): str
 }
 
 /** Why other machines cannot reach a host at its address; undefined if they can. */
-function unfoundReason(host: DraftHost, all: readonly DraftHost[]): string | undefined {
+function unreachableReason(host: DraftHost, all: readonly DraftHost[]): string | undefined {
   const { address = "", behind } = host;
   if (isLoopback(address)) {
     // It may be a tunnel on the workstation, as long as no other host would connect to this one there.
-    const called = (other: DraftHost) => behind === undefined || other.behind === behind;
-    return all.some((other) => other !== host && called(other))
+    const connectsDirectly = (other: DraftHost) => behind === undefined || other.behind === behind;
+    return all.some((other) => other !== host && connectsDirectly(other))
       ? `${address} points every host to itself, so the others cannot reach this one; write its address on the local network`
       : undefined;
   }

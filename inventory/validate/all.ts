@@ -13,26 +13,26 @@ import { powerFindings } from "./power";
 import { scalarFindings } from "./scalars";
 import { serverFindings } from "./servers";
 
-/** All checks that a schema cannot express: those of the layers, and one file for each subject that concerns them all. */
-export function crossFindings(whole: Draft, around: ValidationContext): Finding[] {
-  const contradictions = classFindings(whole, around.isOverlaid);
+/** All validation that a schema cannot express: that of each layer, and one file for each subject that spans layers. */
+export function crossFindings(original: Draft, context: ValidationContext): Finding[] {
+  const contradictions = classFindings(original, context.isOverlaid);
   // Either value may be the intended one, so faults that follow from the other are not reported.
-  const rolesKnown = whole.rolesKnown && !contradictions.some(({ path }) => path[2] === "roles");
-  const draft = { ...whole, rolesKnown };
+  const rolesKnown = original.rolesKnown && !contradictions.some(({ path }) => path[2] === "roles");
+  const draft = { ...original, rolesKnown };
   return [
     ...nameFindings(draft),
     ...hostFindings(draft),
     ...hostKeyFindings(draft),
-    ...sharedKeyFindings(draft, around.isOverlaid),
+    ...sharedKeyFindings(draft, context.isOverlaid),
     ...jumpFindings(draft),
     ...contradictions,
-    ...addressFindings(draft, around.isOverlaid),
+    ...addressFindings(draft, context.isOverlaid),
     ...facingFindings(draft),
-    ...powerFindings(draft, around.isOverlaid),
-    ...around.layers.flatMap((layer) => layer.findings?.(draft, around) ?? []),
-    ...networkFindings(draft, around.layers),
-    ...portFindings(draft, around.layers),
-    ...serverFindings(draft, around.layers),
-    ...scalarFindings(draft, around.written),
+    ...powerFindings(draft, context.isOverlaid),
+    ...context.layers.flatMap((layer) => layer.findings?.(draft, context) ?? []),
+    ...networkFindings(draft, context.layers),
+    ...portFindings(draft, context.layers),
+    ...serverFindings(draft, context.layers),
+    ...scalarFindings(draft, context.written),
   ];
 }

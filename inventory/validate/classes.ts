@@ -23,7 +23,7 @@ export function classFindings(
     if (shared === undefined) return [];
     const contradiction = (field: string, value: unknown, rest: Path = []): Finding => ({
       path: ["hosts", name, field, ...rest],
-      reason: `contradicts ${pathText(["classes", className])}, which says ${String(value)}; remove it, or give the host its own class`,
+      reason: `contradicts ${pathText(["classes", className])}, which sets ${String(value)}; remove it, or give the host its own class`,
     });
     const findings: Finding[] = [];
     for (const field of scalars) {

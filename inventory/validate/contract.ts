@@ -2,25 +2,25 @@ import type { Draft, DraftHost } from "../draft";
 import type { Finding, Path } from "../fault";
 import type { Written } from "./scalars";
 
-/** What the inventory's reader is told about a layer. All of it is pure. */
+/** A layer's part in validating the inventory. All of it is pure. */
 export interface LayerValidation {
   /** Faults that only show when values are compared. */
-  readonly findings?: (draft: Draft, around: ValidationContext) => Finding[];
-  /** Networks that it takes for itself. */
+  readonly findings?: (draft: Draft, context: ValidationContext) => Finding[];
+  /** Networks that the layer reserves. */
   readonly networks?: (draft: Draft) => OwnNetwork[];
-  /** Ports that its programs listen on at a host, on all addresses. */
+  /** Ports that its daemons listen on at a host, on all addresses. */
   readonly listeners?: (draft: Draft, host: DraftHost) => Listener[];
 }
 
 /** What is found at a chart's path. */
 export type ChartPlace = "chart" | "absent" | "unreadable" | "no-chart";
 
-/** What the checks need besides the draft. */
+/** What validators need besides the draft. */
 export interface ValidationContext {
   readonly isOverlaid: (path: Path) => boolean;
   readonly chartAt: (path: string) => ChartPlace;
   readonly written: readonly Written[];
-  /** Those of all layers. */
+  /** The validation of every layer. */
   readonly layers: readonly LayerValidation[];
 }
 

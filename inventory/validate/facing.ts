@@ -13,9 +13,9 @@ export function facingFindings({ hosts, inventory, isRefused }: Draft): Finding[
     if (!classKnown || behind !== undefined || !isPublic(address)) return [];
     const own: Path = ["hosts", name, "facing"];
     const shared: Path = ["classes", className, "facing"];
-    const said =
+    const declared =
       inventory.hosts?.[name]?.facing ?? ownValue(inventory.classes ?? {}, className)?.facing;
-    if (said !== undefined || isRefused(own) || isRefused(shared)) return [];
+    if (declared !== undefined || isRefused(own) || isRefused(shared)) return [];
     const reason =
       `is missing, but ${address} is a public address; write facing: internet for a firewall${others}, ` +
       "or facing: home if something else protects the host";

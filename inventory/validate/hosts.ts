@@ -38,15 +38,15 @@ function unknownClasses({ inventory, hosts, isRefused }: Draft): Finding[] {
 
 /** If several hosts of a class have no architecture, that is one mistake, in the class. */
 function architectureFindings({ hosts, isRefused }: Draft): Finding[] {
-  const lacking = hosts.filter(
+  const missing = hosts.filter(
     ({ name, className = "", classKnown, architecture }) =>
       classKnown &&
       architecture === undefined &&
       !isRefused(["hosts", name, "architecture"]) &&
       !isRefused(["classes", className, "architecture"]),
   );
-  return [...new Set(lacking.map(({ className }) => className!))].map((className) => {
-    const [first, second] = lacking.filter((host) => host.className === className);
+  return [...new Set(missing.map(({ className }) => className!))].map((className) => {
+    const [first, second] = missing.filter((host) => host.className === className);
     const shared = ["classes", className];
     return second === undefined
       ? {
@@ -57,7 +57,7 @@ function architectureFindings({ hosts, isRefused }: Draft): Finding[] {
   });
 }
 
-/** Missing host keys, and how to learn them. Not done here: trusting whoever answers first is what pinning prevents. */
+/** Missing host keys, and how to fetch them. They are not fetched here: trust on first use is what pinning prevents. */
 export function hostKeyFindings({ hosts, isRefused }: Draft): Finding[] {
   return hosts
     .filter(({ name, hostKey }) => hostKey === undefined && !isRefused(["hosts", name, "hostKey"]))

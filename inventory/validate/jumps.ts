@@ -3,7 +3,7 @@ import type { Finding } from "../fault";
 import { shown } from "../one-line";
 import { didYouMean } from "../suggest";
 
-/** Jump hosts exist and are on, and every chain of them ends. */
+/** Jump hosts exist and are present, and no chain of them is a cycle. */
 export function jumpFindings({ hosts, inventory, isRefused }: Draft): Finding[] {
   const byName = new Map(hosts.map((host) => [host.name, host]));
   return hosts.flatMap((host): Finding[] => {
@@ -16,7 +16,7 @@ export function jumpFindings({ hosts, inventory, isRefused }: Draft): Finding[] 
         return finding(
           `${shown(host.jump)} is a peer, but a jump host must be managed; write the host to connect through, or remove the line`,
         );
-      // Hosts behind the same unknown one are no way to it.
+      // Hosts that use the same unknown jump host cannot replace it.
       const others = hosts.filter(({ name, jump }) => name !== host.name && jump !== host.jump);
       const advice =
         others.length === 0
@@ -27,12 +27,12 @@ export function jumpFindings({ hosts, inventory, isRefused }: Draft): Finding[] 
             );
       return finding(`there is no host ${shown(host.jump)}; ${advice}`);
     }
-    const way = wayTo(host, byName);
-    if (way.at(-1) === host.name) {
+    const chain = jumpChain(host, byName);
+    if (chain.at(-1) === host.name) {
       return finding(
-        way.length === 2
+        chain.length === 2
           ? "is the host itself; write the host to connect through, or remove the line"
-          : `leads back to itself (${way.join(" > ")}); remove \`jump\` from one of them`,
+          : `leads back to itself (${chain.join(" > ")}); remove \`jump\` from one of them`,
       );
     }
     if (jump.state !== "present" && host.state === "present") {
@@ -45,12 +45,12 @@ export function jumpFindings({ hosts, inventory, isRefused }: Draft): Finding[] 
 }
 
 /** Names from a host along its jump hosts, up to the first that is reached directly or repeats. */
-function wayTo(host: DraftHost, byName: ReadonlyMap<string, DraftHost>): string[] {
-  const way = [host.name];
+function jumpChain(host: DraftHost, byName: ReadonlyMap<string, DraftHost>): string[] {
+  const chain = [host.name];
   for (let next = host.jump; next !== undefined; next = byName.get(next)?.jump) {
-    const met = way.includes(next);
-    way.push(next);
+    const met = chain.includes(next);
+    chain.push(next);
     if (met) break;
   }
-  return way;
+  return chain;
 }

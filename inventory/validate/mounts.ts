@@ -22,7 +22,7 @@ const systemFolders = [
   "/var",
 ];
 
-/** A mount over one of these as a whole would hide what others keep there. */
+/** A mount directly on one of these would hide what others keep there. */
 const sharedFolders = ["/home", "/opt"];
 
 /** Why nothing can be mounted or shared at a path, and what to write instead; undefined if it can. */
@@ -31,12 +31,14 @@ export function mountReason(path: string, hosts: readonly DraftHost[]): string |
   if (systemFolders.some((folder) => isWithin(path, folder)))
     return reason(`${path} is in a system folder`);
   if (sharedFolders.includes(path)) return reason(`a mount would hide everything in ${path}`);
-  const shutOut = mountingHosts(hosts).find(({ user }) =>
+  const lockedOut = mountingHosts(hosts).find(({ user }) =>
     isWithin(`/home/${user}/.ssh/authorized_keys`, path),
   );
   return (
-    shutOut &&
-    reason(`a mount would hide the SSH login keys in /home/${shutOut.user}/.ssh on ${shutOut.name}`)
+    lockedOut &&
+    reason(
+      `a mount would hide the SSH login keys in /home/${lockedOut.user}/.ssh on ${lockedOut.name}`,
+    )
   );
 }
 

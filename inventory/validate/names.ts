@@ -15,7 +15,7 @@ export function nameFindings({ inventory }: Draft): Finding[] {
       if (isLoopback(name) || groupNames.includes(name)) {
         findings.push({
           path: [section, name],
-          reason: "every machine calls itself that; choose another name",
+          reason: "is reserved in every /etc/hosts; choose another name",
         });
       }
     }
@@ -23,7 +23,7 @@ export function nameFindings({ inventory }: Draft): Finding[] {
   for (const name of Object.keys(inventory.hosts ?? {})) {
     const short = name.replace(/-containerd$/, "");
     if (short !== name && Object.hasOwn(inventory.hosts ?? {}, short)) {
-      // Two resources with the same name would end the run halfway.
+      // Two resources with the same name would fail the run halfway.
       const reason = `the containerd of hosts.${short} is called ${name} too; choose another name`;
       findings.push({ path: ["hosts", name], reason });
     }
@@ -39,7 +39,7 @@ export function nameFindings({ inventory }: Draft): Finding[] {
   return findings;
 }
 
-/** For a section whose keys are names. @param ownReason what else it refuses of a name */
+/** For a section whose keys are names. @param ownReason the section's own validation of a name */
 export function entryNameFindings(
   section: string,
   entries: object | undefined,

@@ -23,35 +23,35 @@ interface Named {
 }
 
 /**
- * The networks of the mesh, the pods and the services are separate from each other and from the local
+ * The mesh, pod and service networks are separate from each other and from the local
  * network, of one address family, and large enough.
  */
 export function networkFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
   const named = namedNetworks(draft, layers);
-  const networks = soundNetworks(draft, layers);
+  const networks = validNetworks(draft, layers);
   return [
     ...special(named),
     ...foreign(named),
     ...overlaps(networks),
     ...families(networks),
     ...localAddresses(draft, networks),
-    ...room(draft, networks),
+    ...sizeFindings(draft, networks),
   ];
 }
 
 /** The networks that a site may use. Further faults of the others would only follow from that one. */
-function soundNetworks(draft: Draft, layers: readonly LayerValidation[]): Named[] {
+function validNetworks(draft: Draft, layers: readonly LayerValidation[]): Named[] {
   return namedNetworks(draft, layers).filter(({ network }) => isOwn(network));
 }
 
-/** Which network contains an address: the mesh's, the pods' or the services'. */
+/** Which network contains an address: the mesh, pod or service network. */
 export function networkAround(
   draft: Draft,
   layers: readonly LayerValidation[],
   text: string,
 ): Named | undefined {
   const address = parseAddress(text);
-  return address && soundNetworks(draft, layers).find(({ network }) => contains(network, address));
+  return address && validNetworks(draft, layers).find(({ network }) => contains(network, address));
 }
 
 function special(networks: readonly Named[]): Finding[] {
@@ -79,7 +79,7 @@ function namedNetworks(draft: Draft, layers: readonly LayerValidation[]): Named[
   const own = layers.flatMap((layer) => layer.networks?.(draft) ?? []);
   return own.flatMap(({ path, label, written, usual = "" }) => {
     const network = draft.isRefused(path) ? undefined : parseNetwork(written ?? usual);
-    // Otherwise, a person would look for a value that is not in the file.
+    // Otherwise, the user would look for a value that is not in the file.
     const text = written ?? `${usual} (the default)`;
     return network === undefined ? [] : [{ path, label, text, network, usual }];
   });
@@ -131,8 +131,8 @@ function localAddresses({ hosts }: Draft, networks: readonly Named[]): Finding[]
 /** In bits. kubeadm needs ten addresses for services: the tenth is the DNS server's. */
 const smallestServices = 4;
 
-/** Limits of kubeadm and the API server. Each node takes a /24 of the pods' network, for IPv6 a /64 (node-cidr-mask-size). */
-function room({ hosts, rolesKnown }: Draft, networks: readonly Named[]): Finding[] {
+/** Limits of kubeadm and the API server. Each node takes a /24 of the pod network, for IPv6 a /64 (node-cidr-mask-size). */
+function sizeFindings({ hosts, rolesKnown }: Draft, networks: readonly Named[]): Finding[] {
   const nodes = hosts.filter(
     ({ roles }) => roles.includes("worker") || roles.includes("control-plane"),
   ).length;

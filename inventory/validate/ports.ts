@@ -6,7 +6,7 @@ import type { Host } from "../site";
 import { positionKey } from "../source";
 import { type LayerValidation, type Listener, tcp } from "./contract";
 
-/** Of two programs on one port, the second does not start. If that is sshd, nobody can log in any more. */
+/** If two daemons use one port, the second does not start. If that is sshd, nobody can log in any more. */
 export function portFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
   const all = [...sshFindings(draft, layers), ...carrierFindings(draft, layers)];
   // A port set in a class or for the mesh is one mistake, however many hosts it affects.

@@ -3,7 +3,7 @@ import type { Finding, Path } from "../fault";
 import { canonical } from "../network";
 import { inWrittenOrder } from "./order";
 
-/** Fields of some kinds only, with the kinds that need or know them. */
+/** Fields that only some kinds have, with the kinds that require them. */
 const special = {
   page: { kinds: ["json"], example: "meter/0" },
   watts: { kinds: ["json"], example: "power" },
@@ -32,7 +32,7 @@ function fieldFindings({ hosts, isRefused }: Draft): Finding[] {
         : [
             {
               path,
-              reason: `lacks \`${field}\`, which \`kind: ${kind}\` needs; add it like \`${field}: ${example}\``,
+              reason: `is missing \`${field}\`, which \`kind: ${kind}\` needs; add it like \`${field}: ${example}\``,
             },
           ];
     });
@@ -52,7 +52,7 @@ function sharedFindings(
     if (power?.address === undefined || power.kind === undefined || power.kind === "json")
       return [];
     const { kind, address, outlet, mac } = power;
-    // What tells the hosts apart is missing or refused, which is reported already.
+    // The field that distinguishes the hosts is missing or refused, which is reported already.
     if ((kind === "wake-on-lan" && !mac) || (kind === "digital-loggers" && !outlet)) return [];
     const place = JSON.stringify([kind, canonical(address), outlet, mac?.toLowerCase()]);
     const other = seen.get(place);
@@ -60,7 +60,7 @@ function sharedFindings(
       seen.set(place, name);
       return [];
     }
-    const reason = `is also that of hosts.${other}, so they would be switched off together; write this host's own`;
+    const reason = `is also the power device of hosts.${other}, so they would be switched off together; write this host's own`;
     return [{ path: pathOf(name), reason }];
   });
 }

@@ -31,7 +31,8 @@ export function rolesAdvice(
 ): string {
   const host = hosts.find(suits) ?? hosts[0];
   const roles = new Set([...(host?.roles ?? []), ...added]);
-  if (added.includes("control-plane") && !hasPages(inventory)) roles.delete("load-balancer");
+  if (added.includes("control-plane") && !hasTrafficToBalance(inventory))
+    roles.delete("load-balancer");
   const write = `write \`roles: [${[...roles].join(", ")}]\``;
   if (host?.className === undefined) return `${write} in a host's class`;
   const [own, shared] = [pathText(["hosts", host.name]), pathText(["classes", host.className])];
@@ -43,19 +44,19 @@ export function rolesAdvice(
   return `${write} in ${place}${repeats ? ` and in ${own}` : ""}`;
 }
 
-/** A control plane has an API server of its own, so what it can balance are pages, exposed releases and the object storage. */
-export function hasPages({ web, storage, releases = {} }: Draft["inventory"]): boolean {
+/** A control plane has an API server of its own, so it can only balance web apps, exposed releases and object storage. */
+export function hasTrafficToBalance({ web, storage, releases = {} }: Draft["inventory"]): boolean {
   const exposed = Object.values(releases).some((release) => release?.expose);
   return web !== undefined || storage?.objects !== undefined || exposed;
 }
 
-/** All that a site without a `kubernetes` section lacks for a cluster. */
+/** Everything that a site without a `kubernetes` section must add to get a cluster. */
 export function clusterAdvice(draft: Draft): string {
   const add = `add \`kubernetes: { version: ${exampleVersion} }\``;
-  const lacking = (["control-plane", "worker"] as const).filter(
+  const missing = (["control-plane", "worker"] as const).filter(
     (role) => draft.rolesKnown && !draft.hosts.some(({ roles }) => roles.includes(role)),
   );
-  return lacking.length === 0 ? add : `${add} and ${rolesAdvice(draft, lacking, isNode)}`;
+  return missing.length === 0 ? add : `${add} and ${rolesAdvice(draft, missing, isNode)}`;
 }
 
 /** For a section whose pods need a cluster with a worker. @param why "releases need a cluster" */

@@ -10,7 +10,7 @@ export interface Written {
 
 /**
  * Numbers must be written as YAML reads them, so that an image's tag 1.10 does not become 1.1.
- * A chart's switches must be true or false.
+ * A chart's booleans must be true or false.
  */
 export function scalarFindings({ isRefused }: Draft, written: readonly Written[]): Finding[] {
   return written.flatMap(({ path, text }): Finding[] => {
@@ -27,7 +27,7 @@ export function scalarFindings({ isRefused }: Draft, written: readonly Written[]
     }
     if (!free) return [];
     const switched = /^(yes|on)$/i.test(text);
-    const reason = `\`${text}\` is text here, which charts treat as true; write ${switched}, or "${text}" in quotes`;
+    const reason = `\`${text}\` is a string here, which charts treat as true; write ${switched}, or "${text}" in quotes`;
     return [{ path, reason }];
   });
 }

@@ -8,7 +8,7 @@ import { nowhereReason } from "./places";
 
 /** Servers that all hosts use must be reachable by all of them. */
 export function serverFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
-  return [...mirrorFindings(draft, layers), ...clockFindings(draft, layers)];
+  return [...mirrorFindings(draft, layers), ...timeServerFindings(draft, layers)];
 }
 
 function mirrorFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
@@ -36,14 +36,14 @@ function mirrorReason(
     : `${place} is in ${around.label} ${around.text}, which does not exist yet when hosts download; ${instead}`;
 }
 
-function clockFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+function timeServerFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
   return (draft.inventory.timeServers ?? []).flatMap((server, index): Finding[] => {
-    const reason = server === undefined ? undefined : clockReason(server, draft, layers);
+    const reason = server === undefined ? undefined : timeServerReason(server, draft, layers);
     return reason === undefined ? [] : [{ path: ["timeServers", index], reason }];
   });
 }
 
-function clockReason(
+function timeServerReason(
   server: string,
   draft: Draft,
   layers: readonly LayerValidation[],

@@ -103,7 +103,7 @@ afterFile(() => rmSync(project, { recursive: true }));
 const wiki = { url: "oci://reg.example/charts/wiki", version: "1.2.3" };
 const file = join(project, chartFile(wiki));
 
-test("a chart is fetched once, locked, and removed when nobody names it any more", async () => {
+test("a chart is fetched once, locked, and removed when no inventory uses it any more", async () => {
   const fetched: string[] = [];
   const keep = (known: Parameters<typeof keepCharts>[1], wanted = [wiki, wiki]) =>
     keepCharts(project, known, wanted, async ({ url }) => {

@@ -101,14 +101,16 @@ test("etcd, CoreDNS and pause have the tags that kubeadm of the stated minor ver
   });
 });
 
-// Broken by: changing etcd on sites that stand on an earlier patch release.
+// Broken by: changing etcd on sites that run an earlier patch release.
 test.each([
   ["v1.36.7", "3.6.8-0", undefined],
   ["v1.36.8", "3.6.16-0", "3.6.16-0"],
   ["v1.36.10", "3.6.16-0", "3.6.16-0"],
   ["v1.37.0", "3.7.0-0", undefined],
-])("with Kubernetes %s comes etcd %s, and kubeadm is told %s", (version, image, told) =>
-  expect([clusterImagesOf(version)?.etcdImage, ownEtcdOf(version)]).toEqual([image, told]),
+])(
+  "with Kubernetes %s comes etcd %s, and kubeadm is configured with %s",
+  (version, image, configured) =>
+    expect([clusterImagesOf(version)?.etcdImage, ownEtcdOf(version)]).toEqual([image, configured]),
 );
 
 describe("image digests from a registry", () => {
@@ -138,7 +140,7 @@ describe("image digests from a registry", () => {
   });
   test("a missing digest is an error that names the image", async () =>
     expect(registryDigest("reg.example/a/b:v1", registry([], {}))).rejects.toThrow(
-      'asking for reg.example/a/b:v1: HTTP 200, digest ""',
+      'resolving reg.example/a/b:v1: HTTP 200, digest ""',
     ));
   test("a Basic challenge has no token URL", () =>
     expect(tokenUrl('Basic realm="https://auth.example"')).toBeUndefined());

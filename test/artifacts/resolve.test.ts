@@ -151,7 +151,7 @@ describe("lock file", () => {
     const learn = 'correct it, or delete the file and run "npx croft lock"';
     const text = "artifacts: [{ name: 7, architecture: mips, source: s, sha256: x, size: 3 }]";
     expect(parseLock(text).faults).toEqual([
-      { path: "lock.artifacts.0.name", reason: `must be text; ${learn}` },
+      { path: "lock.artifacts.0.name", reason: `must be a string; ${learn}` },
       { path: "lock.artifacts.0.version", reason: `is missing; ${learn}` },
       {
         path: "lock.artifacts.0.architecture",

@@ -42,7 +42,7 @@ describe("an upstream site", () => {
     rmSync(folder, { recursive: true });
   });
 
-  test("is asked only once whether it answers, whatever its status", async () => {
+  test("is probed only once, whatever its status", async () => {
     const upstream = new Upstream();
     expect([await upstream.answers(`${base}/x`), await upstream.answers(`${base}/y`)]).toEqual([
       true,
@@ -57,7 +57,7 @@ describe("an upstream site", () => {
     expect(readFileSync(join(folder, "tool"), "utf8")).toBe("bytes");
     expect(await new Upstream().checksum(`${base}/tool.sha256`, "tool")).toBe(a);
   });
-  test("that lacks a file causes an error that names the URL", async () => {
+  test("without a file causes an error that names the URL", async () => {
     const missing = new Upstream().download(`${base}/none`, join(folder, "none"));
     await expect(missing).rejects.toThrow(`fetching ${base}/none: HTTP 404`);
     await expect(new Upstream().checksum(`${base}/none`, "x")).rejects.toThrow("HTTP 404");

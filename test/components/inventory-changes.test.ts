@@ -160,7 +160,7 @@ test("turning two workers into control planes replaces their membership in the c
   ]);
 });
 
-test("declaring a host offline changes only the access to it, and gives up its pods", async () => {
+test("declaring a host offline changes only the access to it, and has its pods rescheduled", async () => {
   const { added, removed, changed, edges } = await changeOf("lab", ({ hosts }) => {
     hosts["node3"]!["state"] = "offline";
   });
@@ -188,7 +188,7 @@ test("a host that the others need cannot be declared stopped", () => {
   expect(faults.sort().reverse()).toEqual([
     "hosts.node3.state: stops the cluster, which needs 2 of its 3 control planes; start another one first, or switch the " +
       "whole site off with `npx croft power off --stack STACK`",
-    "hosts.node3.state: stops Ceph, which can do without one of its hosts at a time; start the other one first",
+    "hosts.node3.state: stops Ceph, which tolerates only one host down at a time; start the other one first",
   ]);
 });
 

@@ -68,14 +68,14 @@ export function digitalLoggersSimulator(
 ): Promise<string> {
   const md5 = (...parts: string[]) => createHash("md5").update(parts.join(":")).digest("hex");
   const isKnown = ({ headers, method = "", url = "" }: IncomingMessage) => {
-    const said = (name: string) =>
+    const parameter = (name: string) =>
       new RegExp(`[ ,]${name}="?([^",]*)`).exec(headers.authorization ?? "")?.[1] ?? "";
     const secret = md5("admin", "Power", password);
-    const parts = [said("nonce"), said("nc"), said("cnonce"), said("qop")];
+    const parts = [parameter("nonce"), parameter("nc"), parameter("cnonce"), parameter("qop")];
     return (
-      said("nonce") === "n1" &&
-      said("uri") === url &&
-      said("response") === md5(secret, ...parts, md5(method, url))
+      parameter("nonce") === "n1" &&
+      parameter("uri") === url &&
+      parameter("response") === md5(secret, ...parts, md5(method, url))
     );
   };
   return serve((request, response) => {

@@ -51,7 +51,7 @@ test.each<[string, number, (outlets: Outlets) => Promise<Switch>]>([
   expect(outlets[outlet]).toBe(false);
 });
 
-test("a wrong password changes nothing, and is told without itself", async () => {
+test("a wrong password changes nothing, and is not repeated in the error", async () => {
   const outlets: Outlets = { 1: true };
   const device = await digitalLoggersSimulator(outlets, "another");
   const off = digitalLoggers(device, 1, "admin", password).off?.();
@@ -74,7 +74,7 @@ test("a switch that answers with an error, or something else, or not at all", as
   await expect(shelly(broken).on()).rejects.toThrow(/^127\.0\.0\.1:\d+ answers 500 /);
   const locked = await serve((_, response) => void response.end('{"WARNING":"Need user"}'));
   await expect(tasmota(locked).on()).rejects.toThrow(/answers {"WARNING":"Need user"}$/);
-  // Nothing listens on the port of discarded data.
+  // Nothing listens on the discard port.
   await expect(shelly("http://127.0.0.1:9").on()).rejects.toThrow(/127.0.0.1:9 cannot be reached/);
 });
 
@@ -89,13 +89,13 @@ test("a switch that answers too late", async () => {
   await expect(shelly(silent).on()).rejects.toThrow(/does not answer within 10 seconds$/);
 });
 
-/** Puts a shell text in place of ipmitool. @returns its folder */
+/** Puts a shell script in place of ipmitool. @returns its folder */
 function standIn(text: string): string {
   const folder = mkdtempSync(join(tmpdir(), "croft-ipmi-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const program = join(folder, "ipmitool");
-  writeFileSync(program, `#!/bin/sh\ncd ${folder}\n${text}\n`);
-  chmodSync(program, 0o755);
+  const script = join(folder, "ipmitool");
+  writeFileSync(script, `#!/bin/sh\ncd ${folder}\n${text}\n`);
+  chmodSync(script, 0o755);
   vi.stubEnv("PATH", `${folder}:${process.env["PATH"]}`);
   onTestFinished(() => void vi.unstubAllEnvs());
   return folder;
@@ -107,18 +107,18 @@ test("ipmitool gets the password in its environment only", async () => {
   const controller = ipmi("192.0.2.71", "ADMIN", password);
   expect(await controller.state?.()).toBe("on");
   await controller.off?.();
-  const words = "-I lanplus -H 192.0.2.71 -U ADMIN -L OPERATOR -E chassis power";
+  const args = "-I lanplus -H 192.0.2.71 -U ADMIN -L OPERATOR -E chassis power";
   expect(readFileSync(join(folder, "calls"), "utf8")).toBe(
-    `sesame: ${words} status\nsesame: ${words} off\n`,
+    `sesame: ${args} status\nsesame: ${args} off\n`,
   );
 });
 
-test("a controller that refuses the password, in ipmitool's words", async () => {
-  // As ipmitool 1.8.19 ends then.
-  const said = "Error: Unable to establish IPMI v2 / RMCP+ session";
-  standIn(`echo "${said}" >&2; exit 1`);
+test("a BMC that refuses the password, with ipmitool's message", async () => {
+  // As ipmitool 1.8.19 exits then.
+  const stderr = "Error: Unable to establish IPMI v2 / RMCP+ session";
+  standIn(`echo "${stderr}" >&2; exit 1`);
   await expect(ipmi("192.0.2.71", "ADMIN", password).on()).rejects.toThrow(
-    new Error(`ipmitool: ${said}; check its address, user and password`),
+    new Error(`ipmitool: ${stderr}; check its address, user and password`),
   );
 });
 

@@ -1,6 +1,6 @@
 /**
- * Whoever does what a message says is rid of it, and gets none that the first answer did not have. Each fault of a case is
- * followed by itself, in each way that it offers. This does not prove that the result is what the owner meant.
+ * Following a message's advice removes the fault, and causes none that was not reported at first. Each fault of a case is
+ * followed separately, in each way that it offers. This does not prove that the result is what the user meant.
  */
 import { describe, expect, test } from "vitest";
 import type { Fault } from "../../inventory/fault";
@@ -8,7 +8,7 @@ import { subjects } from "./faults/all";
 import { waysOf } from "./support/advice";
 import { answerTo, textOf } from "./support/cases";
 
-/** Advice that is no edit which its words determine. All other advice has to be understood by `waysOf`. */
+/** Advice whose text does not determine an edit. All other advice has to be understood by `waysOf`. */
 const exempt = {
   "its example has shortened values": /hostKey: \.\.\./,
   "the file is no inventory yet":
@@ -43,7 +43,7 @@ function failuresOf(text: string): string[] {
       const left = texts.map((one) =>
         answerTo(one)
           .map(named)
-          .filter((said) => !others.includes(said)),
+          .filter((message) => !others.includes(message)),
       );
       return left.some(({ length }) => length === 0)
         ? []
@@ -54,7 +54,7 @@ function failuresOf(text: string): string[] {
 
 function isExempt(text: string, fault: Fault): boolean {
   return (
-    Object.values(exempt).some((words) => words.test(fault.reason)) &&
+    Object.values(exempt).some((pattern) => pattern.test(fault.reason)) &&
     waysOf(text, fault).every(({ texts }) => texts.length === 0)
   );
 }

@@ -4,7 +4,7 @@ import { pathText, renderFault } from "../../inventory/fault";
 import { inventories } from "../support/stacks";
 import { subjects } from "./faults/all";
 import { base, faultsOf } from "./support/base";
-import { answerTo, chartAt, saidOf, textOf, warningsOf } from "./support/cases";
+import { answerTo, chartAt, reportedFor, textOf, warningsOf } from "./support/cases";
 import { mutated, mutationsOf } from "./support/mutations";
 
 /** What a message takes from the schema: an example, a section's fields, the choices or a range. */
@@ -23,14 +23,14 @@ function slips(): string[] {
   const fields = new Map<string, Set<string>>();
   for (const mutation of inventories.flatMap(mutationsOf)) {
     const { stack, kind, path, meant } = mutation;
-    const said = answerTo(mutated([mutation]));
-    const reasons = said.map(({ reason }) => reason);
+    const reported = answerTo(mutated([mutation]));
+    const reasons = reported.map(({ reason }) => reason);
     if (meant) expect.soft(reasons.join(), pathText(path)).toContain(`did you mean ${meant}?`);
 
     const wording = reasons
       .map((one) => one.replace(fromSchema, "").replace(incidental, ""))
       .join();
-    const first = said.map((fault) => renderFault({ ...fault, file: `${stack}.yaml` }));
+    const first = reported.map((fault) => renderFault({ ...fault, file: `${stack}.yaml` }));
     if (!wordings.has(wording)) wordings.set(wording, { kinds: new Set(), first });
     wordings.get(wording)!.kinds.add(kind);
 
@@ -65,12 +65,12 @@ test("the base inventory has no faults", () => {
 
 describe.each(subjects)("$subject", ({ cases }) => {
   test.each(cases)("$title", (it) => {
-    expect(saidOf(it)).toEqual(it.faults);
+    expect(reportedFor(it)).toEqual(it.faults);
     if (it.faults.length === 0) expect(warningsOf(textOf(it))).toEqual(it.warnings ?? []);
   });
 });
 
 // People review the wording as text: `npx vitest run -u` writes the file, and git shows what has changed.
-test("slips of the finger, one for each wording", async () => {
+test("typing mistakes, one for each wording", async () => {
   await expect(`${slips().join("\n\n")}\n`).toMatchFileSnapshot("../golden/inventory/slips.txt");
 }, 600_000);

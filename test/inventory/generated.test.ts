@@ -15,6 +15,17 @@ test("docs/inventory.md is what `npm run docs` writes", () => {
   expect(readFileSync(join(root, "docs", "inventory.md"), "utf8")).toBe(renderReference(schema));
 });
 
+test.each([
+  ["metricsServer", "boolean"],
+  ["readOnlyRoot", "boolean"],
+  ["grafana", "boolean"],
+  ["tiebreaker", "string or `false`"],
+  ["ports", "list of number or string"],
+  ["site", "string"],
+])("the reference gives the type of %s as %s", (field, type) => {
+  expect(renderReference(schema)).toContain(`| \`${field}\` | ${type} |`);
+});
+
 /** Every field's path, with its description in the schema. */
 function fields(of: typeof schema, path = ""): [string, string | undefined][] {
   const own = Object.entries(of.properties ?? {}).flatMap(([name, field]) => [
@@ -31,7 +42,7 @@ test("every field has a description", () => {
   expect(all.filter(([, description]) => (description ?? "") === "")).toEqual([]);
 });
 
-test("editors learn the required fields, allowed words and defaults", () => {
+test("editors learn the required fields, allowed values and defaults", () => {
   expect(schema.required).toEqual(["site", "hosts", "mesh"]);
   const host = schema.properties?.["hosts"]?.additionalProperties || undefined;
   expect(host?.required).toEqual(["class", "address", "mesh"]);

@@ -5,7 +5,7 @@ import { base, type Edit, edited, faultsOf, least } from "./support/base";
 /** As written between double quotes. */
 const corefile = String.raw`.:53 { # for {all\n health\n ready\n kubernetes cluster.local\n reload\n }`;
 
-const sound: readonly (readonly [title: string, edits: readonly Edit[]])[] = [
+const valid: readonly (readonly [title: string, edits: readonly Edit[]])[] = [
   ["one host", [[base, least]]],
   [
     "two homes with the same private network, each behind its own jump host",
@@ -140,6 +140,6 @@ const sound: readonly (readonly [title: string, edits: readonly Edit[]])[] = [
   ],
 ];
 
-test.each(sound)("no faults: %s", (_, edits) => {
+test.each(valid)("no faults: %s", (_, edits) => {
   expect(faultsOf(edited(edits))).toEqual([]);
 });

@@ -68,16 +68,16 @@ export class MaasSimulator {
   /** The signature of a consumer without a secret, and all of it percent-encoded. */
   private isKnown({ headers: { authorization = "" } }: IncomingMessage): boolean {
     const [consumer, token, secret = ""] = this.key.split(":");
-    const said = (name: string) =>
+    const parameter = (name: string) =>
       decodeURIComponent(new RegExp(`[ ,]${name}="([^"]*)"`).exec(authorization)?.[1] ?? "");
     return (
       authorization.startsWith("OAuth ") &&
-      said("oauth_signature_method") === "PLAINTEXT" &&
-      said("oauth_consumer_key") === consumer &&
-      said("oauth_token") === token &&
-      said("oauth_signature") === `&${encodeURIComponent(secret)}` &&
-      /^\d+$/.test(said("oauth_timestamp")) &&
-      said("oauth_nonce") !== ""
+      parameter("oauth_signature_method") === "PLAINTEXT" &&
+      parameter("oauth_consumer_key") === consumer &&
+      parameter("oauth_token") === token &&
+      parameter("oauth_signature") === `&${encodeURIComponent(secret)}` &&
+      /^\d+$/.test(parameter("oauth_timestamp")) &&
+      parameter("oauth_nonce") !== ""
     );
   }
 

@@ -2,7 +2,7 @@ import { faultCases } from "../support/cases";
 
 export const cases = faultCases("addresses", [
   {
-    title: "an address that is none",
+    title: "an invalid address",
     edits: [["192.168.1.10", "192.168.1.256"]],
     faults: [
       "site.yaml:15:5 hosts.gw.address: 192.168.1.256 is neither an IP address nor a host name; write one like 192.168.1.14 or nas.lan",
@@ -115,21 +115,21 @@ export const cases = faultCases("addresses", [
     ],
   },
   {
-    title: "an address of the machine itself",
+    title: "a loopback address",
     edits: [["address: 192.168.1.12", "address: 127.0.0.1"]],
     faults: [
       "site.yaml:26:5 hosts.den.address: 127.0.0.1 points every host to itself, so the others cannot reach this one; write its address on the local network",
     ],
   },
   {
-    title: "a name of the machine itself",
+    title: "a loopback name",
     edits: [["address: 192.168.1.12", "address: localhost"]],
     faults: [
       "site.yaml:26:5 hosts.den.address: localhost points every host to itself, so the others cannot reach this one; write its address on the local network",
     ],
   },
   {
-    title: "names of the machine itself in IPv6",
+    title: "IPv6 loopback names",
     edits: [
       ["address: 192.168.1.12", "address: ip6-localhost"],
       ["address: 192.168.1.13", "address: localhost6"],
@@ -140,7 +140,7 @@ export const cases = faultCases("addresses", [
     ],
   },
   {
-    title: "the end of a tunnel that another host behind the same router would call",
+    title: "the end of a tunnel that another host behind the same router would connect to",
     edits: [
       ["address: 192.168.1.12", "address: 127.0.0.1\n    behind: home"],
       ["  nas:\n    class: node\n", "  nas:\n    class: node\n    behind: home\n"],
@@ -150,14 +150,14 @@ export const cases = faultCases("addresses", [
     ],
   },
   {
-    title: "an address of a group",
+    title: "a multicast address",
     edits: [["address: 192.168.1.12", "address: 224.0.0.5"]],
     faults: [
       "site.yaml:26:5 hosts.den.address: 224.0.0.5 is in 224.0.0.0/4 (multicast addresses); write its address on the local network",
     ],
   },
   {
-    title: "an address of one link",
+    title: "a link-local address",
     edits: [["address: 192.168.1.12", 'address: "fe80::12"']],
     faults: [
       "site.yaml:26:5 hosts.den.address: fe80::12 is in fe80::/10 (link-local addresses); write its address on the local network",
@@ -241,14 +241,14 @@ export const cases = faultCases("addresses", [
     ],
   },
   {
-    title: "a host in the internet of which nobody said that it faces it",
+    title: "a host with a public address and no `facing`",
     edits: [["address: 192.168.1.12", "address: 1.2.3.12"]],
     faults: [
       "site.yaml:24:3 hosts.den.facing: is missing, but 1.2.3.12 is a public address; write facing: internet for a firewall (and `behind: home` on the hosts at home), or facing: home if something else protects the host",
     ],
   },
   {
-    title: "a host in the internet whose class says misspelt what it faces",
+    title: "a host with a public address whose class misspells `facing`",
     edits: [
       ["address: 192.168.1.10", "address: 1.2.3.12"],
       ["    roles: [load-balancer]", "    roles: [load-balancer]\n    faicng: home"],

@@ -20,7 +20,7 @@ import { cases as placement } from "./placement";
 import { cases as ports } from "./ports";
 import { cases as power } from "./power";
 import { cases as reach } from "./reach";
-import { cases as programs } from "./container-fields";
+import { cases as containerFields } from "./container-fields";
 import { cases as releases } from "./releases";
 import { cases as roles } from "./roles";
 import { cases as scripts } from "./scripts";
@@ -56,7 +56,7 @@ export const subjects = [
   virtualDisks,
   releases,
   reach,
-  programs,
+  containerFields,
   containers,
   nfs,
   volumes,

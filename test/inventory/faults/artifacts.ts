@@ -9,7 +9,7 @@ export const cases = faultCases("artifacts", [
     ],
   },
   {
-    title: "a mirror that is no address",
+    title: "a mirror that is not a URL",
     edits: [
       [
         "peers:",
@@ -28,7 +28,7 @@ export const cases = faultCases("artifacts", [
     ],
   },
   {
-    title: "a time server that is none",
+    title: "an invalid time server",
     edits: [["peers:", "timeServers: [pool_ntp]\npeers:"]],
     faults: [
       "site.yaml:37:15 timeServers[0]: pool_ntp is neither an IP address nor a host name; write one like 192.168.1.14 or nas.lan",
@@ -102,7 +102,7 @@ export const cases = faultCases("artifacts", [
     ],
   },
   {
-    title: "a mirror at port 0, or with signs that a URL has none of",
+    title: "a mirror at port 0, or with characters that a URL cannot have",
     edits: [
       [
         "mesh:\n  kind",

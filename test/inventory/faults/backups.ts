@@ -38,22 +38,22 @@ export const cases = faultCases("backups", [
     ],
   },
   {
-    title: "somebody else's server",
+    title: "an external server",
     edits: section(`{ to: "ssh://u1@box.example.com:23/./home", hostKey: ${hostKey("Z")} }`),
     faults: [],
   },
   {
-    title: "somebody else's server without its key",
+    title: "an external server without its key",
     edits: section("{ to: ssh://u1@box.example.com/./home }"),
     faults: [
-      "site.yaml:59:1 backups: lacks `hostKey`, the server's public key; add it as its provider publishes it",
+      "site.yaml:59:1 backups: is missing `hostKey`, the server's public key; add it as its provider publishes it",
     ],
   },
   { title: "whole machines", edits: section("{ to: nas:/srv/backups, folders: [/] }"), faults: [] },
   {
-    title: "no place",
+    title: "no destination",
     edits: section("{ folders: [/etc] }"),
-    faults: ["site.yaml:59:1 backups: lacks `to`; add it like `to: nas:/srv/backups`"],
+    faults: ["site.yaml:59:1 backups: is missing `to`; add it like `to: nas:/srv/backups`"],
   },
   { title: "a repository for each host", edits: section(repositories(entry("nas"))), faults: [] },
   {
@@ -76,11 +76,11 @@ export const cases = faultCases("backups", [
     faults: ["site.yaml:61:5 backups.repositories.nsa: there is no host nsa; did you mean nas?"],
   },
   {
-    title: "a repository of two hosts, and another place besides",
+    title: "a repository of two hosts, and another destination besides",
     edits: section(`\n  to: nas:/srv/backups${repositories(entry("nas", "gw"))}`),
     faults: [
-      "site.yaml:60:3 backups.to: does not go with `repositories`; remove this",
-      "site.yaml:63:11 backups.repositories.gw.url: is already the repository of nas; make another one at the provider, and write its URL",
+      "site.yaml:60:3 backups.to: cannot be combined with `repositories`; remove this",
+      "site.yaml:63:11 backups.repositories.gw.url: is already the repository of nas; create another one at the provider, and write its URL",
     ],
   },
   {
@@ -94,7 +94,7 @@ export const cases = faultCases("backups", [
     title: "a server with a password",
     edits: section('{ to: "ssh://u1:secret@box.example.com/./home" }'),
     faults: [
-      "site.yaml:59:12 backups.to: has a password, but an inventory holds no secrets; remove the password: hosts log in with keys of their own, and need only the server's as `hostKey`",
+      "site.yaml:59:12 backups.to: has a password, but an inventory holds no secrets; remove the password: hosts log in with their own SSH keys, and need only the server's public key as `hostKey`",
     ],
   },
   {
@@ -103,25 +103,25 @@ export const cases = faultCases("backups", [
     faults: ["site.yaml:59:12 backups.to: there is no host nsa; did you mean nas:/srv/backups?"],
   },
   {
-    title: "a place without a host, and a relative folder",
+    title: "a destination without a host, and a relative folder",
     edits: section("{ to: backups, folders: [etc] }"),
     faults: [
-      "site.yaml:59:12 backups.to: backups is no place for backups; write a host and a folder, like nas:/srv/backups",
+      "site.yaml:59:12 backups.to: backups is not a backup destination; write a host and a folder, like nas:/srv/backups",
       'site.yaml:59:35 backups.folders[0]: etc is not a plain absolute path; write one like /srv/home, without "..", "//" or a final slash',
     ],
   },
   {
-    title: "a place inside what is backed up",
+    title: "a destination inside what is backed up",
     edits: section("{ to: nas:/srv/backups, folders: [/srv] }"),
     faults: [
       "site.yaml:59:12 backups.to: /srv/backups and /srv, which is backed up, overlap: each backup would contain the earlier ones; choose another folder",
     ],
   },
   {
-    title: "a place among Croft's records",
+    title: "a destination among Croft's records",
     edits: section("{ to: nas:/var/lib/croft/backups }"),
     faults: [
-      "site.yaml:59:12 backups.to: /var/lib/croft/backups is in Croft's own folder, which goes when a host leaves; choose another one",
+      "site.yaml:59:12 backups.to: /var/lib/croft/backups is in Croft's own folder, which is deleted when a host is removed; choose another one",
     ],
   },
   {
@@ -144,10 +144,10 @@ export const cases = faultCases("backups", [
     ],
   },
   {
-    title: "backups of releases: an unknown program",
+    title: "backups of releases: an unknown container",
     edits: ofReleases("diary: { before: { db: dump } }"),
     faults: [
-      "site.yaml:61:34 backups.releases.diary.before.db: diary has no program db, only diary; remove this",
+      "site.yaml:61:34 backups.releases.diary.before.db: diary has no container db, only diary; remove this",
     ],
   },
   {
@@ -165,10 +165,10 @@ export const cases = faultCases("backups", [
     ],
   },
   {
-    title: "backups of releases: a password in a command",
+    title: "backups of releases: a secret in a command",
     edits: ofReleases("diary: { before: { diary: dump -p$(secret:root) } }"),
     faults: [
-      "site.yaml:61:34 backups.releases.diary.before.diary: would show a password in the list of processes; name a variable of the program's environment in its place, like $MARIADB_ROOT_PASSWORD",
+      "site.yaml:61:34 backups.releases.diary.before.diary: would expose a secret in the process list; use one of the container's environment variables instead, like $MARIADB_ROOT_PASSWORD",
     ],
   },
   {

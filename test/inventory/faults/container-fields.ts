@@ -1,7 +1,7 @@
 import { base } from "../support/base";
 import { faultCases } from "../support/cases";
 
-/** The base with pages, volumes, and these releases in place of its own. */
+/** The base with web apps, volumes, and these releases in place of its own. */
 const withReleases = (...lines: string[]) =>
   `${base.slice(0, base.indexOf("releases:"))}web: { domain: home.internal, certificates: own }
 volumes: { class: shared }
@@ -9,9 +9,9 @@ releases:
   ${lines.join("\n  ")}
 `;
 
-export const cases = faultCases("programs", [
+export const cases = faultCases("container fields", [
   {
-    title: "a program with ports, a user and volumes",
+    title: "a container with ports, a user and volumes",
     text: withReleases(
       "app: { image: a:1, ports: [80, 53/udp], user: 7:8, volumes: { /a: 1Gi, /b: { path: /srv/home/b } } }",
     ),
@@ -36,19 +36,19 @@ export const cases = faultCases("programs", [
     faults: [],
   },
   {
-    title: "a page without a port",
+    title: "a web app without a port",
     text: withReleases("app: { image: a:1, page: { name: app } }"),
     faults: ["site.yaml:62:22 releases.app.page.port: is missing; write a line like `port: 80`"],
   },
   {
-    title: "a name that two programs of a release have",
+    title: "a name that two containers of a release have",
     text: withReleases("app: { programs: { db: { image: a:1 }, db: { image: a:1 } } }"),
     faults: [
       "site.yaml:62:42 releases.app.programs.db: is already defined on line 62; keep one of the two",
     ],
   },
   {
-    title: "a name that two programs of a namespace have",
+    title: "a name that two containers of a namespace have",
     text: withReleases(
       "app: { programs: { db: { image: a:1 } } }",
       "db: { image: a:1, namespace: app }",
@@ -63,20 +63,20 @@ export const cases = faultCases("programs", [
       "app: { programs: { My_db: { image: a:1 }, 2fa: { image: a:1 }, a--pods: { image: a:1 } } }",
     ),
     faults: [
-      'site.yaml:62:22 releases.app.programs.My_db: "My_db" may have only a-z, digits and inner hyphens; write my-db wherever this name stands',
-      "site.yaml:62:45 releases.app.programs.2fa: a program's name cannot begin with a digit; begin it with a letter",
-      'site.yaml:62:66 releases.app.programs.a--pods: names with "--" are for what Croft adds to a program; choose another name',
+      'site.yaml:62:22 releases.app.programs.My_db: "My_db" may have only a-z, digits and inner hyphens; write my-db wherever this name appears',
+      "site.yaml:62:45 releases.app.programs.2fa: a container's name cannot begin with a digit; begin it with a letter",
+      'site.yaml:62:66 releases.app.programs.a--pods: names with "--" are reserved for objects that Croft adds; choose another name',
     ],
   },
   {
-    title: "pages of no program",
+    title: "web apps of no container",
     text: withReleases(
       "app: { programs: { db: { image: a:1 } }, page: { name: a, port: 80 } }",
       "two: { image: a:1, page: { name: b, service: web, port: 80 } }",
     ),
     faults: [
-      "site.yaml:62:44 releases.app.page.service: is missing; write a line like `service: db`, with the program that has the page",
-      "site.yaml:63:39 releases.two.page.service: web is no program of this release; write two",
+      "site.yaml:62:44 releases.app.page.service: is missing; write a line like `service: db`, with the container that serves the web app",
+      "site.yaml:63:39 releases.two.page.service: web is not a container of this release; write two",
     ],
   },
   {
@@ -93,7 +93,7 @@ export const cases = faultCases("programs", [
     ],
   },
   {
-    title: "programs without an image",
+    title: "containers without an image",
     text: withReleases(
       "app: { memory: 1Gi }",
       "two: { programs: { db: {} } }",
@@ -102,7 +102,7 @@ export const cases = faultCases("programs", [
     faults: [
       "site.yaml:62:3 releases.app.image: is missing; write a line like `image: docker.io/library/mariadb:11.8`",
       "site.yaml:63:22 releases.two.programs.db.image: is missing; write a line like `image: docker.io/library/mariadb:11.8`",
-      "site.yaml:64:12 releases.three.programs: has no program; write a line like `programs: { db: { image: mariadb:11.8 } }`",
+      "site.yaml:64:12 releases.three.programs: is empty; write a line like `programs: { db: { image: mariadb:11.8 } }`",
     ],
   },
   {
@@ -113,16 +113,16 @@ export const cases = faultCases("programs", [
     ),
     faults: [
       "site.yaml:62:10 releases.app.image: has no tag; write one like redis:latest",
-      "site.yaml:62:32 releases.app.ports[0]: is not a port that the program listens on; write one like 8080 or 53/udp",
+      "site.yaml:62:32 releases.app.ports[0]: is not a container port; write one like 8080 or 53/udp",
       "site.yaml:62:44 releases.app.memory: 4g is not a size; write 4Gi",
-      'site.yaml:62:56 releases.app.user: is not the number of a user, alone or with that of a group; write one like 1000 or "1000:100"',
+      'site.yaml:62:56 releases.app.user: is not a numeric UID or UID:GID; write one like 1000 or "1000:100"',
       "site.yaml:63:3 releases.two.host: is missing, and /dev is not the same on every worker; write a line like `host: attic`",
       "site.yaml:63:32 releases.two.devices[0]: /dev/a:/dev/a is not the path of one device; write one like /dev/ttyUSB0",
       'site.yaml:63:50 releases.two.command: must be a list; write [serve, --port, "80"]',
     ],
   },
   {
-    title: "volumes that are none",
+    title: "invalid volumes",
     text: withReleases(
       "app: { image: a:1, volumes: { /a: /srv/home/a, /b: 10, /c: {}, data: 1Gi } }",
       "two: { image: a:1, volumes: { /a: { pth: /srv/home/a }, /b: { path: /srv/home/b, size: 1Gi } } }",
@@ -130,10 +130,10 @@ export const cases = faultCases("programs", [
     faults: [
       "site.yaml:62:33 releases.app.volumes./a: /srv/home/a is a folder, not a size; write { path: /srv/home/a }",
       "site.yaml:62:50 releases.app.volumes./b: is not a volume; write one like 10Gi or { path: /srv/home/films, readOnly: true }",
-      "site.yaml:62:58 releases.app.volumes./c: lacks `size` or `path`; add it like `size: 10Gi`",
-      "site.yaml:62:66 releases.app.volumes.data: is not a plain absolute path; rename it to where the program sees it, like /data",
+      "site.yaml:62:58 releases.app.volumes./c: is missing `size` or `path`; add it like `size: 10Gi`",
+      "site.yaml:62:66 releases.app.volumes.data: is not a plain absolute path; rename it to the mount path in the container, like /data",
       "site.yaml:63:39 releases.two.volumes./a.pth: is unknown; did you mean path?",
-      "site.yaml:63:84 releases.two.volumes./b.size: is for a volume that Croft makes, not for a `path`; remove this",
+      "site.yaml:63:84 releases.two.volumes./b.size: is for a volume that Croft creates, not for a `path`; remove this",
     ],
   },
   {
@@ -151,7 +151,7 @@ export const cases = faultCases("programs", [
     title: "a file in the place of a volume",
     text: withReleases("app: { image: a:1, volumes: { /a: 1Gi }, files: { /a: text } }"),
     faults: [
-      "site.yaml:62:53 releases.app.files./a: is a folder by the program's other `files` and `volumes`; remove this",
+      "site.yaml:62:53 releases.app.files./a: must be a folder, since the container has other `files` or `volumes` in it; remove this",
     ],
   },
   {
@@ -164,7 +164,7 @@ export const cases = faultCases("programs", [
     faults: [
       "site.yaml:62:3 releases.app.host: is missing, and /dev is not the same on every worker; write a line like `host: attic`",
       "site.yaml:63:3 releases.two.host: is missing, and /mnt/a is not the same on every worker; write a line like `host: attic`",
-      "site.yaml:64:24 releases.three.host: gw is no host with the role worker; write one of attic, den, nas",
+      "site.yaml:64:24 releases.three.host: gw is not a host with the role worker; write one of attic, den, nas",
     ],
   },
   {
@@ -173,8 +173,8 @@ export const cases = faultCases("programs", [
       "app: { programs: { vpn: { image: a:1 }, a: { image: a:1, network: vnp }, b: { image: a:1, network: vpn, replicas: 2 } } }",
     ),
     faults: [
-      "site.yaml:62:60 releases.app.programs.a.network: vnp is no program of this release with a network of its own; did you mean vpn?",
-      "site.yaml:62:107 releases.app.programs.b.replicas: is decided by vpn, whose pod this program shares; remove this",
+      "site.yaml:62:60 releases.app.programs.a.network: vnp is not a container of this release with a network of its own; did you mean vpn?",
+      "site.yaml:62:107 releases.app.programs.b.replicas: is decided by vpn, whose pod this container shares; remove this",
     ],
   },
   {
@@ -184,12 +184,12 @@ export const cases = faultCases("programs", [
     ),
     faults: [
       "site.yaml:62:37 releases.app.environment.UMASK: 022 is read as 22; put it in quotes",
-      "site.yaml:62:49 releases.app.environment.A=1: is not a variable's name; rename it with letters, digits and _, like TIME_ZONE",
-      'site.yaml:62:57 releases.app.environment.B: must be text; write one like "text" or $(secret:NAME)',
+      "site.yaml:62:49 releases.app.environment.A=1: is not a valid variable name; rename it with letters, digits and _, like TIME_ZONE",
+      'site.yaml:62:57 releases.app.environment.B: must be a string; write one like "text" or $(secret:NAME)',
     ],
   },
   {
-    title: "passwords that are not declared",
+    title: "secrets that are not declared",
     text: withReleases(
       "app: { image: a:1, secrets: { word: given }, environment: { A: $(secret:wrod), B: $(secret:other) } }",
       'two: { chart: charts/two, values: { a: "${secret:app.word}" } }',
@@ -197,22 +197,22 @@ export const cases = faultCases("programs", [
     faults: [
       "site.yaml:62:63 releases.app.environment.A: wrod is not among the `secrets` of app; write $(secret:word)",
       "site.yaml:62:82 releases.app.environment.B: other is not among the `secrets` of app; add `other: generated` to releases.app.secrets",
-      "site.yaml:63:39 releases.two.values.a: ${secret:app.word} stands for no password; write $(secret:app.word)",
+      "site.yaml:63:39 releases.two.values.a: ${secret:app.word} is not a secret reference; write $(secret:app.word)",
     ],
   },
   {
-    title: "a password in a command",
+    title: "a secret in a command",
     text: withReleases("app: { image: a:1, secrets: { word: given }, command: [$(secret:word)] }"),
     faults: [
-      "site.yaml:62:58 releases.app.command[0]: would show a password in the host's list of processes; remove it here, and pass it in `environment` or `files`",
+      "site.yaml:62:58 releases.app.command[0]: would expose a secret in the host's process list; remove it here, and pass it in `environment` or `files`",
     ],
   },
   {
-    title: "a password in the inventory",
+    title: "a secret value in the inventory",
     text: withReleases("app: { image: a:1, secrets: { word: hunter2, a.b: given } }"),
     faults: [
-      "site.yaml:62:33 releases.app.secrets.word: says where a password comes from, since an inventory holds none; write one of generated, given",
-      'site.yaml:62:48 releases.app.secrets."a.b": is not a password\'s name; rename it with letters, digits, _ and -, like smtp-password',
+      "site.yaml:62:33 releases.app.secrets.word: must name the secret's source, since an inventory holds no secret values; write one of generated, given",
+      'site.yaml:62:48 releases.app.secrets."a.b": is not a valid secret name; rename it with letters, digits, _ and -, like smtp-password',
     ],
   },
   {

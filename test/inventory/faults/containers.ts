@@ -1,7 +1,7 @@
 import { base } from "../support/base";
 import { faultCases } from "../support/cases";
 
-/** The base with a program that has these fields, in place of its releases. */
+/** The base with a container that has these fields, in place of its releases. */
 const withFields = (fields: string) => `${base.slice(0, base.indexOf("releases:"))}releases:
   app: { image: a:1, ${fields} }
 `;
@@ -27,10 +27,10 @@ export const cases = faultCases("containers", [
     faults: ["site.yaml:60:31 releases.app.tmpfs./a: is one of the `volumes` too; remove this"],
   },
   {
-    title: "a container's health check with a password",
+    title: "a container's health check with a secret",
     text: withFields("healthcheck: [ls, $(secret:a)], secrets: { a: given }"),
     faults: [
-      "site.yaml:60:40 releases.app.healthcheck[1]: would show a password in the host's list of processes; remove it here, and pass it in `environment` or `files`",
+      "site.yaml:60:40 releases.app.healthcheck[1]: would expose a secret in the host's process list; remove it here, and pass it in `environment` or `files`",
     ],
   },
 ]);

@@ -21,10 +21,10 @@ export const cases = faultCases("CoreDNS's configuration", [
     ],
   },
   {
-    title: "a server that knows no service and never tells that it is ready",
+    title: "a server that knows no service and never reports readiness",
     edits: declared("|\n    .:53 {\n      forward . 192.0.2.53\n      reload\n    }"),
     faults: [
-      "site.yaml:47:3 kubernetes.corefile: lacks the plugins kubernetes, health, ready, which resolve services, report readiness and load changes; add a line for each",
+      "site.yaml:47:3 kubernetes.corefile: is missing the plugins kubernetes, health, ready, which resolve services, report readiness and load changes; add a line for each",
     ],
   },
 ]);

@@ -3,7 +3,7 @@ import { faultCases } from "../support/cases";
 
 const web = "web: { domain: home.internal, certificates: own }\n";
 
-/** With a page of this name. */
+/** With a web app of this name. */
 const paged = (name: string) =>
   edited([
     ["expose: { port: 80, nodePort: 30080 }", `page: { name: ${name}, service: visits, port: 80 }`],
@@ -47,10 +47,10 @@ export const cases = faultCases("dns", [
     ],
   },
   {
-    title: "upstreams that lead back",
+    title: "upstreams that would loop",
     text: `${base}dns: { upstream: [192.168.1.10, 127.0.0.53] }\n`,
     faults: [
-      "site.yaml:69:19 dns.upstream[0]: 192.168.1.10 is hosts.gw, which would ask itself; write another server, like 9.9.9.9",
+      "site.yaml:69:19 dns.upstream[0]: 192.168.1.10 is hosts.gw, which would forward to itself; write another server, like 9.9.9.9",
       "site.yaml:69:33 dns.upstream[1]: 127.0.0.53 is in 127.0.0.0/8 (loopback addresses); write another server, like 9.9.9.9",
     ],
   },
@@ -62,19 +62,19 @@ export const cases = faultCases("dns", [
     ],
   },
   {
-    title: "a page named like a host",
+    title: "a web app named like a host",
     text: `${paged("nas")}dns: {}\n`,
     faults: [
       "site.yaml:63:13 releases.visits.page.name: nas.home.internal is already the name of hosts.nas; choose another name",
     ],
   },
   {
-    title: "a page named like a host of another domain",
+    title: "a web app named like a host of another domain",
     text: `${paged("nas")}domain: lan\ndns: {}\n`,
     faults: [],
   },
   {
-    title: "a page named like a neighbour, on a site with DNS of its owner's",
+    title: "a web app named like a neighbour, on a site with the user's own DNS server",
     text: `${paged("tv")}domain: Home.internal\nneighbours: { tv: { address: 192.168.1.5 } }\n`,
     faults: [],
     warnings: [
@@ -82,7 +82,7 @@ export const cases = faultCases("dns", [
     ],
   },
   {
-    title: "a program's page named like its host",
+    title: "an external web app named like its host",
     text: `${edited([["own }", 'own, pages: { nas: "http://192.168.1.11:5000" } }']], paged("visits"))}dns: {}\n`,
     faults: [
       "site.yaml:68:59 web.pages.nas: nas.home.internal is already the name of hosts.nas; choose another name",
@@ -96,15 +96,15 @@ export const cases = faultCases("dns", [
     ],
   },
   {
-    title: "a Corefile that does not ask the servers",
+    title: "a Corefile that does not forward to the servers",
     text: forwarding("/etc/resolv.conf"),
     faults: [],
     warnings: [
-      "site.yaml:46:3 kubernetes.corefile: does not ask the servers of `dns`, so pods may not find the site's names; add these lines at its end, in place of any block for the same domain: `home.internal:53 {`, `cache 30`, `forward . 10.66.0.10 10.66.0.13`, `}`",
+      "site.yaml:46:3 kubernetes.corefile: does not forward to the servers of `dns`, so pods may not find the site's names; add these lines at its end, in place of any block for the same domain: `home.internal:53 {`, `cache 30`, `forward . 10.66.0.10 10.66.0.13`, `}`",
     ],
   },
   {
-    title: "a Corefile that asks them for everything",
+    title: "a Corefile that forwards everything to them",
     text: forwarding("192.168.1.10 10.66.0.13:53"),
     faults: [],
   },

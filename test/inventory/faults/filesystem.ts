@@ -3,7 +3,7 @@ import { faultCases } from "../support/cases";
 
 export const cases = faultCases("the filesystem", [
   {
-    title: "peers that mount it and are none",
+    title: "peers that mount it and do not exist",
     edits: [
       ["mountPoint: /srv/home", "mountPoint: /srv/home\n    peers: [laptop, labtop, nas, laptop]"],
     ],
@@ -52,7 +52,7 @@ export const cases = faultCases("the filesystem", [
     title: "an owner by name",
     edits: [["owner: 65532", "owner: nobody"]],
     faults: [
-      "site.yaml:57:17 storage.filesystem.directories.visits.owner: must be a whole number; write a line like `owner: 65532`",
+      "site.yaml:57:17 storage.filesystem.directories.visits.owner: must be an integer; write a line like `owner: 65532`",
     ],
   },
   {
@@ -110,7 +110,7 @@ storage: { version: 20.2.4, replicas: 1, filesystem: { mountPoint: /home/pi } }
     ],
   },
   {
-    title: "a mount point over the plugins of the pods' network",
+    title: "a mount point over the plugins of the pod network",
     edits: [["mountPoint: /srv/home", "mountPoint: /opt/cni/bin"]],
     faults: [
       "site.yaml:55:5 storage.filesystem.mountPoint: /opt/cni/bin is in a system folder; write a path like /srv/home",
@@ -138,10 +138,10 @@ storage: { version: 20.2.4, replicas: 1, filesystem: { mountPoint: /home/pi } }
     ],
   },
   {
-    title: "a filesystem whose name YAML 1.1 reads as a truth value",
+    title: "a filesystem whose name YAML 1.1 reads as a boolean",
     edits: [["    name: home\n", "    name: on\n"]],
     faults: [
-      'site.yaml:54:5 storage.filesystem.name: "on" is a boolean, number or date in YAML 1.1, which some programs on the hosts use; choose another name',
+      'site.yaml:54:5 storage.filesystem.name: "on" is a boolean, number or date in YAML 1.1, which some tools on the hosts use; choose another name',
     ],
   },
   {

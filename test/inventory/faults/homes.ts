@@ -34,18 +34,18 @@ export const cases = faultCases("small homes, as people first write them", [
     title: "a title above a comment",
     text: `Our hut\n# since May\n${bare}`,
     faults: [
-      "site.yaml:1:1: this line is not `name: value`; write a colon and a plain space after a name, or # before a remark",
+      "site.yaml:1:1: this line is not `name: value`; write a colon and a plain space after a name, or # before a comment",
     ],
   },
   {
     title: "a title right above the first key",
     text: `# since May\nOur hut\n${bare}`,
     faults: [
-      "site.yaml:2:1: this line is not `name: value`; write a colon and a plain space after a name, or # before a remark",
+      "site.yaml:2:1: this line is not `name: value`; write a colon and a plain space after a name, or # before a comment",
     ],
   },
   {
-    title: "no word of classes",
+    title: "no classes",
     text: bare.replace(/classes.*\n|class: box, /g, ""),
     faults: [
       "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
@@ -61,12 +61,12 @@ export const cases = faultCases("small homes, as people first write them", [
     ],
   },
   {
-    title: "another word for the address",
+    title: "another key for the address",
     text: edited([["address:", "ip:"]], bare),
     faults: ["site.yaml:4:22 hosts.one.ip: is unknown; did you mean address?"],
   },
   {
-    title: "a short word for a field",
+    title: "a short key for a field",
     text: edited([["wireguard,", "wireguard, mtu: 1492,"]], bare),
     faults: ["site.yaml:5:26 mesh.mtu: is unknown; did you mean linkMtu?"],
   },
@@ -82,8 +82,8 @@ export const cases = faultCases("small homes, as people first write them", [
     title: "names as on their stickers",
     text: edited([host("NUC2", 3), host("old_nas", 4), host("One", 5)], bare),
     faults: [
-      'site.yaml:5:3 hosts.NUC2: "NUC2" may have only a-z, digits and inner hyphens; write nuc2 wherever this name stands',
-      'site.yaml:6:3 hosts.old_nas: "old_nas" may have only a-z, digits and inner hyphens; write old-nas wherever this name stands',
+      'site.yaml:5:3 hosts.NUC2: "NUC2" may have only a-z, digits and inner hyphens; write nuc2 wherever this name appears',
+      'site.yaml:6:3 hosts.old_nas: "old_nas" may have only a-z, digits and inner hyphens; write old-nas wherever this name appears',
       'site.yaml:7:3 hosts.One: "One" is not a DNS label; use up to 63 letters a-z, digits and - (not at the ends)',
     ],
   },
@@ -99,28 +99,28 @@ export const cases = faultCases("small homes, as people first write them", [
     title: "monitoring on the only host",
     text: `${cluster}monitoring: {}\n`,
     faults: [
-      "site.yaml:7:1 monitoring: no host has the role monitoring; give it to one, preferably outside the cluster that it watches: write `roles: [control-plane, worker, monitoring]` in classes.box",
+      "site.yaml:7:1 monitoring: no host has the role monitoring; give it to one, preferably outside the cluster that it monitors: write `roles: [control-plane, worker, monitoring]` in classes.box",
     ],
   },
   {
     title: "monitoring where hosts share a class, and one repeats its roles",
     text: `${edited([host("alpha", 3, "address: alpha.lan, roles: []")], bare)}monitoring: {}\n`,
     faults: [
-      "site.yaml:7:1 monitoring: no host has the role monitoring; give it to one, preferably outside the cluster that it watches: write `roles: [monitoring]` in a copy of classes.box for alpha alone and in hosts.alpha",
+      "site.yaml:7:1 monitoring: no host has the role monitoring; give it to one, preferably outside the cluster that it monitors: write `roles: [monitoring]` in a copy of classes.box for alpha alone and in hosts.alpha",
     ],
   },
   {
-    title: "a web server's port beside pages, without a balancer",
+    title: "a web server's port beside web apps, without a balancer",
     text: cluster + web + exposed("{ port: 80, nodePort: 30080 }"),
     faults: [
       "site.yaml:8:39 releases.app.expose: `web` takes ports 80 and 443; write `page: { name: app, service: app, port: 80 }` instead, with name and port of its Service",
     ],
   },
   {
-    title: "pages without a cluster",
+    title: "web apps without a cluster",
     text: bare + web,
     faults: [
-      "site.yaml:6:1 web: pages are for releases in a cluster, and this site has none; add `kubernetes: { version: v1.36.8 }` and write `roles: [control-plane, worker]` in classes.box, or remove this",
+      "site.yaml:6:1 web: the reverse proxy needs a cluster, and this site has none; add `kubernetes: { version: v1.36.8 }` and write `roles: [control-plane, worker]` in classes.box, or remove this",
     ],
   },
   {
@@ -134,7 +134,7 @@ export const cases = faultCases("small homes, as people first write them", [
     title: "backups to a machine that the site does not know",
     text: `${bare}backups: { to: "nas.lan:/vault" }\n`,
     faults: [
-      "site.yaml:6:12 backups.to: nas.lan is none of the hosts that Croft manages; write ssh://USER@nas.lan/vault, with your user on that machine, which needs Borg, and its public key as `hostKey`",
+      "site.yaml:6:12 backups.to: nas.lan is not a managed host; write ssh://USER@nas.lan/vault, with your user on that machine, which needs Borg, and its public key as `hostKey`",
     ],
   },
   {
@@ -149,7 +149,7 @@ export const cases = faultCases("small homes, as people first write them", [
     text: alerting("https://discord.com/api/webhooks/7/token"),
     faults: [],
     warnings: [
-      "site.yaml:6:25 monitoring.alerts.webhook: Discord does not take Alertmanager's JSON, so alerts would reach nobody; write the URL of a service that does, like https://ntfy.example.org/home?template=alertmanager",
+      "site.yaml:6:25 monitoring.alerts.webhook: Discord does not accept Alertmanager's JSON, so no alert would be delivered; write the URL of a service that does, like https://ntfy.example.org/home?template=alertmanager",
     ],
   },
   {
@@ -157,7 +157,7 @@ export const cases = faultCases("small homes, as people first write them", [
     text: alerting("https://api.pushover.net/1/messages.json"),
     faults: [],
     warnings: [
-      "site.yaml:6:25 monitoring.alerts.webhook: Pushover does not take Alertmanager's JSON, so alerts would reach nobody; write the URL of a service that does, like https://ntfy.example.org/home?template=alertmanager",
+      "site.yaml:6:25 monitoring.alerts.webhook: Pushover does not accept Alertmanager's JSON, so no alert would be delivered; write the URL of a service that does, like https://ntfy.example.org/home?template=alertmanager",
     ],
   },
   {

@@ -16,7 +16,7 @@ export const cases = faultCases("hosts and classes", [
     title: "a class whose name holds a tab",
     edits: [["  gate:\n", '  "ga\\te":\n']],
     faults: [
-      'site.yaml:4:3 classes."ga\\te": "ga\\te" may have only a-z, digits and inner hyphens; write gae wherever this name stands',
+      'site.yaml:4:3 classes."ga\\te": "ga\\te" may have only a-z, digits and inner hyphens; write gae wherever this name appears',
       'site.yaml:14:5 hosts.gw.class: there is no class gate; did you mean "ga\\te"?',
     ],
   },
@@ -62,14 +62,14 @@ export const cases = faultCases("hosts and classes", [
     title: "a host that contradicts its class's architecture",
     edits: [["class: gate\n", "class: gate\n    architecture: arm64\n"]],
     faults: [
-      "site.yaml:15:5 hosts.gw.architecture: contradicts classes.gate, which says amd64; remove it, or give the host its own class",
+      "site.yaml:15:5 hosts.gw.architecture: contradicts classes.gate, which sets amd64; remove it, or give the host its own class",
     ],
   },
   {
     title: "a host that contradicts its class's roles",
     edits: [["class: gate\n", "class: gate\n    roles: [load-balancer, monitoring]\n"]],
     faults: [
-      "site.yaml:15:5 hosts.gw.roles: contradicts classes.gate, which says [load-balancer]; remove it, or give the host its own class",
+      "site.yaml:15:5 hosts.gw.roles: contradicts classes.gate, which sets [load-balancer]; remove it, or give the host its own class",
     ],
   },
   {
@@ -81,7 +81,7 @@ export const cases = faultCases("hosts and classes", [
       ],
     ],
     faults: [
-      'site.yaml:27:15 hosts.den.labels."example.org/rack": contradicts classes.node, which says cellar; remove it, or give the host its own class',
+      'site.yaml:27:15 hosts.den.labels."example.org/rack": contradicts classes.node, which sets cellar; remove it, or give the host its own class',
     ],
   },
   {
@@ -90,12 +90,12 @@ export const cases = faultCases("hosts and classes", [
     faults: ['site.yaml:27:5 hosts.den.state: "ofline" is unknown; did you mean offline?'],
   },
   {
-    title: "a port that is none",
+    title: "an invalid port",
     edits: [["    address: 192.168.1.10", "    address: 192.168.1.10\n    port: 65536"]],
     faults: ["site.yaml:16:5 hosts.gw.port: must be from 1 to 65535"],
   },
   {
-    title: "a user that is none",
+    title: "an invalid user",
     edits: [["    address: 192.168.1.12", "    address: 192.168.1.12\n    user: the admin"]],
     faults: ['site.yaml:27:5 hosts.den.user: "the admin" is not a user name; write one like root'],
   },
@@ -149,14 +149,14 @@ mesh: { kind: wireguard, network: 10.66.0.0/24 }
       ["address: 192.168.1.10", "address: 192.168.1.10\n    facing: home"],
     ],
     faults: [
-      "site.yaml:17:5 hosts.gw.facing: contradicts classes.gate, which says internet; remove it, or give the host its own class",
+      "site.yaml:17:5 hosts.gw.facing: contradicts classes.gate, which sets internet; remove it, or give the host its own class",
     ],
   },
   {
     title: "a host that contradicts its class's roles, on which other things stand",
     edits: [["address: 192.168.1.12", "address: 192.168.1.12\n    roles: [worker]"]],
     faults: [
-      "site.yaml:27:5 hosts.den.roles: contradicts classes.node, which says [control-plane, worker, storage]; remove it, or give the host its own class",
+      "site.yaml:27:5 hosts.den.roles: contradicts classes.node, which sets [control-plane, worker, storage]; remove it, or give the host its own class",
     ],
   },
   {

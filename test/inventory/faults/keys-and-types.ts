@@ -86,14 +86,14 @@ export const cases = faultCases("keys and types", [
     faults: ["site.yaml:13:3 hosts.gw.mesh: is missing; write a line like `mesh: 10.66.0.14`"],
   },
   {
-    title: "a host that is a word",
+    title: "a host that is a string",
     edits: [["  laptop:\n    mesh: 10.66.0.100", "  laptop: 10.66.0.100"]],
     faults: [
       "site.yaml:38:3 peers.laptop: must be a mapping; write its fields between { and } (mesh, behind)",
     ],
   },
   {
-    title: "a list that is a word",
+    title: "a list that is a string",
     edits: [["roles: [load-balancer]", "roles: load-balancer"]],
     faults: ["site.yaml:6:5 classes.gate.roles: must be a list; write [load-balancer]"],
   },
@@ -101,35 +101,35 @@ export const cases = faultCases("keys and types", [
     title: "text that YAML reads as a number",
     edits: [["version: v1.36.2", "version: 1.36"]],
     faults: [
-      "site.yaml:46:3 kubernetes.version: must be text; write a line like `version: v1.36.8`",
+      "site.yaml:46:3 kubernetes.version: must be a string; write a line like `version: v1.36.8`",
     ],
   },
   {
     title: "a number in quotes",
     edits: [["replicas: 3", 'replicas: "3"']],
-    faults: ["site.yaml:52:3 storage.replicas: must be a whole number; remove the quotes"],
+    faults: ["site.yaml:52:3 storage.replicas: must be an integer; remove the quotes"],
   },
   {
     title: "a fraction",
     edits: [["replicas: 3", "replicas: 2.5"]],
     faults: [
-      "site.yaml:52:3 storage.replicas: must be a whole number; write a line like `replicas: 3`",
+      "site.yaml:52:3 storage.replicas: must be an integer; write a line like `replicas: 3`",
     ],
   },
   {
     title: "a mapping for text",
     edits: [["namespace: visits", "namespace: { name: visits }"]],
     faults: [
-      "site.yaml:61:5 releases.visits.namespace: must be text; write a line like `namespace: default`",
+      "site.yaml:61:5 releases.visits.namespace: must be a string; write a line like `namespace: default`",
     ],
   },
   {
-    title: "an unknown word",
+    title: "an unknown value",
     edits: [["kind: wireguard", "kind: wiregaurd"]],
     faults: ['site.yaml:42:3 mesh.kind: "wiregaurd" is unknown; did you mean wireguard?'],
   },
   {
-    title: "an unknown word like no other",
+    title: "an unknown value like no other",
     edits: [["kind: wireguard", "kind: zerotier"]],
     faults: ['site.yaml:42:3 mesh.kind: "zerotier" is unknown; write one of both, tinc, wireguard'],
   },
@@ -162,7 +162,7 @@ export const cases = faultCases("keys and types", [
       ["greeting: hello", "greeting:"],
     ],
     faults: [
-      'site.yaml:1:1 site: "Home" may have only a-z, digits and inner hyphens; write home wherever this name stands',
+      'site.yaml:1:1 site: "Home" may have only a-z, digits and inner hyphens; write home wherever this name appears',
       "site.yaml:26:5 hosts.den.address: 192.168.1.11 port 22 is already used by hosts.nas; write this host's own address",
       "site.yaml:43:3 mesh.mtu: is unknown here; remove it (known here: kind, linkMtu, network, port, prefer, tincPort)",
       "site.yaml:47:3 kubernetes.version: v1.36 is invalid; write all three numbers, as in v1.36.8",
@@ -170,19 +170,19 @@ export const cases = faultCases("keys and types", [
     ],
   },
   {
-    title: "a number for a word",
+    title: "a number for an enumerated value",
     edits: [["kind: wireguard", "kind: 1"]],
     faults: ["site.yaml:42:3 mesh.kind: must be one of wireguard, tinc, both"],
   },
   {
-    title: "a value with line breaks and escapes is told on one line",
+    title: "a value with line breaks and escapes is reported on one line",
     edits: [["version: v1.36.2", 'version: "a\\e[2Jb\\nc"']],
     faults: [
       'site.yaml:46:3 kubernetes.version: "a\\u001b[2Jb\\nc" is invalid; write all three numbers, as in v1.36.8',
     ],
   },
   {
-    title: "a value as long as a page is told in part",
+    title: "a very long value is truncated",
     edits: [["version: v1.36.2", `version: ${"x".repeat(300)}`]],
     faults: [
       'site.yaml:46:3 kubernetes.version: "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx..." is invalid; write all three numbers, as in v1.36.8',
@@ -196,14 +196,16 @@ export const cases = faultCases("keys and types", [
     ],
   },
   {
-    title: "a number so large that it is none",
+    title: "a number that overflows",
     edits: [["replicas: 3", "replicas: 99999999999999999999"]],
     faults: ["site.yaml:52:3 storage.replicas: must be from 1 to 7"],
   },
   {
     title: "a number where quotes alone would not help",
     edits: [["version: 20.2.4", "version: 20.2"]],
-    faults: ["site.yaml:51:3 storage.version: must be text; write a line like `version: 20.2.4`"],
+    faults: [
+      "site.yaml:51:3 storage.version: must be a string; write a line like `version: 20.2.4`",
+    ],
   },
   {
     title: "a number that begins with a zero",
@@ -216,7 +218,7 @@ export const cases = faultCases("keys and types", [
     faults: ["site.yaml:52:3 storage.replicas: 3.0 is read as 3; write 3"],
   },
   {
-    title: "an address of the web for a section",
+    title: "a URL for a section",
     edits: [["site: home", "site: home\nartifacts: { mirror: http://192.168.1.2 }"]],
     faults: [
       "site.yaml:2:14 artifacts.mirror: must be a mapping; write its fields between { and } (http, registry)",
@@ -234,7 +236,7 @@ export const cases = faultCases("keys and types", [
     ],
   },
   {
-    title: "a word that resembles its opposite",
+    title: "a value that resembles its opposite",
     edits: [["    address: 192.168.1.12", "    address: 192.168.1.12\n    state: online"]],
     faults: [
       'site.yaml:27:5 hosts.den.state: "online" is unknown; write one of offline, present, stopped',

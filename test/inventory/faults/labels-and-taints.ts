@@ -5,7 +5,7 @@ export const cases = faultCases("labels and taints", [
     title: "a label that is no text",
     edits: [["example.org/rack: cellar", "example.org/rack: true"]],
     faults: [
-      'site.yaml:10:15 classes.node.labels."example.org/rack": must be text; put the value in quotes',
+      'site.yaml:10:15 classes.node.labels."example.org/rack": must be a string; put the value in quotes',
     ],
   },
   {

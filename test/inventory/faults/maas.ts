@@ -21,7 +21,7 @@ export const cases = faultCases("maas", [
     ],
   },
   {
-    title: "leave to erase a host that does not exist",
+    title: "permission to erase a host that does not exist",
     text: site("url: http://192.168.1.2:5240/MAAS, erase: [oen]"),
     faults: [
       "site.yaml:6:52 maas.erase[0]: oen is neither a host nor this site; did you mean one?",

@@ -54,7 +54,7 @@ export const cases = faultCases("mesh", [
     ],
   },
   {
-    title: "by tinc, and nobody who could pass anything on",
+    title: "by tinc, and no host that could relay",
     edits: [
       ["kind: wireguard", "kind: tinc"],
       ["  gw:\n    class: gate\n", "  gw:\n    class: gate\n    behind: home\n"],
@@ -67,7 +67,7 @@ export const cases = faultCases("mesh", [
     ],
   },
   {
-    title: "by WireGuard, and nobody who could pass anything on",
+    title: "by WireGuard, and no host that could relay",
     edits: [
       ["  gw:\n    class: gate\n", "  gw:\n    class: gate\n    behind: home\n"],
       ["  nas:\n    class: node\n", "  nas:\n    class: node\n    behind: home\n"],

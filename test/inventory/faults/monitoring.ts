@@ -5,29 +5,29 @@ const role = ["roles: [load-balancer]", "roles: [load-balancer, monitoring]"] as
 
 export const cases = faultCases("monitoring", [
   {
-    title: "a whole section",
+    title: "a complete section",
     edits: [role, section("{ keep: 1y, alerts: { webhook: http://10.66.0.100:8080/a?b=c } }")],
     faults: [],
   },
   {
-    title: "nobody to monitor",
+    title: "no monitoring host",
     edits: [section("{}")],
     faults: [
-      "site.yaml:59:1 monitoring: no host has the role monitoring; give it to one, preferably outside the cluster that it watches: write `roles: [load-balancer, monitoring]` in classes.gate",
+      "site.yaml:59:1 monitoring: no host has the role monitoring; give it to one, preferably outside the cluster that it monitors: write `roles: [load-balancer, monitoring]` in classes.gate",
     ],
   },
   {
     title: "a time that cannot be read, and a webhook without a scheme",
     edits: [role, section("{ keep: 3 months, alerts: { webhook: ntfy.sh/home } }")],
     faults: [
-      'site.yaml:59:15 monitoring.keep: "3 months" is not a time; write days, weeks or years, like 90d, 12w or 1y',
-      "site.yaml:59:41 monitoring.alerts.webhook: ntfy.sh/home is not a web address; write one like https://ntfy.example.org/home?template=alertmanager",
+      'site.yaml:59:15 monitoring.keep: "3 months" is not a duration; write days, weeks or years, like 90d, 12w or 1y',
+      "site.yaml:59:41 monitoring.alerts.webhook: ntfy.sh/home is not an HTTP or HTTPS URL; write one like https://ntfy.example.org/home?template=alertmanager",
     ],
   },
   {
     title: "a time without a unit",
     edits: [role, section("{ keep: 90 }")],
-    faults: ["site.yaml:59:15 monitoring.keep: must be text; write a line like `keep: 90d`"],
+    faults: ["site.yaml:59:15 monitoring.keep: must be a string; write a line like `keep: 90d`"],
   },
   {
     title: "a time that Prometheus cannot count",
@@ -44,12 +44,12 @@ export const cases = faultCases("monitoring", [
     faults: ["site.yaml:16:5 hosts.gw.port: 3000 is taken by Grafana on gw; write another"],
   },
   {
-    title: "Grafana by a word that is none",
+    title: "Grafana with an invalid value",
     edits: [role, section("{ grafana: latest }")],
     faults: ["site.yaml:59:15 monitoring.grafana: must be true or false"],
   },
   {
-    title: "sockets of each kind",
+    title: "smart plugs of each kind",
     edits: [
       role,
       section("{}"),
@@ -78,7 +78,7 @@ export const cases = faultCases("monitoring", [
     ],
     faults: [
       "site.yaml:22:48 hosts.nas.power.page: belongs to `kind: json`; remove this",
-      "site.yaml:29:5 hosts.den.power: lacks `watts`, which `kind: json` needs; add it like `watts: power`",
+      "site.yaml:29:5 hosts.den.power: is missing `watts`, which `kind: json` needs; add it like `watts: power`",
       "site.yaml:29:5 hosts.den.power: there is no `monitoring` section, which this needs; add `monitoring: {}` and write `roles: [load-balancer, monitoring]` in classes.gate, or remove this",
     ],
   },

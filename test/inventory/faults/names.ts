@@ -5,14 +5,14 @@ export const cases = faultCases("names", [
     title: "a host in capitals",
     edits: [["  attic:", "  Attic:"]],
     faults: [
-      'site.yaml:30:3 hosts.Attic: "Attic" may have only a-z, digits and inner hyphens; write attic wherever this name stands',
+      'site.yaml:30:3 hosts.Attic: "Attic" may have only a-z, digits and inner hyphens; write attic wherever this name appears',
     ],
   },
   {
     title: "a peer with a dot",
     edits: [["  laptop:", "  laptop.lan:"]],
     faults: [
-      'site.yaml:38:3 peers."laptop.lan": "laptop.lan" may have only a-z, digits and inner hyphens; write laptop wherever this name stands',
+      'site.yaml:38:3 peers."laptop.lan": "laptop.lan" may have only a-z, digits and inner hyphens; write laptop wherever this name appears',
     ],
   },
   {
@@ -26,7 +26,7 @@ export const cases = faultCases("names", [
     title: "a release ending in a hyphen",
     edits: [["  wiki:", "  wiki-:"]],
     faults: [
-      'site.yaml:66:3 releases.wiki-: "wiki-" may have only a-z, digits and inner hyphens; write wiki wherever this name stands',
+      'site.yaml:66:3 releases.wiki-: "wiki-" may have only a-z, digits and inner hyphens; write wiki wherever this name appears',
     ],
   },
   {
@@ -36,21 +36,21 @@ export const cases = faultCases("names", [
       ["class: gate", "class: the gate"],
     ],
     faults: [
-      'site.yaml:4:3 classes."the gate": "the gate" may have only a-z, digits and inner hyphens; write the-gate wherever this name stands',
+      'site.yaml:4:3 classes."the gate": "the gate" may have only a-z, digits and inner hyphens; write the-gate wherever this name appears',
     ],
   },
   {
     title: "a site with an underscore",
     edits: [["site: home", "site: my_home"]],
     faults: [
-      'site.yaml:1:1 site: "my_home" may have only a-z, digits and inner hyphens; write my-home wherever this name stands',
+      'site.yaml:1:1 site: "my_home" may have only a-z, digits and inner hyphens; write my-home wherever this name appears',
     ],
   },
   {
     title: "a host called localhost",
     edits: [["  attic:", "  localhost:"]],
     faults: [
-      "site.yaml:30:3 hosts.localhost: every machine calls itself that; choose another name",
+      "site.yaml:30:3 hosts.localhost: is reserved in every /etc/hosts; choose another name",
     ],
   },
   {
@@ -79,7 +79,7 @@ export const cases = faultCases("names", [
     title: "a host called as every machine calls itself in IPv6",
     edits: [["  attic:\n", "  ip6-localhost:\n"]],
     faults: [
-      "site.yaml:30:3 hosts.ip6-localhost: every machine calls itself that; choose another name",
+      "site.yaml:30:3 hosts.ip6-localhost: is reserved in every /etc/hosts; choose another name",
     ],
   },
   {
@@ -97,31 +97,31 @@ export const cases = faultCases("names", [
     ],
   },
   {
-    title: "a host whose name YAML 1.1 reads as a truth value",
+    title: "a host whose name YAML 1.1 reads as a boolean",
     edits: [["  nas:\n", "  on:\n"]],
     faults: [
-      'site.yaml:18:3 hosts.on: "on" is a boolean, number or date in YAML 1.1, which some programs on the hosts use; choose another name',
+      'site.yaml:18:3 hosts.on: "on" is a boolean, number or date in YAML 1.1, which some tools on the hosts use; choose another name',
     ],
   },
   {
     title: "a host whose name YAML 1.1 reads as a number",
     edits: [["  nas:\n", "  0x1f:\n"]],
     faults: [
-      'site.yaml:18:3 hosts.0x1f: "0x1f" is a boolean, number or date in YAML 1.1, which some programs on the hosts use; choose another name',
+      'site.yaml:18:3 hosts.0x1f: "0x1f" is a boolean, number or date in YAML 1.1, which some tools on the hosts use; choose another name',
     ],
   },
   {
     title: "a site whose name YAML 1.1 reads as a date",
     edits: [["site: home", "site: 2026-01-01"]],
     faults: [
-      'site.yaml:1:1 site: "2026-01-01" is a boolean, number or date in YAML 1.1, which some programs on the hosts use; choose another name',
+      'site.yaml:1:1 site: "2026-01-01" is a boolean, number or date in YAML 1.1, which some tools on the hosts use; choose another name',
     ],
   },
   {
-    title: "a router that is none",
+    title: "an invalid router name",
     edits: [["address: 192.168.1.11", "address: 192.168.1.11\n    behind: no"]],
     faults: [
-      'site.yaml:21:5 hosts.nas.behind: "no" is a boolean, number or date in YAML 1.1, which some programs on the hosts use; choose another name',
+      'site.yaml:21:5 hosts.nas.behind: "no" is a boolean, number or date in YAML 1.1, which some tools on the hosts use; choose another name',
     ],
   },
   {
@@ -134,7 +134,7 @@ export const cases = faultCases("names", [
     ],
   },
   {
-    title: "a neighbour with a host's name, one without an address, and a domain that is none",
+    title: "a neighbour with a host's name, one without an address, and an invalid domain",
     edits: [
       [
         "peers:\n",

@@ -13,14 +13,14 @@ const meshOfIPv6: readonly Edit[] = [
 
 export const cases = faultCases("networks", [
   {
-    title: "a network that is none",
+    title: "an invalid network",
     edits: [["10.244.0.0/16", "10.244.0.0"]],
     faults: [
       "site.yaml:47:3 kubernetes.podNetwork: 10.244.0.0 is not a network; write an address and a prefix length, like 10.244.0.0/16",
     ],
   },
   {
-    title: "a prefix that is none",
+    title: "an invalid prefix",
     edits: [["10.244.0.0/16", "10.244.0.0/33"]],
     faults: [
       "site.yaml:47:3 kubernetes.podNetwork: 10.244.0.0/33 is not a network; write an address and a prefix length, like 10.244.0.0/16",
@@ -122,7 +122,7 @@ export const cases = faultCases("networks", [
     faults: ["site.yaml:43:3 mesh.port: must be from 1 to 65535"],
   },
   {
-    title: "a mesh of every machine's own addresses",
+    title: "a mesh of loopback addresses",
     edits: [["network: 10.66.0.0/24", "network: 127.0.0.0/8"]],
     faults: [
       "site.yaml:43:3 mesh.network: 127.0.0.0/8 overlaps 127.0.0.0/8 (loopback addresses); write a private network like 10.66.0.0/24",
@@ -136,14 +136,14 @@ export const cases = faultCases("networks", [
     ],
   },
   {
-    title: "pods at addresses of groups",
+    title: "pods at multicast addresses",
     edits: [["10.244.0.0/16", "224.0.0.0/8"]],
     faults: [
       "site.yaml:47:3 kubernetes.podNetwork: 224.0.0.0/8 overlaps 224.0.0.0/4 (multicast addresses); write a private network like 10.244.0.0/16",
     ],
   },
   {
-    title: "services on one link",
+    title: "services at link-local addresses",
     edits: [["10.96.0.0/16", "169.254.0.0/16"]],
     faults: [
       "site.yaml:48:3 kubernetes.serviceNetwork: 169.254.0.0/16 overlaps 169.254.0.0/16 (link-local addresses); write a private network like 10.96.0.0/12",

@@ -7,7 +7,7 @@ export const cases = faultCases("ports", [
     faults: ["site.yaml:16:5 hosts.gw.port: 443 is taken by releases.wiki on gw; write another"],
   },
   {
-    title: "SSH at the API's port, said by the class",
+    title: "SSH at the API's port, set by the class",
     edits: [["roles: [load-balancer]", "roles: [load-balancer]\n    port: 6443"]],
     faults: [
       "site.yaml:7:5 classes.gate.port: 6443 is taken by the Kubernetes API on gw; write another",
@@ -88,7 +88,7 @@ export const cases = faultCases("ports", [
     ],
   },
   {
-    title: "a port that is SSH's on every host is told once",
+    title: "a port that is SSH's on every host is reported once",
     edits: [["kind: wireguard", "kind: both\n  tincPort: 22\n  port: 22"]],
     faults: [
       "site.yaml:43:3 mesh.tincPort: 22 is also the port of WireGuard, which runs beside it; write another",

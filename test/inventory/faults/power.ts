@@ -22,7 +22,7 @@ export const cases = faultCases("power", [
       power("10.66.0.13", "kind: digital-loggers, address: 192.168.1.70, outlet: 4, user: admin"),
     ],
     faults: [
-      "site.yaml:29:5 hosts.den.power: is also that of hosts.nas, so they would be switched off together; write this host's own",
+      "site.yaml:29:5 hosts.den.power: is also the power device of hosts.nas, so they would be switched off together; write this host's own",
     ],
   },
   {
@@ -34,7 +34,7 @@ export const cases = faultCases("power", [
     ],
     faults: [
       "site.yaml:17:57 hosts.gw.power.mac: 8c-ec-4b-00-1a-2f needs colons between its pairs of digits; write 8c:ec:4b:00:1a:2f",
-      "site.yaml:23:5 hosts.nas.power: lacks `user`, which `kind: digital-loggers` needs; add it like `user: admin`",
+      "site.yaml:23:5 hosts.nas.power: is missing `user`, which `kind: digital-loggers` needs; add it like `user: admin`",
       "site.yaml:23:60 hosts.nas.power.outlet: must be from 1 to 64",
       "site.yaml:30:62 hosts.den.power.outlet: belongs to `kind: digital-loggers`; remove this",
     ],

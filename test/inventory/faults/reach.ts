@@ -1,8 +1,8 @@
 import type { Edit } from "../support/base";
 import { faultCases } from "../support/cases";
 
-const wiki = (words: string): Edit => ["expose: { port: 443, nodePort: 30443 }", words];
-const visits = (words: string): Edit => ["expose: { port: 80, nodePort: 30080 }", words];
+const wiki = (fields: string): Edit => ["expose: { port: 443, nodePort: 30443 }", fields];
+const visits = (fields: string): Edit => ["expose: { port: 80, nodePort: 30080 }", fields];
 const section = (line: string): Edit => ["\nreleases:", `${line}\nreleases:`];
 const range = (text = "192.168.1.240-192.168.1.250"): Edit => [
   "podNetwork: 10.244.0.0/16",
@@ -50,7 +50,7 @@ export const cases = faultCases("ports and addresses of releases", [
     title: "a Service beside a node port",
     edits: [wiki("expose: { port: 25, nodePort: 30025, service: mail }")],
     faults: [
-      "site.yaml:68:42 releases.wiki.expose.service: means nothing beside `nodePort`, which leads to a Service already; remove this",
+      "site.yaml:68:42 releases.wiki.expose.service: has no effect with `nodePort`, which already selects a Service; remove this",
     ],
   },
   {
@@ -58,7 +58,7 @@ export const cases = faultCases("ports and addresses of releases", [
     edits: [wiki('expose: [{ prot: 25 }, { port: "26" }, { port: 65536 }]')],
     faults: [
       "site.yaml:68:16 releases.wiki.expose[0].prot: is unknown; did you mean port?",
-      "site.yaml:68:30 releases.wiki.expose[1].port: must be a whole number; remove the quotes",
+      "site.yaml:68:30 releases.wiki.expose[1].port: must be an integer; remove the quotes",
       "site.yaml:68:46 releases.wiki.expose[2].port: must be from 1 to 65535",
     ],
   },
@@ -70,7 +70,7 @@ export const cases = faultCases("ports and addresses of releases", [
     ],
   },
   {
-    title: "port 443 among others, beside pages",
+    title: "port 443 among others, beside web apps",
     edits: [
       section("web: { domain: home.internal, certificates: own }"),
       visits("expose: { port: 1883 }"),
@@ -84,14 +84,14 @@ export const cases = faultCases("ports and addresses of releases", [
     title: "a range that runs backwards",
     edits: [range("192.168.1.250-192.168.1.240")],
     faults: [
-      "site.yaml:47:22 kubernetes.serviceAddresses[0]: 192.168.1.250-192.168.1.240 is not a range of IPv4 addresses that differ in their last number, from 1 to 254; write one like 192.168.1.240-192.168.1.250",
+      "site.yaml:47:22 kubernetes.serviceAddresses[0]: 192.168.1.250-192.168.1.240 is not a range of IPv4 addresses that differ in their last octet, from 1 to 254; write one like 192.168.1.240-192.168.1.250",
     ],
   },
   {
     title: "a range of another network",
     edits: [range("192.168.2.240-192.168.2.250")],
     faults: [
-      "site.yaml:47:22 kubernetes.serviceAddresses[0]: 192.168.2.240-192.168.2.250 is outside the home's network, 192.168.1.0/24; write free addresses that the router does not hand out, like 192.168.1.240-192.168.1.250",
+      "site.yaml:47:22 kubernetes.serviceAddresses[0]: 192.168.2.240-192.168.2.250 is outside the home network, 192.168.1.0/24; write free addresses that the router does not hand out, like 192.168.1.240-192.168.1.250",
     ],
   },
   {
@@ -112,7 +112,7 @@ export const cases = faultCases("ports and addresses of releases", [
     title: "an address without a range",
     edits: [wiki("address: 192.168.1.241")],
     faults: [
-      "site.yaml:68:5 releases.wiki.address: the cluster has no addresses to give; add `serviceAddresses: [192.168.1.241]` to `kubernetes`",
+      "site.yaml:68:5 releases.wiki.address: the cluster has no addresses to assign; add `serviceAddresses: [192.168.1.241]` to `kubernetes`",
     ],
   },
   {

@@ -67,7 +67,7 @@ export const cases = faultCases("releases", [
     ],
   },
   {
-    title: "the same program with plain HTTP and with TLS",
+    title: "the same container with plain HTTP and with TLS",
     edits: [
       ["chart: charts/wiki-1.0.tgz", "chart: charts/visits"],
       ["    values:\n      greeting: hello\n", ""],
@@ -107,7 +107,7 @@ export const cases = faultCases("releases", [
     title: "a namespace in capitals",
     edits: [["namespace: visits", "namespace: Visits"]],
     faults: [
-      'site.yaml:61:5 releases.visits.namespace: "Visits" may have only a-z, digits and inner hyphens; write visits wherever this name stands',
+      'site.yaml:61:5 releases.visits.namespace: "Visits" may have only a-z, digits and inner hyphens; write visits wherever this name appears',
     ],
   },
   {
@@ -130,11 +130,11 @@ export const cases = faultCases("releases", [
     ],
   },
   {
-    title: "switches in words that Helm takes for others",
+    title: "booleans that YAML 1.1 and 1.2 read differently",
     edits: [["greeting: hello", "greeting: no\n      list: [on, 'no']"]],
     faults: [
-      'site.yaml:65:7 releases.visits.values.greeting: `no` is text here, which charts treat as true; write false, or "no" in quotes',
-      'site.yaml:66:14 releases.visits.values.list[0]: `on` is text here, which charts treat as true; write true, or "on" in quotes',
+      'site.yaml:65:7 releases.visits.values.greeting: `no` is a string here, which charts treat as true; write false, or "no" in quotes',
+      'site.yaml:66:14 releases.visits.values.list[0]: `on` is a string here, which charts treat as true; write true, or "on" in quotes',
     ],
   },
   {
@@ -152,7 +152,7 @@ export const cases = faultCases("releases", [
     ],
   },
   {
-    title: "what all of a chart shares, as a word",
+    title: "what all of a chart shares, as a string",
     edits: [["greeting: hello", "global: hello"]],
     faults: [
       "site.yaml:65:7 releases.visits.values.global: must be a mapping for Helm; write indented `name: value` lines below it",
@@ -168,9 +168,7 @@ export const cases = faultCases("releases", [
   {
     title: "a port of the balancers in quotes",
     edits: [["port: 443", 'port: "443"']],
-    faults: [
-      "site.yaml:68:15 releases.wiki.expose.port: must be a whole number; remove the quotes",
-    ],
+    faults: ["site.yaml:68:15 releases.wiki.expose.port: must be an integer; remove the quotes"],
   },
   {
     title: "a private key among the values",

@@ -21,14 +21,14 @@ export const cases = faultCases("roles", [
       ["    expose: { port: 443, nodePort: 30443 }\n", ""],
     ],
     faults: [
-      "site.yaml:13:3 hosts.gw.roles: a control plane can only balance pages, and there are none; remove the role load-balancer, or add a `web` section",
+      "site.yaml:13:3 hosts.gw.roles: a control plane can only balance web apps, and there are none; remove the role load-balancer, or add a `web` section",
     ],
   },
   ...(
     [
       [
         "192.168.1.0/24",
-        `192.168.1.0/24 is not an IPv4 address of a host; write a free one of your local network, like 192.168.1.5`,
+        `192.168.1.0/24 is not an IPv4 host address; write a free one of your local network, like 192.168.1.5`,
       ],
       ["192.168.1.11", "192.168.1.11 is the address of hosts.nas; write a free one beside it"],
       [
@@ -38,7 +38,7 @@ export const cases = faultCases("roles", [
       ["10.0.0.5", "10.0.0.5 is in no network of attic, den, nas; write a free address of theirs"],
     ] as const
   ).map(([address, reason]) => ({
-    title: `${address} as the address that moves`,
+    title: `${address} as the virtual IP`,
     edits: [["  version: v1.36.2", `  version: v1.36.2\n  address: ${address}`]] as const,
     faults: [`site.yaml:47:3 kubernetes.address: ${reason}`],
   })),
@@ -81,7 +81,7 @@ export const cases = faultCases("roles", [
     ],
   },
   {
-    title: "a version with words after its numbers",
+    title: "a version with a suffix after its numbers",
     edits: [["version: v1.36.2", "version: v1.36.2-rc.1"]],
     faults: [
       "site.yaml:46:3 kubernetes.version: v1.36.2-rc.1 is invalid; write only its three numbers, as in v1.36.8",

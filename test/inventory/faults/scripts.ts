@@ -6,7 +6,7 @@ const packages = (text: string) => least.replace("arm64", `arm64, packages: [${t
 
 export const cases = faultCases("scripts and packages", [
   {
-    title: "a script with all its words",
+    title: "a script with all its fields",
     text: scripts(
       'fan: { create: "#!/bin/bash\\na", update: b, delete: c, hosts: [one], classes: [box] }',
     ),
@@ -25,14 +25,14 @@ export const cases = faultCases("scripts and packages", [
     text: scripts('fan: { create: " ", hosts: [] }'),
     faults: [
       "site.yaml:7:10 scripts.fan.create: has no command; write one like date",
-      "site.yaml:7:23 scripts.fan.hosts: names nobody; remove the line",
+      "site.yaml:7:23 scripts.fan.hosts: is empty; remove the line",
     ],
   },
   {
     title: "a script's name that is no label",
     text: scripts("My_Fan: { create: date }"),
     faults: [
-      'site.yaml:7:3 scripts.My_Fan: "My_Fan" may have only a-z, digits and inner hyphens; write my-fan wherever this name stands',
+      'site.yaml:7:3 scripts.My_Fan: "My_Fan" may have only a-z, digits and inner hyphens; write my-fan wherever this name appears',
     ],
   },
   {
@@ -57,7 +57,7 @@ export const cases = faultCases("scripts and packages", [
     title: "a host with other packages than its class",
     text: packages("htop").replace("class: box", "packages: [vim], class: box"),
     faults: [
-      "site.yaml:4:10 hosts.one.packages: contradicts classes.box, which says [htop]; remove it, or give the host its own class",
+      "site.yaml:4:10 hosts.one.packages: contradicts classes.box, which sets [htop]; remove it, or give the host its own class",
     ],
   },
 ]);

@@ -81,7 +81,7 @@ export const cases = faultCases("storage", [
     ],
   },
   {
-    title: "a word that names nothing that could be erased",
+    title: "an entry that names nothing that could be erased",
     edits: [
       ["replicas: 3", "replicas: 3\n  erase: [home, /dev/disk/by-id/ata-one, /dev/disk/by-id/no]"],
     ],
@@ -97,7 +97,7 @@ export const cases = faultCases("storage", [
     ],
     faults: [
       "site.yaml:16:5 hosts.gw.port: 7480 is taken by object storage on gw; write another",
-      'site.yaml:54:30 storage.objects.users[1]: "Videos" may have only a-z, digits and inner hyphens; write videos wherever this name stands',
+      'site.yaml:54:30 storage.objects.users[1]: "Videos" may have only a-z, digits and inner hyphens; write videos wherever this name appears',
       "site.yaml:54:38 storage.objects.users[2]: photos is listed twice; remove one",
     ],
   },
@@ -105,7 +105,7 @@ export const cases = faultCases("storage", [
     title: "object storage for nobody",
     edits: [["replicas: 3", "replicas: 3\n  objects: { users: [] }"]],
     faults: [
-      "site.yaml:53:14 storage.objects.users: names nobody; write at least one user, or remove `objects`",
+      "site.yaml:53:14 storage.objects.users: is empty; write at least one user, or remove `objects`",
     ],
   },
   {
@@ -136,14 +136,14 @@ export const cases = faultCases("storage", [
     ],
   },
   {
-    title: "a word to erase that names nothing",
+    title: "an `erase` entry that names nothing",
     edits: [["  replicas: 3", "  replicas: 3\n  erase: [hmoe, /dev/disk/by-id/ata-two]"]],
     faults: [
       "site.yaml:53:11 storage.erase[0]: hmoe is neither this site's name (home) nor a disk of its hosts; write one of these, or remove it",
     ],
   },
   {
-    title: "a word to erase on a site whose name is missing is no fault of its own",
+    title: "an `erase` entry on a site whose name is missing is no fault of its own",
     edits: [
       ["site: home\n", ""],
       ["  replicas: 3", "  replicas: 3\n  erase: [home]"],
@@ -185,7 +185,7 @@ export const cases = faultCases("storage", [
     ],
   },
   {
-    title: "one copy, and nobody who keeps it",
+    title: "one copy, and no storage host",
     edits: [
       ["replicas: 3", "replicas: 1"],
       ["roles: [control-plane, worker, storage]", "roles: [control-plane, worker]"],

@@ -25,7 +25,7 @@ export const cases = faultCases("slips of YAML", [
     title: "a line that was copied too",
     text: "```yaml\nsite: home\n```\n",
     faults: [
-      "site.yaml:1:1: this line is not `name: value`; write a colon and a plain space after a name, or # before a remark",
+      "site.yaml:1:1: this line is not `name: value`; write a colon and a plain space after a name, or # before a comment",
     ],
   },
   {
@@ -43,7 +43,7 @@ export const cases = faultCases("slips of YAML", [
     ],
   },
   {
-    title: "an open quote far above a sound one",
+    title: "an open quote far above a valid one",
     edits: [
       ["site: home", 'site: "home'],
       ["namespace: visits", 'namespace: "visits"'],
@@ -51,7 +51,7 @@ export const cases = faultCases("slips of YAML", [
     faults: ['site.yaml:1:7: this quote is never closed; close it with "'],
   },
   {
-    title: "an open quote below a sound one of several lines",
+    title: "an open quote below a valid one of several lines",
     edits: [["greeting: hello", "greeting: 'a\n        b'\n      other: 'c"]],
     faults: ["site.yaml:67:14: this quote is never closed; close it with '"],
   },

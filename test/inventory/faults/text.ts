@@ -23,7 +23,7 @@ export const cases = faultCases("the text", [
     ],
   },
   {
-    title: "a word",
+    title: "a string",
     text: "home\n",
     faults: [
       "site.yaml:1:1: must be a mapping; write `site: home`, and put every other section on its own line",
@@ -102,7 +102,7 @@ export const cases = faultCases("the text", [
     title: "a mapping as a key",
     edits: [["greeting: hello", "{ a: b }: hello"]],
     faults: [
-      "site.yaml:65:7 releases.visits.values: a key must be a plain word; write `name: value`",
+      "site.yaml:65:7 releases.visits.values: a key must be a plain scalar; write `name: value`",
     ],
   },
   {
@@ -153,7 +153,7 @@ export const cases = faultCases("the text", [
     ],
   },
   {
-    title: "so deep that the parser gives up",
+    title: "so deep that the parser fails",
     text: `site: ${"[".repeat(9000)}`,
     faults: ["site.yaml:1:1: is nested more than 64 levels deep; flatten it"],
   },
@@ -180,7 +180,7 @@ export const cases = faultCases("the text", [
     title: "no space after a colon",
     edits: [["site: home", "site:home"]],
     faults: [
-      "site.yaml:1:1: this line is not `name: value`; write a colon and a plain space after a name, or # before a remark",
+      "site.yaml:1:1: this line is not `name: value`; write a colon and a plain space after a name, or # before a comment",
     ],
   },
   {
@@ -207,7 +207,7 @@ export const cases = faultCases("the text", [
     text: "\ufeffsite: Home\r\nhosts: {}\r\nmesh: {}\r\n",
     faults: [
       "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
-      'site.yaml:1:1 site: "Home" may have only a-z, digits and inner hyphens; write home wherever this name stands',
+      'site.yaml:1:1 site: "Home" may have only a-z, digits and inner hyphens; write home wherever this name appears',
       "site.yaml:2:1 hosts: there are no hosts; add at least one",
       "site.yaml:3:1 mesh.kind: is missing; write a line like `kind: wireguard`",
       "site.yaml:3:1 mesh.network: is missing; write a line like `network: 10.66.0.0/24`",

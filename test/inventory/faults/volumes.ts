@@ -10,9 +10,9 @@ hosts:
 mesh: { kind: wireguard, network: 10.1.0.0/24 }
 kubernetes: { version: v1.36.8 }
 `;
-const program = "{ image: example.org/wiki:1, volumes: { /data: 1Gi } }";
+const container = "{ image: example.org/wiki:1, volumes: { /data: 1Gi } }";
 const unshared =
-  "volumes on 2 nodes need shared files, but there is no `storage` or `nfs` section; add one like `nfs: { host: one, directory: /srv/croft, mountPoint: /srv/croft }`, which keeps the volumes that one has";
+  "volumes on 2 nodes need a shared filesystem, but there is no `storage` or `nfs` section; add one like `nfs: { host: one, directory: /srv/croft, mountPoint: /srv/croft }`, which keeps the volumes that one has";
 
 export const cases = faultCases("volumes", [
   {
@@ -21,7 +21,7 @@ export const cases = faultCases("volumes", [
     faults: [],
   },
   {
-    title: "data of claims that are none",
+    title: "data of invalid claims",
     edits: [
       ["\nreleases:\n", "\nvolumes: { class: shared, erase: [wiki/pages, pages] }\nreleases:\n"],
     ],
@@ -44,7 +44,7 @@ export const cases = faultCases("volumes", [
   },
   {
     title: "an image's volumes on two nodes without shared files",
-    text: `${cluster("roles: [worker]")}releases:\n  wiki: ${program}\n`,
+    text: `${cluster("roles: [worker]")}releases:\n  wiki: ${container}\n`,
     faults: [`site.yaml:9:49 releases.wiki.volumes./data: ${unshared}`],
   },
   {

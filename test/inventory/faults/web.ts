@@ -9,16 +9,16 @@ const pages = [
 ] as const;
 
 export const cases = faultCases("web", [
-  { title: "two pages", edits: pages, faults: [] },
+  { title: "two web apps", edits: pages, faults: [] },
   {
-    title: "two pages with one name",
+    title: "two web apps with one name",
     edits: [...pages, ["name: read", "name: wiki"]],
     faults: [
       "site.yaml:69:13 releases.wiki.page.name: wiki is already used by releases.visits; write another",
     ],
   },
   {
-    title: "pages on a site without `web`",
+    title: "web apps on a site without `web`",
     edits: pages.slice(1),
     faults: [
       "site.yaml:63:5 releases.visits.page: there is no `web` section, which this needs; add one like `web: { domain: home.internal, certificates: own }`",
@@ -68,11 +68,11 @@ export const cases = faultCases("web", [
     title: "Let's Encrypt for names that it cannot find",
     edits: [...pages, ["certificates: own", "certificates: letsencrypt"]],
     faults: [
-      "site.yaml:59:8 web.domain: home.internal is unknown outside your network, so Let's Encrypt cannot certify its names; write a domain that you own, or `certificates: own`",
+      "site.yaml:59:8 web.domain: home.internal is unknown outside your network, so Let's Encrypt cannot issue certificates for it; write a domain that you own, or `certificates: own`",
     ],
   },
   {
-    title: "another ACME server, with values that are none",
+    title: "another ACME server, with invalid values",
     edits: [
       ...pages,
       [
@@ -87,7 +87,7 @@ export const cases = faultCases("web", [
     ],
   },
   {
-    title: "an email address for the site's own authority",
+    title: "an email address for the site's own CA",
     edits: [...pages, ["certificates: own", "certificates: own, email: me@example.org"]],
     faults: ["site.yaml:59:50 web.email: is for `certificates: letsencrypt`; remove this"],
   },
@@ -99,7 +99,7 @@ export const cases = faultCases("web", [
     ],
   },
   {
-    title: "SSH on a port of the pages",
+    title: "SSH on a port of the web apps",
     edits: [...pages, ["    roles: [load-balancer]", "    roles: [load-balancer]\n    port: 443"]],
     faults: ["site.yaml:7:5 classes.gate.port: 443 is taken by web on gw; write another"],
   },

@@ -9,7 +9,7 @@ const withWeb = (fields: string) =>
 
 export const cases = faultCases("wildcard and outside", [
   {
-    title: "a provider and programs",
+    title: "a provider and backends",
     edits: withWeb(
       "domain: example.org, certificates: letsencrypt, dnsProvider: cloudflare, dnsResolvers: ['[fd00::1]:5353', 9.9.9.9], pages: { files: 'http://192.168.1.10:5000/', box: 'https://[fd00::5]' }, fromInternet: [files]",
     ),
@@ -21,12 +21,12 @@ export const cases = faultCases("wildcard and outside", [
       "domain: example.org, certificates: letsencrypt, dnsProvider: cloudfare, dnsResolvers: [dns.lan]",
     ),
     faults: [
-      "site.yaml:59:56 web.dnsProvider: cloudfare is none of lego's providers (https://go-acme.github.io/lego/dns/); did you mean cloudflare?",
+      "site.yaml:59:56 web.dnsProvider: cloudfare is not one of lego's providers (https://go-acme.github.io/lego/dns/); did you mean cloudflare?",
       "site.yaml:59:95 web.dnsResolvers[0]: dns.lan is not an IP address, with or without a port; write one like 9.9.9.9",
     ],
   },
   {
-    title: "a provider for the site's own authority",
+    title: "a provider for the site's own CA",
     edits: withWeb("domain: example.org, certificates: own, dnsProvider: desec"),
     faults: [
       "site.yaml:59:48 web.dnsProvider: is for `certificates: letsencrypt`; write that, or remove this",
@@ -36,7 +36,7 @@ export const cases = faultCases("wildcard and outside", [
     title: "a provider for a domain that nobody owns",
     edits: withWeb("domain: home.internal, certificates: letsencrypt, dnsProvider: desec"),
     faults: [
-      "site.yaml:59:8 web.domain: home.internal is unknown outside your network, so Let's Encrypt cannot certify its names; write a domain that you own, or `certificates: own` without `dnsProvider`",
+      "site.yaml:59:8 web.domain: home.internal is unknown outside your network, so Let's Encrypt cannot issue certificates for it; write a domain that you own, or `certificates: own` without `dnsProvider`",
     ],
   },
   {
@@ -45,7 +45,7 @@ export const cases = faultCases("wildcard and outside", [
     faults: ["site.yaml:59:56 web.dnsResolvers: is for a `dnsProvider`; remove this"],
   },
   {
-    title: "a program at 192.168.1.5:5000",
+    title: "a backend at 192.168.1.5:5000",
     edits: withWeb(
       "domain: example.org, certificates: own, pages: { files: '192.168.1.5:5000' }, fromInternet: [files]",
     ),
@@ -54,7 +54,7 @@ export const cases = faultCases("wildcard and outside", [
     ],
   },
   {
-    title: "a program at http://localhost:5000",
+    title: "a backend at http://localhost:5000",
     edits: withWeb(
       "domain: example.org, certificates: own, pages: { files: 'http://localhost:5000' }, fromInternet: [files]",
     ),
@@ -63,7 +63,7 @@ export const cases = faultCases("wildcard and outside", [
     ],
   },
   {
-    title: "a program at http://nas:5000",
+    title: "a backend at http://nas:5000",
     edits: withWeb(
       "domain: example.org, certificates: own, pages: { files: 'http://nas:5000' }, fromInternet: [files]",
     ),
@@ -72,45 +72,45 @@ export const cases = faultCases("wildcard and outside", [
     ],
   },
   {
-    title: "a program at http://192.168.1.5/admin",
+    title: "a backend at http://192.168.1.5/admin",
     edits: withWeb(
       "domain: example.org, certificates: own, pages: { files: 'http://192.168.1.5/admin' }, fromInternet: [files]",
     ),
     faults: [
-      "site.yaml:59:57 web.pages.files: http://192.168.1.5/admin has a path, but a page leads to the whole program; write http://192.168.1.5",
+      "site.yaml:59:57 web.pages.files: http://192.168.1.5/admin has a path, but a route cannot target a path on its backend; write http://192.168.1.5",
     ],
   },
   {
-    title: "a program at https://192.168.1.10",
+    title: "a backend at https://192.168.1.10",
     edits: withWeb(
       "domain: example.org, certificates: own, pages: { files: 'https://192.168.1.10' }, fromInternet: [files]",
     ),
     faults: [
-      "site.yaml:59:57 web.pages.files: https://192.168.1.10 is where the pages themselves answer; write one like http://192.168.1.5:5000",
+      "site.yaml:59:57 web.pages.files: https://192.168.1.10 is the reverse proxy itself; write one like http://192.168.1.5:5000",
     ],
   },
   {
-    title: "a program called read",
+    title: "a backend called read",
     edits: withWeb("domain: example.org, certificates: own, pages: { read: 'http://192.168.1.5' }"),
     faults: [
       "site.yaml:59:57 web.pages.read: releases.wiki needs the name read for itself; choose another name",
     ],
   },
   {
-    title: "a program called wiki",
+    title: "a backend called wiki",
     edits: withWeb("domain: example.org, certificates: own, pages: { wiki: 'http://192.168.1.5' }"),
     faults: [
       "site.yaml:59:57 web.pages.wiki: releases.wiki needs the name wiki for itself; choose another name",
     ],
   },
   {
-    title: "unknown pages for the internet",
+    title: "unknown web apps for the internet",
     edits: withWeb(
       "domain: example.org, certificates: own, pages: { files: 'http://192.168.1.5' }, fromInternet: [fils, read]",
     ),
     faults: [
-      "site.yaml:59:103 web.fromInternet[0]: fils is not in web.pages, and the pages of releases are open to all anyway; did you mean files?",
-      "site.yaml:59:109 web.fromInternet[1]: read is not in web.pages, and the pages of releases are open to all anyway; remove this",
+      "site.yaml:59:103 web.fromInternet[0]: fils is not in web.pages, and the web apps of releases are public anyway; did you mean files?",
+      "site.yaml:59:109 web.fromInternet[1]: read is not in web.pages, and the web apps of releases are public anyway; remove this",
     ],
   },
 ]);

@@ -1,9 +1,9 @@
-/** Does what a message says. It goes by the words alone, so that a changed example is a changed edit. */
+/** Does what a message says. It uses only the message's text, so that a changed example is a changed edit. */
 import { parse } from "yaml";
 import type { Fault } from "../../../inventory/fault";
 import { Owner } from "./owner";
 
-type Step = readonly [words: RegExp, act: (owner: Owner, ...found: string[]) => unknown];
+type Step = readonly [pattern: RegExp, act: (owner: Owner, ...found: string[]) => unknown];
 
 /** Parts of an advice that lead away from the fault's place. All that match are done. */
 const elsewhere: readonly Step[] = [
@@ -84,16 +84,16 @@ const here: readonly Step[] = [
   [/^is unknown; did you mean (\w+)\?/, (o, key) => o.rename(key)],
   [/; rename it .* like (\S+)$/, (o, key) => o.rename(key)],
   [/; write (\{.*\})$/, (o, mapping) => o.type(mapping)],
-  [/; did you mean (\S+)\?/, (o, word) => o.respell(String(parse(word)))],
-  [/; write (\S+) wherever this name stands/, (o, name) => o.respell(name)],
+  [/; did you mean (\S+)\?/, (o, value) => o.respell(String(parse(value)))],
+  [/; write (\S+) wherever this name appears/, (o, name) => o.respell(name)],
   [/after the colon; (write .*)/, (o, line) => [o.remove(), o.copyLines(line)]],
   [
     /; (remove it, and write .*|write `.*` instead)/,
     (o, lines) => [o.remove(), o.copyLines(lines)],
   ],
   [/; write (?:indented `name: value` lines|the disk's path|the public key)/, (o) => o.choose()],
-  [/^lacks `\w+`.*; add it like (.*)/, (o, line) => o.copyLines(line, o.path)],
-  [/^lacks `(\w+)`.*; add it as/, (o, field) => o.choose([...o.path, field])],
+  [/^is missing `\w+`.*; add it like (.*)/, (o, line) => o.copyLines(line, o.path)],
+  [/^is missing `(\w+)`.*; add it as/, (o, field) => o.choose([...o.path, field])],
   [/; write (facing: \w+)/, (o, line) => o.copyLines(line)],
   [/^is for (`.*`); write that/, (o, line) => o.copyLines(line)],
   [/; (?:write |(?:write|add) [^`]*like )?(`?\w+: .*)/, (o, lines) => o.copyLines(lines)],
@@ -173,7 +173,7 @@ const here: readonly Step[] = [
     (o) => o.choose(),
   ],
   [
-    /; (?:another host|a name with|of a \.tgz|balance them|add a line for|copy the whole|keep it in a Secret|fetch and check|.*create a new key|make another one)/,
+    /; (?:another host|a name with|of a \.tgz|balance them|add a line for|copy the whole|keep it in a Secret|fetch and check|.*create a new key|create another one)/,
     (o) => o.choose(),
   ],
 ];
@@ -194,7 +194,7 @@ const besides: readonly Step[] = [
 ];
 
 /** Advice for files that cannot be read as data, as a replacement in the fault's line. */
-const inLine: readonly (readonly [words: RegExp, from: RegExp, to: string])[] = [
+const inLine: readonly (readonly [pattern: RegExp, from: RegExp, to: string])[] = [
   [/; use spaces/, /\t/, "    "],
   [/; write a plain space/, /\u00a0/g, " "],
   [/; remove its leading spaces/, /^ +/, ""],
@@ -207,7 +207,7 @@ const inLine: readonly (readonly [words: RegExp, from: RegExp, to: string])[] = 
   [/; write the fields out/, /<<: \{ (.*) \}/, "$1"],
   [/; write `name: value`|not supported; choose another/, /\S.*:/, "own:"],
   [/a plain space after a name/, /^(\w+):/, "$1: "],
-  [/# before a remark/, /^(?=\p{L})/u, "# "],
+  [/# before a comment/, /^(?=\p{L})/u, "# "],
   [/character @; remove it/, /@/, ""],
   [/U\+FEFF .*; remove it/, /\ufeff/, ""],
 ];
@@ -215,7 +215,7 @@ const inLine: readonly (readonly [words: RegExp, from: RegExp, to: string])[] = 
 /** One of the things that a message offers. */
 export interface Way {
   readonly advice: string;
-  /** The file afterwards. Several if the owner picks from a list; none if the words are not understood here. */
+  /** The file afterwards. Several if the owner picks from a list; none if the advice is not understood here. */
   readonly texts: readonly string[];
 }
 
@@ -225,25 +225,25 @@ export function waysOf(text: string, fault: Fault): Way[] {
   const lines = text.split("\n");
   const line = lines[fault.line - 1]!;
   const [, from, to] =
-    inLine.find(([words, from]) => words.test(fault.reason) && from.test(line)) ?? [];
+    inLine.find(([pattern, from]) => pattern.test(fault.reason) && from.test(line)) ?? [];
   if (from)
     return [{ advice, texts: [lines.with(fault.line - 1, line.replace(from, to!)).join("\n")] }];
   if (fault.path === "" || advice.includes("hostKey: ...")) return [{ advice, texts: [] }];
   const after = (one: string): string[] => {
     const owner = new Owner(text, fault);
-    const far = elsewhere.filter(([words]) => words.test(one));
-    const whole = `${what}; ${one}`;
-    const near = far.length > 0 ? undefined : here.find(([words]) => words.test(whole));
+    const far = elsewhere.filter(([pattern]) => pattern.test(one));
+    const message = `${what}; ${one}`;
+    const near = far.length > 0 ? undefined : here.find(([pattern]) => pattern.test(message));
     if (far.length === 0 && near === undefined) return [];
-    near?.[1](owner, ...near[0].exec(whole)!.slice(1));
-    for (const [words, act] of [...far, ...besides]) {
-      const found = words.exec(one);
+    near?.[1](owner, ...near[0].exec(message)!.slice(1));
+    for (const [pattern, act] of [...far, ...besides]) {
+      const found = pattern.exec(one);
       if (found) act(owner, ...found.slice(1));
     }
     return [owner.document.toString({ lineWidth: 0 })];
   };
   const [, choices] = /(?:write|must be) one of (?!these)(.*)/.exec(fault.reason) ?? [];
   if (choices)
-    return [{ advice, texts: choices.split(", ").flatMap((word) => after(`write ${word}`)) }];
+    return [{ advice, texts: choices.split(", ").flatMap((value) => after(`write ${value}`)) }];
   return advice.split(", or ").map((one) => ({ advice: one, texts: after(one) }));
 }

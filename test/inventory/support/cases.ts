@@ -33,7 +33,7 @@ export function chartAt(path: string): ChartPlace {
 }
 
 /** All faults reported for a case. */
-export function saidOf(it: FaultCase): string[] {
+export function reportedFor(it: FaultCase): string[] {
   return faultsOf(textOf(it), { chartAt });
 }
 

@@ -12,7 +12,7 @@ export interface Mutation {
   readonly path: Path;
   /** Where a fault is expected; undefined if the consequences show elsewhere. */
   readonly at: Path | undefined;
-  /** The word that was misspelt. */
+  /** The key or value that was misspelt. */
   readonly meant?: string;
   readonly apply: (document: Document) => void;
 }
@@ -50,7 +50,7 @@ export function mutationsOf(stack: string): Mutation[] {
     if (minimum !== undefined) add("too small", path, set(path, minimum - 1));
     if (maximum !== undefined) add("too large", path, set(path, maximum + 1));
     if (schema.node.enum !== undefined && typeof value === "string")
-      add("misspelt word", path, set(path, slip(value)), path, value);
+      add("misspelt value", path, set(path, slip(value)), path, value);
   });
   found.push(...betweenHosts(stack, data.hosts, set));
   return found;
@@ -130,22 +130,22 @@ function walk(
 }
 
 function wrongTypes(node: JsonSchema): [kind: string, value: unknown][] {
-  if (node.properties && node.items) return [["a word in place of a section", "x"]];
+  if (node.properties && node.items) return [["a string in place of a section", "x"]];
   if (node.properties || node.additionalProperties)
     return [
-      ["a word in place of a section", "x"],
+      ["a string in place of a section", "x"],
       ["a list in place of a section", ["x"]],
     ];
-  if (node.items) return [["a word in place of a list", "x"]];
-  if (node.type === "integer") return [["a word in place of a number", "many"]];
+  if (node.items) return [["a string in place of a list", "x"]];
+  if (node.type === "integer") return [["a string in place of a number", "many"]];
   const others: [string, unknown][] = [
-    ["a list in place of a word", ["x"]],
-    ["a section in place of a word", { x: "y" }],
+    ["a list in place of a string", ["x"]],
+    ["a section in place of a string", { x: "y" }],
   ];
-  // Ports, users and variables of programs are numbers or texts.
+  // Ports, users and variables of containers are numbers or strings.
   const { anyOf = [node] } = node as { anyOf?: JsonSchema[] };
   const takesNumbers = anyOf.some(({ type }) => type?.includes("number"));
-  return takesNumbers ? others : [...others, ["a number in place of a word", 7]];
+  return takesNumbers ? others : [...others, ["a number in place of a string", 7]];
 }
 
 /** Swaps two letters, as typing mistakes do. */
