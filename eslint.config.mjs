@@ -16,7 +16,8 @@ const allowed = {
   // It has the host keys of a new site confirmed.
   "commands/init": [...site, "commands/*$", "commands/trust"],
   "commands/*": [...site, "commands/*$"],
-  "program/croft": ["commands", "lab/main", "artifacts/lock-main"],
+  "program/croft": ["program", "commands/run"],
+  "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],
   program: [],
   index: [...site, "program"],
   lab: [...site, "commands/command-line", "program/late"],
@@ -26,7 +27,7 @@ const allowed = {
 
 /** The order inside components/. A folder or module may import only those before it. */
 const layers = [
-  ...["layer", "refuse", "artifact-faults", "api-endpoint", "metrics-ports"],
+  ...["layer", "refuse", "artifact-faults", "api-endpoint", "metrics-ports", "units"],
   ...[
     "maas",
     "host",
@@ -49,7 +50,7 @@ const layers = [
     "backups",
     "scripts",
   ],
-  ...["health", "power", "schema", "layers", "datacentre"],
+  ...["health", "power", "schema", "layers", "validate-lock", "datacentre"],
 ];
 
 /** Imports against that order that are intended, as paths below components/. */

@@ -1,7 +1,9 @@
 import { defineConfig } from "vitest/config";
+import { SkippedReporter } from "./test/run/skipped-reporter.mjs";
 
 export default defineConfig({
   test: {
+    reporters: ["default", new SkippedReporter()],
     projects: [
       {
         test: {

@@ -10,7 +10,7 @@ import { accessOf } from "../provider/access";
 import { shellScripts } from "../provider/shell-file";
 import { UsageError } from "./command-line";
 import type { SiteContext } from "./site";
-import { counted, size } from "./units";
+import { counted, size } from "../components/units";
 
 /** The functions of archives.sh. */
 export const archiveScript = shellScripts(__dirname, "archives.sh", {
@@ -21,26 +21,26 @@ export const archiveScript = shellScripts(__dirname, "archives.sh", {
 
 /** One backup of a host. */
 export interface Archive {
-  /** Borg's name of it. */
+  /** Borg's archive name. */
   readonly name: string;
   /** When it began, in the host's local time: "2026-11-30 02:13:05". */
   readonly time: string;
 }
 
-/** @param json answer of `borg list --json`; oldest first */
+/** @param json output of `borg list --json`, oldest first */
 export function parseArchives(json: string): Archive[] {
   const { archives } = JSON.parse(json) as { archives: { name: string; start: string }[] };
   return archives.map(({ name, start }) => ({ name, time: start.replace("T", " ").slice(0, 19) }));
 }
 
-/** The last one whose time begins with these words; undefined if there is none. */
+/** The newest archive whose time starts with `at`; undefined if there is none. */
 function lastOf<One extends Archive>(archives: readonly One[], at = ""): One | undefined {
   return archives.filter(({ time }) => time.startsWith(at.replace("T", " "))).at(-1);
 }
 
 export const TIMEOUT_SECONDS = longestBackupSeconds;
 
-/** What a backup holds, as one or two lines for a person who is about to restore it. */
+/** Describes a backup in one or two lines, for the user who is about to restore it. */
 export async function describeArchive(
   { host, repository }: HostBackupPlan,
   archive: Archive,
@@ -60,7 +60,7 @@ export async function describeArchive(
   ];
 }
 
-/** Of `borg info --json`. */
+/** Output of `borg info --json`. */
 interface ArchiveInfo {
   readonly archives: readonly [
     {
@@ -76,7 +76,7 @@ export async function archivesOf(plan: HostBackupPlan, context: SiteContext): Pr
   return all.filter(({ name }) => !name.startsWith(stateSeries) && !name.startsWith(releaseSeries));
 }
 
-/** With those of the state and of releases. */
+/** All archives in a host's repository, including those of the Pulumi state and of releases. */
 export async function allArchivesOf(
   { host, repository }: HostBackupPlan,
   { session }: SiteContext,
@@ -86,7 +86,7 @@ export async function allArchivesOf(
   return parseArchives(stdout);
 }
 
-/** The last one of this time. @throws UsageError if there is none */
+/** The newest archive whose time starts with `at`. @throws UsageError if there is none */
 export function chosen<One extends Archive>(
   host: string,
   archives: readonly One[],

@@ -1,4 +1,7 @@
-import { sponsor, standings } from "../components/kubernetes/live/membership/members";
+import {
+  readyControlPlane,
+  controlPlaneStatuses,
+} from "../components/kubernetes/live/membership/members";
 import { nodeConstants } from "../components/kubernetes/live/shell";
 import { stopScriptSeconds } from "../components/kubernetes/live/pods/stopping";
 import { leaseConstants, renewSeconds } from "../components/releases/live/lease";
@@ -158,7 +161,9 @@ async function inCluster(step: string, { name, namespace }: Release, context: Si
 /** Undefined only if every control plane reports that it is in no cluster: pods keep writing while the API is down. */
 async function controlPlane({ site, session }: SiteContext): Promise<HostAccess | undefined> {
   const all = withRole(site, "control-plane").map(accessOf);
-  const { found, unreachable } = await standings(session, all);
+  const { found, unreachable } = await controlPlaneStatuses(session, all);
   if (unreachable.length === 0 && !found.some(({ member }) => member)) return undefined;
-  return found.find(({ member, ready }) => member && ready)?.access ?? sponsor(session, all);
+  return (
+    found.find(({ member, ready }) => member && ready)?.access ?? readyControlPlane(session, all)
+  );
 }

@@ -29,7 +29,7 @@ export function onSite<Args extends { readonly stack: string }>(
     const site = loadSite(layers, filesOf(args.stack, context));
     const pool = new Pool(context.env);
     const session = new HostSession(pool, new Probes(pool), {
-      patient: true,
+      waitForHost: true,
       signal: new AbortController().signal,
       progress: () => undefined,
     });

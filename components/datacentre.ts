@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../artifacts/resolve";
 import type { Site } from "../inventory/site";
-import { addressesArtifactFaults } from "./service-addresses/plan";
 import { ServiceAddresses } from "./service-addresses/service-addresses";
 import { Backups } from "./backups/backups";
 import { passphraseFaults } from "./backups/plan";
@@ -9,11 +8,10 @@ import { NameServers } from "./dns/name-servers";
 import { ManagedHost } from "./host/managed-host";
 import type { PowerPasswords } from "./power/switching";
 import { apiProvider } from "./kubernetes/api-provider";
-import { clusterArtifactFaults } from "./kubernetes/artifacts";
 import { KubernetesCluster } from "./kubernetes/kubernetes-cluster";
 import { LoadBalancer } from "./loadbalancer/load-balancer";
 import { VirtualIp } from "./loadbalancer/virtual-ip";
-import { pageUrl, proxyHosts } from "./loadbalancer/plan";
+import { webAppUrl, proxyHosts } from "./loadbalancer/plan";
 import type { TincFiles } from "./mesh/live/tinc-facts";
 import { Mesh } from "./mesh/mesh";
 import { Monitoring } from "./monitoring/monitoring";
@@ -21,20 +19,18 @@ import { grafanaFaults } from "./monitoring/plan";
 import { NfsShare } from "./nfs/nfs-share";
 import { Ports } from "./ports/ports";
 import { refuse } from "./refuse";
-import { chartFaults, imageFaults } from "./releases/artifacts";
 import { secretValueFaults, type StackSecret } from "./releases/secret-values";
 import { Releases } from "./releases/releases";
 import { Scripts } from "./scripts/scripts";
-import { storageArtifactFaults } from "./storage/artifacts";
 import { CephStorage } from "./storage/ceph-storage";
 import type { ObjectKeys } from "./storage/keys";
 import { objectsUrl } from "./storage/objects";
 import type { ClientFiles } from "./storage/render";
 import { MetricsServer } from "./metrics-server/metrics-server";
-import { metricsServerArtifactFaults } from "./metrics-server/plan";
-import { hasVolumes, volumesArtifactFaults } from "./volumes/plan";
+import { lockFaults } from "./validate-lock";
+import { hasVolumes } from "./volumes/plan";
 import { Volumes } from "./volumes/volumes";
-import { dnsVariableFaults, webArtifactFaults } from "./web/plan";
+import { dnsVariableFaults } from "./web/plan";
 import { Web } from "./web/web";
 
 export interface DatacentreArgs {
@@ -98,15 +94,8 @@ export class Datacentre extends pulumi.ComponentResource {
     const { site, artifacts, dnsVariables = {}, stackSecret } = args;
     // Validate all layers before the first resource is created: a run that fails halfway has already changed hosts.
     refuse(`${Datacentre.type} "${name}"`, [
-      ...clusterArtifactFaults(site, artifacts),
-      ...storageArtifactFaults(site, artifacts),
-      ...addressesArtifactFaults(site, artifacts),
-      ...metricsServerArtifactFaults(site, artifacts),
-      ...chartFaults(site, artifacts),
-      ...imageFaults(site, artifacts),
+      ...lockFaults(site, artifacts),
       ...secretValueFaults(site, stackSecret),
-      ...volumesArtifactFaults(site, artifacts),
-      ...webArtifactFaults(site, artifacts),
       ...dnsVariableFaults(site, Object.keys(dnsVariables)),
       ...passphraseFaults(site, args.backupPassphrase !== undefined),
       ...grafanaFaults(site, args.grafanaPassword !== undefined),
@@ -224,7 +213,7 @@ export class Datacentre extends pulumi.ComponentResource {
 
     const roamingCeph = storage?.roaming ?? {};
     const objects = objectsUrl(site);
-    const page = pageUrl(site);
+    const page = webAppUrl(site);
     this.outputs = {
       roaming: mesh.roaming,
       ...(Object.keys(mesh.roamingTinc).length === 0 ? {} : { roamingTinc: mesh.roamingTinc }),

@@ -15,7 +15,7 @@ interface StackEntry {
 }
 
 /**
- * The current connection details of the hosts. A read happens before the program runs and gets the access from the state,
+ * The current connection details of the hosts. A read happens before the Pulumi program runs and gets the access from the state,
  * whose address or host key may be outdated. So the inventory takes precedence; the state counts only for hosts that have
  * left it.
  */
@@ -79,7 +79,7 @@ export class AddressBook {
     try {
       // Imported only when needed: it takes 0.1 s, which a run without a read can save.
       const { loadSite } = await import("../inventory/load.js");
-      // Without the program's full validation, a read could connect to an address that the program is about to reject.
+      // Without the Pulumi program's full validation, a read could connect to an address that the Pulumi program is about to reject.
       const { layers } = await import("../components/layers.js");
       const overlay = this.overlay === undefined ? {} : { overlay: this.overlay };
       const inventory = inventoryOf(this.folder, stack);
@@ -87,7 +87,7 @@ export class AddressBook {
       const atHome = site.hosts.filter(({ facing }) => facing === "home").map(({ name }) => name);
       return { book: new Map(site.hosts.map((host) => [host.name, accessOf(host)])), atHome, site };
     } catch {
-      // Not an error here: the program reports every fault of the same file a moment later.
+      // Not an error here: the Pulumi program reports every fault of the same file a moment later.
       return { book: new Map(), atHome: [] };
     }
   }

@@ -4,7 +4,7 @@ import type { InputFault, Properties } from "./kind";
 import type { AnyKind } from "./kinds/registry";
 import { parseHostKey } from "./ssh/host-key";
 
-/** The declared inputs, with the `kept` ones taken from the state. A new resource starts with the program's values. */
+/** The declared inputs, with the `kept` ones taken from the state. A new resource starts with the Pulumi program's values. */
 export function withKeptInputs(kind: AnyKind, olds: Properties, news: Properties): Properties {
   const offline = (news["access"] as HostAccess | undefined)?.offline === true;
   const keptEntries = Object.entries(kind.onChange)

@@ -12,7 +12,7 @@ export type Properties = Record<string, unknown>;
  * - `update`: the live object is changed in place.
  * - `replace`: the object is deleted and then created again; only for what cannot be changed in place.
  * - `silent`: a difference is never shown (how to reach a host is not part of its configuration).
- * - `kept`: silent, and carried over from one read to the next. The program only provides the initial value; after that, the
+ * - `kept`: silent, and carried over from one read to the next. The Pulumi program only provides the initial value; after that, the
  *   state's value counts. Not for secrets, since the value loses its secret mark.
  */
 export type OnChange = "update" | "replace" | "silent" | "kept";

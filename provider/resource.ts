@@ -4,7 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 export type InputsOf<I> = { readonly [K in keyof I]: pulumi.Input<I[K]> };
 
 /**
- * Base of the resource classes of this provider. `I` is the same interface the kind works on, so that the program and
+ * Base of the resource classes of this provider. `I` is the same interface the kind works on, so that the Pulumi program and
  * the provider cannot disagree about a name.
  */
 export abstract class KindResource<I extends object> extends pulumi.CustomResource {

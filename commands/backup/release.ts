@@ -1,4 +1,4 @@
-import { releasesProgram } from "../../components/backups/live/places";
+import { releasesScriptPath } from "../../components/backups/live/places";
 import { planReleaseBackups } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
 import { TIMEOUT_SECONDS } from "../archives";
@@ -6,7 +6,7 @@ import { UsageError } from "../command-line";
 import { releaseNamed } from "../release-volumes";
 import type { SiteContext } from "../site";
 
-const BACK_UP = `if [ -f ${releasesProgram} ]; then sh ${releasesProgram} "$release"; else fact missing yes; fi`;
+const BACK_UP = `if [ -f ${releasesScriptPath} ]; then sh ${releasesScriptPath} "$release"; else fact missing yes; fi`;
 
 /** Runs a release's nightly backup now. @throws UsageError */
 export async function backUpRelease(

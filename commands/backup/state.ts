@@ -1,4 +1,4 @@
-import { planBackups, stateKeeper } from "../../components/backups/plan";
+import { planBackups, stateBackupPlan } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
 import { archiveScript, TIMEOUT_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
@@ -12,7 +12,7 @@ export async function backUpState(
   { name, state, settings, inventory }: Stack,
   { site, session, say }: SiteContext,
 ): Promise<boolean> {
-  const plan = stateKeeper(planBackups(site));
+  const plan = stateBackupPlan(planBackups(site));
   if (plan === undefined)
     throw new UsageError(`${name} has no backups: its inventory has no \`backups\` section`);
   const last_up = lastUpOf(state);

@@ -76,10 +76,10 @@ function renderInventory(site: string, machines: readonly NewHost[], schema: str
   const someAway = machines.some(({ address }) => isPublic(address));
   return [
     `# yaml-language-server: $schema=${schema}
-# What ${site} is made of. node_modules/croft/docs/inventory.md describes every field.
+# The inventory of ${site}. node_modules/croft/docs/inventory.md describes every field.
 site: ${site}
 
-# What several hosts have in common. Their roles, users and labels may stand here too.
+# Settings that several hosts share. Roles, users and labels can be set here too.
 classes:
 ${architectures.map((name) => `  ${name}:\n    architecture: ${name}\n`).join("")}
 hosts:

@@ -6,18 +6,19 @@ import type { Command } from "../run";
 import { onSite } from "../site";
 import { Lock } from "./lock";
 import { patch, type PatchArgs } from "./patch";
-import { isPresent } from "./plan";
+import { isPresent } from "../../components/health/duties";
 import { stepsOn } from "./steps";
 
 const WAIT_MINUTES = "15";
 
 const usage = `${command("patch", "[HOST...] --stack STACK [--security] [--wait MINUTES] [--yes]")}
 
-Shows which hosts get which updates of their distribution, which must restart and what pauses then, and asks. It then takes
-one host after another, and stops at the first that does not come back. Started again, it continues from there.
+Shows the distribution's updates for each host, which hosts must reboot, and what is unavailable meanwhile. After you confirm,
+it drains, updates and reboots one host after another, and stops at the first that does not come back. Run it again to
+continue from there.
 
-  --security   security updates alone
-  --wait       how long a host may take to come back, and then the site to be whole; ${WAIT_MINUTES} minutes by default
+  --security   install security updates only
+  --wait       timeout for a host to come back, and then for the site to be healthy; ${WAIT_MINUTES} minutes by default
   --yes        do not ask; for scripts`;
 
 const options = { ...yesOption, security: { type: "boolean" }, wait: { type: "string" } } as const;
@@ -40,7 +41,7 @@ export const patchCommand: Command<PatchArgs> = {
     const pool = new Pool(context.env);
     const lock = new Lock(pool, context.site.hosts.filter(isPresent).map(accessOf));
     try {
-      return await patch(args, { ...context, steps: stepsOn(context, lock) });
+      return await patch(args, { ...context, steps: stepsOn(args.stack, context, lock) });
     } finally {
       await lock.release();
       await pool.close();

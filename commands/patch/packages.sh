@@ -17,7 +17,7 @@ with_security_fix() {
   done <"$work/offered"
 }
 
-# Keeps the names of packages with a library that a running program has loaded.
+# Keeps the names of packages with a library that a running process has loaded.
 in_use() {
   printf '%s\n' /proc/[0-9]*/maps | outside_containers |
     xargs -r grep -ohsE '/lib[^ ]*\.so[^ /]*$' | sort -u >"$work/loaded"
@@ -26,7 +26,7 @@ in_use() {
   done
 }
 
-# Reads the package lists anew, and changes nothing else. survey.ts describes the facts.
+# Updates the package lists, and changes nothing else. survey.ts describes the facts.
 survey_updates() {
   set -eu
   mkdir -p /var/lib/croft

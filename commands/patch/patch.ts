@@ -1,13 +1,15 @@
+import { isBlocking, textsOf } from "../../components/health/check";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import { UnreachableError } from "../../provider/ssh/errors";
 import { UsageError } from "../command-line";
 import { agreed, type Dialogue } from "../run";
-import { isPresent, planPatch, type Turn } from "./plan";
+import { planPatch, type Turn } from "./plan";
+import { isPresent } from "../../components/health/duties";
 import { renderRemarks, renderTurns } from "./render";
 import type { Steps } from "./steps";
 import type { Survey } from "./survey";
-import { finishTurn, isLacking, takeTurn, textsOf, type TurnContext } from "./turn";
+import { finishTurn, takeTurn, type TurnContext } from "./turn";
 
 /** What the command line asks for. */
 export interface PatchArgs {
@@ -16,7 +18,7 @@ export interface PatchArgs {
   readonly hosts: readonly string[];
   /** Security updates alone. */
   readonly security: boolean;
-  /** Limit of each wait. */
+  /** Timeout of each wait. */
   readonly waitMinutes: number;
   /** Nobody is asked. */
   readonly yes: boolean;
@@ -54,9 +56,9 @@ export async function patch(args: PatchArgs, context: PatchContext): Promise<boo
   for (const line of lines) say(line);
   const isComplete = refused.length === 0 && surveys.every(({ stale }) => stale === undefined);
   if (turns.length + begun.length === 0) return isComplete;
-  const flaws = await steps.flaws();
-  for (const text of textsOf(flaws)) say(`Not in order now: ${text}`);
-  if (flaws.some(isLacking)) say("No host is taken out before all layers are whole.");
+  const problems = await steps.problems();
+  for (const text of textsOf(problems)) say(`Not healthy now: ${text}`);
+  if (problems.some(isBlocking)) say("No host is taken down before the platform is healthy.");
   if (!args.yes && !(await agreed(context, "do it"))) return false;
   return (await perform(begun, turns, { steps, say, waitMinutes: args.waitMinutes })) && isComplete;
 }

@@ -19,12 +19,12 @@ export function renderTurns(turns: readonly Turn[]): string[] {
     const when = turn.restart.length > 0 ? "while it restarts" : "if it restarts";
     const details = [
       ...(isRepeated ? [`the same as ${first.host.name}`] : listOf(turn)),
-      ...turn.pauses.map((pause) => `! ${when}, ${pause}`),
+      ...turn.interruptions.map((text) => `! ${when}, ${text}`),
     ];
     return [`${n + 1}. ${headOf(turn)}`, ...details.map((line) => `     ${line}`)];
   });
   return turns.some(({ drains }) => drains)
-    ? [...lines, "An application with a single pod pauses until that runs again."]
+    ? [...lines, "An application with a single pod is unavailable until that pod runs again."]
     : lines;
 }
 

@@ -1,7 +1,8 @@
+import { rebootScript } from "../../components/health/topic";
 import { nodeConstants } from "../../components/kubernetes/live/shell";
 import { shellScripts } from "../../provider/shell-file";
 
-/** Exists on a host from the beginning of its turn until the site is whole again. It lists what was ailing before. */
+/** Exists on a host from the beginning of its turn until the site is healthy again. It lists what was degraded before. */
 const NOTE = "/var/lib/croft/patching";
 
 /** Exit code of `keep_lock` if another run has the lock. */
@@ -15,7 +16,12 @@ export const packagesScript = shellScripts(__dirname, "packages.sh", {
 });
 
 /** The functions of host.sh. */
-export const hostScript = shellScripts(__dirname, "host.sh", { ...nodeConstants, NOTE, TAKEN });
+export const hostScript = shellScripts(__dirname, "host.sh", {
+  ...nodeConstants,
+  NOTE,
+  REBOOT_SCRIPT: rebootScript,
+  TAKEN,
+});
 
 /** The lines of a fact that are not empty. */
 export const linesOf = (fact = ""): string[] => fact.split("\n").filter(Boolean);

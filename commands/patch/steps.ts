@@ -1,4 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { checkHealth, type HealthProblem } from "../../components/health/check";
+import { downtimeRisks, peersOf } from "../../components/health/downtime";
+import { isPresent } from "../../components/health/duties";
+import { planStorage } from "../../components/storage/plan";
 import { changeNode } from "../../components/power/switch";
 import { siteStopSeconds } from "../../components/kubernetes/plan";
 import { ceph } from "../../components/storage/live/commands";
@@ -6,21 +10,22 @@ import { type Host, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { Pool } from "../../provider/ssh/pool";
 import { Probes } from "../../provider/ssh/probes";
+import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import type { Lock } from "./lock";
 import { hostScript, linesOf, packagesScript } from "./scripts";
 import { parseSurvey, type Survey, wantedOf } from "./survey";
-import { cephMembers, type Flaw, flawsOf } from "./whole";
 
 /** All that a run does to the world. */
 export interface Steps {
   /** Makes sure that no other run is at work. */
   lock(): Promise<void>;
   survey(host: Host, security: boolean): Promise<Survey>;
-  flaws(): Promise<readonly Flaw[]>;
+  /** @param leaving a host that is about to go down; the reasons against that are blocking problems too */
+  problems(leaving?: Host): Promise<readonly HealthProblem[]>;
   download(survey: Survey): Promise<unknown>;
-  /** Notes on the host that its turn has begun, and what was ailing then. */
-  begin(host: Host, ailing: readonly string[]): Promise<unknown>;
+  /** Notes on the host that its turn has begun, and what was degraded then. */
+  begin(host: Host, degraded: readonly string[]): Promise<unknown>;
   end(host: Host): Promise<unknown>;
   changeNode(host: Host, what: "drain" | "admit"): Promise<unknown>;
   /** Whether Ceph is to leave the host's data where they are while it is away. */
@@ -38,7 +43,11 @@ export interface Steps {
 const APT_SECONDS = 3 * 60 * 60;
 
 /** The steps on real hosts. */
-export function stepsOn(context: SiteContext, lock: Pick<Lock, "take" | "release">): Steps {
+export function stepsOn(
+  stack: string,
+  context: CommandContext & SiteContext,
+  lock: Pick<Lock, "take" | "release">,
+): Steps {
   const { site, session } = context;
   const onHost = (host: Host, name: string, vars = {}) =>
     session.run(accessOf(host), { text: hostScript(name), vars });
@@ -53,16 +62,29 @@ export function stepsOn(context: SiteContext, lock: Pick<Lock, "take" | "release
         host,
         await withApt(host, "survey_updates", { only: security ? "security" : "" }),
       ),
-    flaws: () => flawsOf(context),
+    async problems(leaving) {
+      const problems = await checkHealth(stack, site, context.env);
+      // A host that is down is a problem already, and asking it would take minutes.
+      if (leaving === undefined || problems.some(({ topic }) => topic === "hosts")) return problems;
+      const risks = await downtimeRisks(session, [leaving.name], peersOf(site, [leaving])).catch(
+        ({ message }: Error) => [message],
+      );
+      return [
+        ...problems,
+        ...risks.map((text): HealthProblem => ({ topic: "hosts", severity: "blocking", text })),
+      ];
+    },
     download: (survey) => withApt(survey.host, "download_updates", { wanted: wantedOf(survey) }),
-    begin: (host, ailing) => onHost(host, "write_note", { ailing: ailing.join("\n") }),
+    begin: (host, degraded) => onHost(host, "write_note", { degraded: degraded.join("\n") }),
     end: (host) => onHost(host, "remove_note"),
     changeNode: ({ name }, what) =>
       changeNode(session, withRole(site, "control-plane").map(accessOf), what, name),
     holdData({ name }, hold) {
       const prefix = hold ? "osd set-group" : "osd unset-group";
       const command = { prefix, flags: "noout", who: [name] };
-      return ceph(session, cephMembers(site), [{ to: "mon", command }]);
+      const names = planStorage(site)!.administrators;
+      const members = site.hosts.filter((host) => isPresent(host) && names.includes(host.name));
+      return ceph(session, members.map(accessOf), [{ to: "mon", command }]);
     },
     async install(survey) {
       const facts = await withApt(survey.host, "install_updates", { wanted: wantedOf(survey) });
@@ -72,7 +94,7 @@ export function stepsOn(context: SiteContext, lock: Pick<Lock, "take" | "release
       const goesAway = ({ name, jump }: Host): boolean =>
         name === host.name || (jump !== undefined && goesAway(jump));
       await onHost(host, "begin_restart", {
-        leave: hostScript("take_leave"),
+        stop_script: hostScript("stop_daemons"),
         stop_seconds: String(siteStopSeconds(site)),
       });
       await lock.release(site.hosts.filter(goesAway).map(({ name }) => name));

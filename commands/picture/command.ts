@@ -1,13 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { layers } from "../../components/layers";
-import { siteOf } from "../../inventory/build";
-import { InventoryError } from "../../inventory/inventory-error";
 import { inventoryOf, readInventory } from "../../inventory/project";
-import { examine } from "../../inventory/read";
-import { inventory as schema } from "../../inventory/schema/inventory";
-import type { Site } from "../../inventory/site";
-import type { SourceText } from "../../inventory/source";
 import { command } from "../../inventory/suggest";
+import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
+import { examine } from "../../inventory/read";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
 import { planPicture } from "./plan";
@@ -18,15 +14,6 @@ const usage = `${command("picture", "--stack STACK [--to FILE]")}
 Draws a diagram of the stack's site as SVG. It reads only the inventory, and contacts no host.
 
   --to FILE  the file to write; STACK.svg by default`;
-
-/** The site, which may lack host keys, since no host is contacted. @throws InventoryError with all other faults */
-function drawable(inventory: SourceText): Site {
-  const { source, draft, faults } = examine(layers, { inventory });
-  const others = faults.filter(({ path }) => !/^hosts\..*\.hostKey$/.test(path));
-  if (others.length > 0) throw new InventoryError(others);
-  const hosts = draft.hosts.map((host) => ({ hostKey: "", ...host }));
-  return siteOf(schema.parse(source.value), { ...draft, hosts });
-}
 
 interface PictureArgs {
   readonly stack: string;
@@ -48,7 +35,12 @@ export const pictureCommand: Command<PictureArgs> = {
   async work({ stack, to }, { project, say }) {
     const file = inventoryOf(project, stack);
     const text = readInventory(project, stack, file);
-    writeFileSync(to, renderPicture(planPicture(drawable({ file, text }))));
+    writeFileSync(
+      to,
+      renderPicture(
+        planPicture(siteWithoutHostKeys(examine(layers, { inventory: { file, text } }))),
+      ),
+    );
     say(to);
     return true;
   },

@@ -1,4 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { checkHealth } from "../../components/health/check";
+import { downtimeRisks, peersOf } from "../../components/health/downtime";
 import { changeNode } from "../../components/power/switch";
 import { passwordsOf } from "../../devices/passwords";
 import { switchOf } from "../../devices/switches";
@@ -11,31 +13,31 @@ import type { Command } from "../run";
 import { onSite } from "../site";
 import { holdData } from "./ceph";
 import { acts, power, type PowerArgs } from "./power";
-import { frontOf, isServed } from "./served";
 
 const usage = `${command("power", "off|on|status|cycle [HOST...] --stack STACK [--yes]")}
 
-Switches hosts off and on in the right order: those that are named, or the whole site. Before it changes anything, it says
-what it will do, and asks. A run that was interrupted can be repeated.
+Switches the named hosts, or all hosts of the site, off and on in the right order. It shows its steps and asks before it
+changes anything. Before it shuts down named hosts, it checks whether etcd and Ceph can spare them, and shows the reason
+if they cannot. A run that was interrupted can be repeated.
 
-  status   says which hosts are on
-  off      shuts them down, and then cuts their power
-  on       gives them power, and waits until they, and the site, answer
-  cycle    cuts the power of hosts that hang at once, and gives it back
+  status   show which hosts are on
+  off      shut the hosts down, and then cut their power
+  on       switch the hosts on, and wait until they and the site's web apps answer
+  cycle    cut the power of hosts that hang, without a shutdown, and switch it on again
 
-  --yes    do not ask; for scripts`;
+  --yes    do not ask, even if the check has found a risk; for scripts`;
 
 /** @throws UsageError */
 export function parsePower(line: readonly string[]): PowerArgs {
   const { stack, values, positionals } = parseStackLine(line, yesOption);
   const { yes = false } = values;
-  const [word = "", ...hosts] = positionals;
-  const act = acts.find((one) => one === word);
+  const [verb = "", ...hosts] = positionals;
+  const act = acts.find((one) => one === verb);
   if (act === undefined)
     throw new UsageError(
-      word === ""
+      verb === ""
         ? `write one of ${acts.join(", ")}`
-        : `${word} is unknown; ${didYouMean(word, acts)}`,
+        : `${verb} is unknown; ${didYouMean(verb, acts)}`,
     );
   if (act === "cycle" && hosts.length === 0)
     throw new UsageError("cycle is for hosts that hang; name them");
@@ -60,8 +62,13 @@ export const powerCommand: Command<PowerArgs> = {
         return changeNode(session, through.map(accessOf), what, host.name);
       },
       holdData: (hold) => holdData(hold, context),
-      front: frontOf(context.site),
-      isServed: () => isServed(context),
+      checkHealth: () => checkHealth(args.stack, context.site, context.env),
+      downtimeRisks: (hosts) =>
+        downtimeRisks(
+          context.session,
+          hosts.map(({ name }) => name),
+          peersOf(context.site, hosts),
+        ),
       pause: (seconds) => sleep(seconds * 1000),
     });
   }),

@@ -11,7 +11,7 @@ export type Step =
   | { readonly act: "unmount disks of"; readonly hosts: readonly Host[] }
   /** Ceph leaves all data where they are, although disks are missing; or no longer. */
   | { readonly act: "hold data" | "release data" }
-  | { readonly act: "await page" };
+  | { readonly act: "await site" };
 
 /** In the order of switching off: each serves those before it. */
 const order: readonly Role[] = [
@@ -22,13 +22,13 @@ const order: readonly Role[] = [
   "load-balancer",
 ];
 
-/** Switches hosts off that are on. @param whole the site is to end, so pods have nowhere to go */
-export function planOff(site: Site, hosts: readonly Host[], whole: boolean): Step[] {
+/** Switches hosts off that are on. @param entireSite the site is to end, so pods have nowhere to go */
+export function planOff(site: Site, hosts: readonly Host[], entireSite: boolean): Step[] {
   const disks = site.storage?.virtualDisks ?? [];
-  const holders = hosts.filter(({ name }) => disks.some(({ host }) => host === name));
+  const diskHosts = hosts.filter(({ name }) => disks.some(({ host }) => host === name));
   return [
-    ...(whole ? [] : podSteps("drain", site, hosts)),
-    ...(holders.length > 0 ? [{ act: "unmount disks of", hosts: holders } as const] : []),
+    ...(entireSite ? [] : podSteps("drain", site, hosts)),
+    ...(diskHosts.length > 0 ? [{ act: "unmount disks of", hosts: diskHosts } as const] : []),
     ...(hosts.some(isStorage) ? [{ act: "hold data" } as const] : []),
     ...stagesOf(site, hosts).map((stage) => ({ act: "shut down", hosts: stage }) as const),
   ];
@@ -38,11 +38,11 @@ export interface Found {
   /** Those that are on already, after a run that ended half-way. */
   readonly isOn: (host: Host) => boolean;
   /** Whether the site is to work afterwards, and not only these hosts. */
-  readonly whole: boolean;
+  readonly entireSite: boolean;
 }
 
 /** Switches hosts on, the other way round. */
-export function planOn(site: Site, hosts: readonly Host[], { isOn, whole }: Found): Step[] {
+export function planOn(site: Site, hosts: readonly Host[], { isOn, entireSite }: Found): Step[] {
   const stages = stagesOf(site, hosts).reverse();
   const stored = stages.findLastIndex((stage) => stage.some(isStorage));
   return [
@@ -54,8 +54,8 @@ export function planOn(site: Site, hosts: readonly Host[], { isOn, whole }: Foun
         ...(n === stored ? [{ act: "release data" } as const] : []),
       ];
     }),
-    ...(whole ? [] : podSteps("admit pods to", site, hosts)),
-    ...(whole && hosts.some(isNode) ? [{ act: "await page" } as const] : []),
+    ...(entireSite ? [] : podSteps("admit pods to", site, hosts)),
+    ...(entireSite && hosts.some(isNode) ? [{ act: "await site" } as const] : []),
   ];
 }
 

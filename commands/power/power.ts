@@ -1,4 +1,5 @@
-import { cycle, DARK_SECONDS } from "../../components/power/switch";
+import { interruptionsOf } from "../../components/health/duties";
+import { cycle, CYCLE_SECONDS } from "../../components/power/switch";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import type { Standing } from "../../provider/ssh/standing";
@@ -37,7 +38,7 @@ export async function power(args: PowerArgs, context: PowerContext): Promise<boo
 }
 
 /**
- * Those that are named, or the whole site: what is not at home stays on, and what is declared offline stays off.
+ * Those that are named, or the entire site: what is not at home stays on, and what is declared offline stays off.
  * @throws UsageError if there is no such host
  */
 function chosen({ act, hosts: wanted }: PowerArgs, { hosts }: Site): readonly Host[] {
@@ -75,7 +76,7 @@ async function cycleAll(
     throw new UsageError(
       `nothing can cut the power of ${namesOf(fixed)}; \`power\` in the inventory could`,
     );
-  context.say(`${namesOf(hosts)}: without power for ${DARK_SECONDS} seconds, at once.`);
+  context.say(`${namesOf(hosts)}: without power for ${CYCLE_SECONDS} seconds, at once.`);
   context.say("  What is not on the disks yet is lost.");
   if (!yes && !(await agreed(context, "do it"))) return false;
   return forEach(hosts, context, (host) => cycle(machineOf(host, context)));
@@ -93,35 +94,52 @@ async function switchAll(
     standing.set(host.name, await context.standingOf(host));
     return undefined;
   });
-  const whole = wanted.length === 0;
+  const entireSite = wanted.length === 0;
   const isOn = ({ name }: Host) => standing.get(name) !== "silent";
   // Another machine that answers in place of a host is none of ours.
   const ours = hosts.filter(({ name }) => standing.has(name));
   const steps =
-    act === "off" ? planOff(site, ours.filter(isOn), whole) : planOn(site, ours, { isOn, whole });
+    act === "off"
+      ? planOff(site, ours.filter(isOn), entireSite)
+      : planOn(site, ours, { isOn, entireSite });
   const silent = ours.filter((host) => !isOn(host));
   if (act === "off" && silent.length > 0)
     say(`${namesOf(silent)}: no answer, so nothing is done there.`);
-  steps.forEach((step, n) => say(`${n + 1}. ${sentence(step, context)}`));
+  steps.forEach((step, n) => say(`${n + 1}. ${sentence(step)}`));
   const manual = steps
-    .flatMap((step) => ("hosts" in step ? step.hosts : []))
+    .flatMap((step) => (step.act === "shut down" || step.act === "switch on" ? step.hosts : []))
     .filter((host) => context.switchOf(host) === undefined);
   if (manual.length > 0)
-    say(`Only your hand can switch on ${namesOf(manual)}; \`power\` in the inventory could.`);
+    say(
+      `You have to switch on ${namesOf(manual)} by hand, since the inventory has no \`power\` for that.`,
+    );
   if (steps.length === 0) return known;
+  if (act === "off" && !entireSite) await warnOfDowntime(ours.filter(isOn), context);
   if (!yes && !(await agreed(context, "do it"))) return false;
   let done = known;
   for (const step of steps) {
     const went = await perform(step, context);
     done &&= went;
     if (step.act !== "drain" || went) continue;
-    say("Nothing is shut down, since its pods would end. `on` lets the hosts have pods again.");
+    say("Nothing is shut down, since the drain has failed. `power on` uncordons the hosts.");
     return false;
   }
   return done;
 }
 
-function sentence(step: Step, { front }: PowerContext): string {
+async function warnOfDowntime(
+  hosts: readonly Host[],
+  { site, say, downtimeRisks }: PowerContext,
+): Promise<void> {
+  for (const host of hosts)
+    for (const text of interruptionsOf(site, host)) say(`! While ${host.name} is off, ${text}.`);
+  const risks = await downtimeRisks(hosts).catch(({ message }: Error) => [
+    `the check has failed: ${message}`,
+  ]);
+  for (const risk of risks) say(`! ${namesOf(hosts)} should not go down now: ${risk}.`);
+}
+
+function sentence(step: Step): string {
   switch (step.act) {
     case "unmount disks of":
     case "shut down":
@@ -133,8 +151,8 @@ function sentence(step: Step, { front }: PowerContext): string {
       return "tell Ceph to leave all data where they are";
     case "release data":
       return "tell Ceph that its disks are back";
-    case "await page":
-      return `wait until ${front} answers`;
+    case "await site":
+      return "wait until the cluster and all web apps answer";
   }
 }
 

@@ -1,3 +1,4 @@
+import { type HealthProblem, isBlocking, textsOf } from "../../components/health/check";
 import {
   POLL_SECONDS,
   MAX_POLLS,
@@ -18,14 +19,13 @@ export interface PowerContext extends SiteContext {
   /** What switches a host; undefined if nothing does. */
   readonly switchOf: (host: Host) => Switch | undefined;
   readonly standingOf: (host: Host) => Promise<Standing>;
-  /** Moves the pods of a node to others, or lets it have pods again. */
+  /** Drains or uncordons a node. */
   readonly drain: (host: Host, away: boolean) => Promise<void>;
   /** Makes Ceph leave all data where they are, or no longer. */
   readonly holdData: (hold: boolean) => Promise<void>;
-  /** What shows that the site works: "http://192.168.1.10/". */
-  readonly front: string;
-  /** Whether that answers now. */
-  readonly isServed: () => Promise<boolean>;
+  readonly checkHealth: () => Promise<readonly HealthProblem[]>;
+  /** The reasons why these hosts should not go down now. */
+  readonly downtimeRisks: (hosts: readonly Host[]) => Promise<string[]>;
   readonly pause: (seconds: number) => Promise<void>;
 }
 
@@ -51,18 +51,26 @@ export async function perform(step: Step, context: PowerContext): Promise<boolea
         await context.holdData(step.act === "hold data");
         return step.act === "hold data" ? "leaves all data where they are" : "is as usual";
       });
-    case "await page":
-      return attempt(context.front, context, async () => {
-        for (let look = 0; look < MAX_POLLS; look += 1) {
-          if (await context.isServed()) return "answers";
-          await context.pause(POLL_SECONDS);
-        }
-        throw new Error("does not answer yet; `pulumi preview` says why");
-      });
+    case "await site":
+      return attempt("site", context, () => awaitSite(context));
   }
 }
 
-/** All at once. A host that fails is named, and keeps nobody from the others. */
+/** Ceph may go on recovering for hours, and the owner's own services are not waited for. */
+const isAwaited = (problem: HealthProblem) =>
+  problem.topic === "pages" || (problem.topic === "cluster" && isBlocking(problem));
+
+async function awaitSite({ checkHealth, pause }: PowerContext): Promise<string> {
+  for (let poll = 1; ; poll += 1) {
+    const problems = textsOf((await checkHealth()).filter(isAwaited));
+    if (problems.length === 0) return "the cluster and all web apps answer";
+    if (poll === MAX_POLLS)
+      throw new Error(`not ready yet: ${problems.join("; ")}. \`npx croft status\` says more.`);
+    await pause(POLL_SECONDS);
+  }
+}
+
+/** All at once. A host that fails is named, and does not stop the others. */
 export async function forEach(
   hosts: readonly Host[],
   context: PowerContext,

@@ -1,5 +1,5 @@
 import { backupConstants, releaseSeries } from "../../components/backups/live/places";
-import { type HostBackupPlan, releaseKeepers } from "../../components/backups/plan";
+import { type HostBackupPlan, releaseBackupHosts } from "../../components/backups/plan";
 import { nodeConstants } from "../../components/kubernetes/live/shell";
 import type { Release } from "../../components/releases/schema";
 import { planVolumes } from "../../components/volumes/plan";
@@ -34,7 +34,7 @@ type Kept = Archive & { readonly by: HostBackupPlan };
  * @returns the backups of a release, oldest first
  */
 export async function releaseArchives(context: SiteContext): Promise<(release: string) => Kept[]> {
-  const lists = releaseKeepers(context.site).map(async (by) => {
+  const lists = releaseBackupHosts(context.site).map(async (by) => {
     const { name, state } = by.host;
     try {
       if (state !== "present") throw new Error(`it is declared ${state}`);

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { passphrase as passphraseFile } from "../../components/backups/live/places";
-import { planBackups, stateKeeper } from "../../components/backups/plan";
+import { planBackups, stateBackupPlan } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
 import { archiveScript, chosen, parseArchives, TIMEOUT_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
@@ -21,7 +21,7 @@ export async function restoreState(
   { site, session, say, askSecretly }: SiteContext,
   project: string,
 ): Promise<boolean> {
-  const plan = stateKeeper(planBackups(site));
+  const plan = stateBackupPlan(planBackups(site));
   if (plan === undefined)
     throw new UsageError(`${stack} has no backups: its inventory has no \`backups\` section`);
   const { host, repository } = plan;

@@ -7,18 +7,18 @@ import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
 import { renderReport } from "./render";
 import { planQuestions, type Report, reportOf } from "./report";
-import { askHosts } from "./survey";
+import { askHosts } from "../../components/health/survey";
 
 const WATCH_SECONDS = 30;
 const CLEAR_SCREEN = "\x1b[H\x1b[2J";
 
 const usage = `${command("status", "--stack STACK [--json] [--watch]")}
 
-Says what needs you and what to do about it, and then how each host and layer is. It changes nothing. The exit status is 0
-if nothing needs you, and otherwise 1.
+Lists the problems that need your attention with their remedies, and then the state of each host and layer.
+It changes nothing. The exit status is 0 if nothing needs you, and otherwise 1.
 
   --json    one line of JSON; for scripts
-  --watch   look again every ${WATCH_SECONDS} seconds, until Ctrl-C`;
+  --watch   repeat every ${WATCH_SECONDS} seconds, until Ctrl-C`;
 
 export interface StatusArgs {
   readonly stack: string;
@@ -35,7 +35,7 @@ export function parseStatus(line: readonly string[]): StatusArgs {
   return { stack, json: values.json ?? false, watch: values.watch ?? false };
 }
 
-/** What the command looks and shows with. */
+/** How the command gets and prints its reports. */
 export interface Screen {
   readonly look: () => Promise<Report>;
   readonly say: (text: string) => void;
@@ -61,8 +61,8 @@ export async function showStatus({ json, watch }: StatusArgs, screen: Screen): P
 
 async function look(stack: string, context: CommandContext): Promise<Report> {
   const site = loadSite(layers, filesOf(stack, context));
-  const told = await askHosts(site.hosts, (host) => planQuestions(site, host), context.env);
-  return reportOf({ stack, site, now: new Date(), ...told });
+  const answers = await askHosts(site.hosts, (host) => planQuestions(site, host), context.env);
+  return reportOf({ stack, site, now: new Date(), ...answers });
 }
 
 export const statusCommand: Command<StatusArgs> = {

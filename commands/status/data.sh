@@ -1,7 +1,6 @@
 # What hosts report about the data of applications, and about their backups.
 
 . ../../components/releases/live/misplaced.sh
-. ../../components/storage/live/dead-mounts.sh
 . ../../provider/systemd.sh
 . ../../provider/waiting.sh
 
@@ -36,8 +35,6 @@ report_claims() {
 report_paths() { printf '%s\n' "$folders" | folder_sizes | factf sizes; }
 
 report_misplaced() { find_misplaced 2>/dev/null | factf misplaced; }
-
-report_dead_mounts() { lost_pods | factf lost; }
 
 # Facts `sizes:NAME` and `problem:RELEASE` are the notes of the backups. A release of $releases whose backups are older than such
 # notes has the fact `cached:RELEASE`. Before the first backup, `sizes` has those of $folders.

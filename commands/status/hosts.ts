@@ -1,11 +1,12 @@
 import type { Host } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { rows } from "../../provider/text";
-import { type Disk, parseDisks, shortagesOf } from "./disks";
-import { type Attention, type Heard, type Questions, statusScript, type Survey } from "./topic";
-import { DAY_SECONDS, duration, percent } from "../units";
+import { type Disk, parseDisks, shortagesOf } from "../../components/health/disks";
+import type { Problem, HostAnswers, Questions, Survey } from "../../components/health/topic";
+import { statusScript } from "./script";
+import { DAY_SECONDS, duration, percent } from "../../components/units";
 
-/** A host's line. What it has not told is absent. */
+/** A host's line. What it has not reported is absent. */
 export interface HostStatus {
   readonly name: string;
   readonly state: "up" | "unreachable" | "offline" | "stopped";
@@ -28,7 +29,7 @@ const MEMORY_PERCENT = 95;
 const HOT_CELSIUS = 80;
 /** Well before the minute at which a preview refuses the host. */
 const CLOCK_SECONDS = 10;
-/** Who patches once a month never hears of it. */
+/** Users who patch once a month never see this. */
 const LISTS_DAYS = 35;
 
 /** For every host. */
@@ -40,8 +41,8 @@ export const hostQuestions: Questions = {
   restart: { text: statusScript("report_restart") },
 };
 
-export function hostStatus({ name, state }: Host, { heard }: Survey): HostStatus {
-  const found = heard.find(({ host }) => host.name === name);
+export function hostStatus({ name, state }: Host, { answered }: Survey): HostStatus {
+  const found = answered.find(({ host }) => host.name === name);
   if (found === undefined) return { name, state: state === "present" ? "unreachable" : state };
   const { disks, restart } = found.answers;
   return {
@@ -54,7 +55,7 @@ export function hostStatus({ name, state }: Host, { heard }: Survey): HostStatus
   };
 }
 
-function machineOf({ answers, between: [before, after] }: Heard): Partial<HostStatus> {
+function machineOf({ answers, between: [before, after] }: HostAnswers): Partial<HostStatus> {
   const {
     now,
     uptime,
@@ -81,7 +82,7 @@ function machineOf({ answers, between: [before, after] }: Heard): Partial<HostSt
   };
 }
 
-function updatesOf({ answers, between: [, now] }: Heard): Partial<HostStatus> {
+function updatesOf({ answers, between: [, now] }: HostAnswers): Partial<HostStatus> {
   const { updates, listed } = answers["updates"]?.facts ?? {};
   if (updates === undefined) return {};
   const all = rows(updates);
@@ -91,12 +92,16 @@ function updatesOf({ answers, between: [, now] }: Heard): Partial<HostStatus> {
 }
 
 /** Hosts that do not answer. */
-export function outages({ stack, heard, unheard }: Survey): Attention[] {
-  if (heard.length === 0 && unheard.length > 1 && unheard.every(({ silent }) => silent)) {
+export function outages({ stack, answered, unreachable }: Survey): Problem[] {
+  if (
+    answered.length === 0 &&
+    unreachable.length > 1 &&
+    unreachable.every(({ silent }) => silent)
+  ) {
     const advice = `See that this workstation is in its network. If it is off, \`${command("power", `on --stack ${stack}`)}\` switches it on.`;
     return [{ subject: "site", problem: "no host answers", advice }];
   }
-  return unheard.map(({ host, reason, silent }) => ({
+  return unreachable.map(({ host, reason, silent }) => ({
     subject: host.name,
     problem: `cannot be reached: ${reason}`,
     advice: `${silent ? "Look at its power and network" : "Unless it is just starting, try `ssh` or its console"}. If it has to stay away, declare it \`state: offline\`.`,
@@ -104,7 +109,7 @@ export function outages({ stack, heard, unheard }: Survey): Attention[] {
 }
 
 /** What is wrong with a host that answers. */
-export function troublesOf({ host, answers }: Heard, survey: Survey): Attention[] {
+export function hostProblems({ host, answers }: HostAnswers, survey: Survey): Problem[] {
   const { disks = [], memory, celsius = 0, clock } = hostStatus(host, survey);
   const found = disks.flatMap(shortagesOf);
   const add = (problem: string, advice: string) => found.push({ problem, advice });
@@ -112,7 +117,7 @@ export function troublesOf({ host, answers }: Heard, survey: Survey): Attention[
   const late = Object.keys(answers).filter((name) => !answers[name] && name !== "updates");
   if (late.length > 0)
     add(
-      `did not tell in time: ${late.join(", ")}`,
+      `timed out reporting: ${late.join(", ")}`,
       "It is overloaded, or a disk or mount hangs; look at `uptime` and `dmesg` there.",
     );
   if (answers["machine"]?.facts["readOnly"])
@@ -135,7 +140,7 @@ export function troublesOf({ host, answers }: Heard, survey: Survey): Attention[
   const { updates } = answers;
   if (updates && updates.code !== 0)
     add(
-      `apt cannot tell its updates: ${rows(updates.stderr).at(-1) ?? `exit code ${updates.code}`}`,
+      `apt cannot list its updates: ${rows(updates.stderr).at(-1) ?? `exit code ${updates.code}`}`,
       "`apt-get -s upgrade` there says more.",
     );
   return found.map((one) => ({ subject: host.name, ...one }));
@@ -148,7 +153,7 @@ export function skewOf({ aheadSeconds }: { readonly aheadSeconds: number }): str
 }
 
 /** What `patch` is for. Other updates than those for security can wait. */
-export function upkeep(hosts: readonly HostStatus[], stack: string): Attention[] {
+export function upkeep(hosts: readonly HostStatus[], stack: string): Problem[] {
   const advice = `Run \`${command("patch", `--stack ${stack}`)}\`.`;
   const where = (problem: string, has: (host: HostStatus) => boolean) =>
     hosts.filter(has).map(({ name }) => ({ subject: name, problem, advice }));

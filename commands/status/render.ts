@@ -1,7 +1,7 @@
+import { table } from "../table";
 import { type HostStatus, skewOf } from "./hosts";
-import type { Report } from "./report";
-import type { Attention } from "./topic";
-import { counted, size } from "../units";
+import type { Attention, Report } from "./report";
+import { counted, size } from "../../components/units";
 
 const HEAD = ["host", "up since", "load", "memory", "disks", "temp", "updates", "restart", "clock"];
 const MARKS = { ok: "ok", attention: "!!", unknown: "?", absent: "-" };
@@ -32,7 +32,7 @@ export function renderReport({ site, time, attention, notes, hosts, layers }: Re
       `   ${advice}`,
     ]),
   ];
-  // Words of logs and alerts must not steer the terminal.
+  // Text from logs and alerts must not send control characters to the terminal.
   return lines.map((line) => line.replace(/\p{Cc}+/gu, " ")).join("\n");
 }
 
@@ -68,16 +68,6 @@ function cellsOf(host: HostStatus): string[] {
     restart && (restart.length > 0 ? "pending" : "no"),
     clock && (skewOf(clock) ?? (clock.synchronised ? "ok" : "no server")),
   ].map((cell) => cell ?? "?");
-}
-
-function table(rows: readonly (readonly string[])[]): string[] {
-  const width = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(width(column)))
-      .join("  ")
-      .trimEnd(),
-  );
 }
 
 /** "2026-12-20 09:30" */

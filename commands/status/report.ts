@@ -1,27 +1,41 @@
-import type { Host, Site } from "../../inventory/site";
-import { findHazards, hazardsProbe } from "./hazards/hazards";
-import { hostQuestions, type HostStatus, hostStatus, outages, troublesOf, upkeep } from "./hosts";
+import { healthTopics } from "../../components/health/check";
 import {
+  appliesTo,
   askedFor,
-  type Attention,
+  type Problem,
   type Questions,
-  repairAdvice,
   type Survey,
   type Topic,
   type Verdict,
-} from "./topic";
+  verdictOf,
+} from "../../components/health/topic";
+import type { Host, Site } from "../../inventory/site";
+import { findHazards, hazardsProbe } from "./hazards/hazards";
+import { hostProblems, hostQuestions, type HostStatus, hostStatus, outages, upkeep } from "./hosts";
 import { addresses } from "./topics/addresses";
 import { alerts } from "./topics/alerts";
 import { backups } from "./topics/backups";
 import { certificates } from "./topics/certificates";
-import { cluster } from "./topics/cluster";
-import { mesh } from "./topics/mesh";
-import { pages } from "./topics/web-apps";
-import { storage } from "./topics/storage";
 import { volumes } from "./topics/volumes";
 
-/** From the bottom up, so that a cause stands before what follows from it. */
-const topics = { mesh, addresses, cluster, storage, volumes, pages, certificates, backups, alerts };
+const { mesh, services, cluster, storage, pages } = healthTopics;
+
+/** The health check and the topics that only `status` has, lowest layer first, so that a cause stands before its effects. */
+const topics = {
+  mesh,
+  services,
+  addresses,
+  cluster,
+  storage,
+  volumes,
+  pages,
+  certificates,
+  backups,
+  alerts,
+};
+
+/** A problem as `status` prints it. */
+export type Attention = Pick<Problem, "subject" | "problem" | "advice">;
 
 export interface LayerStatus {
   readonly state: "ok" | "attention" | "unknown" | "absent";
@@ -47,7 +61,7 @@ export function planQuestions(site: Site, host: Host): Questions {
 }
 
 export function reportOf(survey: Survey): Report {
-  const { site, stack, now, heard } = survey;
+  const { site, stack, now, answered } = survey;
   const hosts = site.hosts.map((host) => hostStatus(host, survey));
   const layers = Object.entries(topics).map(([name, topic]) => ({
     name,
@@ -58,12 +72,12 @@ export function reportOf(survey: Survey): Report {
     time: now.toISOString(),
     attention: [
       ...outages(survey),
-      ...heard.flatMap((one) => troublesOf(one, survey)),
+      ...answered.flatMap((one) => hostProblems(one, survey)),
       ...layers.flatMap(({ attention }) => attention),
-      ...judged("hazards", hazardsOf, survey).attention,
+      ...verdictOf("hazards", hazardsOf, survey).problems,
       ...upkeep(hosts, stack),
     ],
-    notes: layers.flatMap(({ notes = [] }) => notes),
+    notes: layers.flatMap(({ notes }) => notes),
     hosts,
     layers: Object.fromEntries(
       layers.map(({ name, state, summary }) => [name, { state, summary }]),
@@ -71,28 +85,24 @@ export function reportOf(survey: Survey): Report {
   };
 }
 
-function layerOf(name: string, topic: Topic, survey: Survey): LayerStatus & Verdict {
-  const { site } = survey;
-  if (site.hosts.every((host) => Object.keys(topic.questions(site, host)).length === 0))
-    return { state: "absent", summary: "not in the inventory", attention: [] };
-  const { summary, attention, notes = [] } = judged(name, topic.judge, survey);
+function layerOf(
+  name: string,
+  topic: Topic,
+  survey: Survey,
+): LayerStatus & Pick<Report, "attention" | "notes"> {
+  if (!appliesTo(survey.site, topic))
+    return { state: "absent", summary: "not in the inventory", attention: [], notes: [] };
+  const { summary, problems, notes = [] } = verdictOf(name, topic.judge, survey);
+  const attention = problems
+    .filter(({ unlisted }) => !unlisted)
+    .map(({ subject, problem, advice }) => ({ subject, problem, advice }));
   if (summary === undefined)
-    return { state: "unknown", summary: "no host has told", attention, notes };
+    return { state: "unknown", summary: "no host has reported it", attention, notes };
   return { state: attention.length > 0 ? "attention" : "ok", summary, attention, notes };
 }
 
 function hazardsOf(survey: Survey): Verdict {
-  const told = askedFor(survey, "hazards").filter(({ answer }) => answer);
-  const facts = Object.fromEntries(told.map(({ host, facts }) => [host.name, facts]));
-  return { summary: undefined, attention: findHazards(survey.site, facts, survey.now) };
-}
-
-/** A broken program may answer anything, which must not cost the rest of the screen. */
-function judged(subject: string, judge: Topic["judge"], survey: Survey): Verdict {
-  try {
-    return judge(survey);
-  } catch (error) {
-    const problem = `an answer cannot be read: ${(error as Error).message}`;
-    return { summary: undefined, attention: [{ subject, problem, advice: repairAdvice(survey) }] };
-  }
+  const answers = askedFor(survey, "hazards").filter(({ answer }) => answer);
+  const facts = Object.fromEntries(answers.map(({ host, facts }) => [host.name, facts]));
+  return { summary: undefined, problems: findHazards(survey.site, facts, survey.now) };
 }

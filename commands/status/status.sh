@@ -1,7 +1,6 @@
-# What hosts tell of themselves and of their layers. Each function runs beside the others, so one that hangs hides only its
+# What hosts report to `status` beside the health check. Each function runs beside the others, so one that hangs hides only its
 # own facts.
 
-. ../../components/kubernetes/live/etcd/etcd.sh
 . ../../components/kubernetes/live/node/node-read.sh
 . ../../provider/systemd.sh
 . ../../provider/waiting.sh
@@ -15,7 +14,6 @@ report_machine() {
   read -r _ load _ </proc/loadavg
   fact load "$load"
   factf memory </proc/meminfo
-  fact addresses "$(ip -o address show scope global)"
   fact clock "$(timeout 2 chronyc -c tracking)"
   [ -w /etc ] && [ -w /var/lib ] || fact readOnly yes
   # Processors only: boards report nonsense for sensors that are not connected, and a disk's sensor may wake it.
@@ -43,7 +41,7 @@ report_smart() {
 }
 
 report_updates() {
-  # apt may build its cache anew, which must not make the layers miss their time limits.
+  # apt may rebuild its cache, which must not make the other questions time out.
   read -r own _ </proc/self/stat
   renice -n 19 "$own" >/dev/null
   # The lists themselves have their server's time. Each `apt-get update` works in this folder.
@@ -52,39 +50,6 @@ report_updates() {
 }
 
 report_restart() { fact restart "$(pending_restart)"; }
-
-# Fact `reached`: those of `$peers` that answer through one of `$interfaces`. A refusal at the discard port is an answer that
-# needs no ping, and leaves no line in a log.
-report_mesh() {
-  for peer in $peers; do
-    way=$(ip route get "$peer")
-    for interface in $interfaces; do
-      case $way in *" dev $interface "*) knock "$peer" & ;; esac
-    done
-  done | factf reached
-}
-
-knock() {
-  case $(timeout "$TIMEOUT" bash -c ': <"/dev/tcp/$0/9" && echo open' "$1" 2>&1) in
-    *open | *refused) echo "$1" ;;
-  esac
-}
-
-# Of pods, nothing but names and status leaves the host: their environment may have secrets.
-report_cluster() {
-  on_node
-  own_server
-  fields='{.kind}|{.metadata.namespace}|{.metadata.name}|{.metadata.creationTimestamp}|{.metadata.deletionTimestamp}'
-  fields="$fields|{.spec.nodeName}|{.spec.unschedulable}|{.status}"
-  found=$(timeout "$TIMEOUT" kubectl --server "https://$server" get nodes,pods,pvc -A -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
-  fact objects "$found"
-}
-
-report_etcd() {
-  on_node
-  patience=$TIMEOUT
-  fact health "$(ask_etcd "$local_etcd/health")"
-}
 
 report_certificates() {
   on_node
@@ -96,21 +61,6 @@ report_certificates() {
       [ ! -f "$file" ] || certificate "${name%.crt}" "$file"
     done
   } | factf certificates
-}
-
-# The look at `$folder` comes first, since it mounts one that is mounted on demand. Most that hang can be killed, and
-# would otherwise add up under --watch.
-report_mount() {
-  space=$(within "$TIMEOUT" timeout -s KILL "$TIMEOUT" df -B1 --output=used,avail,ipcent,target "$folder/.") || return
-  fact space "$space"
-}
-
-# `$route` is for curl's --connect-to. The request is a GET, since applications answer HEAD without their database, or not at
-# all. /dev/full ends it at the first byte of the body. Only these lines leave the host: others have cookies.
-report_web_app() {
-  curl -q -skvN --globoff --noproxy '*' --max-time "$TIMEOUT" --connect-to "$route" -o /dev/full -w '\n* code: %{http_code}\n' "$url" 2>&1 |
-    sed -nE 's/^\* +(code|subject|start date|expire date): /\1:/p' |
-    while IFS=: read -r name value; do fact "$name" "$value"; done
 }
 
 # Facts `replies`, with lines "ADDRESS MAC" for ARP requests for $addresses; `own`, the MACs of this host; and `neighbours`, as

@@ -6,16 +6,16 @@ import { volumesDirectory } from "../../components/volumes/plan";
 import type { Host, Site } from "../../inventory/site";
 import { rows, words } from "../../provider/text";
 import { placeOfClaim, volumesOf } from "../release-volumes";
-import { size } from "../units";
-import { clusterObjects } from "./cluster-objects";
-import { askedFor, type Survey } from "./topic";
+import { size } from "../../components/units";
+import { clusterObjects } from "../../components/health/cluster-objects";
+import { askedFor, type Survey } from "../../components/health/topic";
 
 /** A folder with the data of an application. */
 export interface Volume {
   /** "NAMESPACE/NAME" of a claim, or the folder of a `path`. */
   readonly name: string;
   readonly isClaim: boolean;
-  /** Undefined if it is unused, or if the inventory does not tell whose it is. */
+  /** Undefined if it is unused, or if the inventory does not show whose it is. */
   readonly release: Release | undefined;
   readonly used: boolean;
   /** Whether a backup is declared that has it. */

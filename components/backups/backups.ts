@@ -14,13 +14,13 @@ import {
   configuration,
   folderAt,
   knownHosts,
-  program,
+  backupScriptPath,
   sizesScriptPath,
   sshConfiguration,
   sshKey,
   unit,
 } from "./live/places";
-import { type HostBackupPlan, planBackups, planReleaseBackups, stateKeeper } from "./plan";
+import { type HostBackupPlan, planBackups, planReleaseBackups, stateBackupPlan } from "./plan";
 import {
   backupScript,
   renderBorgmatic,
@@ -77,7 +77,7 @@ export class Backups extends pulumi.ComponentResource {
           set: "backups",
           files: {
             [configuration]: renderBorgmatic(plan, keep),
-            [program]: backupScript,
+            [backupScriptPath]: backupScript,
             [sizesScriptPath]: sizesScript,
             [`/etc/systemd/system/${unit}`]: service,
             ...(releases && renderReleaseFiles(releases, keep)),
@@ -96,7 +96,7 @@ export class Backups extends pulumi.ComponentResource {
           repository,
           keeper: server !== undefined && hosts[server.name]!.access,
           passphrase: pulumi.secret(args.passphrase),
-          lastUp: plan === stateKeeper(plans) ? args.startedAt : "",
+          lastUp: plan === stateBackupPlan(plans) ? args.startedAt : "",
           cacheVersion: plan.readsCephfs ? 1 : 0,
         },
         {

@@ -64,7 +64,7 @@ export function planBackups(site: Site): readonly HostBackupPlan[] {
  * The plan of the host whose repository also has the backups of the state: preferably a backup server, because any other
  * host needs an SSH key to reach its repository, and that key is in the state.
  */
-export function stateKeeper(plans: readonly HostBackupPlan[]): HostBackupPlan | undefined {
+export function stateBackupPlan(plans: readonly HostBackupPlan[]): HostBackupPlan | undefined {
   const present = plans.filter(({ host }) => host.state === "present");
   return present.find(({ host, server }) => host === server) ?? present[0];
 }
@@ -86,7 +86,7 @@ export interface ReleaseBackupPlan extends ReleaseBackup {
 }
 
 /** Plans of the hosts that can stop a release. Those that have the shared files come first: not all mount a NAS. */
-export function releaseKeepers(site: Site): HostBackupPlan[] {
+export function releaseBackupHosts(site: Site): HostBackupPlan[] {
   const mounting = sharedFilesOf(site)[0]?.hosts ?? [];
   const rank = ({ host }: HostBackupPlan) => (mounting.includes(host) ? 0 : 1);
   return planBackups(site)
@@ -98,7 +98,7 @@ export function releaseKeepers(site: Site): HostBackupPlan[] {
 export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
   const named = site.backups?.releases ?? [];
   if (named.length === 0) return undefined;
-  const all = releaseKeepers(site);
+  const all = releaseBackupHosts(site);
   return {
     by: all.find(({ host }) => host.state === "present") ?? all[0]!,
     directory: planVolumes(site)!.directory,

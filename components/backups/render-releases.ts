@@ -3,7 +3,7 @@ import { nodeConstants } from "../kubernetes/live/shell";
 import { stopScriptSeconds } from "../kubernetes/live/pods/stopping";
 import { allowAdvice } from "../releases/allowances";
 import { leaseConstants } from "../releases/live/lease";
-import { backupConstants, program, releasesProgram, resumeUnit } from "./live/places";
+import { backupConstants, backupScriptPath, releasesScriptPath, resumeUnit } from "./live/places";
 import type { ReleaseBackupsPlan } from "./plan";
 import { backupScript } from "./render";
 import type { Backups } from "./schema";
@@ -14,12 +14,12 @@ export function renderReleaseFiles(
   keep: Backups["keep"],
 ): Record<string, string> {
   return {
-    [releasesProgram]: renderScript(plan, keep),
+    [releasesScriptPath]: renderScript(plan, keep),
     [`/etc/systemd/system/${resumeUnit}`]: resumeUnitText,
     // In one run, so that no stopped release waits for the repository, and a failure is reported like any other.
-    [program]: backupScript.replace(
+    [backupScriptPath]: backupScript.replace(
       "\nfiles && sizes || exit\n",
-      `\nfiles && sizes\ncode=$?\nsh ${releasesProgram} && [ $code = 0 ] || exit\n`,
+      `\nfiles && sizes\ncode=$?\nsh ${releasesScriptPath} && [ $code = 0 ] || exit\n`,
     ),
   };
 }
@@ -78,7 +78,7 @@ Description=Start of releases that a backup has left stopped
 StartLimitIntervalSec=0
 
 [Service]
-ExecStart=/bin/sh ${releasesProgram} --resume
+ExecStart=/bin/sh ${releasesScriptPath} --resume
 Restart=on-failure
 RestartSec=15
 `;

@@ -9,7 +9,7 @@ import {
   home,
   knownHosts,
   passphrase,
-  program,
+  backupScriptPath,
   resumeUnit,
   sizesScriptPath,
   sshConfiguration,
@@ -107,7 +107,7 @@ Environment=HOME=${home} cluster=${cluster ? "yes" : "no"}
 Nice=19
 CPUSchedulingPolicy=batch
 IOSchedulingClass=idle
-ExecStart=/bin/sh ${program} ${configuration}
+ExecStart=/bin/sh ${backupScriptPath} ${configuration}
 `;
 }
 

@@ -45,7 +45,7 @@ function unknown(path: Path, what: string, known: readonly string[]): Finding[] 
 
 /** What the schema has refused may be a volume with a size. */
 function mayClaim(draft: Draft, containers = draftContainers(draft)): boolean {
-  return containers.some(({ path, words: { volumes } }) => {
+  return containers.some(({ path, config: { volumes } }) => {
     if (volumes === undefined)
       return draft.isRefused(path) || draft.isRefused([...path, "volumes"]);
     const all = Object.values(volumes);

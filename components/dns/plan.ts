@@ -1,6 +1,6 @@
 import { parseAddress } from "../../inventory/network";
 import { type Host, type Site, withRole } from "../../inventory/site";
-import { pageHosts, planWeb } from "../web/plan";
+import { webAppHosts, planWeb } from "../web/plan";
 import { homeAddress, ownDomain, serversAmong } from "./servers";
 
 export interface DnsServer {
@@ -60,7 +60,7 @@ function webRecords(site: Site): DnsRecord[] {
     .find(({ length }) => length > 0);
   const isVirtualIp = web.front === site.kubernetes?.address;
   const addresses = isVirtualIp || near === undefined ? [web.front] : near;
-  return pageHosts(site).map((name) => ({ name, addresses }));
+  return webAppHosts(site).map((name) => ({ name, addresses }));
 }
 
 function runningAtHome(hosts: readonly Host[]): string[] {

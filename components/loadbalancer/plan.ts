@@ -2,7 +2,7 @@ import { apiPort } from "../../inventory/api-port";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
 import { nearest } from "../api-endpoint";
-import { type ExposedPort, exposedPorts, frontsOf, isWebPort } from "../ports/exposed-ports";
+import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "../ports/exposed-ports";
 import { gatewayHosts, objectsPort } from "../storage/objects";
 
 /** A port that the balancers listen on, and the servers behind it. */
@@ -40,7 +40,9 @@ const allExposed = (site: Site): ExposedPort[] =>
  * order.
  */
 export function proxyHosts(site: Site): readonly Host[] {
-  const exposing = new Set(allExposed(site).flatMap((exposed) => frontsOf(site.hosts, exposed)));
+  const exposing = new Set(
+    allExposed(site).flatMap((exposed) => entryHostsOf(site.hosts, exposed)),
+  );
   return site.hosts.filter((host) => host.roles.includes("load-balancer") || exposing.has(host));
 }
 
@@ -98,7 +100,7 @@ function releaseListeners(site: Site, host: Host): Listener[] {
   const nodes = host.roles.includes("load-balancer") ? withRole(site, "worker") : [host];
   const has = (hosts: readonly Host[]) => hosts.some(({ name }) => name === host.name);
   return all
-    .filter((exposed) => has(frontsOf(site.hosts, exposed)))
+    .filter((exposed) => has(entryHostsOf(site.hosts, exposed)))
     .map(({ release, port, nodePort = port }) => {
       const second = port === 443 && all.some((it) => it.release === release && it.port === 80);
       return {
@@ -113,8 +115,8 @@ function releaseListeners(site: Site, host: Host): Listener[] {
 }
 
 /** URL of the release that is exposed on port 80; undefined without one. */
-export function pageUrl(site: Site): string | undefined {
+export function webAppUrl(site: Site): string | undefined {
   const exposed = allExposed(site).find(({ port }) => port === 80);
-  const host = exposed && nearest(frontsOf(site.hosts, exposed));
+  const host = exposed && nearest(entryHostsOf(site.hosts, exposed));
   return host && `http://${bracketed(host.address)}/`;
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { quoted } from "../../inventory/one-line";
 import { roles } from "../../inventory/schema/host";
-import { httpUrl, text, word } from "../../inventory/schema/texts";
+import { httpUrl, text, oneOf } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 
 export interface Maas {
@@ -31,7 +31,7 @@ const schema = z
       .describe("Ubuntu release to deploy, by the first word of its code name.")
       .meta({ default: defaults.ubuntu }),
     roles: z
-      .record(z.string(), z.array(word(roles)))
+      .record(z.string(), z.array(oneOf(roles)))
       .optional()
       .describe("Host roles by MaaS tag. A machine gets the roles of all its tags.")
       .meta({ examples: [{ "k8s-master": ["control-plane"], "k8s-node": ["worker"] }] }),

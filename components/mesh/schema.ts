@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { canonicalNetwork } from "../../inventory/network";
-import { network, port, word } from "../../inventory/schema/texts";
+import { network, port, oneOf } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 
 /** The VPN that carries the mesh's packets between hosts. */
@@ -33,13 +33,13 @@ const carriers = ["wireguard", "tinc"] as const;
 
 const schema = z
   .strictObject({
-    kind: word([...carriers, "both"])
+    kind: oneOf([...carriers, "both"])
       .describe(
         "The VPN that the mesh uses. `both` runs tinc and WireGuard side by side with the same addresses, for " +
           "migrating from one to the other. The old one can be removed once the new one connects every pair of hosts.",
       )
       .meta({ examples: ["wireguard"] }),
-    prefer: word(carriers)
+    prefer: oneOf(carriers)
       .optional()
       .describe(
         "Only with `kind: both`: the VPN that carries the traffic. A host switches to it once all its peers are " +

@@ -2,10 +2,10 @@ import { apiPort } from "../../inventory/api-port";
 import { type Host, isNode, type Power, type Site, withRole } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
 import { inMesh, ports } from "../metrics-ports";
-import { exposedPorts, frontsOf } from "../ports/exposed-ports";
+import { exposedPorts, entryHostsOf } from "../ports/exposed-ports";
 import type { ComponentFault } from "../refuse";
 import { planStorage } from "../storage/plan";
-import { pageHosts } from "../web/plan";
+import { webAppHosts } from "../web/plan";
 
 /** A scrape job: targets of one kind, which Prometheus scrapes in the same way. */
 export interface Job {
@@ -84,7 +84,7 @@ export function planProbes(site: Site): readonly Probe[] {
   }));
   const balancers = withRole(site, "load-balancer");
   const proxies = balancers.length > 0 ? balancers : withRole(site, "worker");
-  const apps = pageHosts(site).flatMap((hostname) =>
+  const apps = webAppHosts(site).flatMap((hostname) =>
     httpProbes(hostname, proxies, (proxy) => ({
       target: `https://${inMesh(proxy, 443)}/`,
       hostname,
@@ -94,7 +94,7 @@ export function planProbes(site: Site): readonly Probe[] {
     .flatMap((release) => exposedPorts(release.name, release))
     .filter(({ port }) => port === 80)
     .flatMap((exposed) =>
-      httpProbes(exposed.release, frontsOf(site.hosts, exposed), (proxy) => ({
+      httpProbes(exposed.release, entryHostsOf(site.hosts, exposed), (proxy) => ({
         target: `http://${inMesh(proxy, 80)}/`,
       })),
     );

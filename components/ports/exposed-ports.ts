@@ -43,7 +43,7 @@ export function exposedPorts(release: string, { expose }: Written = {}): Exposed
 }
 
 /** The hosts at which clients reach a port: the balancers that may expose it, or else the nodes that may. */
-export function frontsOf<Some extends Pick<Host, "roles" | "facing">>(
+export function entryHostsOf<Some extends Pick<Host, "roles" | "facing">>(
   hosts: readonly Some[],
   { from }: Pick<ExposedPort, "from">,
 ): readonly Some[] {

@@ -9,7 +9,7 @@ import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { isNode } from "../../inventory/site";
 import { ports as monitoringPorts } from "../metrics-ports";
-import { type ExposedPort, exposedPorts, frontsOf, isWebPort } from "./exposed-ports";
+import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "./exposed-ports";
 import { deadEndFindings } from "./validate-containers";
 
 const allPorts = ({ inventory }: Draft): ExposedPort[] =>
@@ -17,7 +17,7 @@ const allPorts = ({ inventory }: Draft): ExposedPort[] =>
 
 function listeningHosts({ hosts }: Draft, exposed: ExposedPort): readonly DraftHost[] {
   const nodes = exposed.nodePort === undefined ? hosts.filter(isNode) : [];
-  return [...frontsOf(hosts, exposed), ...nodes];
+  return [...entryHostsOf(hosts, exposed), ...nodes];
 }
 
 /** Only 80, 443 and node ports, to which others have to give way. Any other clash is reported once, at the release. */
@@ -146,12 +146,13 @@ function takenReason(
 function userInMesh({ inventory }: Draft, { roles }: DraftHost, port: number): string | undefined {
   // Ceph's ms_bind_port_min and ms_bind_port_max.
   if (roles.includes("storage") && port >= 6800 && port <= 7568) return "Ceph (6800 to 7568)";
-  const { exporter, balancer, ceph, prometheus, alertmanager, power, probe } = monitoringPorts;
+  const { exporter, balancer, ceph, prometheus, alertmanager, power, pods, probe } =
+    monitoringPorts;
   const isMonitoringPort = [
     exporter,
     ...(roles.includes("load-balancer") ? [balancer] : []),
     ...(roles.includes("storage") ? [ceph] : []),
-    ...(roles.includes("monitoring") ? [prometheus, alertmanager, power, probe] : []),
+    ...(roles.includes("monitoring") ? [prometheus, alertmanager, power, pods, probe] : []),
   ].includes(port);
   return inventory.monitoring !== undefined && isMonitoringPort ? "monitoring" : undefined;
 }

@@ -4,11 +4,7 @@ import { switchOf } from "../../devices/switches";
 import type { HostAccess } from "../../provider/access";
 import type { Reader, Session } from "../../provider/kind";
 import { standingOf } from "../../provider/ssh/standing";
-import { pauseFault } from "../kubernetes/live/etcd/etcd";
-import { etcdMembers } from "../kubernetes/live/membership/leaving";
-import { standings } from "../kubernetes/live/membership/members";
-import { missingCopies } from "../storage/live/health-gate";
-import { lookOrSilence } from "../storage/live/look";
+import { downtimeRisks, noOtherControlPlane } from "../health/downtime";
 import { settle, shutDown, type SwitchedHost, switchOn, changeNode } from "./switch";
 import type { MachineInputs } from "../host/kinds/machine/resource";
 
@@ -24,37 +20,17 @@ export async function powerOf({ access }: Inputs): Promise<"on" | "off"> {
   return (await standingOf(awake(access))) === "silent" ? "off" : "on";
 }
 
-/** Why the others cannot do without the host now. */
+/** Why the host may not be stopped now. It has to be drained, which takes another control plane. */
 export async function stopFaults(
   reader: Reader,
-  { access, switching: { controlPlanes, storage } }: Inputs,
+  { access: { host }, switching }: Inputs,
 ): Promise<string[]> {
-  return [
-    ...(controlPlanes === undefined ? [] : await clusterFaults(reader, access, controlPlanes)),
-    ...(storage === undefined ? [] : await storageFaults(reader, storage)),
-  ];
+  const { controlPlanes } = switching;
+  if (controlPlanes && except(host, controlPlanes).length === 0) return [noOtherControlPlane];
+  return downtimeRisks(reader, [host], switching);
 }
 
-async function clusterFaults(
-  reader: Reader,
-  { host }: HostAccess,
-  controlPlanes: readonly HostAccess[],
-): Promise<string[]> {
-  const { found } = await standings(reader, except(host, controlPlanes));
-  const through = found.find(({ member, ready }) => member && ready);
-  if (through === undefined) return ["no other control plane is ready to move its pods"];
-  const fault = pauseFault(await etcdMembers(reader, through.access), host);
-  return fault === undefined ? [] : [fault];
-}
-
-async function storageFaults(reader: Reader, others: readonly HostAccess[]): Promise<string[]> {
-  const seen = await lookOrSilence(reader, others);
-  if (seen === undefined) return [];
-  const fault = "facts" in seen ? missingCopies(seen.facts) : seen.message;
-  return fault === undefined ? [] : [fault];
-}
-
-/** Moves its pods to others, shuts it down, and cuts its power. */
+/** Drains the host, shuts it down, and cuts its power. */
 export async function stop(session: Session, inputs: Inputs): Promise<void> {
   const { host } = inputs.access;
   const others = except(host, inputs.switching.controlPlanes ?? []);
@@ -63,11 +39,11 @@ export async function stop(session: Session, inputs: Inputs): Promise<void> {
   session.progress("shutting down");
   await settle(machine);
   session.progress(await naming(host, () => shutDown(machine)));
-  // Left cordoned, it would get no pods when it is back.
+  // If it stayed cordoned, it would get no pods after its next boot.
   if (others.length > 0) await changeNode(session, others, "release", host);
 }
 
-/** Gives it power, and waits until it lets us in. */
+/** Switches the host on, and waits until it accepts an SSH login. */
 export async function start(session: Session, inputs: Inputs): Promise<void> {
   session.progress("starting");
   await naming(inputs.access.host, () => switchOn(machineOf(session, inputs)));

@@ -3,26 +3,26 @@ import type { HostAccess } from "../../provider/access";
 import type { Session } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";
 import type { Standing } from "../../provider/ssh/standing";
-import { sponsor } from "../kubernetes/live/membership/members";
+import { readyControlPlane } from "../kubernetes/live/membership/members";
 import { nodeConstants } from "../kubernetes/live/shell";
 import { stopScriptSeconds } from "../kubernetes/live/pods/stopping";
 import { ALLOW_WAKING } from "../host/wake-on-lan";
 
 const script = shellScripts(__dirname, "power.sh", nodeConstants);
 
-/** Ends what writes data, as long as the machines that store them are all there. The next boot starts it again. */
+/** Stops the containers and unmounts Ceph while the storage hosts are all still up. The next boot starts them again. */
 export const SETTLE = script("end_writers");
 
-/** Leaves time for the answer. */
+/** The delay lets the SSH answer get out. */
 export const POWER_OFF =
   "systemd-run --quiet --on-active=2 --timer-property=AccuracySec=100ms systemctl poweroff";
 
-/** Long enough for a power supply to lose what it has stored. */
-export const DARK_SECONDS = 10;
-/** Between the last sign of a machine that shuts down and its end, when it has only its own disks to leave. */
+/** Long enough for a power supply to discharge. */
+export const CYCLE_SECONDS = 10;
+/** How long a machine may still need to unmount its own disks after it has stopped answering. */
 const LAST_SECONDS = 15;
 export const POLL_SECONDS = 5;
-/** Containers may take their time to end, and servers to start. A look at a silent machine takes up to ten seconds more. */
+/** Containers may take their time to stop, and servers to boot. Polling a silent machine takes up to ten seconds more. */
 export const MAX_POLLS = 60;
 /** A machine that had power before may be starting. Then it answers sooner than one that starts now. */
 const FEWER_POLLS = 20;
@@ -31,7 +31,7 @@ const FEWER_POLLS = 20;
 export interface SwitchedHost {
   readonly access: HostAccess;
   readonly session: Pick<Session, "run">;
-  /** What gives it power. @default absent: a person does */
+  /** Its power switch. @default absent: a person does */
   readonly found?: Switch | undefined;
   readonly standing: () => Promise<Standing>;
   /** Asks a person to switch it on. */
@@ -39,12 +39,12 @@ export interface SwitchedHost {
   readonly pause: (seconds: number) => Promise<void>;
 }
 
-/** Ends what writes data. */
+/** Stops everything that writes data. */
 export async function settle({ access, session }: SwitchedHost): Promise<undefined> {
   await session.run(access, { text: SETTLE }, { timeoutSeconds: stopScriptSeconds });
 }
 
-/** Shuts a settled machine down, and cuts its power when it is off. @returns what it is then */
+/** Shuts a settled machine down, and cuts its power when it is off. @returns a description of its state */
 export async function shutDown(machine: SwitchedHost): Promise<string> {
   const { access, session, found, pause } = machine;
   const mac = found?.wakingCard;
@@ -53,7 +53,7 @@ export async function shutDown(machine: SwitchedHost): Promise<string> {
   if (!(await becomes("silent", machine)))
     throw new Error("is still on, so it keeps its power; look at its screen");
   if (found?.off === undefined)
-    return fault ? `off, but may need your hand to start: ${fault}` : "off";
+    return fault ? `off, but may have to be switched on by hand: ${fault}` : "off";
   await pause(LAST_SECONDS);
   try {
     // Some controllers refuse to switch off what is off.
@@ -64,7 +64,7 @@ export async function shutDown(machine: SwitchedHost): Promise<string> {
   return "off, without power";
 }
 
-/** Gives a machine power, and waits until it lets us in. */
+/** Switches a machine on, and waits until it accepts an SSH login. */
 export async function switchOn(machine: SwitchedHost): Promise<string> {
   const { found, askByHand } = machine;
   if (found === undefined) askByHand();
@@ -82,7 +82,7 @@ export async function switchOn(machine: SwitchedHost): Promise<string> {
 /** Cuts the power at once, and gives it back. */
 export async function cycle({ found, pause }: SwitchedHost): Promise<string> {
   await found?.off?.();
-  await pause(DARK_SECONDS);
+  await pause(CYCLE_SECONDS);
   await found?.on();
   return "has its power back";
 }
@@ -90,9 +90,9 @@ export async function cycle({ found, pause }: SwitchedHost): Promise<string> {
 async function becomes(
   wanted: Standing,
   { standing, pause }: SwitchedHost,
-  looks = MAX_POLLS,
+  polls = MAX_POLLS,
 ): Promise<boolean> {
-  for (let look = 0; look < looks; look += 1) {
+  for (let poll = 0; poll < polls; poll += 1) {
     // While it starts and shuts down, a machine refuses logins of all but root.
     if ((await standing().catch(() => "busy" as const)) === wanted) return true;
     await pause(POLL_SECONDS);
@@ -101,17 +101,17 @@ async function becomes(
 }
 
 const SCRIPTS = {
-  /** Moves its pods to others, and lets it have none. */
+  /** Cordons the node and evicts its pods. */
   drain: script("move_pods"),
-  /** Lets it have pods again. */
+  /** Uncordons the node. */
   admit: script("admit_pods"),
-  /** The same for a node that is going off, once the cluster has noticed that and gives it none for that reason. */
+  /** Uncordons a node that is shutting down, once the cluster has marked it not ready. */
   release: script("release_node"),
 };
 
 /**
- * Tells the cluster about a node.
- * @param controlPlanes those that may be asked @throws Error in kubectl's words if a pod may not leave
+ * Drains or uncordons a node.
+ * @param controlPlanes those that may be asked @throws Error with kubectl's message if a pod cannot be evicted
  */
 export async function changeNode(
   session: Session,
@@ -119,7 +119,7 @@ export async function changeNode(
   what: keyof typeof SCRIPTS,
   node: string,
 ): Promise<void> {
-  const through = await sponsor(session, controlPlanes);
+  const through = await readyControlPlane(session, controlPlanes);
   await session.run(
     through,
     { text: SCRIPTS[what], vars: { node } },

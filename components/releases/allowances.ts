@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { word } from "../../inventory/schema/texts";
+import { oneOf } from "../../inventory/schema/texts";
 
 const allowances = [
   "forced-stop",
@@ -15,7 +15,7 @@ const allowances = [
 export type Allowance = (typeof allowances)[number];
 
 export const allowField = z
-  .array(word(allowances))
+  .array(oneOf(allowances))
   .optional()
   .describe(
     "Risks to its data that are intended, so that Croft neither reports nor prevents them ([data-safety.md](data-safety.md)).",

@@ -11,7 +11,7 @@ export interface DraftContainer {
   readonly namespace: string;
   /** The path of its fields in the inventory. */
   readonly path: Path;
-  readonly words: NonNullable<NonNullable<DraftRelease["programs"]>[string]>;
+  readonly config: NonNullable<NonNullable<DraftRelease["programs"]>[string]>;
 }
 
 /** The containers of all releases from images, in the order of the file. */
@@ -22,14 +22,14 @@ export function draftContainers({ inventory, isRefused }: Draft): DraftContainer
       const path = ["releases", release];
       const common = { release, namespace: namespaceOf(release, all) };
       if (all.programs !== undefined)
-        return Object.entries(all.programs).map(([name, words = {}]) => ({
+        return Object.entries(all.programs).map(([name, config = {}]) => ({
           ...common,
           name,
           path: [...path, "programs", name],
-          words,
+          config,
         }));
       const has = all.image !== undefined || isRefused([...path, "image"]);
-      return has ? [{ ...common, name: release, path, words: all }] : [];
+      return has ? [{ ...common, name: release, path, config: all }] : [];
     },
   );
 }

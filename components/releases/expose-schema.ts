@@ -2,7 +2,7 @@ import { z } from "zod";
 import { stemOf } from "../../inventory/address-range";
 import { shown } from "../../inventory/one-line";
 import { oneOrList } from "../../inventory/schema/one-or-list";
-import { dnsLabel, port, text, word } from "../../inventory/schema/texts";
+import { dnsLabel, port, text, oneOf } from "../../inventory/schema/texts";
 
 const nodePort = z.int().min(30000).max(32767);
 
@@ -20,7 +20,7 @@ const exposure = z.strictObject({
     .optional()
     .describe("Port of the target Service, if it differs from `port`.")
     .meta({ examples: [22] }),
-  from: word(["home", "internet"])
+  from: oneOf(["home", "internet"])
     .optional()
     .describe(
       "`internet` also opens the port on hosts that face the internet. The default is `internet` for ports 80 and " +

@@ -5,7 +5,7 @@ import type { ComponentFault } from "../refuse";
 import type { ReleasePlan } from "./plan";
 import {
   fullName,
-  generatedPassword,
+  generatedSecret,
   mentionsIn,
   secretSettings,
   seedSetting,
@@ -40,7 +40,7 @@ export function secretValuesOf(
       const value = pulumi.secret(secret!(setting)!);
       return [
         name,
-        setting === seedSetting ? value.apply((seed) => generatedPassword(seed, name)) : value,
+        setting === seedSetting ? value.apply((seed) => generatedSecret(seed, name)) : value,
       ];
     }),
   );

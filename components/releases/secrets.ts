@@ -47,7 +47,7 @@ export function secretSettings(
  * initialised with, so the rule must never change.
  * @param name the full one
  */
-export function generatedPassword(seed: string, name: string): string {
+export function generatedSecret(seed: string, name: string): string {
   return createHmac("sha256", seed).update(name).digest("hex").slice(0, 32);
 }
 

@@ -20,7 +20,7 @@ export function containerFindings(draft: Draft): Finding[] {
       ...found(container.path, nameReason(container, containers)),
       ...networkFindings(draft, container, containers),
       ...hostFindings(draft, container, containers),
-      ...Object.keys(container.words.environment ?? {}).flatMap((name) =>
+      ...Object.keys(container.config.environment ?? {}).flatMap((name) =>
         found(
           [...container.path, "environment", name],
           !/^[a-z_][\w.-]*$/i.test(name) &&
@@ -110,7 +110,7 @@ function nameReason(container: DraftContainer, all: readonly DraftContainer[]): 
     : `${pathText(first.path)} has the same name in the namespace ${namespace}; rename one of the two`;
 }
 
-const joins = ({ words: { network } }: DraftContainer) =>
+const joins = ({ config: { network } }: DraftContainer) =>
   network !== undefined && network !== hostNetwork;
 
 function networkFindings(
@@ -118,8 +118,8 @@ function networkFindings(
   container: DraftContainer,
   all: readonly DraftContainer[],
 ): Finding[] {
-  const { words, path, release } = container;
-  const { network = "" } = words;
+  const { config, path, release } = container;
+  const { network = "" } = config;
   if (!joins(container) || isRefused(["releases", release, "programs", network])) return [];
   const leaders = all
     .filter((other) => other.release === release && !joins(other))
@@ -134,7 +134,7 @@ function networkFindings(
   return ["host", "replicas"].flatMap((field) =>
     found(
       [...path, field],
-      field in words && `is decided by ${network}, whose pod this container shares; remove this`,
+      field in config && `is decided by ${network}, whose pod this container shares; remove this`,
     ),
   );
 }
@@ -151,7 +151,7 @@ function hostFindings(
   const path = [...container.path, "host"];
   if (!draft.rolesKnown || workers.length === 0 || joins(container) || draft.isRefused(path))
     return [];
-  const { host } = container.words;
+  const { host } = container.config;
   if (host !== undefined)
     return found(
       path,
@@ -162,9 +162,9 @@ function hostFindings(
     .filter(
       (other) =>
         other === container ||
-        (other.release === container.release && other.words.network === container.name),
+        (other.release === container.release && other.config.network === container.name),
     )
-    .flatMap(({ words: { devices = [], volumes = {} } }) => [
+    .flatMap(({ config: { devices = [], volumes = {} } }) => [
       ...devices.map(() => "/dev"),
       ...Object.values(volumes).map((volume) =>
         typeof volume === "object" ? volume.path : undefined,

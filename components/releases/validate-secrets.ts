@@ -37,13 +37,13 @@ export function secretFindings(draft: Draft, containers: readonly DraftContainer
         ),
       ],
     ),
-    ...containers.flatMap(({ release, path, words }) => [
-      ...eachText({ environment: words.environment, files: words.files }, path, (text) =>
+    ...containers.flatMap(({ release, path, config }) => [
+      ...eachText({ environment: config.environment, files: config.files }, path, (text) =>
         privateKey.test(text)
           ? "holds a private key, which does not belong here; remove it and write $(secret:NAME), with NAME as `given` in `secrets`"
           : unknownReason(draft, release, text),
       ),
-      ...eachText(commandsOf(words), path, (text) =>
+      ...eachText(commandsOf(config), path, (text) =>
         mentionsIn(text).length === 0
           ? undefined
           : "would expose a secret in the host's process list; remove it here, and pass it in `environment` or `files`",
@@ -52,7 +52,7 @@ export function secretFindings(draft: Draft, containers: readonly DraftContainer
   ];
 }
 
-function commandsOf({ command, entrypoint, healthcheck }: DraftContainer["words"]) {
+function commandsOf({ command, entrypoint, healthcheck }: DraftContainer["config"]) {
   return { command, entrypoint, healthcheck };
 }
 

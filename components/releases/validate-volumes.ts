@@ -24,7 +24,7 @@ export function mountFindings(
   const findings = containers.flatMap(placeFindings);
   const claims: Claim[] = [];
   for (const container of containers) {
-    for (const [mountPath, written = {}] of Object.entries(container.words.volumes ?? {})) {
+    for (const [mountPath, written = {}] of Object.entries(container.config.volumes ?? {})) {
       const path = [...container.path, "volumes", mountPath];
       const volume = typeof written === "string" ? { size: written } : written;
       if (volume.path !== undefined) {
@@ -69,8 +69,8 @@ function clash(claim: Claim, other: Claim): Finding[] {
   );
 }
 
-function placeFindings({ path, words }: DraftContainer): Finding[] {
-  const { volumes = {}, files = {}, tmpfs = {} } = words;
+function placeFindings({ path, config }: DraftContainer): Finding[] {
+  const { volumes = {}, files = {}, tmpfs = {} } = config;
   const places = Object.entries({ volumes, files, tmpfs }).flatMap(([field, entries]) =>
     Object.keys(entries).map((place) => ({ field, place })),
   );

@@ -4,7 +4,7 @@ import { type Role, type Site, withRole } from "../../inventory/site";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import type { ComponentFault } from "../refuse";
 import { logins, providersManual } from "./dns-providers";
-import type { Acme, OutsidePage } from "./schema";
+import type { Acme, OutsideWebApp } from "./schema";
 
 /** A release's web app, from its `page`. */
 export interface WebAppPlan {
@@ -19,7 +19,7 @@ export interface WebAppPlan {
 /** The web apps outside the cluster, from `web.pages`. */
 export interface OutsidePlan {
   /** In name order, each with its fully qualified name: "files.home.internal". */
-  readonly pages: readonly (OutsidePage & { readonly host: string })[];
+  readonly pages: readonly (OutsideWebApp & { readonly host: string })[];
   /** Networks whose clients are not from the internet. */
   readonly home: readonly string[];
 }
@@ -74,7 +74,7 @@ export function planWeb(site: Site): WebPlan | undefined {
 }
 
 /** Fully qualified names of all web apps, including those outside the cluster: "wiki.home.internal". */
-export function pageHosts(site: Site): string[] {
+export function webAppHosts(site: Site): string[] {
   const { pages = [], outside } = planWeb(site) ?? {};
   return [...pages, ...(outside?.pages ?? [])].map(({ host }) => host);
 }

@@ -8,7 +8,7 @@ import {
   httpUrl,
   named,
   text,
-  word,
+  oneOf,
 } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { suggest } from "../../inventory/suggest";
@@ -20,11 +20,11 @@ export interface Web {
   /** The CA that issues the web apps' certificates. @default absent: the site's own CA */
   readonly acme?: Acme;
   /** In name order. @default absent: none */
-  readonly pages?: readonly OutsidePage[];
+  readonly pages?: readonly OutsideWebApp[];
 }
 
 /** The ingress route of a web app that runs outside the cluster. */
-export interface OutsidePage {
+export interface OutsideWebApp {
   /** A label below the domain: "files". */
   readonly name: string;
   /** URL of the backend: "http://192.168.1.5:5000". */
@@ -106,7 +106,7 @@ const schema = z
     domain: domainName
       .describe("Domain of all web apps. Their host names must resolve to the load balancers.")
       .meta({ examples: ["home.internal"] }),
-    certificates: word(["own", "letsencrypt"])
+    certificates: oneOf(["own", "letsencrypt"])
       .describe(
         "Issuer of the TLS certificates. `own`: the site's own CA, whose root certificate is the stack output " +
           "`webAuthority`. `letsencrypt`: Let's Encrypt, which must be able to reach each host name on port 80 from the " +
@@ -176,7 +176,7 @@ export const webSection = section(schema.optional(), (web): Web | undefined => {
   const domain = canonical(web.domain);
   const pages = Object.entries(web.pages ?? {})
     .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([name, url]): OutsidePage => {
+    .map(([name, url]): OutsideWebApp => {
       const from = web.fromInternet?.includes(name) ? "internet" : "home";
       return { name, url: new URL(url).origin, from };
     });

@@ -4,7 +4,7 @@ import { quoted, shown } from "../one-line";
 import { labels, taint } from "./kubernetes";
 import { power } from "./power";
 import { hostKey } from "./ssh-key";
-import { addressOrName, dnsLabel, ipAddress, port, sshAddress, text, word } from "./texts";
+import { addressOrName, dnsLabel, ipAddress, port, sshAddress, text, oneOf } from "./texts";
 
 export const architectures = ["amd64", "arm64"] as const;
 export const roles = ["load-balancer", "control-plane", "worker", "storage", "monitoring"] as const;
@@ -25,7 +25,7 @@ const debianPackage = text((value) => {
 
 /** Fields that a class can set for all its hosts, and a host for itself. */
 const shared = {
-  architecture: word(architectures)
+  architecture: oneOf(architectures)
     .optional()
     .describe(
       "Architecture of the userland, which can differ from the kernel's: a 32-bit userland can run on a 64-bit " +
@@ -33,7 +33,7 @@ const shared = {
     )
     .meta({ examples: ["amd64"] }),
   roles: z
-    .array(word(roles))
+    .array(oneOf(roles))
     .optional()
     .describe(
       "The host's roles. `load-balancer` proxies the Kubernetes API and the exposed releases, `control-plane` and " +
@@ -54,7 +54,7 @@ const shared = {
     .optional()
     .describe("SSH login user. A user other than root needs passwordless sudo.")
     .meta({ default: defaults.user }),
-  facing: word(facings)
+  facing: oneOf(facings)
     .optional()
     .describe(
       "The network that the host is exposed to. `internet`: a firewall blocks all traffic from outside the mesh " +
@@ -151,7 +151,7 @@ export const host = z
           "roaming peer uses WireGuard.",
       )
       .meta({ examples: ["home"] }),
-    state: word(states)
+    state: oneOf(states)
       .optional()
       .describe(
         "`offline`: Croft skips the host for now. It keeps all its memberships, but nothing new can be created on it, " +

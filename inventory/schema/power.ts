@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { shown } from "../one-line";
-import { addressOrName, text, word } from "./texts";
+import { addressOrName, text, oneOf } from "./texts";
 
 const page = text((value) =>
   /^[^\s/][^\s]*$/.test(value)
@@ -31,7 +31,7 @@ const user = text((value) =>
 
 export const power = z
   .strictObject({
-    kind: word(["shelly", "tasmota", "json", "digital-loggers", "ipmi", "wake-on-lan"])
+    kind: oneOf(["shelly", "tasmota", "json", "digital-loggers", "ipmi", "wake-on-lan"])
       .describe(
         "Type of device. `shelly` (generation 2 or later) and `tasmota`: a smart plug, which also meters power. " +
           "`json`: any other meter that reports power as JSON at the path in `page`; it cannot switch the host. " +

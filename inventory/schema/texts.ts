@@ -58,7 +58,7 @@ export function text(reason: (value: string) => string | undefined) {
 export const dnsLabel = text(labelReason).meta({ pattern: labelPattern.source });
 
 /** An enumeration, whose error suggests the closest value. */
-export function word<const Values extends readonly [string, ...string[]]>(values: Values) {
+export function oneOf<const Values extends readonly [string, ...string[]]>(values: Values) {
   return z.enum(values, {
     error: (issue) =>
       typeof issue.input === "string"

@@ -2,8 +2,8 @@ import { existsSync } from "node:fs";
 import type { Progress } from "../progress";
 import { run } from "../twin/run";
 
-/** A program that the lab calls, and the Debian package that contains it. */
-type Need = readonly [program: string, packageName: string];
+/** A binary that the lab calls, and the Debian package that contains it. */
+type Need = readonly [binary: string, packageName: string];
 
 const needs: readonly Need[] = [
   ["dockerd", "docker.io"],
@@ -23,7 +23,7 @@ const needs: readonly Need[] = [
   ["curl", "curl"],
 ];
 
-/** Files instead of programs, for linking C statically and for mmdebstrap to verify Debian's archive. */
+/** Files instead of binaries, for linking C statically and for mmdebstrap to verify Debian's archive. */
 const fileNeeds: readonly (readonly [path: string, packageName: string])[] = [
   ["/usr/include/stdlib.h", "libc6-dev"],
   ["/usr/share/keyrings/debian-archive-keyring.gpg", "debian-archive-keyring"],
@@ -36,38 +36,46 @@ const folders = (): string[] => [
   "/usr/bin",
 ];
 
-/** Packages to install, sorted, for the programs and files that are missing. */
+/** Packages to install, sorted, for the binaries and files that are missing. */
 export function missingPackages(
-  hasProgram: (name: string) => boolean,
+  hasBinary: (name: string) => boolean,
   hasFile: (path: string) => boolean,
-  programs: readonly Need[] = needs,
+  binaries: readonly Need[] = needs,
 ): readonly string[] {
   const missing = [
-    ...programs.filter(([program]) => !hasProgram(program)),
+    ...binaries.filter(([binary]) => !hasBinary(binary)),
     ...fileNeeds.filter(([path]) => !hasFile(path)),
   ].map(([, packageName]) => packageName);
   return [...new Set(missing)].sort();
 }
 
+export const isInstalled = (binary: string): boolean =>
+  folders().some((path) => existsSync(`${path}/${binary}`));
+
 /**
- * Installs the packages that the lab needs and the workstation lacks. Only root can do that.
- * @param programs @default those that every lab needs
- * @throws Error naming the packages if this is not Debian
+ * Installs the packages that the lab needs and the workstation lacks.
+ * @param binaries @default those that every lab needs
  */
 export async function ensureWorkstation(
   progress: Progress,
-  programs: readonly Need[] = needs,
+  binaries: readonly Need[] = needs,
 ): Promise<void> {
-  const paths = folders();
-  const missing = missingPackages(
-    (name) => paths.some((path) => existsSync(`${path}/${name}`)),
-    existsSync,
-    programs,
-  );
+  await installPackages(missingPackages(isInstalled, existsSync, binaries), progress);
+}
+
+/** @throws Error naming the packages if this is not Debian, or if the user is not root */
+export async function installPackages(
+  missing: readonly string[],
+  progress: Progress,
+): Promise<void> {
   if (missing.length === 0) return;
   if (!existsSync("/usr/bin/apt-get"))
     throw new Error(
-      `the lab needs these packages, given by their Debian names; install them: ${missing.join(" ")}`,
+      `these packages are missing, given by their Debian names; install them: ${missing.join(" ")}`,
+    );
+  if (process.getuid?.() !== 0)
+    throw new Error(
+      `only root can install packages; run "sudo apt-get install ${missing.join(" ")}"`,
     );
   progress(`installing ${missing.join(", ")}`);
   const env = { ...process.env, DEBIAN_FRONTEND: "noninteractive" };

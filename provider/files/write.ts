@@ -2,7 +2,7 @@ import type { HostAccess } from "../access";
 import type { InputFault, Session } from "../kind";
 import { shellScripts } from "../shell-file";
 import { sha256 } from "../text";
-import type { FileSpec } from "./look";
+import type { FileSpec } from "./read";
 import { onRemoval } from "./on-removal";
 
 const script = shellScripts(__dirname, "files.sh", { ON_REMOVAL: onRemoval.folder });

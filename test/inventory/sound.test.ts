@@ -14,10 +14,7 @@ const valid: readonly (readonly [title: string, edits: readonly Edit[]])[] = [
       ["address: 192.168.1.12", "address: 10.0.0.5\n    jump: attic\n    behind: office"],
     ],
   ],
-  [
-    "an address that moves",
-    [["  version: v1.36.2\n", "  version: v1.36.2\n  address: 192.168.1.5\n"]],
-  ],
+  ["a virtual IP", [["  version: v1.36.2\n", "  version: v1.36.2\n  address: 192.168.1.5\n"]]],
   ["port 65535", [["kind: wireguard", "kind: wireguard\n  port: 65535"]]],
   ["both carriers", [["kind: wireguard", "kind: both\n  prefer: tinc"]]],
   [

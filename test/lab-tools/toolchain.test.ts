@@ -74,7 +74,7 @@ describe("building a tool", () => {
     await cacheEntry("tool-1.2.3-amd64", goBinaryKey(here, "amd64"), () => Promise.resolve());
     await required();
   });
-  test.each(tools.flatMap((tool) => tool.programs))(
+  test.each(tools.flatMap((tool) => tool.binaries))(
     "the module folder of %s pins the catalogue's version",
     (name) => {
       const { module, origin } = goBinary(name);

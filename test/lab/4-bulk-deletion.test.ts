@@ -8,7 +8,7 @@
  * and losses without any copy, like the data of all monitors.
  */
 import { beforeAll, expect, test } from "vitest";
-import { powerCut, served, thePage } from "./support/served";
+import { powerCut, served, theWebApp } from "./support/served";
 import { LabSite } from "./support/site";
 import { blows } from "./support/bulk-deletions";
 
@@ -37,6 +37,6 @@ for (const { title, host, command, shown } of blows.filter(({ title }) => wanted
 
 test("after a power cut of all hosts, nothing is missing", async () => {
   await powerCut(site);
-  await thePage(site, 300);
+  await theWebApp(site, 300);
   await site.quiet(180);
 });

@@ -90,6 +90,6 @@ test("a preview names the one that somebody has released by hand", async () => {
   const { code, stdout, stderr } = await site.run("pulumi", ["preview", "--non-interactive"]);
   expect(code).not.toBe(0);
   expect(stdout + stderr).toMatch(
-    /opti3: MaaS has installed nothing there \(Ready\); `.*deploy --stack maas`/,
+    /opti3: MaaS has not deployed it \(Ready\); `.*deploy --stack maas`/,
   );
 });

@@ -1,5 +1,5 @@
 /**
- * Hosts with old packages and a pending restart are patched while a page is loaded twice a second. For that time their apt knows
+ * Hosts with old packages and a pending restart are patched while a web app is loaded twice a second. For that time their apt knows
  * only a folder of sample packages. Not proved here: a new kernel, which containers do not have. Its figures go to
  * docs/benchmarks.md.
  */
@@ -10,7 +10,7 @@ import { parseDocument } from "yaml";
 import { machine, writePart } from "../../bench/page";
 import { MAKE_ARCHIVE } from "../commands/patch/archive";
 import { Machines } from "./support/machines";
-import { nodes, thePage } from "./support/served";
+import { nodes, theWebApp } from "./support/served";
 import { eventually, LabSite } from "./support/site";
 
 const hosts = [...nodes, "gate"];
@@ -42,7 +42,7 @@ const versionsOn = async (host: string) =>
 
 beforeAll(async () => {
   site = await LabSite.open();
-  await thePage(site, 60);
+  await theWebApp(site, 60);
   await onAll(AGE);
 });
 afterAll(async () => {
@@ -52,27 +52,27 @@ afterAll(async () => {
 });
 
 /** Starts the command. `said` grows while it runs. */
-function start(...words: readonly string[]) {
-  const args = ["dist/program/croft.js", "patch", "--stack", "lab", ...words];
-  const child = spawn("node", args, { env: site.environment, stdio: ["ignore", "pipe", "pipe"] });
+function start(...args: readonly string[]) {
+  const line = ["dist/program/croft.js", "patch", "--stack", "lab", ...args];
+  const child = spawn("node", line, { env: site.environment, stdio: ["ignore", "pipe", "pipe"] });
   const ended = new Promise<number | null>((resolve) => child.once("close", resolve));
   const run = { said: "", ended, kill: () => void child.kill("SIGKILL") };
   for (const stream of [child.stdout, child.stderr])
     stream.on("data", (data) => (run.said += String(data)));
   onTestFinished(() => {
     run.kill();
-    console.log(`patch ${words.join(" ")}\n${run.said}`);
+    console.log(`patch ${args.join(" ")}\n${run.said}`);
   });
   return run;
 }
 
-async function patch(code: number, ...words: readonly string[]): Promise<string> {
-  const run = start(...words);
+async function patch(code: number, ...args: readonly string[]): Promise<string> {
+  const run = start(...args);
   expect(await run.ended, run.said).toBe(code);
   return run.said;
 }
 
-test("an offline host is left out with its quorum, and the pause of pages is told before asking", async () => {
+test("an offline host is left out with its quorum, and the outage of web apps is announced before asking", async () => {
   const inventory = "stacks/lab.yaml";
   const before = readFileSync(inventory, "utf8");
   onTestFinished(() => writeFileSync(inventory, before));
@@ -82,7 +82,9 @@ test("an offline host is left out with its quorum, and the pause of pages is tol
   const said = await patch(1);
   expect(said).toContain("node3: left out, since it is declared offline");
   expect(said).toContain("node1: left out, since etcd is without node3 already");
-  expect(said).toMatch(/1\. gate: 4 updates[^]*all pages pause[^]*Nothing was changed/);
+  expect(said).toMatch(
+    /1\. gate: 4 updates[^]*all web apps are unavailable[^]*Nothing was changed/,
+  );
   expect(await versionsOn("gate")).toBe("fixed 1 held 1 overtaken 1 plain 1");
 });
 
@@ -105,7 +107,7 @@ test("a second run is refused; a killed one leaves no lock, and its security upd
   expect(await versionsOn("gate")).toBe("fixed 2 held 1 overtaken 3 plain 1");
 });
 
-test("it stops at a host that does not come back, continues there, and the page answers meanwhile", async () => {
+test("it stops at a host that does not come back, continues there, and the web app answers meanwhile", async () => {
   await onAll("touch /run/reboot-required");
   await site.on("node1", STAY_OFF);
   const page = await site.output("page");
@@ -133,7 +135,7 @@ test("it stops at a host that does not come back, continues there, and the page 
   );
   expect(await patch(1, "--yes")).toMatch(/^node1 [^]*Bring that host back/);
   expect(await versionsOn("node2")).toBe("fixed 1 held 1 overtaken 1 plain 1");
-  await thePage(site, 30);
+  await theWebApp(site, 30);
 
   await (await Machines.of("lab")).cutPower("node1");
   await site.lab("fault", "start", "node1");

@@ -3,13 +3,13 @@
  * stops and starts the twin's containers. Not proved here: real outlets, and firmware that starts a machine when its power
  * returns.
  *
- * CROFT_LAB_STACK=NAME uses another stack than the lab's, which must be up and have a page.
+ * CROFT_LAB_STACK=NAME uses another stack than the lab's, which must be up and have a web app on port 80.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { PowerStrip } from "./support/devices";
 import { Machines } from "./support/machines";
-import { thePage } from "./support/served";
+import { theWebApp } from "./support/served";
 import { eventually, LabSite } from "./support/site";
 
 const stack = process.env["CROFT_LAB_STACK"] ?? "lab";
@@ -60,8 +60,8 @@ function expectSwitched(stages: readonly (readonly string[])[], to: "on" | "off"
 
 let stages: string[][];
 
-test("off: everything shuts down and loses its power, and the page is gone", async () => {
-  await thePage(site, 60);
+test("off: everything shuts down and loses its power, and the web app is gone", async () => {
+  await theWebApp(site, 60);
   const { stdout, seconds } = await power("off");
   console.log(`${stack}: off after ${seconds} s`);
   expect(stdout).toMatch(/^1\. tell Ceph to leave all data where they are\n2\. shut down /);
@@ -85,11 +85,11 @@ test("meanwhile, preview and up say so in one sentence, with the command that en
   }
 });
 
-test("on: the other way round, and the end is a page that counts on", async () => {
+test("on: the other way round, and the end is a web app that counts on", async () => {
   const { stdout, seconds } = await power("on");
   console.log(`${stack}: the page answers after ${seconds} s`);
   expectSwitched([...stages].reverse(), "on");
-  expect(stdout.trimEnd().split("\n").at(-1)).toBe(`${page}: answers`);
+  expect(stdout.trimEnd().split("\n").at(-1)).toBe("site: the cluster and all web apps answer");
   expect(await site.fetch(page)).toMatch(/visit <b>\d+<\/b>/);
   await site.quiet(300);
 });
@@ -99,8 +99,28 @@ test("a host that hangs loses its power at once, and starts when it returns", as
   await site.on(host, "touch /run/before");
   await power("cycle", host);
   expect(strip.log.splice(0)).toEqual([`${host} off`, `${host} on`]);
-  await eventually(`${host}, started anew`, 120, () =>
+  await eventually(`${host}, rebooted`, 120, () =>
     site.on(host, "test ! -e /run/before && echo yes").catch(() => undefined),
   );
+  await site.quiet(300);
+});
+
+test("with one node dead, `off` names the quorums that another would cost, before it asks", async () => {
+  const [next, dead] = names.slice(-2) as [string, string];
+  const off = () =>
+    site.run("node", ["dist/program/croft.js", "power", "off", next, "--stack", stack]);
+  expect((await off()).stdout).not.toContain("should not go down");
+  await site.lab("fault", "crash", dead);
+  try {
+    await expect
+      .poll(async () => (await off()).stdout, { timeout: 240_000 })
+      .toMatch(
+        new RegExp(
+          `! ${next} should not go down now: etcd would lose its quorum.*${dead} down[^]*Ceph cannot spare[^]*Nothing was changed`,
+        ),
+      );
+  } finally {
+    await site.lab("fault", "start", dead);
+  }
   await site.quiet(300);
 });

@@ -1,5 +1,5 @@
 /**
- * `npx croft status` on the whole lab, with a mount that hangs, and with half of its hosts dead. Not proved here: the lines
+ * `npx croft status` on the lab, with a mount that hangs, and with half of its hosts dead. Not proved here: the lines
  * of backups and alerts, which the lab's site does not have.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -16,10 +16,10 @@ beforeAll(async () => {
   site = await LabSite.open();
 });
 
-async function whole(seconds: number): Promise<void> {
+async function awaitHealthy(seconds: number): Promise<void> {
   const troubles = async () => {
     const { layers, problems } = await statusOf(site);
-    const unwell = ["mesh", "cluster", "storage", "pages", "certificates"].filter(
+    const unwell = ["mesh", "services", "cluster", "storage", "pages", "certificates"].filter(
       (name) => layers[name]?.state !== "ok",
     );
     return unwell.length === 0 ? [] : [...unwell, ...problems];
@@ -27,8 +27,8 @@ async function whole(seconds: number): Promise<void> {
   await expect.poll(troubles, { timeout: seconds * 1000, interval: 5000 }).toEqual([]);
 }
 
-test("a whole site, in one round trip a host", async () => {
-  await whole(120);
+test("a healthy site, in one round trip a host", async () => {
+  await awaitHealthy(120);
   const folder = mkdtempSync(join(tmpdir(), "croft-status-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const { hosts } = await statusOf(site, `CROFT_TRACE=${folder}/trace`);
@@ -71,5 +71,5 @@ test("without a quorum it names the dead host first, and not the one that is off
     await site.lab("fault", "start", "node2", "node3");
   }
   await site.quiet(300);
-  await whole(240);
+  await awaitHealthy(240);
 });

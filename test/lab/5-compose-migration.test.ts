@@ -116,7 +116,7 @@ async function curl(...args: readonly string[]): Promise<string> {
   const { stdout, stderr } = await site.run("curl", ["-sS", "--max-time", "20", ...args]);
   return stdout + stderr;
 }
-async function expectPage(page: readonly string[], ...lines: readonly string[]): Promise<void> {
+async function expectWebApp(page: readonly string[], ...lines: readonly string[]): Promise<void> {
   const text = ["Guestbook", ...lines, ""].join("\n");
   await expect.poll(() => curl(...page), { timeout: 180_000, interval: 500 }).toBe(text);
 }
@@ -168,7 +168,7 @@ test("Croft refuses the machine while it has Docker's packages", long, async () 
   }
   await on(`apt-get -q update; ${INSTALL_DOCKER} podman crun rsync; mkdir -p /srv/wiki/db`);
   await composeUp();
-  await expectPage(oldPage);
+  await expectWebApp(oldPage);
   await sign(oldPage, "early");
   expect(await said("refused", "pulumi", "preview", "--non-interactive")).toMatch(
     /solo has .*containerd\.io.*which apt would remove.*docs\/migrating-from-compose\.md/,
@@ -201,17 +201,17 @@ test("the application is migrated, with what was written after the first copy", 
   await reboot();
   await site.up();
   writeFileSync(root, `${await site.output("webAuthority")}\n`);
-  await expectPage(newPage, "early", "late");
+  await expectWebApp(newPage, "early", "late");
   figures.migration = since(stopped);
 });
 
 test("a copy into the running release asks first, and holds it still", long, async () => {
   await sign(newPage, "on trial");
   expect(await croft("refused", ...copy)).toContain("will be overwritten");
-  await expectPage(newPage, "early", "late", "on trial");
+  await expectWebApp(newPage, "early", "late", "on trial");
   const begin = Date.now();
   expect(await croft("done", ...copy, "--yes")).toMatch(/is stopped[^]*Copied[^]*starts again/);
-  await expectPage(newPage, "early", "late");
+  await expectWebApp(newPage, "early", "late");
   await writePart(
     "Moving in",
     `Measured by \`npx vitest run --project lab test/lab/5-compose-migration\` on ${machine()}.
@@ -232,9 +232,9 @@ test("it is damaged, and comes back from its own backup", long, async () => {
   await croft("done", "backup", "--release", "wiki");
   await on(`rm ${volume}/dump
     kubectl --kubeconfig /etc/kubernetes/admin.conf -n wiki exec deployment/db -- sh -c '${sql("DROP TABLE entries")}'`);
-  await expectPage(newPage);
+  await expectWebApp(newPage);
   await croft("done", "restore", "--release", "wiki", "--yes");
-  await expectPage(newPage, "early", "late", "moved");
+  await expectWebApp(newPage, "early", "late", "moved");
   expect(await on(`cat ${volume}/dump`)).toBe("early\nlate\nmoved\n");
   expect(await site.preview()).toEqual([]);
 });
@@ -244,10 +244,10 @@ test("the way back leads to the old data, or takes the new ones along", long, as
   await reboot();
   await on(INSTALL_DOCKER);
   await composeUp();
-  await expectPage(oldPage, "early", "late");
+  await expectWebApp(oldPage, "early", "late");
 
   await composeDown();
   await on(`mv /srv/wiki/db /srv/wiki/db.before; cp -a ${volume} /srv/wiki/db`);
   await composeUp();
-  await expectPage(oldPage, "early", "late", "moved");
+  await expectWebApp(oldPage, "early", "late", "moved");
 });

@@ -1,7 +1,7 @@
 /** Releases from images, with an ingress route, volumes and secrets. Not proved here: devices, a host's network, and NFS. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { generatedPassword } from "../../components/releases/secrets";
+import { generatedSecret } from "../../components/releases/secrets";
 import { counter, labImage, pageOf, withReleases } from "./support/images";
 import { found } from "./support/secrets";
 import { eventually, LabSite } from "./support/site";
@@ -75,8 +75,8 @@ beforeAll(async () => {
   await site.on("node1", "rm -rf /srv/home/volumes/diary /srv/home/diary-films");
   const seed = (await run("pulumi config get croft:secretSeed")).trim();
   keys = {
-    diary: generatedPassword(seed, "diary.key"),
-    guests: generatedPassword(seed, "guests.key"),
+    diary: generatedSecret(seed, "diary.key"),
+    guests: generatedSecret(seed, "guests.key"),
   };
   writeFileSync(inventory, withReleases(before, releases));
 });

@@ -5,7 +5,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { generatedPassword } from "../../components/releases/secrets";
+import { generatedSecret } from "../../components/releases/secrets";
 import { packageRoot } from "../../inventory/project";
 import { everyArtifact } from "../support/artifacts";
 import { standInProject } from "../support/engine-project";
@@ -98,7 +98,7 @@ test.runIf(has("engine", "controlPlane"))(
     expect((await plane.request("GET", secret))["data"]).toEqual({ WORD: btoa("sesame-two") });
     expect(
       await plane.request("GET", "/api/v1/namespaces/default/secrets/own-secrets"),
-    ).toHaveProperty("data.word", btoa(generatedPassword("sesame-seed", "own.word")));
+    ).toHaveProperty("data.word", btoa(generatedSecret("sesame-seed", "own.word")));
     expect(said.join()).not.toMatch(new RegExp(`sesame|${btoa("sesame")}`));
   },
   600_000,

@@ -7,7 +7,7 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { STAMP } from "../../provider/files/look";
+import { STAMP } from "../../provider/files/read";
 import { kind, APPLY } from "../../provider/kinds/service/kind";
 import { liveService } from "../../provider/kinds/service/live";
 import { recordOf } from "../../provider/kinds/service/record";

@@ -10,7 +10,7 @@ case $*:$host in
     echo poll >>$host/polls
     [ $(wc -l <$host/polls) -lt ${polls} ] || ${restarts} ;;
   *Type*) echo ${type} ;;
-  *InvocationID*) [ $(cat $host/polls 2>/dev/null | wc -l) -lt ${looks} ] && echo 1 || echo 2 ;;
+  *InvocationID*) [ $(cat $host/polls 2>/dev/null | wc -l) -lt ${polls} ] && echo 1 || echo 2 ;;
 esac`;
 
 // Broken by: considering a daemon started because systemd has just created its process.

@@ -163,7 +163,7 @@ export function croftProject(
 }
 
 /**
- * A project that uses the lab's editions of other providers, and Croft's own, in the caller's environment. It has the
+ * A project that uses the lab's stand-ins for other providers, and Croft's own, in the caller's environment. It has the
  * product's options for the engine, since these providers read nothing by themselves.
  *
  * @param program text of index.js

@@ -1,16 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, lstatSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { getCurrentSuite } from "vitest/suite";
+import { test } from "vitest";
 import { cacheFolder } from "../../lab/paths";
 import { cachedTool } from "./toolchain";
-
-declare module "vitest" {
-  interface TaskMeta {
-    /** Of a test file: the prerequisites that it lacks, for the list of skipped tests. */
-    lacks?: string[];
-  }
-}
 
 const succeeds = (command: string, ...args: string[]) => spawnSync(command, args).status === 0;
 
@@ -47,10 +40,12 @@ const prerequisites = {
   ],
 } satisfies Record<string, readonly [string, () => boolean]>;
 
-/** The condition for `runIf`. What is missing is noted on the test file, so that no test is skipped silently. */
+/**
+ * The condition for `runIf`. For each prerequisite that is missing, it adds a skipped test with the title "needs: ...", from
+ * which test/run/skipped-reporter.mts takes the reason.
+ */
 export function has(...names: readonly (keyof typeof prerequisites)[]): boolean {
   const missing = names.map((name) => prerequisites[name]).filter(([, isThere]) => !isThere());
-  const { meta } = getCurrentSuite().file;
-  meta.lacks = [...(meta.lacks ?? []), ...missing.map(([description]) => description)];
+  for (const [description] of missing) test.skip(`needs: ${description}`, () => undefined);
   return missing.length === 0;
 }

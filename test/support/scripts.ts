@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { backupConstants } from "../../components/backups/live/places";
 import { nodeConstants } from "../../components/kubernetes/live/shell";
-import { STAMP } from "../../provider/files/look";
+import { STAMP } from "../../provider/files/read";
 import { shellScripts } from "../../provider/shell-file";
 
 const constants = { ...nodeConstants, ...backupConstants, STAMP, WIREGUARD_INTERFACE: "wg0" };

@@ -52,8 +52,8 @@ export function twoLeases({ host, facts }: Seen): Hazard[] {
 const WARNING_DAYS = 45;
 
 /**
- * Passwords age even where nobody types them, and nothing warns a program that logs in by key. A day that has passed
- * evidently does not count on this host, which has let Croft in.
+ * Passwords age even where nobody types them, and nothing warns a client that logs in by key. A day that has passed
+ * evidently does not count on this host, which has accepted the login.
  */
 export function endingLogin({ host, facts }: Seen, now: Date): Hazard[] {
   const [changed = NaN, maximum = NaN, end = NaN] = (facts["ageing"] ?? "")

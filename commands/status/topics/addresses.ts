@@ -1,7 +1,8 @@
 import { sharedAddressesOf } from "../../../components/service-addresses/plan";
 import { rows, words } from "../../../provider/text";
-import { counted } from "../../units";
-import { askedFor, statusScript, type Survey, type Topic, unknown } from "../topic";
+import { counted } from "../../../components/units";
+import { askedFor, type Survey, type Topic, unknown } from "../../../components/health/topic";
+import { statusScript } from "../script";
 
 const text = statusScript("report_arp");
 
@@ -21,7 +22,7 @@ export const addresses: Topic = {
     // The MAC of a host that has not answered would pass for a foreign one.
     const complete = asked.length > 0 && asked.every(({ facts }) => "replies" in facts);
     const { hosts, addresses: all } = sharedAddressesOf(survey.site);
-    if (!complete || survey.unheard.some(({ host }) => hosts.includes(host))) return unknown;
+    if (!complete || survey.unreachable.some(({ host }) => hosts.includes(host))) return unknown;
     const ours = ownMacs(survey);
     const foreign = asked
       .flatMap(({ facts }) => rows(facts["replies"]?.toLowerCase()))
@@ -30,7 +31,7 @@ export const addresses: Topic = {
     const checked = counted(Math.min(all.length, MAX_ADDRESSES), "shared IP");
     return {
       summary: `${checked}, ${counted(conflicts.length, "conflict")}`,
-      attention: conflicts.map(([address = "", mac]) => ({
+      problems: conflicts.map(([address = "", mac]) => ({
         subject: address,
         problem: `another device, ${mac}, answers ARP for this ${address === survey.site.kubernetes?.address ? "virtual IP" : "service address"}`,
         advice:

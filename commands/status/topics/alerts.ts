@@ -1,5 +1,6 @@
 import { inMesh, ports } from "../../../components/metrics-ports";
-import { askedFor, repairAdvice, statusScript, type Topic, unknown } from "../topic";
+import { askedFor, repairAdvice, type Topic, unknown } from "../../../components/health/topic";
+import { statusScript } from "../script";
 
 const text = statusScript("report_body");
 
@@ -10,7 +11,7 @@ interface Alert {
   readonly status: { readonly state: string };
 }
 
-/** Alertmanager's. Without Prometheus it has none, which must not look like peace. */
+/** Alertmanager's. Without Prometheus it has none, which must not look like a healthy site. */
 export const alerts: Topic = {
   questions(site, host) {
     if (site.monitoring === undefined || !host.roles.includes("monitoring")) return {};
@@ -27,25 +28,25 @@ export const alerts: Topic = {
   judge(survey) {
     const [watcher] = askedFor(survey, "Alertmanager");
     if (watcher === undefined) return unknown;
-    const mute = ["Prometheus", "Alertmanager"].filter(
+    const silent = ["Prometheus", "Alertmanager"].filter(
       (name) => askedFor(survey, name)[0]?.facts["body"] === undefined,
     );
-    if (mute.length > 0) {
-      const problem = `no answer from ${mute.join(" and ")} on ${watcher.host.name}`;
+    if (silent.length > 0) {
+      const problem = `no answer from ${silent.join(" and ")} on ${watcher.host.name}`;
       return {
         summary: problem,
-        attention: [{ subject: "alerts", problem, advice: repairAdvice(survey) }],
+        problems: [{ subject: "alerts", problem, advice: repairAdvice(survey) }],
       };
     }
     const all = JSON.parse(watcher.facts["body"]!) as Alert[];
     const firing = all.filter(({ status }) => status.state !== "suppressed");
-    // These are told already, or declared away.
+    // These are reported as unreachable already, or declared `offline` or `stopped`.
     const away = survey.site.hosts
-      .filter((one) => !survey.heard.some(({ host }) => host === one))
+      .filter((one) => !survey.answered.some(({ host }) => host === one))
       .map(({ name }) => name);
     return {
       summary: `${firing.length} firing, ${all.length - firing.length} silenced`,
-      attention: firing
+      problems: firing
         .filter(
           ({ labels }) => labels.alertname !== "HostAway" || !away.includes(labels.instance ?? ""),
         )

@@ -4,16 +4,16 @@ import { allowAdvice, allows } from "../../../components/releases/allowances";
 import { command } from "../../../inventory/suggest";
 import type { Answer } from "../../../provider/kind";
 import { rows } from "../../../provider/text";
-import { counted, DAY_SECONDS, duration, size } from "../../units";
+import { counted, DAY_SECONDS, duration, size } from "../../../components/units";
 import {
   askedFor,
-  type Attention,
+  type Problem,
   repairAdvice,
-  statusScript,
   type Survey,
   type Topic,
   unknown,
-} from "../topic";
+} from "../../../components/health/topic";
+import { statusScript } from "../script";
 import {
   describeSize,
   listVolumes,
@@ -55,8 +55,8 @@ export const backups: Topic = {
         ages.length === 0
           ? "none yet"
           : `${ages.length} of ${hosts} backed up, at most ${duration(Math.max(...ages))} ago`,
-      attention: [
-        ...asked.flatMap(({ host, facts }) => hostProblems(host.name, facts, survey)),
+      problems: [
+        ...asked.flatMap(({ host, facts }) => backupProblems(host.name, facts, survey)),
         ...releaseProblems(survey),
       ],
     };
@@ -65,7 +65,7 @@ export const backups: Topic = {
 
 const ageOf = (time: string, { now }: Survey) => now.getTime() / 1000 - Number(time);
 
-function hostProblems(subject: string, facts: Answer["facts"], survey: Survey): Attention[] {
+function backupProblems(subject: string, facts: Answer["facts"], survey: Survey): Problem[] {
   const { since, newest, failed } = facts;
   if (since === undefined)
     return [{ subject, problem: "backups are not set up", advice: repairAdvice(survey) }];
@@ -84,11 +84,11 @@ function hostProblems(subject: string, facts: Answer["facts"], survey: Survey): 
   ];
 }
 
-function releaseProblems(survey: Survey): Attention[] {
+function releaseProblems(survey: Survey): Problem[] {
   const { site, stack } = survey;
   const facts = releaseBackupFacts(survey);
   if (facts?.["since"] === undefined) return [];
-  return planReleaseBackups(site)!.releases.flatMap((release): Attention[] => {
+  return planReleaseBackups(site)!.releases.flatMap((release): Problem[] => {
     const { name } = release;
     const subject = `release ${name}`;
     const note = facts[`sizes:${releaseSeries}${name}`];
@@ -114,7 +114,7 @@ function shrunk(
   note: string | undefined,
   { stack }: Survey,
   more = "",
-): Attention[] {
+): Problem[] {
   return parseSizeNote(note)
     .filter(({ bytes, expected }) => bytes < expected)
     .map(({ part, bytes, expected }) => ({

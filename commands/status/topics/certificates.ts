@@ -1,12 +1,13 @@
 import {
-  certificateEnds,
+  certificateExpiries,
   renewalDays,
 } from "../../../components/kubernetes/live/node/certificates";
-import { pageHosts } from "../../../components/web/plan";
+import { webAppHosts } from "../../../components/web/plan";
 import { isNode } from "../../../inventory/site";
-import { askedFor, statusScript, type Survey, type Topic, unknown } from "../topic";
-import { DAY_SECONDS, duration } from "../../units";
-import { pageQuestion } from "./web-apps";
+import { askedFor, type Survey, type Topic, unknown } from "../../../components/health/topic";
+import { statusScript } from "../script";
+import { DAY_SECONDS, duration } from "../../../components/units";
+import { webAppQuestion } from "../../../components/health/topics/web-apps";
 
 const questions = { certificates: { text: statusScript("report_certificates") } };
 const RENEWAL_SECONDS = renewalDays * DAY_SECONDS;
@@ -21,7 +22,7 @@ interface Certificate {
   readonly advice: string;
 }
 
-/** Those in the nodes' files, and those that the pages present. */
+/** Those in the nodes' files, and those that the web apps present. */
 export const certificates: Topic = {
   questions: (_site, host) => (isNode(host) ? questions : {}),
 
@@ -31,12 +32,12 @@ export const certificates: Topic = {
       if (one.end === undefined) return "is missing";
       return left(one) < 0 ? "has expired" : `expires in ${duration(left(one))}`;
     };
-    const all = [...ofNodes(survey), ...ofPages(survey)].sort((a, b) => left(a) - left(b));
+    const all = [...ofNodes(survey), ...ofWebApps(survey)].sort((a, b) => left(a) - left(b));
     const [first] = all;
     if (first === undefined) return unknown;
     return {
       summary: `the first ${standing(first)} (${first.subject})`,
-      attention: all
+      problems: all
         .filter((one) => left(one) < one.dueSeconds)
         // A node has a dozen, which end together.
         .filter((one, at, due) => due.findIndex(({ subject }) => subject === one.subject) === at)
@@ -53,22 +54,22 @@ const renewal = ({ stack }: Survey) => `\`pulumi up --stack ${stack}\` renews it
 
 function ofNodes(survey: Survey): Certificate[] {
   return askedFor(survey, "certificates").flatMap(({ host, facts }) =>
-    certificateEnds(facts["certificates"] ?? "").map(({ name, end }) => ({
+    certificateExpiries(facts["certificates"] ?? "").map(({ name, end }) => ({
       subject: host.name,
       what: `the certificate ${name}`,
       end: end && end.getTime() / 1000,
       dueSeconds: RENEWAL_SECONDS,
       advice: /\bca$/.test(name)
-        ? 'Croft renews no authority; see "Certificates" in docs/operating.md.'
+        ? 'Croft renews no CA; see "Certificates" in docs/operating.md.'
         : renewal(survey),
     })),
   );
 }
 
-function ofPages(survey: Survey): Certificate[] {
+function ofWebApps(survey: Survey): Certificate[] {
   const acme = survey.site.web?.acme;
-  return pageHosts(survey.site)
-    .map(pageQuestion)
+  return webAppHosts(survey.site)
+    .map(webAppQuestion)
     .flatMap((subject) =>
       askedFor(survey, subject).flatMap(({ facts }) => {
         const time = (name: string) => Date.parse(facts[name] ?? "") / 1000;

@@ -5,9 +5,10 @@ import { unmountedProbe, unmountedProblems } from "../../../components/releases/
 import { hasVolumes, volumeHosts, volumesDirectory } from "../../../components/volumes/plan";
 import type { Host, Site } from "../../../inventory/site";
 import { rows } from "../../../provider/text";
-import { counted } from "../../units";
-import { releaseOfContainer } from "../cluster-objects";
-import { askedFor, type Attention, statusScript, type Survey, type Topic } from "../topic";
+import { counted } from "../../../components/units";
+import { releaseOfContainer } from "../../../components/health/cluster-objects";
+import { askedFor, type Problem, type Survey, type Topic } from "../../../components/health/topic";
+import { statusScript } from "../script";
 import { describeSize, listVolumes, pathVolumes, type Volume } from "../volume-list";
 
 const CLAIMS = statusScript("report_claims");
@@ -49,18 +50,18 @@ export const volumes: Topic = {
   },
 
   judge(survey) {
-    const { site, heard } = survey;
+    const { site, answered } = survey;
     const all = listVolumes(survey);
     const used = all.filter((one) => one.used);
     const isListed = hasVolumes(site)
       ? askedFor(survey, "claims").some(({ answer }) => answer)
-      : heard.length > 0;
+      : answered.length > 0;
     const covered = used.filter((one) => one.covered).length;
     return {
       summary: isListed
         ? `${counted(used.length, "volume")} in use, ${covered} covered by backups`
         : undefined,
-      attention: [
+      problems: [
         ...askedFor(survey, "unmounted").flatMap(({ host, answer }) =>
           unmountedProblems(awaitedOn(site, host), answer?.stdout),
         ),
@@ -74,7 +75,7 @@ export const volumes: Topic = {
   },
 };
 
-function misplacedData(survey: Survey): Attention[] {
+function misplacedData(survey: Survey): Problem[] {
   const found = askedFor(survey, "misplaced").flatMap(({ facts }) => rows(facts["misplaced"]));
   return found.flatMap((row) => {
     const [namespace = "", pod = "", container = "", empty, mebibytes, folder] = row.split("\t");
@@ -91,7 +92,7 @@ function misplacedData(survey: Survey): Attention[] {
   });
 }
 
-function uncovered({ name, isClaim, release, covered, bytes }: Volume, site: Site): Attention[] {
+function uncovered({ name, isClaim, release, covered, bytes }: Volume, site: Site): Problem[] {
   if (covered || (release && allows(release, "no-backup"))) return [];
   const add =
     isClaim && release
@@ -107,7 +108,7 @@ function uncovered({ name, isClaim, release, covered, bytes }: Volume, site: Sit
   ];
 }
 
-function unused({ name, bytes }: Volume): Attention {
+function unused({ name, bytes }: Volume): Problem {
   return {
     subject: `volume ${name}`,
     problem: `nothing uses it any more (${describeSize(bytes)})`,

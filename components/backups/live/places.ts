@@ -18,10 +18,10 @@ export const releaseSeries = "release@";
 export const stateNote = `${home}/state`;
 
 /** The script that the unit runs. */
-export const program = "/usr/local/lib/croft/backup.sh";
+export const backupScriptPath = "/usr/local/lib/croft/backup.sh";
 
 /** The script that backs up releases, on one host. */
-export const releasesProgram = "/usr/local/lib/croft/backup-releases.sh";
+export const releasesScriptPath = "/usr/local/lib/croft/backup-releases.sh";
 
 /** Records the size of a backup; on every host. */
 export const sizesScriptPath = "/usr/local/lib/croft/backup-sizes.sh";

@@ -3,7 +3,7 @@
 . ./pods/containers.sh
 . ./node/node.sh
 
-look_at_node() {
+read_node_object() {
   on_node
   use_admin_kubeconfig
   scratch
@@ -31,39 +31,33 @@ END
   [ "$uncordon" = no ] || kubectl uncordon "$node" >/dev/null
 }
 
-# One look at all pods. No facts if the API does not answer. Pods that are being deleted do not count.
-# - `outlived`: pods that are older than their service account, one "NAMESPACE/ACCOUNT POD" per line.
+# Lists pods with their service accounts, and storage classes with their claims. No facts if the API does not answer.
+# - `outlived`: pods that are older than their service account, one "NAMESPACE/ACCOUNT POD" per line. Pods that are being
+#   deleted do not count. The API's timestamps sort as text.
 # - `storage`: "default CLASS PROVISIONER" for each default StorageClass, and "waiting NAMESPACE/CLAIM CLASS" for each
 #   claim without a volume.
-# - `unready`: pods that should run and do not, "NAMESPACE/POD" per line. A young pod is given a minute, and so is one
-#   that starts again, unless it has ended several times in a row. A pod whose containers are all ready has lost its
-#   node, which shows itself.
-# - For the first of these, `pod:NAMESPACE/POD` is the object, and `said:NAMESPACE/POD` its latest event, or the last
-#   words of the cluster's own. Those of other pods may hold anything, also secrets.
-#
-# The API's timestamps sort as text.
-look_at_pods() {
+read_pods() {
   on_node
   use_admin_kubeconfig
   [ -n "$(member)" ] || exit 0
-  ready='{.status.conditions[?(@.type=="ContainersReady")]'
   default='{.metadata.annotations.storageclass\.kubernetes\.io/is-default-class}'
-  list=$(bounded get pods,serviceaccounts,storageclasses,persistentvolumeclaims -A -o "jsonpath={range .items[*]}{.kind}|{.metadata.namespace}/{.metadata.name}|{.metadata.creationTimestamp}|{.spec.serviceAccountName}|{.metadata.deletionTimestamp}|{.status.phase}|$ready.status}|$ready.lastTransitionTime}|{.status.containerStatuses[*].state.waiting.message}|{.spec.storageClassName}{.provisioner}|$default{'\n'}{end}") || exit 0
+  list=$(bounded get pods,serviceaccounts,storageclasses,persistentvolumeclaims -A -o "jsonpath={range .items[*]}{.kind}|{.metadata.namespace}/{.metadata.name}|{.metadata.creationTimestamp}|{.spec.serviceAccountName}|{.metadata.deletionTimestamp}|{.status.phase}|{.spec.storageClassName}{.provisioner}|$default{'\n'}{end}") || exit 0
   printf '%s\n' "$list" | awk -F '|' '
     $1 == "ServiceAccount" { made[$2] = $3 }
     $1 == "Pod" && $4 != "" && $5 == "" { split($2, name, "/"); account[$2] = name[1] "/" $4; started[$2] = $3 }
     END { for (pod in account) if (account[pod] in made && started[pod] < made[account[pod]]) { split(pod, name, "/"); print account[pod], name[2] } }' |
     sort | factf outlived
   printf '%s\n' "$list" | awk -F '|' '
-    $1 == "StorageClass" && $11 == "true" { print "default", substr($2, 2), $10 }
-    $1 == "PersistentVolumeClaim" && $6 == "Pending" { print "waiting", $2, $10 }' | factf storage
-  unready=$(printf '%s\n' "$list" | awk -F '|' -v recently="$(date -u -d '-1 min' +%FT%TZ)" '
-    $1 == "Pod" && $5 == "" && ($6 == "Pending" || $6 == "Running") && $7 != "True" &&
-      (($8 == "" ? $3 : $8) < recently || $9 ~ /back-off ([4-9][0-9]s|[0-9]+m)/) { print $2 }' | sort)
-  fact unready "$unready"
-  printf '%s\n' "$unready" | head -n $DESCRIBED | while IFS=/ read -r namespace pod; do
-    [ -n "$pod" ] || continue
-    bounded -n "$namespace" get pod "$pod" -o json | factf "pod:$namespace/$pod"
+    $1 == "StorageClass" && $8 == "true" { print "default", substr($2, 2), $7 }
+    $1 == "PersistentVolumeClaim" && $6 == "Pending" { print "waiting", $2, $7 }' | factf storage
+}
+
+# For each "NAMESPACE/POD" in $pods, the fact `said:NAMESPACE/POD` is its latest warning event, or the last log lines of one of
+# the cluster's own pods. The logs of other pods may hold secrets.
+describe_pods() {
+  on_node
+  use_admin_kubeconfig
+  printf '%s\n' "$pods" | while IFS=/ read -r namespace pod; do
     said=
     case $namespace in kube-*) said=$(bounded -n "$namespace" logs --previous --tail 30 "$pod" | grep -v '^unable to retrieve' | telling) ;; esac
     [ -n "$said" ] || said=$(bounded -n "$namespace" get events --field-selector "involvedObject.name=$pod,type=Warning" \
@@ -85,7 +79,7 @@ restart_outlived() {
   done
 }
 
-look_at_addons() {
+read_addon_objects() {
   on_node
   use_admin_kubeconfig
   [ -n "$(member)" ] || exit 0
@@ -103,9 +97,9 @@ make_addons() {
   receive_files
   printf '%s\n' "$faulty" | while IFS= read -r phase; do
     progress "recreating the objects of kubeadm phase $phase"
-    kubeadm_step init phase $phase --config $ORDER_FILE </dev/null
+    kubeadm_step init phase $phase --config $TRANSIENT_CONFIG_FILE </dev/null
   done
-  rm -f $ORDER_FILE
+  rm -f $TRANSIENT_CONFIG_FILE
 }
 
 # Replaces objects. An object is deleted and created again only if the API says that a field cannot be changed. A
@@ -144,16 +138,16 @@ bind_administrators() {
   scratch
   umask 077
   progress "restoring the administrators' rights"
-  kubeadm kubeconfig user --config $ORDER_FILE --client-name croft-rescue --org system:masters --validity-period 1h >"$tmp/rescue" 2>"$tmp/why" ||
+  kubeadm kubeconfig user --config $TRANSIENT_CONFIG_FILE --client-name croft-rescue --org system:masters --validity-period 1h >"$tmp/rescue" 2>"$tmp/why" ||
     { cat "$tmp/why" >&2; exit 1; }
-  rm -f $ORDER_FILE
+  rm -f $TRANSIENT_CONFIG_FILE
   export KUBECONFIG=$tmp/rescue
   printf '%s' "$role" | kubectl apply --server-side --force-conflicts --field-manager=croft -f - >/dev/null
   kubectl delete clusterrolebinding $ADMINISTRATORS --ignore-not-found >/dev/null
   kubectl create clusterrolebinding $ADMINISTRATORS --clusterrole=cluster-admin --group=$ADMINISTRATORS >/dev/null
 }
 
-look_at_resolver() {
+read_kubelet_resolver() {
   on_node
   use_admin_kubeconfig
   case $(bounded -n kube-system get configmap kubelet-config -o yaml) in *"$RESOLVER_LINE"*) fact named yes ;; esac

@@ -1,5 +1,10 @@
 import type { RunOptions, Session } from "../../../provider/kind";
-import { forgetLooks, type ClusterView, lookAtCluster, type Members } from "./look";
+import {
+  clearClusterCache,
+  type ClusterView,
+  readExistingCluster,
+  type Members,
+} from "./read-cluster";
 import { EXECUTE } from "./session";
 import type { ClusterFacts } from "./facts";
 import { type Needed, stoppedDaemons } from "./stopped-daemons";
@@ -51,14 +56,14 @@ export function ceph(
   options: Omit<RunOptions, "stdin"> = {},
 ): Promise<void> {
   return inTurn(async () => {
-    forgetLooks();
+    clearClusterCache();
     const { via } = await answering(session, members);
     const stdin = JSON.stringify(commands);
     try {
       const plainStdin = commands.every(({ input }) => input === undefined);
       await session.run(via, { text: EXECUTE }, { ...options, stdin, plainStdin });
     } finally {
-      forgetLooks();
+      clearClusterCache();
     }
   });
 }
@@ -110,7 +115,7 @@ export async function until(
     session.signal.throwIfAborted();
     try {
       // Resources that wait at the same time share their reads; a delay of half a second matters to none of them.
-      const seen = await lookAtCluster(session, members, 500);
+      const seen = await readExistingCluster(session, members, 500);
       facts = seen.facts;
       const now = pending(facts) ?? "";
       if (now === "") return seen;

@@ -5,7 +5,7 @@ import { shellScripts } from "../../../provider/shell-file";
 import { grantCommand } from "./client-files";
 import { ceph } from "./commands";
 import type { ClusterFacts } from "./facts";
-import type { Members } from "./look";
+import type { Members } from "./read-cluster";
 
 /** Capabilities of a daemon, by its type. Monitors share one key, which they do not list. @see cephadm, its services */
 const CAPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {

@@ -3,7 +3,7 @@ import { shellFile, shellScripts } from "../../../provider/shell-file";
 import { SilentError } from "../../../provider/silence";
 import { answering } from "./commands";
 import { diskPool } from "./disk-names";
-import { look, type Members } from "./look";
+import { readCluster, type Members } from "./read-cluster";
 
 export interface ImageFacts {
   readonly sizeGiB: number;
@@ -40,7 +40,7 @@ function scriptOf(task: string, { disk = "", sizeGiB = 0 }: Subject, seconds: nu
  * @throws SilentError if Ceph does not respond
  */
 export async function readImage(reader: Reader, subject: Subject): Promise<ImageFacts | undefined> {
-  const seen = await look(reader, subject.members);
+  const seen = await readCluster(reader, subject.members);
   if (!seen?.facts.pools.some(({ name }) => name === diskPool)) return undefined;
   const { code, stdout, stderr } = await reader.probe(seen.via, scriptOf("read", subject, 30));
   if (code === 0) return (JSON.parse(stdout) as ImageFacts | null) ?? undefined;

@@ -74,6 +74,8 @@ export interface ClusterFacts {
   readonly health: { readonly status: string; readonly checks: Readonly<Record<string, string>> };
   /** Codes of the checks that are errors, and not muted. */
   readonly errors: readonly string[];
+  /** Codes of the checks that somebody has muted. */
+  readonly muted: readonly string[];
   /** Number of placement groups (parts of the data) that lack copies or are being moved. */
   readonly unclean: number;
   /** Number of those that serve nothing: they are being created, or have fewer copies than their pool's minimum. */
@@ -90,7 +92,7 @@ export interface ClusterFacts {
   readonly managers: readonly string[];
   /** A number for each of them, which is another one after it has started again. */
   readonly managerStarts: readonly number[];
-  /** Where the managers tell metrics: "http://127.0.0.1:9283/", or "nowhere". */
+  /** Where the managers expose metrics: "http://127.0.0.1:9283/", or "nowhere". */
   readonly metrics: string;
   /** MDS daemons, active and standby: "home.node1.abcdef". */
   readonly metadataServers: readonly string[];
@@ -98,13 +100,16 @@ export interface ClusterFacts {
   readonly gateways: readonly string[];
   readonly osds: readonly OsdFacts[];
   /**
-   * Flags of the whole map, including Ceph's own: "noout", "sortbitwise"; and of single hosts, device classes or OSDs:
+   * Flags of the OSD map, including Ceph's own: "noout", "sortbitwise"; and of single hosts, device classes or OSDs:
    * "noout node3". Sorted.
    */
   readonly flags: readonly string[];
   /** How much of a disk may be used before Ceph takes no more data, in percent. */
   readonly fullPercent: number;
   readonly usage: {
+    /** Of all OSDs together. */
+    readonly usedBytes: number;
+    readonly totalBytes: number;
     /** How full each disk is, by the number of its OSD. Empty without a manager. */
     readonly percentByOsd: Readonly<Record<number, number>>;
     /** What each pool holds, without its further copies. */

@@ -1,18 +1,7 @@
 import type { Session } from "../../../provider/kind";
-import type { ClusterFacts } from "./facts";
-import type { Members } from "./look";
+import { lostRedundancyOf, waitingFor } from "./health";
+import type { Members } from "./read-cluster";
 import { untilCopied } from "./space";
-
-/** Health checks that mean that some data has fewer copies than wanted at the moment, or cannot be reached. */
-const fewerCopies = ["OSD_DOWN", "OSD_HOST_DOWN", "PG_AVAILABILITY", "PG_DEGRADED", "MON_DOWN"];
-
-/** Why nothing may be taken from the cluster now, in words. */
-export function missingCopies({ health }: ClusterFacts): string | undefined {
-  const serious = Object.entries(health.checks).filter(([code]) => fewerCopies.includes(code));
-  return serious.length === 0
-    ? undefined
-    : `waiting for Ceph: ${serious.map(([, text]) => text).join("; ")}`;
-}
 
 let change: Promise<unknown> = Promise.resolve();
 
@@ -27,7 +16,7 @@ export function oneAtATime<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   const next = async () => {
-    await untilCopied(session, members, 900, (facts) => missingCopies(facts));
+    await untilCopied(session, members, 900, (facts) => waitingFor(lostRedundancyOf(facts)));
     return work();
   };
   const mine = change.then(next, next);

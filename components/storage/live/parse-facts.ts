@@ -4,7 +4,7 @@ import type { ClusterFacts, FilesystemFacts, OrchestratorFacts, OsdFacts } from 
 
 /* eslint-disable @typescript-eslint/no-explicit-any -- Ceph's own documents, read field by field below */
 
-/** @throws Error if the text is not what the facts program prints. */
+/** @throws Error if the text is not what session.py prints. */
 export function parseFacts(text: string): ClusterFacts {
   const raw = JSON.parse(text) as any;
   const dump = raw.osdDump ?? {};
@@ -19,6 +19,9 @@ export function parseFacts(text: string): ClusterFacts {
     },
     errors: Object.entries<any>(raw.status.health.checks)
       .filter(([, check]) => check.severity === "HEALTH_ERR" && !check.muted)
+      .map(([code]) => code),
+    muted: Object.entries<any>(raw.status.health.checks)
+      .filter(([, check]) => check.muted)
       .map(([code]) => code),
     unclean: without(/^active\b.*\bclean\b/, raw.status.pgmap?.pgs_by_state ?? []),
     inactive: without(/^active\b/, raw.status.pgmap?.pgs_by_state ?? []),
@@ -138,8 +141,10 @@ function osds(raw: any): OsdFacts[] {
   }));
 }
 
-function usage({ osdDf, df }: any): ClusterFacts["usage"] {
+function usage({ status, osdDf, df }: any): ClusterFacts["usage"] {
   return {
+    usedBytes: status.pgmap?.bytes_used ?? 0,
+    totalBytes: status.pgmap?.bytes_total ?? 0,
     percentByOsd: Object.fromEntries((osdDf?.nodes ?? []).map((o: any) => [o.id, o.utilization])),
     bytesByPool: Object.fromEntries((df?.pools ?? []).map((p: any) => [p.name, p.stats.stored])),
   };

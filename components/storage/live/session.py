@@ -1,6 +1,6 @@
 """Asks a Ceph cluster as its administrator, in one session of Ceph's own client library.
 
-Each start of the `ceph` program costs half a second, a command inside a session some milliseconds.
+Each start of the `ceph` binary costs half a second, a command inside a session some milliseconds.
 
 Arguments: the task, "read", "status" or "execute", and the file that exists while a bootstrap has not finished.
 
@@ -39,7 +39,7 @@ def look_for_key():
 
 
 def run_inside(key):
-    """This program again, in one of Ceph's containers that run already: starting another one takes seconds."""
+    """This script again, in one of Ceph's containers that run already: starting another one takes seconds."""
     list_running = ["podman", "ps", "--format", "{{.Names}}", "--filter", "name=^ceph-.*-(mon|mgr|osd|mds)-"]
     running = subprocess.run(list_running, capture_output=True, text=True).stdout.split()
     if not running:
@@ -70,13 +70,13 @@ def find_login():
     return conf, {"keyring": keyring}
 
 
-def connect(patience):
+def connect(timeout):
     path, login = find_login()
     try:
         import rados
     except ImportError:
         leave(4, "python3-rados is not installed on this host")
-    until = time.time() + patience
+    until = time.time() + timeout
     while True:
         # One that failed to connect cannot be asked again.
         connection = rados.Rados(conffile=path, name="client.admin", conf=dict(login, client_mount_timeout="5"))
@@ -147,7 +147,7 @@ def configuration():
     return (ask("mon", "config generate-minimal-conf") or "") + ("\n" + extra.strip() + "\n" if extra else "")
 
 
-def read():
+def read(with_manager=True):
     """Prints everything that the kinds read, as one JSON document, so that one round trip serves them all.
 
     Clients' keys leave the host only as hashes.
@@ -157,7 +157,7 @@ def read():
     orchestrator off, these parts come from the monitors, which store them for it.
     """
     status = doc("mon", "status")
-    serving = (status or {}).get("mgrmap", {}).get("available", False)
+    serving = with_manager and (status or {}).get("mgrmap", {}).get("available", False)
     mgr = doc("mon", "mgr dump") or {}
     config = doc("mon", "config dump") or []
     backend = [o["value"] for o in config if o["name"] == "mgr/orchestrator/orchestrator"]
@@ -206,7 +206,8 @@ def read():
 
 
 def status():
-    print(json.dumps(doc("mon", "status")))
+    """The same document without the parts that only a manager knows, so that one that hangs delays nothing."""
+    read(with_manager=False)
 
 
 def undone(c, out):

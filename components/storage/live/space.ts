@@ -1,7 +1,7 @@
 import type { Session } from "../../../provider/kind";
 import { until } from "./commands";
 import type { ClusterFacts } from "./facts";
-import type { ClusterView, Members } from "./look";
+import type { ClusterView, Members } from "./read-cluster";
 
 /** Ceph's own defaults. It requires them to stay in this order, so they are restored together. */
 const defaultPercent = { full: 95, backfillfull: 90, nearfull: 85 };

@@ -1,6 +1,6 @@
 import type { Session } from "../../../provider/kind";
 import { shellScripts } from "../../../provider/shell-file";
-import type { Members } from "./look";
+import type { Members } from "./read-cluster";
 
 const script = shellScripts(__dirname, "daemons.sh");
 const WAKE = script("wake_daemons");

@@ -1,4 +1,4 @@
-import { STAMP } from "../../files/look";
+import { STAMP } from "../../files/read";
 import type { InputFault, Kind, Reader, Session } from "../../kind";
 import { shellScripts } from "../../shell-file";
 import { type InstalledSet, installedSet, liveDownload } from "./record";

@@ -1,4 +1,4 @@
-import { readFiles } from "../../files/look";
+import { readFiles } from "../../files/read";
 import { fileFaults, removeFile, writeFile } from "../../files/write";
 import type { Kind } from "../../kind";
 import type { FileInputs } from "./resource";

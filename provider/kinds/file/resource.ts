@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { HostAccess } from "../../access";
-import type { FileSpec } from "../../files/look";
+import type { FileSpec } from "../../files/read";
 import { type InputsOf, KindResource } from "../../resource";
 
 /** If `content` holds a secret, wrap it in `pulumi.secret` and set `sensitive`. */

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { HostAccess } from "../../access";
-import type { FileSpec } from "../../files/look";
+import type { FileSpec } from "../../files/read";
 import { type InputsOf, KindResource } from "../../resource";
 
 export interface FilesInputs {

@@ -1,4 +1,4 @@
-import { STAMP } from "../../files/look";
+import { STAMP } from "../../files/read";
 import { sameValue } from "../../grpc/detailed-diff";
 import type { InputFault, Kind, Session } from "../../kind";
 import { shellScripts } from "../../shell-file";

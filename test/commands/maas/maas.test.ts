@@ -74,8 +74,8 @@ test("roles go from the tags into the inventory, and only they", async () => {
   expect(lines).toEqual([
     "opti1: control-plane, worker",
     "opti2: worker",
-    "opti1: MaaS has installed nothing there (Ready); `npx croft maas deploy --stack rack` does it",
-    "opti2: has Ubuntu's jammy, not noble; `npx croft maas reset --stack rack opti2` installs it anew",
+    "opti1: MaaS has not deployed it (Ready); `npx croft maas deploy --stack rack` does it",
+    "opti2: has Ubuntu jammy, not noble; `npx croft maas reset --stack rack opti2` reinstalls it",
   ]);
   expect(simulator.userData.size).toBe(0);
 });
@@ -157,14 +157,14 @@ test("a machine released by hand, and roles that differ, are remarks", () => {
   simulator.add("opti2", { tag_names: ["k8s-store"] });
   const site = maasSiteOf(texts(text));
   expect(remarks(site, [...simulator.machines.values()].slice(1), "rack")).toEqual([
-    "opti2: MaaS has installed nothing there (Ready); `npx croft maas deploy --stack rack` does it",
-    "opti2: its tags in MaaS make it storage, and the inventory no role; `npx croft maas --stack rack` writes the former there",
+    "opti2: MaaS has not deployed it (Ready); `npx croft maas deploy --stack rack` does it",
+    "opti2: its tags in MaaS make it storage, and the inventory no role; `npx croft maas --stack rack` updates the inventory",
   ]);
 });
 
 test.each([
   ["a wrong key", "", { key: "a:b:c" }, /^MaaS at 127\.0\.0\.1:\d+ refuses the API key$/],
-  ["half a key", "", { key: "a:b" }, /has three parts with colons between/],
+  ["half a key", "", { key: "a:b" }, /has three parts separated by colons/],
   ["an unknown host", "deploy opti3", {}, "MaaS knows no host opti3; did you mean opti1?"],
   ["an unknown act", "deplo", {}, "deplo is unknown; did you mean deploy?"],
 ])("refused: %s", async (_, args, more, reason) => {

@@ -1,9 +1,9 @@
-/** Order and words of a run, with steps that only take notes. What hosts make of the steps is shown in test/lab/4-patch. */
+/** Order and messages of a run, with steps that only take notes. What hosts make of the steps is shown in test/lab/4-patch. */
 import { expect, test } from "vitest";
 import { parsePatch } from "../../../commands/patch/command";
 import { patch } from "../../../commands/patch/patch";
 import type { Steps } from "../../../commands/patch/steps";
-import type { Flaw } from "../../../commands/patch/whole";
+import type { HealthProblem } from "../../../components/health/check";
 import type { Host, Site } from "../../../inventory/site";
 import { host, smallSite } from "../../support/site";
 import { siteOf, stackDocument } from "../../support/stacks";
@@ -29,9 +29,9 @@ function world(site = lab) {
       staying: [],
       ...(notes.has(one.name) && { unfinished: notes.get(one.name)! }),
     }),
-    flaws: async () => [],
+    problems: async () => [],
     download: async () => undefined,
-    begin: async ({ name }, ailing) => notes.set(name, ailing),
+    begin: async ({ name }, degraded) => notes.set(name, degraded),
     end: async ({ name }) => notes.delete(name),
     changeNode: (one, what) => did(what, one),
     holdData: (one, hold) => did(hold ? "hold" : "release", one),
@@ -54,8 +54,16 @@ function world(site = lab) {
 const turnOf = (name: string) =>
   ["drain", "hold", "install", "restart", "admit", "release"].map((act) => `${act} ${name}`);
 const all = [...["node1", "node2", "node3"].flatMap(turnOf), "install gate", "restart gate"];
-const pod: Flaw = { kind: "starting", text: "pod home/plex-0 is not ready" };
-const etcd: Flaw = { kind: "lacking", text: "node3: etcd is not healthy" };
+const pod: HealthProblem = {
+  topic: "cluster",
+  severity: "starting",
+  text: "pod home/plex-0 is not ready",
+};
+const etcd: HealthProblem = {
+  topic: "cluster",
+  severity: "blocking",
+  text: "cluster: etcd is not healthy on node3",
+};
 
 test("one host after another, the only balancer last, and a second run does nothing", async () => {
   const { log, said, run } = world();
@@ -72,8 +80,8 @@ test("a single Pi is told what pauses before it is asked, and is not drained", a
   expect(said.slice(1)).toEqual([
     "1. pi: 1 update, restart (asked for by dbus)",
     "     tar 1 -> 2",
-    "     ! while it restarts, all pages and applications pause: it is the only worker",
-    "     ! while it restarts, the cluster's API pauses: there are fewer than three control planes",
+    "     ! while it restarts, all applications are unavailable: it is the only worker",
+    "     ! while it restarts, the Kubernetes API is unavailable: there are fewer than three control planes",
     "Nothing was changed.",
   ]);
   expect(log).toEqual([]);
@@ -119,20 +127,27 @@ test("an unfinished turn ends before another host's begins, also if only that is
 
 test.each([0, 3, 4])("a member that fails after %i steps ends the run there", async (count) => {
   const { log, run } = world();
-  expect(await run(["--yes"], { flaws: async () => (log.length < count ? [] : [etcd]) })).toBe(
+  expect(await run(["--yes"], { problems: async () => (log.length < count ? [] : [etcd]) })).toBe(
     false,
   );
   expect(log).toEqual(all.slice(0, count));
 });
 
+test("a host that etcd or Ceph cannot spare is not drained", async () => {
+  const { log, run } = world();
+  const problems: Steps["problems"] = async (leaving) => (leaving?.name === "node2" ? [etcd] : []);
+  expect(await run(["--yes"], { problems })).toBe(false);
+  expect(log).toEqual(turnOf("node1"));
+});
+
 test("a pod that was broken before stops nothing", async () => {
-  expect(await world().run(["--yes"], { flaws: async () => [pod] })).toBe(true);
+  expect(await world().run(["--yes"], { problems: async () => [pod] })).toBe(true);
 });
 
 test("a pod that a turn has broken stops this run and the next", async () => {
   const { log, run } = world();
-  const flaws = async () => (log.length > 0 ? [pod] : []);
-  expect([await run(["--yes"], { flaws }), await run(["--yes"], { flaws })]).toEqual([
+  const problems = async () => (log.length > 0 ? [pod] : []);
+  expect([await run(["--yes"], { problems }), await run(["--yes"], { problems })]).toEqual([
     false,
     false,
   ]);

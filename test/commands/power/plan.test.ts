@@ -10,14 +10,14 @@ const hosts = [
   host("work", 5, ["worker"]),
 ];
 const site = smallSite({ hosts });
-const told = (steps: readonly Step[]) =>
+const described = (steps: readonly Step[]) =>
   steps.map((step) =>
     "hosts" in step ? `${step.act}: ${step.hosts.map(({ name }) => name).join(" ")}` : step.act,
   );
-const whole = { isOn: () => false, whole: true };
+const entireSite = { isOn: () => false, entireSite: true };
 
 test("each goes off before those that serve it, and back the other way round", () => {
-  expect(told(planOff(site, hosts, true))).toEqual([
+  expect(described(planOff(site, hosts, true))).toEqual([
     "hold data",
     "shut down: watch",
     "shut down: work",
@@ -25,30 +25,30 @@ test("each goes off before those that serve it, and back the other way round", (
     "shut down: control",
     "shut down: balancer",
   ]);
-  expect(told(planOn(site, hosts, whole))).toEqual([
+  expect(described(planOn(site, hosts, entireSite))).toEqual([
     "switch on: balancer",
     "switch on: control",
     "switch on: store",
     "release data",
     "switch on: work",
     "switch on: watch",
-    "await page",
+    "await site",
   ]);
 });
 
 test("after a run that ended half-way, only the rest is done", () => {
   const isOn = ({ name }: { name: string }) => ["balancer", "control", "store"].includes(name);
-  expect(told(planOff(site, hosts.filter(isOn), true))).toEqual([
+  expect(described(planOff(site, hosts.filter(isOn), true))).toEqual([
     "hold data",
     "shut down: store",
     "shut down: control",
     "shut down: balancer",
   ]);
-  expect(told(planOn(site, hosts, { isOn, whole: true }))).toEqual([
+  expect(described(planOn(site, hosts, { isOn, entireSite: true }))).toEqual([
     "release data",
     "switch on: work",
     "switch on: watch",
-    "await page",
+    "await site",
   ]);
 });
 
@@ -57,7 +57,7 @@ test("machines that do everything go off together", () => {
     host(name, n, ["control-plane", "storage", "worker"]),
   );
   const steps = planOff(smallSite({ hosts: all }), all, true);
-  expect(told(steps)).toEqual(["hold data", "shut down: pc1 pc2 pc3"]);
+  expect(described(steps)).toEqual(["hold data", "shut down: pc1 pc2 pc3"]);
 });
 
 // Broken by: going by roles alone. What is behind a jump host could not be reached any more.
@@ -68,7 +68,7 @@ test("a jump host stays until all behind it are off, and one with shared files a
   const node = host("node", 4, ["worker"]);
   const all = [files, gate, master, node];
   const nfs = { host: "files", directory: "/srv/share", mountPoint: "/srv/home" };
-  expect(told(planOff(smallSite({ hosts: all, nfs }), all, true))).toEqual([
+  expect(described(planOff(smallSite({ hosts: all, nfs }), all, true))).toEqual([
     "shut down: node",
     "shut down: files",
     "shut down: master",
@@ -78,8 +78,8 @@ test("a jump host stays until all behind it are off, and one with shared files a
 
 test("the pods of a single host move to others, and it does not wait for the site", () => {
   const work = hosts.filter(({ name }) => name === "work");
-  expect(told(planOff(site, work, false))).toEqual(["drain: work", "shut down: work"]);
-  expect(told(planOn(site, work, { isOn: () => false, whole: false }))).toEqual([
+  expect(described(planOff(site, work, false))).toEqual(["drain: work", "shut down: work"]);
+  expect(described(planOn(site, work, { isOn: () => false, entireSite: false }))).toEqual([
     "switch on: work",
     "admit pods to: work",
   ]);
@@ -87,5 +87,5 @@ test("the pods of a single host move to others, and it does not wait for the sit
 
 test("pods stay if no control plane does", () => {
   const control = hosts.filter(({ name }) => name === "control");
-  expect(told(planOff(site, control, false))).toEqual(["shut down: control"]);
+  expect(described(planOff(site, control, false))).toEqual(["shut down: control"]);
 });

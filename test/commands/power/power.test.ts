@@ -33,10 +33,13 @@ class Room {
   /** These switches answer with an error to every change. */
   readonly stuck = new Set<string>();
 
+  /** What the check finds before a host goes down. */
+  readonly risks: string[] = [];
+
   /** @returns whether all was done */
-  async does(words: string, reply: string | undefined = "yes"): Promise<boolean> {
+  async does(line: string, reply: string | undefined = "yes"): Promise<boolean> {
     const served = () => ["gate", "node"].every((name) => this.running.has(name));
-    return power(parsePower(`${words} --stack small`.split(" ")), {
+    return power(parsePower(`${line} --stack small`.split(" ")), {
       site: smallSite({ hosts }),
       session: {
         run: (access, script) => this.run(access, script),
@@ -53,8 +56,11 @@ class Room {
         this.log.push(`${name} ${away ? "drained" : "admits pods"}`);
       },
       holdData: async (hold) => void this.log.push(hold ? "hold data" : "release data"),
-      front: "http://192.0.2.1/",
-      isServed: () => Promise.resolve(served()),
+      checkHealth: async () =>
+        served()
+          ? []
+          : [{ topic: "pages", severity: "degraded", text: "https://wiki/ does not answer" }],
+      downtimeRisks: async () => this.risks,
       pause: () => Promise.resolve(),
     });
   }
@@ -96,7 +102,7 @@ test("the site goes off in order, but not what is elsewhere", async () => {
     "2. shut down store",
     "3. shut down node",
     "4. shut down gate",
-    "Only your hand can switch on gate; `power` in the inventory could.",
+    "You have to switch on gate by hand, since the inventory has no `power` for that.",
     "Ceph: leaves all data where they are",
     "store: off, without power",
     "node: off, without power",
@@ -117,7 +123,7 @@ test("it comes back, and a machine that does not is named while the others go on
     "node: on",
     "store: does not come back; look at its screen",
     "Ceph: is as usual",
-    "http://192.0.2.1/: answers",
+    "site: the cluster and all web apps answer",
   ]);
 });
 
@@ -159,11 +165,36 @@ test("a single host is drained first, and stays on if it cannot be", async () =>
   expect(room.log).toEqual([]);
 });
 
+test("a risk is shown before the question, and --yes goes ahead", async () => {
+  const room = new Room();
+  room.risks.push("etcd would lose its quorum");
+  expect(await room.does("off vps", "no")).toBe(false);
+  expect(room.lines).toEqual([
+    "1. drain vps",
+    "2. shut down vps",
+    "You have to switch on vps by hand, since the inventory has no `power` for that.",
+    "! While vps is off, the Kubernetes API is unavailable: there are fewer than three control planes.",
+    "! vps should not go down now: etcd would lose its quorum.",
+    "Nothing was changed.",
+  ]);
+  expect(await room.does("off vps --yes", "no")).toBe(true);
+  expect(room.log).toEqual(["vps drained", "vps shuts down"]);
+});
+
+test("`on` fails with the web app that does not come back", async () => {
+  const room = new Room();
+  room.running.delete("gate");
+  expect(await room.does("on")).toBe(false);
+  expect(room.lines.at(-1)).toBe(
+    "site: not ready yet: https://wiki/ does not answer. `npx croft status` says more.",
+  );
+});
+
 test("nothing happens without a yes", async () => {
-  for (const words of ["off", "cycle node"])
+  for (const line of ["off", "cycle node"])
     for (const reply of ["no", ""]) {
       const room = new Room();
-      expect(await room.does(words, reply)).toBe(false);
+      expect(await room.does(line, reply)).toBe(false);
       expect(room.log).toEqual([]);
     }
 });
@@ -191,6 +222,6 @@ test.each([
   ["start", "start is unknown; write one of cycle, off, on, status"],
   ["off stor", "there is no host stor; did you mean store?"],
   ["cycle gate", "nothing can cut the power of gate; `power` in the inventory could"],
-])("refused: %s", async (words, reason) => {
-  await expect(new Room().does(words)).rejects.toThrow(reason);
+])("refused: %s", async (line, reason) => {
+  await expect(new Room().does(line)).rejects.toThrow(reason);
 });

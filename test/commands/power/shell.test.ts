@@ -1,4 +1,4 @@
-/** What is told to the hosts. What a real machine and a real Ceph make of it is not shown. */
+/** What is sent to the hosts. What a real machine and a real Ceph make of it is not shown. */
 import { expect, test } from "vitest";
 import { holdData } from "../../../commands/power/ceph";
 import { SETTLE } from "../../../components/power/switch";
@@ -34,7 +34,7 @@ test.each([
   const session = new FakeSession({ store: { stdout: text } });
   const site = smallSite({ hosts: [store] });
   await holdData(hold, { site, session, say: () => undefined });
-  const told = JSON.parse(session.ran[0]?.stdin ?? "") as unknown;
+  const sent = JSON.parse(session.ran[0]?.stdin ?? "") as unknown;
   const keys = ["noout", "norebalance", "nobackfill", "norecover"];
-  expect(told).toEqual(keys.map((key) => ({ to: "mon", command: { prefix, key } })));
+  expect(sent).toEqual(keys.map((key) => ({ to: "mon", command: { prefix, key } })));
 });

@@ -7,7 +7,7 @@ import { backUpRelease } from "../../../commands/backup/release";
 import { acceptSizes } from "../../../commands/backup/sizes";
 import { reportReadiness } from "../../../commands/restore/release";
 import { restore } from "../../../commands/restore/restore";
-import { program, releasesProgram } from "../../../components/backups/live/places";
+import { backupScriptPath, releasesScriptPath } from "../../../components/backups/live/places";
 import { planReleaseBackups } from "../../../components/backups/plan";
 import { renderReleaseFiles } from "../../../components/backups/render-releases";
 import { volumesDefaults } from "../../../components/volumes/schema";
@@ -89,7 +89,7 @@ async function prepared(before: Record<string, string> = {}) {
   const args = { stack: "home", cluster: false, yes: true };
   return {
     ...{ host, sh, lines, context },
-    night: () => sh(`sh ${program} config.yaml`),
+    night: () => sh(`sh ${backupScriptPath} config.yaml`),
     backUp: () => backUpRelease("page", context),
     bringBack: (yes = true) => restore({ ...args, release: "page", yes }, context),
     list: () => restore(args, context).then(() => lines.slice(-2).join("\n")),
@@ -138,7 +138,7 @@ describe.runIf(has("borg"))("with Borg", { timeout: 240_000 }, () => {
     await expect(backUp()).rejects.toThrow();
     expect(host.text("workload")).toBe("0 2 backup\n");
     expect(host.text("units")).toBe("restart --no-block croft-backup-resume.service\n");
-    await sh(`sh ${releasesProgram} --resume`);
+    await sh(`sh ${releasesScriptPath} --resume`);
     expect(host.text("workload")).toBe("2\n");
     await whileCopying('echo 2 >"$host/workload"');
     await expect(backUp()).rejects.toThrow("a pod has started while its volumes were copied: db-1");
@@ -155,7 +155,7 @@ describe.runIf(has("borg"))("with Borg", { timeout: 240_000 }, () => {
     await sh("rm df.hook; cat >mv.hook", "case $* in *files/restoring*) exit 1 ;; esac");
     await expect(bringBack()).rejects.toThrow();
     await expect(backUp()).rejects.toThrow("held still by an import or a restore");
-    await sh(`rm mv.hook; sh ${releasesProgram} --resume`);
+    await sh(`rm mv.hook; sh ${releasesScriptPath} --resume`);
     expect(host.text("workload")).toBe("0 2 command\n");
     await bringBack();
     expect(

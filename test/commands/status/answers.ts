@@ -1,6 +1,8 @@
 /** What the hosts of a healthy site answer, and the report on a site that differs from it. */
 import { planQuestions, type Report, reportOf } from "../../../commands/status/report";
+import type { Survey } from "../../../components/health/topic";
 import type { Answer } from "../../../provider/kind";
+import { documents } from "../../components/storage/golden-cluster";
 import { certifiedFor } from "../../support/certificate";
 import { siteOf, stackDocument } from "../../support/stacks";
 
@@ -8,10 +10,10 @@ export const DAY = 86_400;
 export const now = Math.floor(Date.now() / 1000);
 export const ago = (seconds: number) => String(now - seconds);
 export const inDays = (days: number) => new Date((now + days * DAY) * 1000).toUTCString();
-export const PAGE = "https://files.home.internal/";
+export const WEB_APP = "https://files.home.internal/";
 
 export const lab = siteOf(stackDocument("lab"));
-export const whole = siteOf({
+export const fullSite = siteOf({
   ...stackDocument("lab"),
   classes: {
     gate: { architecture: "amd64", roles: ["load-balancer", "monitoring"] },
@@ -23,7 +25,7 @@ export const whole = siteOf({
   web: { domain: "home.internal", certificates: "own", pages: { files: "http://192.0.2.5:5000" } },
 });
 
-export const told = (facts: Answer["facts"], rest: Partial<Answer> = {}): Answer => ({
+export const answer = (facts: Answer["facts"], rest: Partial<Answer> = {}): Answer => ({
   code: 0,
   stdout: "",
   stderr: "",
@@ -31,7 +33,7 @@ export const told = (facts: Answer["facts"], rest: Partial<Answer> = {}): Answer
   ...rest,
 });
 export const machine = (changes = {}) =>
-  told({
+  answer({
     now: ago(0),
     uptime: "7200.5",
     load: "0.42",
@@ -44,28 +46,28 @@ export const df = (used: number, inodes: string, place: string) =>
   `Used Avail IUse% Mounted on\n${used * 2 ** 30} ${(100 - used) * 2 ** 30}  ${inodes} ${place}\n`;
 export const conditions = (...types: string[]) => types.map((type) => ({ type, status: "True" }));
 export const node = (name: string, types = ["Ready"], cordoned = "") =>
-  `Node||${name}||||${cordoned}|${JSON.stringify({ conditions: conditions(...types) })}`;
-export const pod = (name: string, days: number, phase = "Running") =>
-  `Pod|web|${name}|${inDays(-days)}||node3||${JSON.stringify({ phase, conditions: conditions("PodScheduled") })}`;
+  `Node||${name}||||${cordoned}|||${JSON.stringify({ conditions: conditions(...types) })}`;
+export const pod = (name: string, days: number, phase = "Running", owner = "") =>
+  `Pod|web|${name}|${inDays(-days)}||node3||${owner}|app-|${JSON.stringify({ phase, conditions: conditions("PodScheduled") })}`;
 export const objects = (...more: string[]) =>
-  told({ objects: [node("node1"), node("node2"), ...more].join("\n") });
-export const ceph = (code: string, muted = false) =>
-  told(
-    {},
-    {
-      stdout: JSON.stringify({
-        health: { checks: { [code]: { summary: { message: "1 osds down" }, muted } } },
-        osdmap: { num_osds: 3, num_up_osds: 3 },
-        pgmap: { bytes_used: 7, bytes_total: 100 },
-      }),
-    },
-  );
+  answer({ objects: [node("node1"), node("node2"), ...more].join("\n") });
+/** A real cluster's documents, with one health check. */
+export const ceph = (code: string, muted = false, more: object = {}) => {
+  const health = {
+    status: "HEALTH_WARN",
+    checks: { [code]: { summary: { message: "1 osds down" }, muted } },
+  };
+  const status = { ...documents.status, health, pgmap: { bytes_used: 7, bytes_total: 100 } };
+  return answer({}, { stdout: JSON.stringify({ ...documents, status, ...more }) });
+};
+export const services = (changes = {}) =>
+  answer({ inactive: "", failed: "", pod_network: "up", ...changes });
 export const page = (days: number, changes = {}) =>
-  told({ code: "200", "start date": inDays(days - 90), "expire date": inDays(days), ...changes });
+  answer({ code: "200", "start date": inDays(days - 90), "expire date": inDays(days), ...changes });
 export const kubelet = (days: number) =>
-  told({ certificates: `# kubelet\n${certifiedFor("node", -9, days).certificate}` });
+  answer({ certificates: `# kubelet\n${certifiedFor("node", -9, days).certificate}` });
 export const alert = (alertname: string, state: string, summary = "it burns") =>
-  told({
+  answer({
     body: JSON.stringify([
       { labels: { alertname, instance: "node3" }, annotations: { summary }, status: { state } },
     ]),
@@ -73,40 +75,46 @@ export const alert = (alertname: string, state: string, summary = "it burns") =>
 
 export type Answers = Record<string, Answer | undefined>;
 export const healthy: Answers = {
-  hazards: told({}),
+  hazards: answer({}),
   machine: machine(),
-  disks: told({ disks: df(40, "3%", "/") + df(40, "3%", "/") + df(60, "-", "/boot") }),
-  smart: told({}),
-  updates: told({ updates: "tzdata 1 2 other", listed: ago(DAY) }),
-  restart: told({ restart: "" }),
-  mesh: told({ reached: lab.hosts.map(({ meshAddress }) => meshAddress).join("\n") }),
+  disks: answer({ disks: df(40, "3%", "/") + df(40, "3%", "/") + df(60, "-", "/boot") }),
+  smart: answer({}),
+  updates: answer({ updates: "tzdata 1 2 other", listed: ago(DAY) }),
+  restart: answer({ restart: "" }),
+  mesh: answer({ reached: lab.hosts.map(({ meshAddress }) => meshAddress).join("\n") }),
   cluster: objects(node("node3")),
-  etcd: told({ health: '{"health":"true","reason":""}' }),
+  services: services(),
+  api: answer({ ready: "yes" }),
+  etcd: answer({ health: '{"health":"true","reason":""}' }),
   ceph: ceph("AUTH_INSECURE_KEYS_ALLOWED"),
-  "/srv/home": told({ space: df(10, "100%", "/srv/home") }),
-  [PAGE]: page(80),
-  "page of visits": told({ code: "200" }),
+  "/srv/home": answer({ space: df(10, "100%", "/srv/home") }),
+  [WEB_APP]: page(80),
+  "web app of visits": answer({ code: "200" }),
   certificates: kubelet(300),
-  backup: told({ since: ago(30 * DAY), newest: ago(8 * 3600) }),
-  "dead mounts": told({ lost: "" }),
-  claims: told({ claims: "", sizes: "" }),
-  arp: told({ own: "", replies: "" }),
-  misplaced: told({ misplaced: "" }),
-  Prometheus: told({ body: "ready" }),
-  Alertmanager: told({ body: "[]" }),
+  backup: answer({ since: ago(30 * DAY), newest: ago(8 * 3600) }),
+  "dead mounts": answer({ lost: "" }),
+  claims: answer({ claims: "", sizes: "" }),
+  arp: answer({ own: "", replies: "" }),
+  misplaced: answer({ misplaced: "" }),
+  Prometheus: answer({ body: "ready" }),
+  Alertmanager: answer({ body: "[]" }),
 };
 
 /** @param changes by host, or for "all" */
-export function report(changes: Record<string, Answers> = {}, site = whole, silent: string[] = []) {
+export function surveyOf(
+  changes: Record<string, Answers> = {},
+  site = fullSite,
+  silent: string[] = [],
+): Survey {
   const present = site.hosts.filter(({ state }) => state === "present");
-  return reportOf({
+  return {
     stack: "home",
     site,
     now: new Date(now * 1000),
-    unheard: present
+    unreachable: present
       .filter(({ name }) => silent.includes(name))
       .map((host) => ({ host, reason: "no answer", silent: true })),
-    heard: present
+    answered: present
       .filter(({ name }) => !silent.includes(name))
       .map((host) => {
         const all = { ...healthy, ...changes["all"], ...changes[host.name] };
@@ -115,7 +123,10 @@ export function report(changes: Record<string, Answers> = {}, site = whole, sile
         );
         return { host, answers, between: [now, now + 15] };
       }),
-  });
+  };
 }
+
+export const report = (...args: Parameters<typeof surveyOf>) => reportOf(surveyOf(...args));
+
 export const problems = ({ attention }: Report) =>
   attention.map(({ subject, problem }) => `${subject}: ${problem}`);

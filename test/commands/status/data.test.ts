@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { renderReport } from "../../../commands/status/render";
 import { siteOf, stackDocument } from "../../support/stacks";
-import { ago, type Answers, inDays, node, objects, problems, report, told } from "./answers";
+import { ago, type Answers, inDays, node, objects, problems, report, answer } from "./answers";
 
 const MIB = 2 ** 20;
 const image = "mariadb:11.8";
@@ -16,11 +16,11 @@ function siteWith(wiki: object = {}, backups: object = { releases: { wiki: {} } 
   });
 }
 
-const claim = (name: string) => `PersistentVolumeClaim|${name.replace("/", "|")}|||||{}`;
-const notes = (facts = {}) => told({ since: ago(9000), newest: ago(60), ...facts });
+const claim = (name: string) => `PersistentVolumeClaim|${name.replace("/", "|")}|||||||{}`;
+const notes = (facts = {}) => answer({ since: ago(9000), newest: ago(60), ...facts });
 const healthy: Answers = {
   cluster: objects(node("node3"), claim("wiki/wiki-data")),
-  claims: told({
+  claims: answer({
     claims: "wiki/wiki-data used",
     sizes: `${30 * MIB}\t${folder("wiki/wiki-data")}\n`,
   }),
@@ -52,7 +52,7 @@ const killed = (days: number) => {
     cluster: objects(
       node("node3"),
       claim("wiki/wiki-data"),
-      `Pod|wiki|wiki-1|||node3||${JSON.stringify(status)}`,
+      `Pod|wiki|wiki-1|||node3||||${JSON.stringify(status)}`,
     ),
   };
 };
@@ -65,7 +65,7 @@ describe.each<[string, Answers, string]>([
   ],
   [
     "writes-outside-volumes",
-    { misplaced: told({ misplaced: "wiki\twiki-1\twiki\t/data\t42\t/var/lib/my sql\n" }) },
+    { misplaced: answer({ misplaced: "wiki\twiki-1\twiki\t/data\t42\t/var/lib/my sql\n" }) },
     "pod wiki/wiki-1: wiki has written 42 MiB to /var/lib/my sql, which is not a volume, while its volume /data is empty",
   ],
   [
@@ -100,7 +100,7 @@ test.each<[string, Answers]>([
   ],
   [
     "pod wiki/wiki-1: has a dead mount of the CephFS on node1",
-    { "dead mounts": told({ lost: "wiki/wiki-1\nwiki/wiki-1\n" }) },
+    { "dead mounts": answer({ lost: "wiki/wiki-1\nwiki/wiki-1\n" }) },
   ],
 ])("%s", (problem, answers) => expect(problems(look(answers))).toEqual([problem]));
 
@@ -112,7 +112,7 @@ test("a disk that a pod waits for is named with its host", () => {
     volumes: { "/data": "1Gi", "/films": { path: "/mnt/usb/films", readOnly: true } },
   });
   expect(
-    problems(look({ unmounted: told({}, { stdout: "/mnt/usb\t/mnt/usb/films\n" }) }, site)),
+    problems(look({ unmounted: answer({}, { stdout: "/mnt/usb\t/mnt/usb/films\n" }) }, site)),
   ).toEqual([
     "wiki: its pod waits for /mnt/usb on node1, which holds /mnt/usb/films and is in /etc/fstab, but is not mounted",
   ]);
@@ -141,13 +141,13 @@ describe("volumes that may be intended as they are", () => {
       "/in": { path: "/mnt/in" },
       "/films": { path: "/mnt/films", readOnly: true },
     };
-    expect(noted({ paths: told({ sizes: "" }) }, siteWith({ host: "node1", volumes }))).toEqual([
+    expect(noted({ paths: answer({ sizes: "" }) }, siteWith({ host: "node1", volumes }))).toEqual([
       "volume node1:/mnt/in: no backup covers it (size unknown)",
     ]);
   });
 
   test("a folder is unused if its claim was released, or is not in the cluster", () => {
-    const claims = told({
+    const claims = answer({
       claims: "old/a released\nlost/b used\nwiki/wiki-data used",
       sizes: `${MIB}\t${folder("old/a")}\n2048\t${folder("lost/b")}\n`,
     });
@@ -165,7 +165,7 @@ describe("volumes that may be intended as they are", () => {
     );
     const answers = {
       cluster: objects(node("node3"), claim("shop/own"), claim("shop/by-hand")),
-      claims: told({ claims: "shop/by-hand used\nshop/own used" }),
+      claims: answer({ claims: "shop/by-hand used\nshop/own used" }),
       backup: notes({ "sizes:release@shop": "shop/own 1 1\n" }),
     };
     expect(noted(answers, site)).toEqual([
@@ -183,7 +183,7 @@ describe("ARP", () => {
   };
   const site = siteOf({ ...lab, kubernetes });
   const arp = (own: string, replies = "", neighbours = "") => ({
-    arp: told({ own, replies, neighbours }),
+    arp: answer({ own, replies, neighbours }),
   });
   const withReplies = (replies: string, neighbours = "", silent: string[] = []) =>
     problems(

@@ -17,16 +17,17 @@ import {
   machine,
   node,
   objects,
-  PAGE,
+  WEB_APP,
   page,
   pod,
   problems,
   report,
-  told,
-  whole,
+  services,
+  answer,
+  fullSite,
 } from "./answers";
 
-const restart = told({ restart: "new linux-image-amd64" });
+const restart = answer({ restart: "new linux-image-amd64" });
 
 test("the screen begins with what needs a person, once for all hosts", () => {
   const screen = renderReport(
@@ -45,26 +46,31 @@ node2  YYYY-MM-DD hh:mm  0.4   25% of 4.0 GiB  /boot 60%, / 40%  52 °C  ?      
 node3  YYYY-MM-DD hh:mm  0.4   25% of 4.0 GiB  /boot 60%, / 40%  52 °C  1        no       ok
 
 mesh          ok  wireguard, 4 of 4 hosts connected
+services      ok  4 of 4 platform services running
 addresses     -   not in the inventory
 cluster       ok  3 of 3 nodes and 0 of 0 pods ready, etcd healthy on 3 of 3
 storage       ok  Ceph healthy, 3 of 3 disks up, 7% used; /srv/home on 3 of 3 hosts, 90 GiB free
 volumes       ok  0 volumes in use, 0 covered by backups
-pages         ok  1 of 1 page answering
-certificates  ok  the first expires in 80 days (${PAGE})
+pages         ok  1 of 1 web app answering
+certificates  ok  the first expires in 80 days (${WEB_APP})
 backups       ok  4 of 4 hosts backed up, at most 8 hours ago
 alerts        ok  0 firing, 0 silenced`);
 });
 
 test.each<[string, string, Answers]>([
-  ["gate: / is 85% full, with 15 GiB left", "gate", { disks: told({ disks: df(85, "1%", "/") }) }],
+  [
+    "gate: / is 85% full, with 15 GiB left",
+    "gate",
+    { disks: answer({ disks: df(85, "1%", "/") }) },
+  ],
   [
     "gate: /a b has used 99% of its inodes",
     "gate",
-    { disks: told({ disks: df(1, "99%", "/a b") }) },
+    { disks: answer({ disks: df(1, "99%", "/a b") }) },
   ],
-  ["gate: did not tell in time: machine, disks", "gate", { machine: undefined, disks: undefined }],
+  ["gate: timed out reporting: machine, disks", "gate", { machine: undefined, disks: undefined }],
   ["gate: its system disk is read-only", "gate", { machine: machine({ readOnly: "yes" }) }],
-  ["gate: /dev/sda says that it fails", "gate", { smart: told({ failing: "/dev/sda\n" }) }],
+  ["gate: /dev/sda says that it fails", "gate", { smart: answer({ failing: "/dev/sda\n" }) }],
   [
     "gate: 96% of its memory are in use",
     "gate",
@@ -79,62 +85,68 @@ test.each<[string, string, Answers]>([
   [
     "gate: security updates are waiting",
     "gate",
-    { updates: told({ updates: "libc6 1 2 security", listed: ago(0) }) },
+    { updates: answer({ updates: "libc6 1 2 security", listed: ago(0) }) },
   ],
   [
     "gate: nobody has looked for updates in 35 days",
     "gate",
-    { updates: told({ updates: "", listed: ago(40 * DAY) }) },
+    { updates: answer({ updates: "", listed: ago(40 * DAY) }) },
   ],
   [
-    "gate: apt cannot tell its updates: E: Unmet",
+    "gate: apt cannot list its updates: E: Unmet",
     "gate",
-    { updates: told({}, { code: 100, stderr: "E: Unmet\n" }) },
+    { updates: answer({}, { code: 100, stderr: "E: Unmet\n" }) },
   ],
-  ["mesh: node2 is cut off from gate, node1, node3", "node2", { mesh: told({ reached: "" }) }],
-  ["cluster: its API does not answer on node1", "node1", { cluster: told({}) }],
-  ["cluster: etcd is not healthy on node2", "node2", { etcd: told({ health: "" }) }],
+  ["mesh: node2 is cut off from gate, node1, node3", "node2", { mesh: answer({ reached: "" }) }],
+  ["cluster: its API does not answer on node1", "node1", { cluster: answer({}) }],
+  [
+    "gate: haproxy.service does not run",
+    "gate",
+    { services: services({ inactive: "haproxy.service" }) },
+  ],
+  ["cluster: its API server is not ready on node1", "node1", { api: answer({}) }],
+  ["cluster: etcd is not healthy on node2", "node2", { etcd: answer({ health: "" }) }],
   ["node3: is not in the cluster", "all", { cluster: objects() }],
-  ["node3: is not ready for pods", "all", { cluster: objects(node("node3", []), pod("a", 1)) }],
+  ["node3: the node is not ready", "all", { cluster: objects(node("node3", []), pod("a", 1)) }],
   [
     "node3: has DiskPressure",
     "all",
     { cluster: objects(node("node3", ["Ready", "DiskPressure"])) },
   ],
-  ["node3: takes no new pods", "all", { cluster: objects(node("node3", ["Ready"], "true")) }],
+  ["node3: is cordoned", "all", { cluster: objects(node("node3", ["Ready"], "true")) }],
   ["pod web/a: is not ready", "all", { cluster: objects(node("node3"), pod("a", 1)) }],
   ["storage: Ceph warns: 1 osds down", "all", { ceph: ceph("OSD_DOWN") }],
-  ["storage: Ceph does not answer", "all", { ceph: told({}, { code: 124 }) }],
-  ["storage: an answer cannot be read: Unexpected end of JSON input", "all", { ceph: told({}) }],
-  ["storage: /srv/home does not answer on node2", "node2", { "/srv/home": told({}) }],
+  ["storage: Ceph does not answer", "all", { ceph: answer({}, { code: 124 }) }],
+  ["storage: an answer cannot be read: Unexpected end of JSON input", "all", { ceph: answer({}) }],
+  ["storage: /srv/home does not answer on node2", "node2", { "/srv/home": answer({}) }],
   [
     "storage: /srv/home is not mounted on node1",
     "node1",
-    { "/srv/home": told({ space: df(1, "-", "/") }) },
+    { "/srv/home": answer({ space: df(1, "-", "/") }) },
   ],
-  [`${PAGE}: error 502 through gate`, "gate", { [PAGE]: page(80, { code: "502" }) }],
-  [`${PAGE}: error 501 through gate`, "gate", { [PAGE]: page(80, { code: "501" }) }],
-  [`${PAGE}: no answer through gate`, "gate", { [PAGE]: told({ code: "000" }) }],
-  [`${PAGE}: the certificate expires in 29 days`, "gate", { [PAGE]: page(29) }],
+  [`${WEB_APP}: error 502 through gate`, "gate", { [WEB_APP]: page(80, { code: "502" }) }],
+  [`${WEB_APP}: error 501 through gate`, "gate", { [WEB_APP]: page(80, { code: "501" }) }],
+  [`${WEB_APP}: no answer through gate`, "gate", { [WEB_APP]: answer({ code: "000" }) }],
+  [`${WEB_APP}: the certificate expires in 29 days`, "gate", { [WEB_APP]: page(29) }],
   [
-    `${PAGE}: the certificate is missing`,
+    `${WEB_APP}: the certificate is missing`,
     "gate",
-    { [PAGE]: page(80, { subject: "CN=TRAEFIK DEFAULT CERT" }) },
+    { [WEB_APP]: page(80, { subject: "CN=TRAEFIK DEFAULT CERT" }) },
   ],
   ["node1: the certificate kubelet has expired", "node1", { certificates: kubelet(-1) }],
-  ["gate: backups are not set up", "gate", { backup: told({}) }],
+  ["gate: backups are not set up", "gate", { backup: answer({}) }],
   [
     "gate: has no backup yet (at least 3.0 MiB)",
     "gate",
-    { backup: told({ since: ago(60), sizes: "1048576\t/etc\n2097152\t/home\n" }) },
+    { backup: answer({ since: ago(60), sizes: "1048576\t/etc\n2097152\t/home\n" }) },
   ],
-  ["gate: no backup for 3 days", "gate", { backup: told({ since: ago(3 * DAY) }) }],
+  ["gate: no backup for 3 days", "gate", { backup: answer({ since: ago(3 * DAY) }) }],
   [
     "gate: the last backup has failed: full",
     "gate",
-    { backup: told({ since: ago(0), failed: "full" }) },
+    { backup: answer({ since: ago(0), failed: "full" }) },
   ],
-  ["alerts: no answer from Prometheus on gate", "gate", { Prometheus: told({}) }],
+  ["alerts: no answer from Prometheus on gate", "gate", { Prometheus: answer({}) }],
   ["alert TooHot: it burns", "gate", { Alertmanager: alert("TooHot", "active") }],
 ])("%s", (problem, host, answers) =>
   expect(problems(report({ [host]: answers }))).toEqual([problem]),
@@ -147,41 +159,42 @@ test.each<[string, Answers]>([
     { cluster: objects(node("node3"), pod("a", 0), pod("b", 1, "Succeeded")) },
   ],
   ["a muted warning", { ceph: ceph("OSD_DOWN", true) }],
-  ["a login", { [PAGE]: page(80, { code: "401" }) }],
+  ["a failed service of the owner's", { services: services({ failed: "cups.service" }) }],
+  ["a login", { [WEB_APP]: page(80, { code: "401" }) }],
   ["a silenced alert", { Alertmanager: alert("TooHot", "suppressed") }],
 ])("nobody is needed for %s", (_, all) => expect(problems(report({ all }))).toEqual([]));
 
 test("a certificate by ACME needs a person only once its renewal is overdue", () => {
-  const site: Site = { ...whole, web: { ...whole.web!, acme: { server: "", email: "" } } };
+  const site: Site = { ...fullSite, web: { ...fullSite.web!, acme: { server: "", email: "" } } };
   expect(
-    [29, 22].map((days) => report({ all: { [PAGE]: page(days) } }, site).attention.length),
+    [29, 22].map((days) => report({ all: { [WEB_APP]: page(days) } }, site).attention.length),
   ).toEqual([0, 1]);
 });
 
-test("somebody must have the address that moves", () => {
+test("some host must have the virtual IP", () => {
   const site: Site = { ...lab, kubernetes: { ...lab.kubernetes!, address: "10.77.0.9" } };
-  const gate = { machine: machine({ addresses: "2: eth0    inet 10.77.0.9/32 scope global" }) };
-  expect(problems(report({}, site))).toEqual(["cluster: no host has its address 10.77.0.9"]);
+  const gate = { services: services({ addresses: "2: eth0    inet 10.77.0.9/32 scope global" }) };
+  expect(problems(report({}, site))).toEqual(["cluster: no host has the virtual IP 10.77.0.9"]);
   expect(problems(report({ gate }, site))).toEqual([]);
 });
 
 test("hazards are among what needs a person", () => {
-  const hazards = told({ fstab: "UUID=1234 /mnt/photos required\n" });
+  const hazards = answer({ fstab: "UUID=1234 /mnt/photos required\n" });
   expect(problems(report({ gate: { hazards } }))).toEqual([expect.stringContaining("/mnt/photos")]);
 });
 
-test("a dead host is told once, and not at all if it is declared offline", () => {
+test("a dead host is reported once, and not at all if it is declared offline", () => {
   const all = {
     cluster: objects(node("node3", []), pod("a", 1)),
     Alertmanager: alert("HostAway", "active"),
   };
-  expect(problems(report({ all }, whole, ["node3"]))).toEqual([
+  expect(problems(report({ all }, fullSite, ["node3"]))).toEqual([
     "node3: cannot be reached: no answer",
   ]);
-  const hosts = whole.hosts.map((host) =>
+  const hosts = fullSite.hosts.map((host) =>
     host.name === "node3" ? { ...host, state: "offline" as const } : host,
   );
-  expect(renderReport(report({ all }, { ...whole, hosts }))).toMatch(
+  expect(renderReport(report({ all }, { ...fullSite, hosts }))).toMatch(
     /nothing needs you\n[^]*\nnode3 +declared offline\n/,
   );
 });
@@ -202,7 +215,7 @@ test("what a host says cannot steer the terminal", () => {
   expect(renderReport(report({ gate }))).toContain("!! alert Odd: a [2J b\n");
 });
 
-/** Runs the command until these looks are used up. */
+/** Runs the command until these reports are used up. */
 async function shown(words: string[], ...looks: (Report | Error)[]) {
   const said: string[] = [];
   const end = await showStatus(parseStatus(["--stack", "home", ...words]), {
@@ -224,7 +237,7 @@ test("it fails if something needs a person, also with --json", async () => {
   expect(await shown(["--json"], bad)).toEqual({ said: [JSON.stringify(bad)], end: false });
 });
 
-test("--watch draws anew, and outlives a fault unless it begins with one", async () => {
+test("--watch redraws, and outlives a fault unless it begins with one", async () => {
   const [good, fault] = [report(), new Error("a fault")];
   const said = [renderReport(good), "a fault", renderReport(good)].map(
     (text) => `\x1b[H\x1b[2J${text}`,

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { kind } from "../../../components/backups/kinds/host-backup/kind";
-import { planBackups, planReleaseBackups, stateKeeper } from "../../../components/backups/plan";
+import { planBackups, planReleaseBackups, stateBackupPlan } from "../../../components/backups/plan";
 import {
   renderBorgmatic,
   renderKeyOptions,
@@ -109,12 +109,12 @@ test("a folder of the shared filesystem is accessed locally where that is mounte
 });
 
 test("one host has the state's backups: the backup server, if it is a managed host", async () => {
-  expect(stateKeeper(planBackups(site))?.host.name).toBe("gate2");
+  expect(stateBackupPlan(planBackups(site))?.host.name).toBe("gate2");
   const [gate, ...others] = site.hosts;
   const hosts = [{ ...gate!, state: "offline" as const }, ...others];
   const to = { url: "ssh://box.example.com/./home", hostKey: "ssh-ed25519 BBBB" };
   const elsewhere = smallSite({ hosts, backups: { ...backups, to } });
-  expect(stateKeeper(planBackups(elsewhere))?.host.name).toBe("gate2");
+  expect(stateBackupPlan(planBackups(elsewhere))?.host.name).toBe("gate2");
   const own = (await record(datacentre(site, "correct horse"))).of("croft:backups:HostBackup");
   expect(own.map(({ inputs }) => inputs["lastUp"])).toEqual(["", "today", "", ""]);
 });

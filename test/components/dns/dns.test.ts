@@ -81,7 +81,7 @@ const tainted = { ...host("b", 5, ["worker"]), taints: ["gpu:NoSchedule"] };
 
 test.each<[string, Partial<Site>, string]>([
   ["both balancers", {}, "192.0.2.11 192.0.2.12"],
-  ["the address that moves", { kubernetes: { ...kubernetes, address: "192.0.2.9" } }, "192.0.2.9"],
+  ["the virtual IP", { kubernetes: { ...kubernetes, address: "192.0.2.9" } }, "192.0.2.9"],
   [
     "workers with Traefik, not the internet",
     { hosts: [...nodes("a"), tainted, away] },

@@ -12,7 +12,7 @@ import {
 } from "../../../components/kubernetes/kinds/control-plane/repairing";
 import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
 import {
-  certificateEnds,
+  certificateExpiries,
   certificateStatus,
   dueCertificates,
   firstExpiry,
@@ -34,11 +34,11 @@ import { StandInHost } from "./stand-in-host";
 
 const end = Date.parse(new X509Certificate(authority).validTo);
 const daysBefore = (days: number) => new Date(end - days * 86_400_000);
-const all = certificateEnds(`# a.conf\n${authority}# b.conf\n${authority}# c.crt\n`);
+const all = certificateExpiries(`# a.conf\n${authority}# b.conf\n${authority}# c.crt\n`);
 
 test("a missing or invalid certificate has no expiry", () =>
   expect(
-    certificateEnds("# a\n# b\n-----BEGIN CERTIFICATE-----\nAA==\n-----END CERTIFICATE-----\n"),
+    certificateExpiries("# a\n# b\n-----BEGIN CERTIFICATE-----\nAA==\n-----END CERTIFICATE-----\n"),
   ).toEqual([
     { name: "a", end: undefined, fault: "missing" },
     { name: "b", end: undefined, fault: "missing" },
@@ -88,9 +88,9 @@ test.each([
   const host = new StandInHost({}, { "etc/pki/none": "" });
   const text = onNode(pki(orders));
   const { facts } = await host.probe(access("a"), { text });
-  expect(certificateStatus(certificateEnds(facts["servers"]!, { "ca.crt": facts["ca"]! }))).toBe(
-    shown,
-  );
+  expect(
+    certificateStatus(certificateExpiries(facts["servers"]!, { "ca.crt": facts["ca"]! })),
+  ).toBe(shown);
 });
 
 // Broken by: checking only who has signed it. A controller manager with the scheduler's would not be allowed to do its work.
@@ -107,7 +107,7 @@ test.each([
   const host = new StandInHost({}, { "etc/pki/none": "" });
   const make = `openssl req -x509 -newkey rsa:1024 -nodes -subj "/O=some/CN=$user" -keyout /dev/null -days 400 2>/dev/null`;
   const { stdout } = await host.probe(access("a"), { text: make, vars: { user } });
-  expect(certificateStatus(certificateEnds(`# ${name}\n${stdout}`, {}, "node3"))).toBe(shown);
+  expect(certificateStatus(certificateExpiries(`# ${name}\n${stdout}`, {}, "node3"))).toBe(shown);
 });
 
 // Broken by: leaving a file without a certificate to kubeadm, which keeps it and then cannot renew it.

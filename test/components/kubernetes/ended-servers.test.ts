@@ -1,7 +1,7 @@
 /** How a control plane names the server that does not run on it. The commands are stand-ins; df prints as coreutils do. */
 import { expect, test } from "vitest";
 import { kind } from "../../../components/kubernetes/kinds/control-plane/kind";
-import { mended } from "../../../components/kubernetes/kinds/control-plane/gate";
+import { gateAfterRepair } from "../../../components/kubernetes/kinds/control-plane/gate";
 import { rejoinEtcd } from "../../../components/kubernetes/kinds/control-plane/rejoining";
 import type { HostAccess } from "../../../provider/access";
 import type { Script } from "../../../provider/kind";
@@ -52,5 +52,5 @@ test("the data of an etcd whose disk is full are left alone, and nobody waits fo
   const session = Object.assign(peers, { probe });
   await rejoinEtcd(session, controlPlaneInputs);
   expect(session.ran).toEqual([]);
-  await expect(mended(session, controlPlaneInputs)).rejects.toThrow(full);
+  await expect(gateAfterRepair(session, controlPlaneInputs)).rejects.toThrow(full);
 });

@@ -9,7 +9,7 @@ import {
   joinLines,
 } from "../../../components/kubernetes/live/membership/joining";
 import { leaveCluster } from "../../../components/kubernetes/live/membership/leaving";
-import { sponsor } from "../../../components/kubernetes/live/membership/members";
+import { readyControlPlane } from "../../../components/kubernetes/live/membership/members";
 import { OfflineError } from "../../../provider/ssh/errors";
 import { sha256 } from "../../../provider/text";
 import { golden } from "../../support/golden";
@@ -171,11 +171,11 @@ test("the last member can be forgotten if it is declared offline", async () => {
 
 test("without a ready control plane, the error gives the reason for each and what can be done", async () => {
   const session = new FakeSession({ node1: { member: "yes" } });
-  await expect(sponsor(session, inputs.peers, 0)).rejects.toThrow(
+  await expect(readyControlPlane(session, inputs.peers, 0)).rejects.toThrow(
     "no control plane available: node2 cannot be reached, the API of node1 is not ready; if most of them are lost for good, " +
       'follow "When most control planes are lost" in docs/troubleshooting.md',
   );
-  await expect(sponsor(session, [access("node1")], 0)).rejects.toThrow(/is not ready$/);
+  await expect(readyControlPlane(session, [access("node1")], 0)).rejects.toThrow(/is not ready$/);
 });
 
 test("a host is not cleared while an unreachable peer may still run the cluster", async () => {

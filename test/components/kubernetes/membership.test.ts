@@ -4,7 +4,7 @@ import { kind as controlPlane } from "../../../components/kubernetes/kinds/contr
 import { kind as cluster } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
 import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
 import { joinFaults } from "../../../components/kubernetes/live/membership/joining";
-import { standings } from "../../../components/kubernetes/live/membership/members";
+import { controlPlaneStatuses } from "../../../components/kubernetes/live/membership/members";
 import { recordMember } from "../../../components/kubernetes/live/node/repairing";
 import { sha256 } from "../../../provider/text";
 import { onNode } from "../../support/scripts";
@@ -30,7 +30,7 @@ test.each([
   ["a host that has lost its record", joined, true],
   ["a host with an unfinished join", { ...joined, "own/joining": "" }, false],
 ])("whether it is a member: %s", async (_, files, member) => {
-  const { found } = await standings(host(files), [access("a")]);
+  const { found } = await controlPlaneStatuses(host(files), [access("a")]);
   expect(found.map((one) => one.member)).toEqual([member]);
 });
 
@@ -85,7 +85,10 @@ test("a host that cannot read its record is not taken for one without", async ()
   await expect(controlPlane.read(broken, controlPlaneInputs)).rejects.toThrow(unsure);
   await expect(joinFaults(broken, nodeInputs, "a worker")).rejects.toThrow(unsure);
   await expect(cluster.read(broken, clusterInputs())).rejects.toThrow(unsure);
-  expect(await standings(broken, [access("a")])).toEqual({ found: [], unreachable: ["a"] });
+  expect(await controlPlaneStatuses(broken, [access("a")])).toEqual({
+    found: [],
+    unreachable: ["a"],
+  });
 });
 
 // Broken by: querying only once. On a slow host, a busy API would show as drift.

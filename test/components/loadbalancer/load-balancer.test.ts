@@ -4,7 +4,7 @@ import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
 import { apiForPeople } from "../../../components/api-endpoint";
 import { virtualIpHosts } from "../../../components/loadbalancer/virtual-ip-hosts";
-import { pageUrl, planListeners } from "../../../components/loadbalancer/plan";
+import { webAppUrl, planListeners } from "../../../components/loadbalancer/plan";
 import { ipv6DropIn, renderBalancer } from "../../../components/loadbalancer/render";
 import { layers } from "../../../components/layers";
 import type { Host } from "../../../inventory/site";
@@ -97,13 +97,13 @@ test("without a cluster and exposed releases there are no listeners", () => {
 });
 
 test("the site URL is on the first balancer, if a release is exposed on port 80", () => {
-  expect(pageUrl(site)).toBe("http://192.0.2.11/");
+  expect(webAppUrl(site)).toBe("http://192.0.2.11/");
   const [gate, ...others] = site.hosts;
   const six = { ...gate!, address: "2001:db8::11" };
-  expect(pageUrl(smallSite({ hosts: [six, ...others] }))).toBe("http://[2001:db8::11]/");
+  expect(webAppUrl(smallSite({ hosts: [six, ...others] }))).toBe("http://[2001:db8::11]/");
   const release = { ...site.releases[0]!, expose: { port: 443 as const, nodePort: 30443 } };
-  expect(pageUrl(smallSite({ releases: [release] }))).toBe(undefined);
-  expect(pageUrl(smallSite({ hosts: site.hosts.slice(2) }))).toBe(
+  expect(webAppUrl(smallSite({ releases: [release] }))).toBe(undefined);
+  expect(webAppUrl(smallSite({ hosts: site.hosts.slice(2) }))).toBe(
     `http://${site.hosts[2]!.address}/`,
   );
 });
@@ -111,7 +111,7 @@ test("the site URL is on the first balancer, if a release is exposed on port 80"
 test("the site URL with an IPv6 address, and with a balancer that is declared offline", () => {
   const [first, ...others] = site.hosts;
   const at = (changes: Partial<Host>) =>
-    pageUrl(smallSite({ hosts: [{ ...first!, ...changes }, ...others] }));
+    webAppUrl(smallSite({ hosts: [{ ...first!, ...changes }, ...others] }));
   expect(at({ address: "2001:db8::11" })).toBe("http://[2001:db8::11]/");
   expect(at({ state: "offline" })).toBe("http://192.0.2.12/");
 });

@@ -4,7 +4,7 @@ import { planAddresses } from "../../../components/service-addresses/plan";
 import { renderPools } from "../../../components/service-addresses/render";
 import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
-import { pageUrl, planListeners, proxyHosts } from "../../../components/loadbalancer/plan";
+import { webAppUrl, planListeners, proxyHosts } from "../../../components/loadbalancer/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
 import { missingServiceFaults, planServices } from "../../../components/ports/plan";
 import { Ports } from "../../../components/ports/ports";
@@ -62,7 +62,7 @@ test("a node port behind a balancer on the internet needs nothing else", () => {
 test("a single machine serves its web app, and its haproxy never calls itself", () => {
   const site = siteOf({ node }, { expose });
   const host = site.hosts[0]!;
-  expect(pageUrl(site)).toBe("http://192.168.1.10/");
+  expect(webAppUrl(site)).toBe("http://192.168.1.10/");
   expect(planHost(layers, site, host).packages).toContain("haproxy");
   expect(
     renderBalancer(planListeners(site, host)).match(/reject if \{ dst 10.66.0.10 \}/g),

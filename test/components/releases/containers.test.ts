@@ -13,7 +13,7 @@ import { releasedObjects } from "../../../components/releases/kinds/release-obje
 import { secretValueFaults } from "../../../components/releases/secret-values";
 import { claimName, podLabels } from "../../../components/releases/containers";
 import { renderContainers } from "../../../components/releases/render";
-import { generatedPassword } from "../../../components/releases/secrets";
+import { generatedSecret } from "../../../components/releases/secrets";
 import { claimsVolumes } from "../../../components/volumes/plan";
 import { parseImage } from "../../../inventory/image-reference";
 import { everyArtifact } from "../../support/artifacts";
@@ -55,7 +55,7 @@ test("names of claims and generated secrets stay as they are", () => {
   expect(claimName("db", "/var/lib/My_sql")).toBe("db-var-lib-my-sql");
   expect(claimName("db", `/${"a".repeat(70)}`)).toMatch(/^db-a{51}-[0-9a-f]{8}$/);
   // RFC 4231, test case 2.
-  expect(generatedPassword("Jefe", "what do ya want for nothing?")).toBe(
+  expect(generatedSecret("Jefe", "what do ya want for nothing?")).toBe(
     "5bdcc146bf60754e6a042426089575c7",
   );
 });

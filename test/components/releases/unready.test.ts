@@ -30,7 +30,7 @@ const record = {
 };
 
 /** What is reported if these are the pods of the Deployment, and those of the Job. */
-async function told(pods: readonly object[], ofJob: readonly object[] = []) {
+async function reported(pods: readonly object[], ofJob: readonly object[] = []) {
   const lists: Record<string, readonly object[]> = {
     "/api/v1/namespaces/web/pods?labelSelector=app%3Dpage%2Cpart%3Dfront": pods,
     "/api/v1/namespaces/site/pods?labelSelector=job-name%3Donce": ofJob,
@@ -92,18 +92,18 @@ test.each<[string, object, string]>([
     alone({ ready: true, state: { running: {} } }),
     "is not ready",
   ],
-])("a pod that is not ready: %s", async (_, one, words) =>
-  expect(await told([one])).toEqual([`pod page-1: ${words}`]),
+])("a pod that is not ready: %s", async (_, one, text) =>
+  expect(await reported([one])).toEqual([`pod page-1: ${text}`]),
 );
 
 test("ready, completed and deleted pods are not reported, and a pod of two workloads only once", async () => {
   const ready = pod({ conditions: [placed, { type: "Ready", status: "True" }] });
   const going = pod({}, { deletionTimestamp: "2026-01-02T03:04:05Z" });
-  expect(await told([ready, going], [pod({ phase: "Succeeded" })])).toEqual([]);
-  expect(await told([pod({})], [pod({})])).toEqual(["pod page-1: is not ready"]);
+  expect(await reported([ready, going], [pod({ phase: "Succeeded" })])).toEqual([]);
+  expect(await reported([pod({})], [pod({})])).toEqual(["pod page-1: is not ready"]);
 });
 
 test("at most three pods are reported", async () => {
   const many = ["e", "d", "c", "b", "a"].map((name) => pod({}, { name }));
-  expect(await told(many)).toEqual(["a", "b", "c"].map((name) => `pod ${name}: is not ready`));
+  expect(await reported(many)).toEqual(["a", "b", "c"].map((name) => `pod ${name}: is not ready`));
 });

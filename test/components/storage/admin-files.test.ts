@@ -6,7 +6,7 @@ import {
 } from "../../../components/storage/kinds/ceph-host/admin-files";
 import { kind } from "../../../components/storage/kinds/ceph-host/kind";
 import type { CephHostInputs } from "../../../components/storage/kinds/ceph-host/resource";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { settled } from "../../../components/storage/live/settled";
 import type { HostAccess } from "../../../provider/access";
 import type { Script } from "../../../provider/kind";
@@ -99,7 +99,7 @@ test("if the cluster is silent, they are compared with what the orchestrator del
     }
   }
   const read = (found: string) => {
-    forgetLooks();
+    clearClusterCache();
     const answer = { stdout: conf, conf: found, key, rights: "" };
     return kind.read(new Silent({ node1: answer, node2: answer }), inputs);
   };
@@ -112,7 +112,7 @@ test("if the cluster is silent, they are compared with what the orchestrator del
 // Broken by: leaving it to the orchestrator, which remembers that it has delivered them, or copying what somebody has
 // edited.
 test("ceph.conf comes from the cluster, and the admin key from a host that can query it, through stdin only", async () => {
-  forgetLooks();
+  clearClusterCache();
   const stdout = JSON.stringify({ ...documents, configuration: conf });
   const session = new FakeSession({
     node2: { stdout, keyring: "[client.admin]\n\tkey = KEY\n" },

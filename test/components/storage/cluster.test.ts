@@ -6,7 +6,7 @@ import { orchestratorCommands } from "../../../components/storage/kinds/ceph-clu
 import { kind as filesystem } from "../../../components/storage/kinds/ceph-filesystem/kind";
 import { kind as host } from "../../../components/storage/kinds/ceph-host/kind";
 import type { CephCommand } from "../../../components/storage/live/commands";
-import { forgetLooks, look } from "../../../components/storage/live/look";
+import { clearClusterCache, readCluster } from "../../../components/storage/live/read-cluster";
 import { settled } from "../../../components/storage/live/settled";
 import type { HostAccess } from "../../../provider/access";
 import type { Script } from "../../../provider/kind";
@@ -39,7 +39,7 @@ class Standing extends FakeSession {
     private readonly cluster = fsid,
     more: object = {},
   ) {
-    forgetLooks();
+    clearClusterCache();
     const osdDump = { ...documents.osdDump, flags_set: flags };
     const stdout = JSON.stringify({ ...documents, osdDump, ...more });
     super({ node1: { stdout }, node2: { stdout } });
@@ -97,7 +97,7 @@ test("an orchestrator that is paused, disabled or has another SSH user is report
     const live = await kind.read(session, inputs);
     expect(live?.inputs.orchestrator).toEqual(description);
     expect(live?.inputs.config).toEqual(inputs.config);
-    const { facts } = (await look(session, inputs.members))!;
+    const { facts } = (await readCluster(session, inputs.members))!;
     repairs.push(orchestratorCommands(facts.orchestrator).map(({ command }) => command.prefix));
   }
   expect(repairs).toEqual([

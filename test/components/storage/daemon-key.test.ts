@@ -3,7 +3,7 @@
  * lab.
  */
 import { expect, test } from "vitest";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { keyStatus, restoreKey } from "../../../components/storage/live/daemon-key";
 import { FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
@@ -23,7 +23,7 @@ test("a key is as made, unknown to the monitors, or has other caps", () => {
 
 /** The key comes from the host's own files; commands for the monitors go to a session that records them. */
 async function commandsSent(keyring: string): Promise<string[]> {
-  forgetLooks();
+  clearClusterCache();
   const host = new StandInHost({}, { "ceph/F/osd.1/keyring": keyring });
   const session = new FakeSession({ node1: { stdout: text } });
   session.run = async (where, script, options = {}) => {

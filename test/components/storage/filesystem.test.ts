@@ -1,6 +1,6 @@
 /** The commands that make a filesystem as declared. That Ceph accepts them is shown on machines. */
 import { expect, test } from "vitest";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import {
   filesystemCommands,
   kind,
@@ -61,7 +61,7 @@ test("quotas that somebody has set are removed", () => {
 });
 
 const read = async (part: object) => {
-  forgetLooks();
+  clearClusterCache();
   const stdout = JSON.stringify({ ...documents, ...part });
   const session = new FakeSession({ node1: { stdout } });
   return (await kind.read(session, { ...wanted, members: [access("node1")] }))!.inputs;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { clearFormerDaemons } from "../../../components/storage/kinds/ceph-host/former-daemons";
 import { FakeSession } from "../kubernetes/fake-session";
 import { facts, text } from "./golden-cluster";
@@ -10,7 +10,7 @@ test.each([
   ["a host that is new to the cluster is cleared", "returned", 1],
   ["a host of the cluster keeps its daemons", facts.hosts[0]!.name, 0],
 ])("%s", async (_, host, runs) => {
-  forgetLooks();
+  clearClusterCache();
   const session = new FakeSession({ node1: { stdout: text }, [host]: { stdout: text } });
   const { members } = osdInputs;
   await clearFormerDaemons(session, { access: { ...osdInputs.access, host }, members });

@@ -1,6 +1,6 @@
 /** When Ceph can be used by whatever depends on it. */
 import { expect, test } from "vitest";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { kind, obstacles } from "../../../components/storage/kinds/ceph-health/kind";
 import { leave } from "../../../components/storage/kinds/ceph-osd/leave";
 import { oneAtATime } from "../../../components/storage/live/health-gate";
@@ -69,7 +69,7 @@ test("the next layer waits for a metadata server", () =>
   ));
 
 test("a warning is shown, and is neither a difference nor waited for", async () => {
-  forgetLooks();
+  clearClusterCache();
   const stdout = JSON.stringify({ ...documents, status: status("HEALTH_WARN", slow) });
   const session = new FakeSession({ node1: { stdout } });
   const declared = { members: [access("node1")], gate: "storage", status: "HEALTH_OK" };
@@ -84,16 +84,16 @@ test("a warning is shown, and is neither a difference nor waited for", async () 
 test.each([
   [
     0.0003,
-    "Ceph takes no more data, since its disks count as full from 0.03 % on, and not from 95 %; to restore the limits, run on node1: " +
+    "Ceph accepts no more writes, since its disks count as full at 0.03 % instead of 95 %; to restore the limits, run on node1: " +
       "cephadm shell -- sh -c 'ceph osd set-full-ratio 0.95; ceph osd set-backfillfull-ratio 0.9; ceph osd set-nearfull-ratio 0.85'",
   ],
   [
     0.95,
-    "Ceph takes no more data, since a disk has reached 95 %: delete data, or add disks to the inventory " +
+    "Ceph accepts no more writes, since a disk has reached 95 %: delete data, or add disks to the inventory " +
       "(each host needs room for a whole copy) and let Ceph move data there",
   ],
 ])("disks that are full at %d are explained, and end the run at once", async (ratio, advice) => {
-  forgetLooks();
+  clearClusterCache();
   const stdout = JSON.stringify({
     ...documents,
     status: status("HEALTH_ERR", { OSD_FULL: "3 full osd(s)" }),
@@ -109,7 +109,7 @@ test.each([
 
 /** A cluster whose osd.1 is filled so far. */
 function filled(utilization: number, more: object = {}): FakeSession {
-  forgetLooks();
+  clearClusterCache();
   const bytes = { ".mgr": 2 ** 20, "cephfs.home.meta": 2 ** 29, "cephfs.home.data": 7 * 2 ** 30 };
   const pools = Object.entries(bytes).map(([name, stored]) => ({ name, stats: { stored } }));
   const nodes = [

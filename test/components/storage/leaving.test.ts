@@ -1,6 +1,6 @@
 /** What must hold before something is removed. That Ceph then releases it is shown on machines. */
 import { expect, test } from "vitest";
-import { missingCopies } from "../../../components/storage/live/health-gate";
+import { lostRedundancyOf } from "../../../components/storage/live/health";
 import { drainRefusal } from "../../../components/storage/live/drain";
 import { kind } from "../../../components/storage/kinds/ceph-host/kind";
 import { orchestratorCrashed } from "../../../components/storage/kinds/ceph-host/leave";
@@ -46,15 +46,15 @@ test("an OSD may be removed only if enough hosts remain", () => {
 });
 
 test("only missing copies delay a removal", () => {
-  expect(missingCopies(facts)).toBeUndefined();
+  expect(lostRedundancyOf(facts)).toEqual([]);
   const unhealthy = (checks: Record<string, string>) => ({
     ...facts,
     health: { status: "HEALTH_WARN", checks },
   });
-  expect(missingCopies(unhealthy({ MON_DISK_LOW: "mon a is low" }))).toBeUndefined();
-  expect(missingCopies(unhealthy({ PG_DEGRADED: "Degraded data redundancy" }))).toBe(
-    "waiting for Ceph: Degraded data redundancy",
-  );
+  expect(lostRedundancyOf(unhealthy({ MON_DISK_LOW: "mon a is low" }))).toEqual([]);
+  expect(lostRedundancyOf(unhealthy({ PG_DEGRADED: "Degraded data redundancy" }))).toEqual([
+    "Degraded data redundancy",
+  ]);
 });
 
 test("an orchestrator that has crashed over a leaving host is distinguished from one with another fault", () => {

@@ -2,13 +2,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeEach, expect, test } from "vitest";
 import { kind } from "../../../components/storage/kinds/ceph-metrics/kind";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { settled } from "../../../components/storage/live/settled";
 import { SilentError } from "../../../provider/silence";
 import { access, begun, FakeSession } from "../kubernetes/fake-session";
 import { documents } from "./golden-cluster";
 
-beforeEach(forgetLooks);
+beforeEach(clearClusterCache);
 
 const declared = { members: [access("node1")], ...settled.metrics };
 const cluster = (part: object) =>
@@ -22,7 +22,7 @@ const commands = (session: FakeSession) =>
 
 test("a read reports where the managers expose metrics, if anywhere", async () => {
   const served = async (part: object) => {
-    forgetLooks();
+    clearClusterCache();
     return (await kind.read(cluster(part), declared))?.inputs.served;
   };
   expect(await served({ metrics: "http://127.0.0.1:9283/" })).toBe(declared.served);
@@ -47,7 +47,7 @@ test("a module that listens elsewhere is disabled first, and one that is as decl
   const elsewhere = cluster({ metrics: "http://192.0.2.1:9283/" });
   await begun(elsewhere, kind.update(elsewhere, declared, declared, ["served"]), 1);
   expect(commands(elsewhere)).toEqual(["mgr module disable prometheus"]);
-  forgetLooks();
+  clearClusterCache();
   const right = cluster({ metrics: declared.served });
   await kind.create(right, declared);
   expect(right.ran).toEqual([]);

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { objectKeys } from "../../../components/storage/keys";
 import { kind as users } from "../../../components/storage/kinds/ceph-object-user/kind";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { access } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { withGateways } from "./golden-cluster";
@@ -26,7 +26,7 @@ case "$1 $2" in
 esac`;
 
 function gateway(files: Readonly<Record<string, string>> = {}): StandInHost {
-  forgetLooks();
+  clearClusterCache();
   const folder = "ceph/1-2-3-4-5/rgw.objects.node1.aaaaaa/keyring";
   const machine = new StandInHost({ podman }, { [folder]: "", ...files });
   const probe = machine.probe.bind(machine);

@@ -9,7 +9,7 @@ import {
 } from "../../../components/storage/kinds/ceph-object-store/kind";
 import { hostsRunning } from "../../../components/storage/kinds/ceph-service/living";
 import { liveSpecification } from "../../../components/storage/kinds/ceph-service/specification";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { parseFacts } from "../../../components/storage/live/parse-facts";
 import { gatewayHosts, objectPools, objectsUrl } from "../../../components/storage/objects";
 import { planStorage } from "../../../components/storage/plan";
@@ -66,7 +66,7 @@ test("the firewall of a host that faces the internet keeps the port closed", () 
 test.each<[string, Site, string]>([
   ["the first balancer", small, "http://192.0.2.11:7480"],
   [
-    "the address that moves between balancers",
+    "the virtual IP of the balancers",
     siteWith(small.hosts, { kubernetes: { ...small.kubernetes!, address: "192.0.2.5" } }),
     "http://192.0.2.5:7480",
   ],
@@ -160,7 +160,7 @@ test("missing pools are created for gateways, and only differences are changed",
 });
 
 test("pools are not deleted unless storage.erase allows it", async () => {
-  forgetLooks();
+  clearClusterCache();
   const session = new FakeSession({ node1: { stdout: withGateways } });
   await expect(store.delete(session, declaredStore)).rejects.toThrow("storage.erase");
   expect(session.ran).toEqual([]);

@@ -1,7 +1,7 @@
 /** A storage host that is declared offline: the cluster counts on its return until it leaves the inventory. */
 import { expect, test, vi } from "vitest";
 import type { HostAccess } from "../../../provider/access";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { purgeRefusal } from "../../../components/storage/kinds/ceph-host/give-up";
 import { kind as hostKind } from "../../../components/storage/kinds/ceph-host/kind";
 import { settled } from "../../../components/storage/live/settled";
@@ -29,7 +29,7 @@ const text = JSON.stringify({ ...documents, status, osdDump });
 
 class Storage extends FakeSession {
   constructor() {
-    forgetLooks();
+    clearClusterCache();
     super({ node1: { stdout: text }, node2: { stdout: text } });
   }
 

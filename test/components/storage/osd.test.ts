@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import type { HostAccess } from "../../../provider/access";
 import { READ_DISK } from "../../../components/storage/live/disk";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import type { Script } from "../../../provider/kind";
 import { addCommands } from "../../../components/storage/kinds/ceph-osd/add";
 import { CLEAR_LABELS, kind } from "../../../components/storage/kinds/ceph-osd/kind";
@@ -19,7 +19,7 @@ class Storage extends FakeSession {
     private readonly code = 0,
     cluster = text,
   ) {
-    forgetLooks();
+    clearClusterCache();
     super({ node1: { stdout: cluster } });
   }
 
@@ -48,7 +48,7 @@ test.each<[string, Storage, string[]]>([
   ["an OSD of a cluster that no longer exists", new Storage(bluestore("gone"), 3), [refusal]],
   ["an OSD of a cluster that does not answer", new Storage(bluestore("gone"), 4), []],
 ])("refusals for %s", async (_, session, refusals) => {
-  forgetLooks();
+  clearClusterCache();
   expect(await kind.refuse!(session, inputs)).toEqual(refusals);
 });
 
@@ -106,7 +106,7 @@ test.each([
   ["there is one", "osd.1\n", [["orch daemon rm", ["osd.1"]]]],
   ["there is none", "", []],
 ])("a purged OSD's daemon is removed: %s", async (_, leftovers, expected) => {
-  forgetLooks();
+  clearClusterCache();
   const session = new FakeSession({ node1: { stdout: text, leftovers } });
   await clearLeftovers(session, inputs, { real: "/dev/sdx", holds: "" });
   const [asked, removed] = session.ran;

@@ -1,7 +1,7 @@
 /** Regaining access to a cluster that answers no host. `cephadm`, which queries a monitor, is a stand-in. */
 import { expect, test } from "vitest";
 import type { HostAccess } from "../../../provider/access";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import type { RunOptions, Script } from "../../../provider/kind";
 import type { CephClusterInputs } from "../../../components/storage/kinds/ceph-cluster/resource";
 import { served } from "../../../components/storage/kinds/ceph-cluster/serving";
@@ -24,7 +24,7 @@ class Silent extends FakeSession {
   readonly host: StandInHost;
 
   constructor(files: Readonly<Record<string, string>>) {
-    forgetLooks();
+    clearClusterCache();
     super({ node1: { stdout: text } });
     const monitor = { "ceph/F/mon.node1/keyring": "" };
     this.host = new StandInHost({ cephadm, systemctl: "" }, { ...monitor, ...files });
@@ -88,7 +88,7 @@ test("if the first host cannot regain access, the next one is tried", async () =
       return super.run(to, script);
     }
   }
-  forgetLooks();
+  clearClusterCache();
   const members = ["node1", "node2", "node3"].map((name) => access(name));
   const session = new FirstCannot(
     Object.fromEntries(members.map((m) => [m.host, { stdout: text }])),

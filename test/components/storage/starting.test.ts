@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { HostAccess } from "../../../provider/access";
 import { READ_DISK } from "../../../components/storage/live/disk";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { wake } from "../../../components/storage/live/wake";
 import type { Script } from "../../../provider/kind";
 import { kind as osdKind } from "../../../components/storage/kinds/ceph-osd/kind";
@@ -40,7 +40,7 @@ test("of the wanted services, stopped daemons are unmasked, enabled and started"
 /** Hosts that report a cluster, and a disk that is one of its OSDs. */
 class Storage extends FakeSession {
   constructor(private readonly uuid = "") {
-    forgetLooks();
+    clearClusterCache();
     super({ node1: { stdout: text }, node2: { stdout: text } });
   }
 

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { HostAccess } from "../../../provider/access";
 import { until } from "../../../components/storage/live/commands";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { stoppedDaemons } from "../../../components/storage/live/stopped-daemons";
 import type { Script } from "../../../provider/kind";
 import { kind } from "../../../components/storage/kinds/ceph-service/kind";
@@ -42,7 +42,7 @@ test.each([
 /** Two of three monitors serve. The third host answers for its own unit. */
 class Damaged extends FakeSession {
   constructor(readonly host = hostWith("failed")) {
-    forgetLooks();
+    clearClusterCache();
     const status = { ...documents.status, quorum_names: ["node1", "node2"] };
     const stdout = JSON.stringify({ ...documents, status });
     super({ node1: { stdout }, node2: { stdout }, node3: { stdout } });

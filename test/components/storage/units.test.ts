@@ -1,7 +1,7 @@
 /** Whether Ceph starts at a host's next boot. `systemctl` is a stand-in. */
 import { expect, test } from "vitest";
 import type { HostAccess } from "../../../provider/access";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { kind } from "../../../components/storage/kinds/ceph-host/kind";
 import { settled } from "../../../components/storage/live/settled";
 import {
@@ -146,7 +146,7 @@ test.each([
   [" mon.node1 osd.9", ["mon.node1"]],
   [" osd.9", []],
 ])("of%s, %j brings the units back, since osd.9 is purged", async (any, wanted) => {
-  forgetLooks();
+  clearClusterCache();
   const auth = [{ entity: "osd.0", caps: {}, key: "hash" }];
   const stdout = JSON.stringify({ ...documents, auth });
   const session = new FakeSession({ node1: { stdout, any } });
@@ -175,7 +175,7 @@ test.each([
   ["mon.node1", ["mon"]],
   ["osd.0", []],
 ])("before %s is redeployed, its service is managed: %j", async (daemon, services) => {
-  forgetLooks();
+  clearClusterCache();
   const session = new FakeSession({ node1: { stdout: JSON.stringify(documents), lost: daemon } });
   await enableUnits(session, { access: access("node1"), members: [access("node1")], fsid: "F" });
   const commands = session.ran
@@ -190,7 +190,7 @@ test.each([
 
 // Broken by: redeploying them at the same time, and with them all monitors of a small site.
 test("several daemons are redeployed one after another", async () => {
-  forgetLooks();
+  clearClusterCache();
   const lost = " mon.node1 osd.0";
   const session = new FakeSession({ node1: { stdout: JSON.stringify(documents), lost } });
   await enableUnits(session, { access: access("node1"), members: [access("node1")], fsid: "F" });
@@ -216,7 +216,7 @@ test("a redeployed daemon is up again before the host is done", async () => {
       return { ...(await super.probe(host)), stdout: withOsd(down ? 0 : 1) };
     }
   }
-  forgetLooks();
+  clearClusterCache();
   const session = new Redeploying({ node1: { lost: "osd.0" } });
   await enableUnits(session, { access: access("node1"), members: [access("node1")], fsid: "F" });
   expect(session.ran).toHaveLength(4);
@@ -235,7 +235,7 @@ test("disabled units show in the host's resource, but not during maintenance", a
     ...settled.host,
   };
   const read = async (status: string) => {
-    forgetLooks();
+    clearClusterCache();
     const hosts = [{ hostname: "node1", addr: "10.66.0.11", labels: [], status }];
     const stdout = JSON.stringify({ ...documents, hosts });
     const session = new FakeSession({ node1: { stdout, units: "ceph.target is disabled\n" } });

@@ -1,6 +1,6 @@
 /** Upgrades of a cluster, as far as Croft's part goes. That cephadm's own works is shown on machines. */
 import { expect, test } from "vitest";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { kind } from "../../../components/storage/kinds/ceph-cluster/kind";
 import {
   progressOf,
@@ -58,7 +58,7 @@ test("a changed version, and one that an interrupted run has left half-way, is g
     { "ceph version 18.2.7": 10 },
     { "ceph version 18.2.7": 6, "ceph version 20.2.4": 4 },
   ]) {
-    forgetLooks();
+    clearClusterCache();
     const stdout = JSON.stringify({ ...documents, versions });
     const session = new FakeSession({ node1: { stdout }, node2: { stdout } });
     const declared = {
@@ -83,7 +83,7 @@ test("only an upgrade that is paused has failed", () => {
 });
 
 function upgrading(state: object | null): FakeSession {
-  forgetLooks();
+  clearClusterCache();
   const stdout = JSON.stringify({ ...documents, mgr: ["node1.abcdef"], upgrade: state });
   return new FakeSession({ node1: { stdout }, node2: { stdout } });
 }

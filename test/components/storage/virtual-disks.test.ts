@@ -4,7 +4,7 @@ import { planOff } from "../../../commands/power/plan";
 import { planBackups } from "../../../components/backups/plan";
 import { cephKey } from "../../../components/storage/keys";
 import { kind as image } from "../../../components/storage/kinds/ceph-disk-image/kind";
-import { forgetLooks } from "../../../components/storage/live/look";
+import { clearClusterCache } from "../../../components/storage/live/read-cluster";
 import { ancestors, difference } from "../../support/graph";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 import { access, FakeSession } from "../kubernetes/fake-session";
@@ -20,7 +20,7 @@ const own = "storage-disks-vault";
 const mount = "croft:storage:CephDiskMount";
 const clientOn = (host: string) => `croft:storage:CephClient ${own}.${host}`;
 
-beforeEach(forgetLooks);
+beforeEach(clearClusterCache);
 
 test("a move keeps image and mount, and revokes the former host's key", async () => {
   const before = await recordingOf(labWith("gate"));

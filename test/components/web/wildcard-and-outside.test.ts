@@ -12,7 +12,7 @@ import { parse } from "yaml";
 import { Datacentre } from "../../../components/datacentre";
 import {
   dnsVariableFaults,
-  pageHosts,
+  webAppHosts,
   planWeb,
   webArtifactFaults,
 } from "../../../components/web/plan";
@@ -41,8 +41,12 @@ const siteWith = (certificates: "own" | "letsencrypt", dnsProvider?: string) =>
 const site = siteWith("letsencrypt", "cloudflare");
 
 test("the hostnames of all web apps", () => {
-  expect(pageHosts(site)).toEqual(["read.example.org", "files.example.org", "router.example.org"]);
-  expect(pageHosts(smallSite())).toEqual([]);
+  expect(webAppHosts(site)).toEqual([
+    "read.example.org",
+    "files.example.org",
+    "router.example.org",
+  ]);
+  expect(webAppHosts(smallSite())).toEqual([]);
 });
 
 test("an app outside the cluster is reachable only from home, unless it is opened to the internet", () => {

@@ -4,7 +4,7 @@ export const nodes = ["node1", "node2", "node3"];
 
 /** Fetches the web app through the balancer, and then through every node, within a minute each. */
 export async function served(site: LabSite): Promise<void> {
-  await thePage(site, 60);
+  await theWebApp(site, 60);
   // A node port leads to pods of all nodes in turn.
   const ask = `for i in 1 2 3 4 5 6; do curl -sf -m 3 -o /dev/null "http://$(hostname):30080/" || exit 0; done; echo yes`;
   for (const node of nodes)
@@ -14,7 +14,7 @@ export async function served(site: LabSite): Promise<void> {
 }
 
 /** The web app's response, through the balancer. */
-export async function thePage(site: LabSite, seconds: number): Promise<string> {
+export async function theWebApp(site: LabSite, seconds: number): Promise<string> {
   const url = await site.output("page");
   return eventually("the web app", seconds, () => site.fetch(url));
 }

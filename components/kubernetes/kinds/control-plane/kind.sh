@@ -56,10 +56,10 @@ recreate_kubeconfigs() {
   own_server
   for name in $names; do
     progress "recreating $name"
-    regenerate "$etc/$name" kubeadm_step init phase kubeconfig "${name%.conf}" --config $ORDER_FILE
+    regenerate "$etc/$name" kubeadm_step init phase kubeconfig "${name%.conf}" --config $TRANSIENT_CONFIG_FILE
     case $name in admin.conf) ;; *) restart_pod "kube-${name%.conf}" ;; esac
   done
-  rm -f $ORDER_FILE
+  rm -f $TRANSIENT_CONFIG_FILE
 }
 
 # Leaves out etcd's manifest: it lists the members at the time of its creation, which no configuration records. The file
@@ -111,7 +111,7 @@ renew_certificates() {
   on_node
   receive_files
   touch "$own/renewing"
-  step() { kubeadm_step "$@" --config $ORDER_FILE; }
+  step() { kubeadm_step "$@" --config $TRANSIENT_CONFIG_FILE; }
   progress "renewing certificates"
   # kubeadm keeps existing files, even one without a certificate (on which it then fails) or with another identity's. If a
   # container was started without its file, containerd has created a directory of that name.
@@ -146,7 +146,7 @@ renew_certificates() {
   fi
   own_server
   for pod in $STATIC_PODS; do restart_pod "$pod"; done
-  rm -f $ORDER_FILE "$own/renewing"
+  rm -f $TRANSIENT_CONFIG_FILE "$own/renewing"
 }
 
 # Fact `fatal_error`: the error with which etcd exited, if it exited because of its data. An etcd that was stopped by a

@@ -4,7 +4,7 @@ import { bracketed } from "../../../../provider/text";
 import { departureFault } from "../../live/etcd/etcd";
 import { joinFile, joinFiles, joinLines, withToken } from "../../live/membership/joining";
 import { etcdMembers } from "../../live/membership/leaving";
-import { sponsor } from "../../live/membership/members";
+import { readyControlPlane } from "../../live/membership/members";
 import { nodeConstants } from "../../live/shell";
 import type { ControlPlaneInputs } from "./resource";
 
@@ -25,7 +25,7 @@ const promote = { text: script("promote_learner") };
  */
 export async function rejoinEtcd(session: Session, inputs: ControlPlaneInputs): Promise<void> {
   const { access, node, address, peers } = inputs;
-  const through = await sponsor(session, peers, 0).catch(() => undefined);
+  const through = await readyControlPlane(session, peers, 0).catch(() => undefined);
   if (through === undefined) return;
   const members = await etcdMembers(session, through);
   const learner = members.find((member) => member.name === node && member.learner);

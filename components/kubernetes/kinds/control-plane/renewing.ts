@@ -11,7 +11,7 @@ import type { ControlPlaneInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh", {
   ...nodeConstants,
-  ORDER_FILE: transientConfigFile,
+  TRANSIENT_CONFIG_FILE: transientConfigFile,
   SERVER_CERTIFICATES: serverCertificates,
   STATIC_PODS: staticPods,
 });

@@ -19,7 +19,7 @@ import type { ControlPlaneInputs } from "./resource";
 const script = shellScripts(__dirname, "kind.sh", {
   ...nodeConstants,
   STATIC_PODS: staticPods,
-  ORDER_FILE: transientConfigFile,
+  TRANSIENT_CONFIG_FILE: transientConfigFile,
 });
 const receive = { text: script("receive_authorities") };
 const recreate = { text: script("recreate_kubeconfigs") };

@@ -3,7 +3,7 @@ import type { Answer, Kind, Live } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers } from "../../../../provider/silence";
 import { fieldsOf } from "../../live/api/fields";
-import { sponsor, standings } from "../../live/membership/members";
+import { readyControlPlane, controlPlaneStatuses } from "../../live/membership/members";
 import { outlivedPods, restartOutlived } from "../../live/pods/outlived";
 import { nodeConstants } from "../../live/shell";
 import { liveObjects } from "./difference";
@@ -67,14 +67,14 @@ export const kind: Kind<AddonInputs> = {
   },
 
   async create(session, inputs) {
-    const through = await sponsor(session, inputs.members);
+    const through = await readyControlPlane(session, inputs.members);
     await session.run(through, apply, { stdin: documents(inputs) });
   },
 
   async update(session, olds, news) {
     // During an outage, this waits for control planes that are being repaired one after another.
     const wasUnreachable = olds.comparison !== news.comparison;
-    const through = await sponsor(session, news.members, wasUnreachable ? 300 : 60);
+    const through = await readyControlPlane(session, news.members, wasUnreachable ? 300 : 60);
     await session.run(through, apply, { stdin: documents(news) });
     await restartOutlived(session, news.members, workloadsOf(news));
     const gone = Object.keys(olds.objects).filter((key) => !(key in news.objects));
@@ -85,10 +85,10 @@ export const kind: Kind<AddonInputs> = {
   },
 
   async delete(session, inputs) {
-    const { found, unreachable } = await standings(session, inputs.members);
+    const { found, unreachable } = await controlPlaneStatuses(session, inputs.members);
     // The objects were deleted with the cluster.
     if (unreachable.length === 0 && !found.some(({ member }) => member)) return;
-    const through = await sponsor(session, inputs.members);
+    const through = await readyControlPlane(session, inputs.members);
     await session.run(through, remove, {
       stdin: documents({ ...inputs, order: [...inputs.order].reverse() }),
     });

@@ -2,7 +2,7 @@ import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
 import { nodeOnChange } from "../../live/inputs";
 import { joinCluster, joinFaults } from "../../live/membership/joining";
 import { leaveCluster } from "../../live/membership/leaving";
-import { memberFact, sponsor } from "../../live/membership/members";
+import { memberFact, readyControlPlane } from "../../live/membership/members";
 import { liveNode, nodeOutputs, nodeWarnings, READ_NODE } from "../../live/node/node-read";
 import {
   awaitNode,
@@ -83,7 +83,7 @@ async function settle(
   former?: WorkerInputs["labels"],
 ): Promise<void> {
   await awaitNode(session, inputs, inputs.endpoint, { ready: false, seconds: 60 });
-  await settleNode(session, await sponsor(session, inputs.peers), inputs, former);
+  await settleNode(session, await readyControlPlane(session, inputs.peers), inputs, former);
   // A slow board takes minutes to start its first pods.
   await awaitNode(session, inputs, inputs.endpoint, { ready: true, seconds: 600 });
 }

@@ -4,7 +4,7 @@ import { fileLines } from "../../live/node/files";
 import type { NodeInputs } from "../../live/inputs";
 import { withToken } from "../../live/membership/joining";
 import { renderBootstrap } from "../../live/node/kubeconfig-files";
-import { sponsor } from "../../live/membership/members";
+import { readyControlPlane } from "../../live/membership/members";
 import { nodeConstants } from "../../live/shell";
 
 const bootstrap = "/etc/kubernetes/bootstrap-kubelet.conf";
@@ -15,9 +15,15 @@ const renew = { text: script("renew_certificate") };
 
 /** Gets a new certificate for the kubelet by TLS bootstrapping, with a token that is deleted afterwards. */
 export async function renewCertificate(session: Session, inputs: NodeInputs): Promise<void> {
-  await withToken(session, await sponsor(session, inputs.peers, 120), createToken, (token) =>
-    session.run(inputs.access, renew, {
-      stdin: fileLines([{ path: bootstrap, mode: "600", content: renderBootstrap(inputs, token) }]),
-    }),
+  await withToken(
+    session,
+    await readyControlPlane(session, inputs.peers, 120),
+    createToken,
+    (token) =>
+      session.run(inputs.access, renew, {
+        stdin: fileLines([
+          { path: bootstrap, mode: "600", content: renderBootstrap(inputs, token) },
+        ]),
+      }),
   );
 }

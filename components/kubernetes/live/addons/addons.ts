@@ -18,17 +18,17 @@ import { administrators, bindAdministrators } from "./administrators";
 import type { Dns } from "./dns";
 import { transientConfigFile, transientConfigLines } from "../node/files";
 import { settledCluster } from "../inputs";
-import { sponsor } from "../membership/members";
+import { readyControlPlane } from "../membership/members";
 import { outlivedPods, restartOutlived } from "../pods/outlived";
 import { nodeConstants } from "../shell";
 
 const script = shellScripts(__dirname, "../objects.sh", {
   ...nodeConstants,
   ADDON_OBJECTS: [...objects, addonRecord],
-  ORDER_FILE: transientConfigFile,
+  TRANSIENT_CONFIG_FILE: transientConfigFile,
   COREFILE_MAP: corefileMap,
 });
-const read = { text: script("look_at_addons") };
+const read = { text: script("read_addon_objects") };
 const create = { text: script("make_addons") };
 const replace = { text: script("replace_objects") };
 const drop = { text: script("drop_corefile") };
@@ -88,7 +88,7 @@ export async function restoreAddons(
     candidates.find(({ access }) => access === host)!.configuration;
   let fetched = await fetchAddons(session, members);
   if (fetched.forbidden) {
-    const through = await sponsor(session, members);
+    const through = await readyControlPlane(session, members);
     await bindAdministrators(session, through, configurationOf(through));
     fetched = await fetchAddons(session, members);
   }
@@ -97,7 +97,7 @@ export async function restoreAddons(
     .filter((part) => part.objects.some((it) => missing.includes(it) || unknown.includes(it)))
     .map(({ phase }) => phase);
   if (faulty.length > 0) {
-    const through = await sponsor(session, members);
+    const through = await readyControlPlane(session, members);
     const script = { ...create, vars: { faulty: faulty.join("\n") } };
     await session.run(through, script, { stdin: transientConfigLines(configurationOf(through)) });
     await recordAddons(session, through);
@@ -120,7 +120,7 @@ async function restoreEdited(
     ([name, object]) => `${name} ${JSON.stringify(object)}\n`,
   );
   if (lines.length > 0) {
-    const through = await sponsor(session, members);
+    const through = await readyControlPlane(session, members);
     await session.run(through, replace, { stdin: lines.join("") });
   }
   return faults;
@@ -131,7 +131,7 @@ export async function dropCorefile(
   session: Session,
   members: readonly HostAccess[],
 ): Promise<void> {
-  await session.run(await sponsor(session, members), drop);
+  await session.run(await readyControlPlane(session, members), drop);
 }
 
 /**

@@ -26,7 +26,7 @@ const role = {
 
 const script = shellScripts(__dirname, "../objects.sh", {
   ...nodeConstants,
-  ORDER_FILE: transientConfigFile,
+  TRANSIENT_CONFIG_FILE: transientConfigFile,
   ADMINISTRATORS: group,
 });
 const bind = { text: script("bind_administrators"), vars: { role: JSON.stringify(role) } };

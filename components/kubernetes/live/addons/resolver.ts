@@ -7,7 +7,7 @@ import { nodeConstants } from "../shell";
 const named = "resolvConf: /run/systemd/resolve/resolv.conf";
 
 const script = shellScripts(__dirname, "../objects.sh", { ...nodeConstants, RESOLVER_LINE: named });
-const read = { text: script("look_at_resolver") };
+const read = { text: script("read_kubelet_resolver") };
 const forget = { text: script("forget_resolver") };
 
 /**

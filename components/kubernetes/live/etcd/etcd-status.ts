@@ -5,7 +5,7 @@ import { firstThenOthers } from "../../../../provider/silence";
 import { type EtcdMember, parseMembers } from "./etcd";
 import { settledCluster } from "../inputs";
 import { removeMembers } from "./lost-members";
-import { sponsor } from "../membership/members";
+import { readyControlPlane } from "../membership/members";
 import { nodeConstants } from "../shell";
 
 const script = shellScripts(__dirname, "etcd.sh", nodeConstants);
@@ -46,7 +46,7 @@ export async function etcdStatus(reader: Reader, members: readonly HostAccess[])
 export async function restoreEtcd(session: Session, members: readonly HostAccess[]): Promise<void> {
   const { unstarted, full } = await faultsOf(session, members);
   if (unstarted.length === 0 && !full) return;
-  const through = await sponsor(session, members);
+  const through = await readyControlPlane(session, members);
   await removeMembers(session, through, unstarted);
   if (full) await session.run(through, free, { timeoutSeconds: 900 });
 }

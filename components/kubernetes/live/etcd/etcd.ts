@@ -57,19 +57,20 @@ export function departureFault(members: readonly EtcdMember[], leaver: string): 
 }
 
 /**
- * Why a member must not stop even for a moment: more than half of all voters must keep running. With one or two members
+ * Why members must not stop even for a moment: more than half of all voters must keep running. With one or two members
  * that is impossible, so there a short outage is the price of any change.
  *
- * @returns undefined if it may stop
+ * @returns undefined if they may stop
  */
-export function pauseFault(members: readonly EtcdMember[], pausing: string): string | undefined {
+export function pauseFault(
+  members: readonly EtcdMember[],
+  ...pausing: readonly string[]
+): string | undefined {
   const voters = members.filter((member) => !member.learner);
-  const rest = voters.filter((member) => member.name !== pausing);
+  const rest = voters.filter((member) => !pausing.includes(member.name));
   const quorum = Math.floor(voters.length / 2) + 1;
   const down = rest.filter((member) => !member.healthy).map((member) => member.name);
   if (voters.length <= 2 || rest.length - down.length >= quorum) return undefined;
-  return (
-    `etcd would lose its quorum: ${quorum} of ${voters.length} members must stay healthy (${down.join(", ")} down); ` +
-    "bring those back first"
-  );
+  const needed = `etcd would lose its quorum: ${quorum} of ${voters.length} members must stay healthy`;
+  return down.length === 0 ? needed : `${needed} (${down.join(", ")} down); bring those back first`;
 }

@@ -9,7 +9,7 @@ import { foreignMember, type NodeInputs } from "../inputs";
 import { renderBootstrap } from "../node/kubeconfig-files";
 import { etcdMembers } from "./leaving";
 import { dropLostMembers } from "../etcd/lost-members";
-import { memberFact, sponsor, standings, foreignFileFaults } from "./members";
+import { memberFact, readyControlPlane, controlPlaneStatuses, foreignFileFaults } from "./members";
 import { forgetResolver } from "../addons/resolver";
 import { nodeFacts } from "./settling";
 import { nodeConstants } from "../shell";
@@ -79,7 +79,7 @@ export async function joinFaults(
  * before this check runs.
  */
 async function peerFaults(reader: Reader, { node, peers }: NodeInputs): Promise<string[]> {
-  const { found, unreachable } = await standings(reader, peers);
+  const { found, unreachable } = await controlPlaneStatuses(reader, peers);
   const through = found.find(({ member, ready }) => member && ready)?.access;
   const off = peers.filter(({ offline }) => offline === true).map(({ host }) => host);
   if (through !== undefined && off.length > 0) {
@@ -110,7 +110,7 @@ export async function joinCluster(
   const { access, node, authority } = inputs;
   const member = memberFact(await session.probe(access, readHost), node);
   if (member === sha256(authority) && !(await wasTakenOut(session, inputs))) return;
-  const through = await sponsor(session, inputs.peers, 120);
+  const through = await readyControlPlane(session, inputs.peers, 120);
   await forgetResolver(session, through);
   if (part !== undefined) await dropLostMembers(session, through, inputs);
   const vars = { node, host: bracketed(inputs.address) };
@@ -128,7 +128,7 @@ export async function joinCluster(
  * node.
  */
 async function wasTakenOut(reader: Reader, { peers, node }: NodeInputs): Promise<boolean> {
-  const { found } = await standings(reader, peers);
+  const { found } = await controlPlaneStatuses(reader, peers);
   const through = found.find(({ member, ready }) => member && ready)?.access;
   return through !== undefined && (await nodeFacts(reader, through, node)) === undefined;
 }

@@ -6,7 +6,7 @@ import { bracketed } from "../../../../provider/text";
 import { backupSeconds, backupConstants } from "../../../backups/live/places";
 import { departureFault, type EtcdMember, parseMembers } from "../etcd/etcd";
 import type { NodeInputs } from "../inputs";
-import { sponsor, standings } from "./members";
+import { readyControlPlane, controlPlaneStatuses } from "./members";
 import { nodeConstants } from "../shell";
 import { stopScriptSeconds } from "../pods/stopping";
 
@@ -25,14 +25,14 @@ const reset = { text: script("reset_host") };
 export async function leaveCluster(session: Session, inputs: NodeInputs): Promise<void> {
   const { access, node } = inputs;
   const alive = await isAlive(session, access);
-  const { found, unreachable } = await standings(session, inputs.peers);
+  const { found, unreachable } = await controlPlaneStatuses(session, inputs.peers);
   const others = found.some(({ member }) => member);
   if (!others && unreachable.length > 0)
     throw new Error(
       `${node} cannot leave: ${unreachable.join(", ")} cannot be reached, but may still run the cluster`,
     );
   if (others) {
-    const through = await sponsor(session, inputs.peers);
+    const through = await readyControlPlane(session, inputs.peers);
     const members = await etcdMembers(session, through);
     const fault = departureFault(members, node);
     if (fault !== undefined) throw new Error(`${node} cannot leave: ${fault}`);

@@ -17,7 +17,7 @@ const script = shellScripts(__dirname, "../node/node.sh", nodeConstants);
 const standing = { text: script("read_standing") };
 
 /** Queries all hosts in parallel. Those that cannot be reached are only named. */
-export async function standings(
+export async function controlPlaneStatuses(
   reader: Reader,
   hosts: readonly HostAccess[],
 ): Promise<{ readonly found: readonly Standing[]; readonly unreachable: readonly string[] }> {
@@ -45,14 +45,14 @@ export async function standings(
  * A control plane through which others can join and leave. Waits for one, since after a power cut they come back by themselves.
  * @throws Error with the reason why each of them is unavailable
  */
-export async function sponsor(
+export async function readyControlPlane(
   session: Session,
   peers: readonly HostAccess[],
   seconds = 60,
 ): Promise<HostAccess> {
   let reasons = "";
   const found = await poll(session, seconds, async () => {
-    const { found, unreachable } = await standings(session, peers);
+    const { found, unreachable } = await controlPlaneStatuses(session, peers);
     const ready = found.find(({ member, ready }) => member && ready);
     reasons = [
       ...unreachable.map((host) => `${host} cannot be reached`),

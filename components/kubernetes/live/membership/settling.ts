@@ -12,7 +12,7 @@ import {
 import { nodeConstants } from "../shell";
 
 const script = shellScripts(__dirname, "../objects.sh", nodeConstants);
-const readNodeObject = { text: script("look_at_node") };
+const readNodeObject = { text: script("read_node_object") };
 const settle = { text: script("settle_node") };
 
 /** The Node object as seen by a control plane; undefined if there is none. */

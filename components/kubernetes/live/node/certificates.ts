@@ -41,7 +41,7 @@ const commonNames: Readonly<Partial<Record<string, string>>> = {
  * @param text what `certificate` printed, once or several times
  * @param node whose kubelet's certificate is among them. @default any node's
  */
-export function certificateEnds(
+export function certificateExpiries(
   text: string,
   authorities: Authorities = {},
   node?: string,

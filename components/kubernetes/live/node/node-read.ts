@@ -2,7 +2,7 @@ import type { Answer, Properties } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256 } from "../../../../provider/text";
 import {
-  certificateEnds,
+  certificateExpiries,
   type CertificateExpiry,
   certificateStatus,
   firstExpiry,
@@ -107,7 +107,7 @@ export function networkFault(
 /**
  * The inputs as the node has them. What the API did not return stays as declared; only `membership` shows that.
  * @param own "host:port" of the node's own API server. @default it has none
- * @param authorities as for {@link certificateEnds}
+ * @param authorities as for {@link certificateExpiries}
  */
 export function liveNode<I extends NodeInputs>(
   declared: I,
@@ -143,14 +143,14 @@ export function liveNode<I extends NodeInputs>(
   };
 }
 
-/** When each certificate of the node expires. @param authorities and node: as for {@link certificateEnds} */
+/** When each certificate of the node expires. @param authorities and node: as for {@link certificateExpiries} */
 export function expiriesOf(
   { facts }: Answer,
   authorities?: Readonly<Record<string, string>>,
   node?: string,
 ): CertificateExpiry[] {
   const text = (facts["certificates"] ?? "") + (facts["servers"] ?? "");
-  return certificateEnds(text, authorities, node);
+  return certificateExpiries(text, authorities, node);
 }
 
 /** A warning about a daemon of the node that is down, quoting its log, or that is about to exit; none if all is well. */

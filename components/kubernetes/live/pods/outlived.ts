@@ -2,7 +2,7 @@ import type { HostAccess } from "../../../../provider/access";
 import type { Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows, words } from "../../../../provider/text";
-import { sponsor } from "../membership/members";
+import { readyControlPlane } from "../membership/members";
 import { factsOfPods } from "./pods";
 import { nodeConstants } from "../shell";
 
@@ -42,7 +42,7 @@ export async function restartOutlived(
     (outlived[account] ?? []).map((pod) => `${account.split("/")[0]} ${pod} ${workload}`),
   );
   if (due.length === 0) return;
-  const through = await sponsor(session, members);
+  const through = await readyControlPlane(session, members);
   const vars = { pods: due.join("\n") };
   await session.run(through, { ...restart, vars }, { timeoutSeconds: 1200 });
 }

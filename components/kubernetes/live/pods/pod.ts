@@ -1,6 +1,10 @@
-/** The part of a pod that tells whether it is ready, and why not. */
+/** The part of a pod that shows whether it is ready, and why not. */
 export interface Pod {
-  readonly metadata: { readonly name: string; readonly deletionTimestamp?: string };
+  readonly metadata: {
+    readonly name: string;
+    readonly creationTimestamp?: string;
+    readonly deletionTimestamp?: string;
+  };
   readonly status?: {
     readonly phase?: string;
     readonly reason?: string;
@@ -13,6 +17,7 @@ export interface Pod {
 interface Condition {
   readonly type: string;
   readonly status: string;
+  readonly lastTransitionTime?: string;
   readonly message?: string;
 }
 
@@ -38,7 +43,7 @@ interface Ended {
 export const isReady = ({ status }: Pod) =>
   status?.conditions?.some((one) => one.type === "Ready" && one.status === "True") === true;
 
-/** Why a pod is not ready: "web is waiting, ErrImagePull: not found". What a container printed is not in it. */
+/** Why a pod is not ready: "web is waiting, ErrImagePull: not found". It never includes a container's output. */
 export function troubleOf({ status = {} }: Pod): string {
   const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = status;
   const placed = conditions.find(({ type }) => type === "PodScheduled");
@@ -57,3 +62,39 @@ function troubleOfContainer({ name, ready, state, lastState }: Container): strin
     return `${name} is waiting, ${[reason, message].filter(Boolean).join(": ")}`;
   return state.terminated ? undefined : `${name} is running, but not ready`;
 }
+
+/** Whether a pod is meant to be running: it has not finished, and is not being deleted. */
+export const shouldRun = ({ metadata, status }: Pod): boolean =>
+  !metadata.deletionTimestamp && status?.phase !== "Succeeded" && status?.phase !== "Failed";
+
+export const isUnready = (pod: Pod): boolean => shouldRun(pod) && !isReady(pod);
+
+/** How long a pod may take to become ready, after its creation or after a restart. */
+const STARTUP_SECONDS = 60;
+
+/**
+ * Whether a pod has been unready for longer than a start takes. A container in a crash loop may be ready for a moment at each
+ * restart, so a back-off of 40 seconds or more counts too.
+ */
+export function isFailing(pod: Pod, now: Date): boolean {
+  if (!isUnready(pod)) return false;
+  const { conditions = [], containerStatuses = [] } = pod.status ?? {};
+  const since =
+    conditions.find(({ type }) => type === "Ready")?.lastTransitionTime ??
+    pod.metadata.creationTimestamp;
+  return (
+    now.getTime() - Date.parse(since ?? "") > STARTUP_SECONDS * 1000 ||
+    containerStatuses.some(({ state }) =>
+      /back-off ([4-9]\ds|\d+m)/.test(state.waiting?.message ?? ""),
+    )
+  );
+}
+
+/** Whether a pod has exited with an error for good. A node's shutdown leaves its pods in that phase too, beside their successors. */
+export const hasFailed = ({ metadata, status }: Pod): boolean =>
+  !metadata.deletionTimestamp &&
+  status?.phase === "Failed" &&
+  !["Terminated", "NodeShutdown"].includes(status.reason ?? "");
+
+/** How many failing pods a message describes. The others mostly have the same problem. */
+export const maxListedPods = 3;

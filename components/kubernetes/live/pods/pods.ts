@@ -1,42 +1,81 @@
 import type { HostAccess } from "../../../../provider/access";
-import type { Answer, Reader } from "../../../../provider/kind";
+import type { Answer, Reader, Script } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers } from "../../../../provider/silence";
 import { rows } from "../../../../provider/text";
 import { provisionerName } from "../../provisioner-name";
-import { type Pod, troubleOf } from "./pod";
 import { nodeConstants } from "../shell";
+import {
+  type ClusterObject,
+  listClusterObjects,
+  parseClusterObjects,
+  unreadyAmong,
+} from "./cluster-objects";
+import { isFailing, maxListedPods, troubleOf } from "./pod";
 
-/** How many unready pods are described: the others mostly have the same problem. */
-const told = 3;
+const script = shellScripts(__dirname, "../objects.sh", nodeConstants);
+const READ_PODS = { text: script("read_pods") };
+const DESCRIBE_PODS = script("describe_pods");
 
-const script = shellScripts(__dirname, "../objects.sh", { ...nodeConstants, DESCRIBED: told });
-const look = { text: script("look_at_pods") };
+const API_TIMEOUT_SECONDS = 15;
 
-/** The facts of the first control plane whose API answers; none if no one's does. */
+/** The answer of the first control plane that returns a certain fact; undefined if none does. */
+async function firstWith(
+  fact: string,
+  reader: Reader,
+  members: readonly HostAccess[],
+  probe: Script,
+) {
+  const hasFact = ({ facts }: Pick<Answer, "facts">) => fact in facts;
+  const answers = await firstThenOthers(
+    members,
+    async (access) => ({ access, facts: await factsFrom(reader, access, probe) }),
+    hasFact,
+  );
+  return answers.find(hasFact);
+}
+
+async function factsFrom(
+  reader: Reader,
+  access: HostAccess,
+  probe: Script,
+): Promise<Answer["facts"]> {
+  return (await reader.probe(access, probe).catch(() => undefined))?.facts ?? {};
+}
+
+/** The facts of `read_pods` from the first control plane whose API answers; none if no API does. */
 export async function factsOfPods(
   reader: Reader,
   members: readonly HostAccess[],
 ): Promise<Answer["facts"]> {
-  const said = await firstThenOthers(
-    members,
-    async (access) => (await reader.probe(access, look).catch(() => undefined))?.facts ?? {},
-    ({ unready }) => unready !== undefined,
-  );
-  return said.find(({ unready }) => unready !== undefined) ?? {};
+  return (await firstWith("storage", reader, members, READ_PODS))?.facts ?? {};
 }
 
-/** Pods that should run and do not, and why: one sentence for each of the first, and the number of the others. */
+/** The failing pods and their causes: one sentence for each of the first, and the number of the others. */
 export async function unreadyPods(
   reader: Reader,
   members: readonly HostAccess[],
 ): Promise<string[]> {
-  const facts = await factsOfPods(reader, members);
-  const names = rows(facts["unready"]);
-  const words = names.slice(0, told).map((name) => `pod ${name} ${wordsOf(facts, name)}`);
-  const others = names.length - told;
-  return others > 0 ? [...words, `${others} other pods are not ready either`] : words;
+  const answer = await firstWith(
+    "objects",
+    reader,
+    members,
+    listClusterObjects(API_TIMEOUT_SECONDS),
+  );
+  if (answer === undefined) return [];
+  const failing = unreadyAmong(parseClusterObjects(answer.facts["objects"]!))
+    .filter((pod) => isFailing(pod, new Date()))
+    .sort((one, other) => (nameOf(one) < nameOf(other) ? -1 : 1));
+  if (failing.length === 0) return [];
+  const listed = failing.slice(0, maxListedPods);
+  const vars = { pods: listed.map(nameOf).join("\n") };
+  const facts = await factsFrom(reader, answer.access, { text: DESCRIBE_PODS, vars });
+  const sentences = listed.map((pod) => describePod(pod, facts[`said:${nameOf(pod)}`]));
+  const others = failing.length - listed.length;
+  return others > 0 ? [...sentences, `${others} other pods are not ready either`] : sentences;
 }
+
+const nameOf = ({ namespace, metadata }: ClusterObject) => `${namespace}/${metadata.name}`;
 
 /** Classes that are the default beside the declared one: claims go to the newest of them, and may wait there for ever. */
 export async function rivalClasses(
@@ -44,9 +83,9 @@ export async function rivalClasses(
   members: readonly HostAccess[],
 ): Promise<string[]> {
   const lines = rows((await factsOfPods(reader, members))["storage"]).map((row) => row.split(" "));
-  const named = (word: string, having?: string) =>
+  const named = (label: string, having?: string) =>
     lines.flatMap(([first, name, last]) =>
-      first === word && last === (having ?? last) ? [name!] : [],
+      first === label && last === (having ?? last) ? [name!] : [],
     );
   const [own] = named("default", provisionerName);
   if (own === undefined) return [];
@@ -57,21 +96,17 @@ export async function rivalClasses(
       return (
         `the StorageClass ${rival} is the default beside ${own}${claims && `, and gives no volume to the claim ${claims}`}; ` +
         `"kubectl annotate storageclass ${rival} storageclass.kubernetes.io/is-default-class-" makes ${own} the only default` +
-        (claims && ", and a claim that waits then has to be made anew")
+        (claims && ", and a claim that waits then has to be recreated")
       );
     });
 }
 
-function wordsOf(facts: Answer["facts"], name: string): string {
-  const json = facts[`pod:${name}`];
-  // Gone, or replaced, since the list was made.
-  if (!json) return "is not ready";
-  const pod = JSON.parse(json) as Pod & { readonly spec: { readonly nodeName?: string } };
-  const said = facts[`said:${name}`] ?? "";
-  const node = pod.spec.nodeName;
+/** @param said its latest event or last log lines */
+function describePod(pod: ClusterObject, said = ""): string {
+  const { node } = pod;
   const trouble = troubleOf(pod);
   return [
-    node === undefined ? "does not run" : `on ${node} does not run`,
+    `pod ${nameOf(pod)}${node && ` on ${node}`} does not run`,
     trouble,
     ...(said === "" || trouble.includes(": ") ? [] : [said]),
     // The pod's resolver is a copy of its node's.

@@ -31,12 +31,12 @@ upgrade_servers() {
   else
     back_up_cluster
     progress "upgrading the cluster from $stated to $version"
-    sed -i "s/^kubernetesVersion: .*/kubernetesVersion: $stated/" $ORDER_FILE
-    kubeadm_step init phase upload-config kubeadm --config $ORDER_FILE
+    sed -i "s/^kubernetesVersion: .*/kubernetesVersion: $stated/" $TRANSIENT_CONFIG_FILE
+    kubeadm_step init phase upload-config kubeadm --config $TRANSIENT_CONFIG_FILE
     kubeadm_step upgrade apply "$version" --yes $preflight
   fi
   [ -z "$dns_patch" ] || kubectl -n kube-system patch deployment coredns --patch "$dns_patch" >/dev/null
-  rm -f $ORDER_FILE
+  rm -f $TRANSIENT_CONFIG_FILE
   mkdir -p "$own/manifests"
   cp "$etc"/manifests/*.yaml "$own/manifests/"
   keep_kubelet

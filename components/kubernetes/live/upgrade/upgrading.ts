@@ -7,7 +7,7 @@ import { recordAddons } from "../addons/addons";
 import { spreadPatch } from "../addons/dns";
 import { transientConfigFile, transientConfigLines } from "../node/files";
 import type { NodeInputs } from "../inputs";
-import { sponsor } from "../membership/members";
+import { readyControlPlane } from "../membership/members";
 import { awaitNode } from "../node/repairing";
 import { nodeConstants } from "../shell";
 import { stopScriptSeconds } from "../pods/stopping";
@@ -16,7 +16,7 @@ import { Turns } from "./turns";
 const script = shellScripts(__dirname, "upgrading.sh", {
   ...nodeConstants,
   ...backupConstants,
-  ORDER_FILE: transientConfigFile,
+  TRANSIENT_CONFIG_FILE: transientConfigFile,
 });
 const readDns = { text: script("read_dns") };
 const upgradeServers = { text: script("upgrade_servers") };
@@ -65,7 +65,7 @@ export function upgradeWorker(session: Session, inputs: NodeInputs): Promise<voi
   return turns.take(inputs.cluster, async () => {
     session.signal.throwIfAborted();
     const { access, version, endpoint } = inputs;
-    const through = await sponsor(session, inputs.peers);
+    const through = await readyControlPlane(session, inputs.peers);
     await session.run(access, { ...upgradeConfiguration, vars: { version } });
     await upgradeKubelet(session, inputs, through, endpoint);
   });

@@ -4,7 +4,7 @@ import { poll } from "../../../../provider/poll";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers, SilentError } from "../../../../provider/silence";
 import { rows } from "../../../../provider/text";
-import { sponsor } from "../../../kubernetes/live/membership/members";
+import { readyControlPlane } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import type { EntrancesInputs } from "./resource";
 import {
@@ -54,7 +54,7 @@ export const kind: Kind<EntrancesInputs> = {
   async delete(session, inputs) {
     const names = createdFor(inputs.release, await servicesOf(session, inputs));
     if (names.length > 0)
-      await remove(session, await sponsor(session, inputs.members), inputs, names);
+      await remove(session, await readyControlPlane(session, inputs.members), inputs, names);
   },
 };
 
@@ -87,7 +87,7 @@ async function remove(
 
 async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
   const { release, namespace, entrances } = inputs;
-  const through = await sponsor(session, inputs.members);
+  const through = await readyControlPlane(session, inputs.members);
   const live = await servicesOf(session, inputs);
   const impossible = [
     ...obstacles(inputs, live),

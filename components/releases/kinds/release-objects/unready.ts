@@ -1,10 +1,13 @@
 import { fieldsOf } from "../../../kubernetes/live/api/fields";
 import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import { isReady, type Pod, troubleOf } from "../../../kubernetes/live/pods/pod";
+import {
+  hasFailed,
+  isUnready,
+  maxListedPods,
+  type Pod,
+  troubleOf,
+} from "../../../kubernetes/live/pods/pod";
 import { type Released, releasedObjects } from "./manifest";
-
-/** How many pods are reported: the others mostly have the same problem. */
-const told = 3;
 
 /**
  * Pods of a release that are not ready, and why: "pod visits-5f4b78d47c-bnjx4: web is waiting, ErrImagePull: not found".
@@ -26,8 +29,10 @@ export async function unreadyPods(
   const found = lists.flatMap(
     (list) => (list as { items?: readonly Pod[] } | undefined)?.items ?? [],
   );
-  const words = found.filter(isUnready).map((pod) => `pod ${pod.metadata.name}: ${troubleOf(pod)}`);
-  return [...new Set(words)].sort().slice(0, told);
+  const sentences = found
+    .filter((pod) => isUnready(pod) || hasFailed(pod))
+    .map((pod) => `pod ${pod.metadata.name}: ${troubleOf(pod)}`);
+  return [...new Set(sentences)].sort().slice(0, maxListedPods);
 }
 
 /** Label selector of a workload's pods: "app=visits,part=web"; "" if it has none. */
@@ -37,10 +42,3 @@ function labelsOfPods({ kind, metadata, spec }: Released): string {
     .map(([key, value]) => `${key}=${String(value)}`)
     .join(",");
 }
-
-const isUnready = (pod: Pod) =>
-  pod.metadata.deletionTimestamp === undefined &&
-  pod.status?.phase !== "Succeeded" &&
-  // A node's shutdown leaves these listed beside their successors.
-  !["Terminated", "NodeShutdown"].includes(pod.status?.reason ?? "") &&
-  !isReady(pod);

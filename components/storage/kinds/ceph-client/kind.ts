@@ -2,7 +2,7 @@ import type { Kind, Session } from "../../../../provider/kind";
 import { sha256 } from "../../../../provider/text";
 import { grantCommand } from "../../live/client-files";
 import { ceph } from "../../live/commands";
-import { look } from "../../live/look";
+import { readCluster } from "../../live/read-cluster";
 import type { CephClientInputs } from "./resource";
 
 const put = (session: Session, { members, client, key, caps }: CephClientInputs) =>
@@ -22,7 +22,7 @@ export const kind: Kind<CephClientInputs> = {
   sentence: (verb, { client }) => `${verb} Ceph client ${client}`,
 
   async read(reader, declared) {
-    const seen = await look(reader, declared.members);
+    const seen = await readCluster(reader, declared.members);
     const live = seen?.facts.clients[`client.${declared.client}`];
     if (live === undefined) return undefined;
     const hash = sha256(declared.key);
@@ -32,7 +32,7 @@ export const kind: Kind<CephClientInputs> = {
   create: put,
   update: (session, _olds, news) => put(session, news),
   async delete(session, { members, client }) {
-    if ((await look(session, members)) === undefined) return;
+    if ((await readCluster(session, members)) === undefined) return;
     const command = { prefix: "auth rm", entity: `client.${client}` };
     await ceph(session, members, [{ to: "mon", command, accept: [2] }]);
   },

@@ -2,7 +2,7 @@ import type { HostAccess } from "../../../../provider/access";
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows } from "../../../../provider/text";
-import { forgetLooks } from "../../live/look";
+import { clearClusterCache } from "../../live/read-cluster";
 import { bootstrapRecord } from "../../live/session";
 import type { CephClusterInputs } from "./resource";
 
@@ -53,7 +53,7 @@ export async function bootstrap(session: Session, inputs: CephClusterInputs): Pr
     settings: renderSettings(inputs.config),
   };
   await session.run(first.access, { text: BOOTSTRAP, vars }, { timeoutSeconds: 900 });
-  forgetLooks();
+  clearClusterCache();
 }
 
 async function surveyHost(session: Session, access: HostAccess): Promise<Found> {

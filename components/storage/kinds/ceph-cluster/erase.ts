@@ -1,7 +1,7 @@
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { READ_DISK, parseDisk } from "../../live/disk";
-import { forgetLooks } from "../../live/look";
+import { clearClusterCache } from "../../live/read-cluster";
 import { bootstrapRecord } from "../../live/session";
 import type { CephClusterInputs } from "./resource";
 
@@ -20,7 +20,7 @@ export async function erase(session: Session, inputs: CephClusterInputs): Promis
       `destroying the Ceph cluster of ${name} loses all its data; to allow that, add ${name} to ` +
         "storage.erase in the inventory, run `pulumi up`, then destroy again",
     );
-  forgetLooks();
+  clearClusterCache();
   await Promise.all(
     members.map(async (access) => {
       session.progress(`removing daemons from ${access.host}`);

@@ -2,7 +2,7 @@ import type { Kind } from "../../../../provider/kind";
 import { SilentError } from "../../../../provider/silence";
 import { sha256 } from "../../../../provider/text";
 import { ceph, until } from "../../live/commands";
-import { lookOrSilence } from "../../live/look";
+import { readClusterOrSilence } from "../../live/read-cluster";
 import { bootstrap } from "./bootstrap";
 import { erase } from "./erase";
 import type { CephClusterInputs } from "./resource";
@@ -53,7 +53,7 @@ export const kind: Kind<CephClusterInputs> = {
   sentence: (verb, { name }) => `${verb} the Ceph cluster of ${name}`,
 
   async read(reader, declared) {
-    const seen = await lookOrSilence(reader, declared.members);
+    const seen = await readClusterOrSilence(reader, declared.members);
     if (seen === undefined) return undefined;
     if (seen instanceof SilentError) return { inputs: { ...declared, serving: "nobody" } };
     const { facts } = seen;
@@ -81,7 +81,7 @@ export const kind: Kind<CephClusterInputs> = {
         `the hosts run cluster ${live.fsid}, not ${declared.fsid}, and a cluster's fsid cannot be changed`,
       ];
     if (live.version === declared.version) return [];
-    const seen = await lookOrSilence(reader, declared.members);
+    const seen = await readClusterOrSilence(reader, declared.members);
     const facts = seen !== undefined && "facts" in seen ? seen.facts : undefined;
     // An upgrade that is under way restarts the managers itself.
     const managers = facts?.upgrade === undefined ? facts?.managers : undefined;

@@ -3,7 +3,7 @@ import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { orchestrated } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
-import { type ClusterView, lookOrSilence } from "../../live/look";
+import { type ClusterView, readClusterOrSilence } from "../../live/read-cluster";
 import { settled } from "../../live/settled";
 import { wake } from "../../live/wake";
 import type { CephClusterInputs } from "./resource";
@@ -24,7 +24,7 @@ export async function served(
   session: Session,
   { members, fsid }: CephClusterInputs,
 ): Promise<ClusterView> {
-  const seen = await lookOrSilence(session, members, 0);
+  const seen = await readClusterOrSilence(session, members, 0);
   if (seen !== undefined && "facts" in seen && seen.facts.orchestrated) return seen;
   const online = members.filter((access) => access.offline !== true);
   await wake(session, online, fsid, ["mon", "mgr"]);

@@ -2,7 +2,7 @@ import type { Kind, Session } from "../../../../provider/kind";
 import { SilentError } from "../../../../provider/silence";
 import { onImages, readImage } from "../../live/disk-images";
 import { diskPool } from "../../live/disk-names";
-import { look } from "../../live/look";
+import { readCluster } from "../../live/read-cluster";
 import type { CephDiskImageInputs } from "./resource";
 
 async function put(session: Session, inputs: CephDiskImageInputs): Promise<void> {
@@ -55,7 +55,8 @@ export const kind: Kind<CephDiskImageInputs> = {
   async delete(session, inputs) {
     const { members, disk, erase } = inputs;
     // Checks the pool instead of the image, which may no longer open if its removal was interrupted.
-    if (!(await look(session, members))?.facts.pools.some(({ name }) => name === diskPool)) return;
+    if (!(await readCluster(session, members))?.facts.pools.some(({ name }) => name === diskPool))
+      return;
     if (!erase)
       throw new Error(
         `deleting the virtual disk ${disk} loses its data; to allow that, add its name to storage.erase in the ` +

@@ -3,12 +3,12 @@ import { answering, ceph } from "../../live/commands";
 import { onImages } from "../../live/disk-images";
 import { diskPool } from "../../live/disk-names";
 import { dropPools, keptPools } from "../../live/kept-pools";
-import { look, type Members } from "../../live/look";
+import { readCluster, type Members } from "../../live/read-cluster";
 import { changedSettings, poolCommands } from "../../live/marked-pools";
 import type { CephDiskPoolInputs } from "./resource";
 
 async function find(reader: Reader, members: Members) {
-  return (await look(reader, members))?.facts.pools.find(({ name }) => name === diskPool);
+  return (await readCluster(reader, members))?.facts.pools.find(({ name }) => name === diskPool);
 }
 
 async function apply(session: Session, inputs: CephDiskPoolInputs): Promise<void> {

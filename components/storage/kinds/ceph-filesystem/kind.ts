@@ -1,6 +1,6 @@
 import { answering, ceph, type CephCommand, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
-import { look } from "../../live/look";
+import { readCluster } from "../../live/read-cluster";
 import { copiesCommands, dropPools, keptPools } from "../../live/kept-pools";
 import { spreadOverHosts } from "../../live/pools";
 import type { Kind, Session } from "../../../../provider/kind";
@@ -131,7 +131,7 @@ export const kind: Kind<CephFilesystemInputs> = {
   sentence: (verb, { filesystem }) => `${verb} CephFS ${filesystem}`,
 
   async read(reader, declared) {
-    const seen = await look(reader, declared.members);
+    const seen = await readCluster(reader, declared.members);
     const live = seen?.facts.filesystems.find(({ name }) => name === declared.filesystem);
     if (seen === undefined || live === undefined) return undefined;
     const own = ownPools(live, seen.facts);
@@ -171,7 +171,7 @@ export const kind: Kind<CephFilesystemInputs> = {
   update: (session, _olds, news) => apply(session, news),
 
   async delete(session, { members, filesystem, erase }) {
-    const seen = await look(session, members);
+    const seen = await readCluster(session, members);
     if (seen === undefined) return;
     if (!erase)
       throw new Error(

@@ -1,50 +1,22 @@
 import { until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
-import { look } from "../../live/look";
+import { isError, outagesOf, waitingFor, warningsOf } from "../../live/health";
+import { readCluster } from "../../live/read-cluster";
 import { fullAdvice, isFull, spaceWarnings } from "../../live/space";
 import type { Kind, Session } from "../../../../provider/kind";
 import type { CephHealthInputs } from "./resource";
 
 /** How long the gate waits. */
-const patienceSeconds = 600;
+const timeoutSeconds = 600;
 
-type Health = Pick<ClusterFacts, "health" | "errors" | "inactive" | "filesystems">;
+/** What keeps the next layer from using the cluster; undefined if nothing does. */
+export const obstacles = (facts: ClusterFacts): string | undefined => waitingFor(outagesOf(facts));
 
-const isAboutOldKeys = (code: string) => code.startsWith("AUTH_INSECURE_");
-
-/** To Ceph, a daemon's key of the old type is an error. That daemon works, and waiting gives it no other key. */
-const isError = ({ health, errors }: Health) =>
-  health.status === "HEALTH_ERR" && !(errors.length > 0 && errors.every(isAboutOldKeys));
-
-/** What keeps the next layer from using the cluster, in words; undefined if nothing does. Warnings do not. */
-export function obstacles(facts: Health): string | undefined {
-  const { inactive, filesystems } = facts;
-  const unserved = filesystems.filter(({ active }) => !active).map(({ name }) => name);
-  const found = [
-    ...(isError(facts) ? [`HEALTH_ERR: ${warningsOf(facts).join("; ")}`] : []),
-    ...(inactive > 0 ? [`${inactive} placement groups are not active`] : []),
-    ...(unserved.length > 0 ? [`no metadata server serves ${unserved.join(", ")}`] : []),
-  ];
-  return found.length === 0 ? undefined : `waiting for Ceph: ${found.join("; ")}`;
-}
-
-/**
- * In Ceph's words, sorted. None from checks that somebody has muted, if there are no others, and none about keys of an old
- * type but errors: the hosts' own clients know no other.
- */
-function warningsOf({ health, errors }: Health): string[] {
-  if (health.status === "HEALTH_OK") return [];
-  return Object.entries(health.checks)
-    .filter(([code]) => !isAboutOldKeys(code) || errors.includes(code))
-    .map(([, text]) => text)
-    .sort();
-}
-
-async function opened(session: Session, { members }: CephHealthInputs): Promise<void> {
+async function awaitUsable(session: Session, { members }: CephHealthInputs): Promise<void> {
   const needed = ["osd.*", "mds.*"].map((daemons) => ({ on: members, daemons }));
-  // Waiting makes no room.
+  // Waiting frees no space.
   const awaited = (facts: ClusterFacts) => (isFull(facts) ? undefined : obstacles(facts));
-  const seen = await until(session, members, patienceSeconds, awaited, () => needed);
+  const seen = await until(session, members, timeoutSeconds, awaited, () => needed);
   if (isFull(seen.facts)) throw new Error(fullAdvice(seen));
   const warnings = warningsOf(seen.facts);
   if (warnings.length > 0) session.progress(`Ceph warns: ${warnings.join("; ")}`);
@@ -56,7 +28,7 @@ export const kind: Kind<CephHealthInputs> = {
   id: ({ gate }) => gate,
   sentence: (_verb, { gate }) => `wait until Ceph serves ${gate}`,
   async read(reader, declared) {
-    const seen = await look(reader, declared.members);
+    const seen = await readCluster(reader, declared.members);
     if (seen === undefined) return undefined;
     const { status } = seen.facts.health;
     return {
@@ -67,8 +39,8 @@ export const kind: Kind<CephHealthInputs> = {
       ],
     };
   },
-  create: opened,
-  update: (session, _olds, news) => opened(session, news),
+  create: awaitUsable,
+  update: (session, _olds, news) => awaitUsable(session, news),
   async delete() {
     // A gate leaves nothing behind.
   },

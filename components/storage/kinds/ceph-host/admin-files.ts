@@ -2,7 +2,7 @@ import type { HostAccess } from "../../../../provider/access";
 import type { Answer, Reader, Script, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows } from "../../../../provider/text";
-import type { ClusterView } from "../../live/look";
+import type { ClusterView } from "../../live/read-cluster";
 import { settled } from "../../live/settled";
 import { configurationFaults, type Wanted } from "./configuration";
 import type { CephHostInputs } from "./resource";

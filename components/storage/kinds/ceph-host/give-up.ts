@@ -1,7 +1,7 @@
 import { answering, ceph, type CephCommand, refreshDaemons } from "../../live/commands";
 import { drainRefusal } from "../../live/drain";
 import type { ClusterFacts, OsdFacts } from "../../live/facts";
-import type { Members } from "../../live/look";
+import type { Members } from "../../live/read-cluster";
 import { untilCopied } from "../../live/space";
 import type { Session } from "../../../../provider/kind";
 

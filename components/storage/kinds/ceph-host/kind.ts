@@ -3,7 +3,7 @@ import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silence";
 import { answering, ceph, type CephCommand, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
-import { lookOrSilence, noManager } from "../../live/look";
+import { readClusterOrSilence, noManager } from "../../live/read-cluster";
 import { settled } from "../../live/settled";
 import {
   describeAdminFiles,
@@ -100,7 +100,7 @@ export const kind: Kind<CephHostInputs> = {
     const [files, enabled, seen] = await Promise.all([
       reader.probe(declared.access, READ_ADMIN_FILES),
       reader.probe(declared.access, readUnits(declared.fsid)),
-      lookOrSilence(reader, declared.members),
+      readClusterOrSilence(reader, declared.members),
     ]);
     if (seen instanceof SilentError) {
       const known = await lastKnownOnHost(reader, declared);

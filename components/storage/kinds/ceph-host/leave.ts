@@ -3,7 +3,7 @@ import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { answering, ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
-import { look, type Members } from "../../live/look";
+import { readCluster, type Members } from "../../live/read-cluster";
 import { purgeOfflineOsds } from "./give-up";
 import type { CephHostInputs } from "./resource";
 
@@ -22,7 +22,7 @@ export async function leave(
 ): Promise<void> {
   const hostname = access.host;
   const others = members.filter((member) => member.host !== hostname);
-  const cluster = await look(session, others);
+  const cluster = await readCluster(session, others);
   const seen = cluster && (await orchestrated(session, others));
   if (seen?.facts.hosts.some(({ name }) => name === hostname) === true) {
     const offline = access.offline === true;

@@ -2,7 +2,7 @@ import type { Kind, Session } from "../../../../provider/kind";
 import { SilentError } from "../../../../provider/silence";
 import { ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
-import { look, noManager } from "../../live/look";
+import { readCluster, noManager } from "../../live/read-cluster";
 import type { CephMetricsInputs } from "./resource";
 
 const toMonitors = (command: CephCommand["command"]): CephCommand => ({ to: "mon", command });
@@ -64,7 +64,7 @@ export const kind: Kind<CephMetricsInputs> = {
   id: () => "prometheus",
   sentence: (verb) => `${verb} the metrics of Ceph's managers`,
   async read(reader, declared) {
-    const seen = await look(reader, declared.members);
+    const seen = await readCluster(reader, declared.members);
     if (seen === undefined) return undefined;
     if (!seen.facts.orchestrated) throw new SilentError(noManager);
     return { inputs: { ...declared, served: seen.facts.metrics } };
@@ -73,7 +73,7 @@ export const kind: Kind<CephMetricsInputs> = {
   update: (session, _olds, news) => serve(session, news),
   async delete(session, inputs) {
     const { members, served } = inputs;
-    const seen = await look(session, members);
+    const seen = await readCluster(session, members);
     if (seen === undefined) return;
     const unset = Object.keys(options(served)).map((name) =>
       toMonitors({ prefix: "config rm", who: "mgr", name }),

@@ -1,6 +1,6 @@
 import { answering, ceph, until } from "../../live/commands";
 import { dropPools, keptPools } from "../../live/kept-pools";
-import { look } from "../../live/look";
+import { readCluster } from "../../live/read-cluster";
 import { changedSettings, poolCommands } from "../../live/marked-pools";
 import type { Kind, Session } from "../../../../provider/kind";
 import type { CephObjectStoreInputs } from "./resource";
@@ -29,7 +29,7 @@ export const kind: Kind<CephObjectStoreInputs> = {
   sentence: (verb, { store }) => `${verb} Ceph's pools for ${store}`,
 
   async read(reader, declared) {
-    const seen = await look(reader, declared.members);
+    const seen = await readCluster(reader, declared.members);
     const own = seen?.facts.pools.filter(({ name }) => name in declared.pools) ?? [];
     return own.length === 0
       ? undefined
@@ -40,7 +40,7 @@ export const kind: Kind<CephObjectStoreInputs> = {
   update: (session, _olds, news) => apply(session, news),
 
   async delete(session, { members, store, pools, erase }) {
-    if ((await look(session, members)) === undefined) return;
+    if ((await readCluster(session, members)) === undefined) return;
     if (!erase)
       throw new Error(
         `deleting the pools of ${store} loses all buckets; to allow that, add the site's name to storage.erase in the ` +

@@ -6,7 +6,7 @@ import { firstThenOthers, SilentError } from "../../../../provider/silence";
 import { sha256 } from "../../../../provider/text";
 import { until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
-import { look, type Members } from "../../live/look";
+import { readCluster, type Members } from "../../live/read-cluster";
 import type { CephObjectUserInputs } from "./resource";
 
 const SCRIPT = quote(shellFile(__dirname, "user.py"));
@@ -109,7 +109,7 @@ export const kind: Kind<CephObjectUserInputs> = {
 
   async read(reader, declared) {
     const { members, user } = declared;
-    const seen = await look(reader, members);
+    const seen = await readCluster(reader, members);
     if (seen === undefined) return undefined;
     const results = await firstThenOthers(
       gatewaysIn(seen.facts, members),
@@ -137,7 +137,7 @@ export const kind: Kind<CephObjectUserInputs> = {
   update: (session, _olds, news) => put(session, news),
 
   async delete(session, inputs) {
-    if ((await look(session, inputs.members)) === undefined) return;
+    if ((await readCluster(session, inputs.members)) === undefined) return;
     await run(session, inputs, "remove");
   },
 };

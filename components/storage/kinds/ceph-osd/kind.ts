@@ -9,7 +9,7 @@ import { keyStatus, restoreKey } from "../../live/daemon-key";
 import { diskRefusal, failure } from "../../live/disk";
 import type { ClusterFacts, OsdFacts } from "../../live/facts";
 import { oneAtATime } from "../../live/health-gate";
-import { look, lookOrSilence } from "../../live/look";
+import { readCluster, readClusterOrSilence } from "../../live/read-cluster";
 import type { Needed } from "../../live/stopped-daemons";
 import { addCommands } from "./add";
 import { leave } from "./leave";
@@ -94,7 +94,7 @@ export const kind: Kind<CephOsdInputs> = {
 
   async read(reader, declared) {
     const [seen, disk] = await Promise.all([
-      look(reader, declared.members),
+      readCluster(reader, declared.members),
       readDisk(reader, declared),
     ]);
     if (seen === undefined) return undefined;
@@ -121,7 +121,7 @@ export const kind: Kind<CephOsdInputs> = {
     }
     let refusal = diskRefusal(found, disk, fsid);
     if (refusal === undefined && found.osd !== undefined) {
-      const seen = await lookOrSilence(reader, members);
+      const seen = await readClusterOrSilence(reader, members);
       if (!(seen instanceof SilentError)) refusal = removedRefusal(seen?.facts, found, disk);
     }
     return refusal === undefined ? [] : [`${access.host}: ${refusal}`];
@@ -203,7 +203,7 @@ export const kind: Kind<CephOsdInputs> = {
     // Not drained here: the host may return. If it has left the inventory, its CephHost removes its OSDs.
     if (inputs.access.offline === true) throw new OfflineError([inputs.access.host]);
     const { members } = inputs;
-    const seen = await look(session, members);
+    const seen = await readCluster(session, members);
     if (seen === undefined) return;
     const disk = await readDisk(session, inputs);
     const osd = osdOf(seen.facts, disk);

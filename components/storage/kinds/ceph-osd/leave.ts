@@ -1,6 +1,6 @@
 import { answering, ceph, type CephCommand } from "../../live/commands";
 import { drainRefusal } from "../../live/drain";
-import type { Members } from "../../live/look";
+import type { Members } from "../../live/read-cluster";
 import { untilCopied } from "../../live/space";
 import type { Session } from "../../../../provider/kind";
 

@@ -3,7 +3,7 @@ import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { backupConstants, longestBackupSeconds } from "../../../backups/live/places";
 import { changeNode } from "../../../power/switch";
-import { sponsor } from "../../../kubernetes/live/membership/members";
+import { readyControlPlane } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import { mountUnit, noObjectCache } from "../../live/client-files";
 import type { CephRemountInputs } from "./resource";
@@ -83,7 +83,7 @@ async function whileDrained(
   node: string,
   work: () => Promise<unknown>,
 ): Promise<void> {
-  const through = await sponsor(session, controlPlanes);
+  const through = await readyControlPlane(session, controlPlanes);
   const { unready = "0" } = (await session.probe(through, { text: UNREADY })).facts;
   try {
     await changeNode(session, controlPlanes, "drain", node);

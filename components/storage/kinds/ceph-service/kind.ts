@@ -2,7 +2,7 @@ import type { Kind, Session } from "../../../../provider/kind";
 import { SilentError } from "../../../../provider/silence";
 import { answering, ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
-import { look, noManager } from "../../live/look";
+import { readCluster, noManager } from "../../live/read-cluster";
 import { type Needed, stoppedDaemons } from "../../live/stopped-daemons";
 import { electionCommands, neverLeading } from "./election";
 import { hostsRunning } from "./living";
@@ -113,7 +113,7 @@ export const kind: Kind<CephServiceInputs> = {
   sentence: (verb, { service, hosts }) => `${verb} Ceph service ${service} on ${hosts.join(", ")}`,
 
   async read(reader, declared) {
-    const seen = await look(reader, declared.members);
+    const seen = await readCluster(reader, declared.members);
     if (seen === undefined) return undefined;
     const { facts } = seen;
     if (!facts.orchestrated) throw new SilentError(noManager);
@@ -154,7 +154,7 @@ export const kind: Kind<CephServiceInputs> = {
 
   async delete(session, { members, service }) {
     if (service === "mon" || service === "mgr") return;
-    if ((await look(session, members)) === undefined) return;
+    if ((await readCluster(session, members)) === undefined) return;
     const { facts } = await orchestrated(session, members);
     if (facts.services[service] === undefined) return;
     const command = { prefix: "orch rm", service_name: service };

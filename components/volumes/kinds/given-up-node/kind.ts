@@ -1,7 +1,7 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers, SilentError } from "../../../../provider/silence";
-import { sponsor } from "../../../kubernetes/live/membership/members";
+import { readyControlPlane } from "../../../kubernetes/live/membership/members";
 import { parseNode } from "../../../kubernetes/live/node/node-object";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import type { GivenUpNodeInputs } from "./resource";
@@ -14,7 +14,7 @@ const TAINT = script("taint_node");
 const UNTAINT = script("untaint_node");
 
 async function run(session: Session, { members, node }: GivenUpNodeInputs, text: string) {
-  const through = await sponsor(session, members);
+  const through = await readyControlPlane(session, members);
   await session.run(through, { text, vars: { node, key } });
 }
 

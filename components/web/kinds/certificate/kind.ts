@@ -1,7 +1,7 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers, SilentError } from "../../../../provider/silence";
-import { sponsor } from "../../../kubernetes/live/membership/members";
+import { readyControlPlane } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import { certificateLabel, certificateList, renewalFolder } from "../../live/certificates";
 import { observeCertificate } from "./observe";
@@ -24,7 +24,7 @@ const issueSeconds = 900;
 const wildcardSeconds = 4000;
 
 async function get(session: Session, { members, secret, hostname }: CertificateInputs) {
-  const through = await sponsor(session, members);
+  const through = await readyControlPlane(session, members);
   const vars = { place: secret, hostname };
   const timeoutSeconds = hostname.startsWith("*") ? wildcardSeconds : issueSeconds;
   await session.run(through, { text: GET, vars }, { timeoutSeconds });
@@ -59,7 +59,7 @@ export const kind: Kind<CertificateInputs> = {
   create: get,
   update: (session, _olds, news) => get(session, news),
   async delete(session, { members, secret }) {
-    const through = await sponsor(session, members);
+    const through = await readyControlPlane(session, members);
     await session.run(through, { text: REMOVE, vars: { place: secret } });
   },
 };

@@ -160,7 +160,7 @@ export const clusterTamperings: readonly Tampering[] = [
     host: "node2",
     command: "sed -i /client-certificate-data:/d /etc/kubernetes/scheduler.conf",
     rows: [row(controlPlane, "kubernetes-node2", "certificates")],
-    alone: "starts every server of its host anew",
+    alone: "restarts every server of its host",
     proof: {
       command: "grep -c client-certificate-data /etc/kubernetes/scheduler.conf",
       prints: "1",
@@ -171,7 +171,7 @@ export const clusterTamperings: readonly Tampering[] = [
     host: "node1",
     command: "rm /etc/kubernetes/pki/apiserver-kubelet-client.key",
     rows: [row(controlPlane, "kubernetes-node1", "certificates")],
-    alone: "starts every server of its host anew",
+    alone: "restarts every server of its host",
     proof: {
       command:
         "cd /etc/kubernetes/pki; cmp /dev/fd/3 /dev/fd/4 3<<A 4<<B\n$(openssl x509 -in apiserver-kubelet-client.crt -noout -pubkey)\nA\n$(openssl pkey -in apiserver-kubelet-client.key -pubout)\nB",
@@ -185,7 +185,7 @@ export const clusterTamperings: readonly Tampering[] = [
       "cd /etc/kubernetes/pki && openssl req -x509 -newkey rsa:2048 -nodes -days 365 -subj /CN=evil -keyout front-proxy-client.key " +
       "-out front-proxy-client.crt 2>/dev/null; systemctl stop kubelet",
     rows: [row(controlPlane, "kubernetes-node3", "certificates", "kubelet")],
-    alone: "starts every server of its host anew",
+    alone: "restarts every server of its host",
     proof: {
       command:
         "cd /etc/kubernetes/pki && openssl verify -CAfile front-proxy-ca.crt front-proxy-client.crt",
@@ -241,7 +241,7 @@ export const clusterTamperings: readonly Tampering[] = [
     host: "node3",
     command: "echo '# evil' >>/var/lib/croft/kubernetes/kubeadm.yaml",
     rows: [row(controlPlane, "kubernetes-node3", "configuration")],
-    alone: "makes the API server of its host anew",
+    alone: "recreates the API server of its host",
     proof: { command: "grep -c evil /var/lib/croft/kubernetes/kubeadm.yaml || true", prints: "0" },
   },
   {
@@ -249,7 +249,7 @@ export const clusterTamperings: readonly Tampering[] = [
     host: "node2",
     command: "touch /var/lib/croft/kubernetes/reconfiguring",
     rows: [row(controlPlane, "kubernetes-node2", "configuration")],
-    alone: "makes the API server of its host anew",
+    alone: "recreates the API server of its host",
     proof: {
       command: "ls /var/lib/croft/kubernetes/reconfiguring 2>/dev/null || true",
       prints: "",

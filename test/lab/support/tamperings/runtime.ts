@@ -98,7 +98,7 @@ export const runtimeTamperings: readonly Tampering[] = [
     command: `digest=$(${store} ls name==${coredns} | awk 'NR > 1 { print $3 }') && rm "/var/lib/containerd/io.containerd.content.v1.content/blobs/sha256/\${digest#sha256:}"`,
     rows: [row(images, "kubernetes-node2", `images["${coredns}"]`)],
     proof: corednsAgain,
-    alone: "containerd forgets the others with it, and all pods of the node start anew",
+    alone: "containerd forgets the others with it, and all pods of the node restart",
   },
   {
     title: "the text of a unit",

@@ -1,16 +1,22 @@
-import { type SharedFiles, sharedFilesOf } from "../../../components/shared-files";
-import { STATUS } from "../../../components/storage/live/session";
-import { watchdogUnit } from "../../../components/storage/live/watchdog";
-import { isNode } from "../../../inventory/site";
+import { type SharedFiles, sharedFilesOf } from "../../shared-files";
+import type { ClusterFacts } from "../../storage/live/facts";
+import { lostRedundancyOf, outagesOf, warningsOf } from "../../storage/live/health";
+import { parseFacts } from "../../storage/live/parse-facts";
+import { gatewayHosts } from "../../storage/objects";
+import { planStorage } from "../../storage/plan";
+import { isPresent } from "../duties";
+import { STATUS } from "../../storage/live/session";
+import { watchdogUnit } from "../../storage/live/watchdog";
+import { isNode, type Site } from "../../../inventory/site";
 import { rows } from "../../../provider/text";
 import { parseDisks, shortagesOf } from "../disks";
 import {
   askedFor,
-  type Attention,
+  type Problem,
   namesOf,
   TIMEOUT_SECONDS,
   repairAdvice,
-  statusScript,
+  healthScript,
   type Survey,
   type Topic,
   unknown,
@@ -18,21 +24,9 @@ import {
 } from "../topic";
 import { counted, percent, size } from "../../units";
 
-const MOUNT = statusScript("report_mount");
-const DEAD_MOUNTS = statusScript("report_dead_mounts");
+const MOUNT = healthScript("report_mount");
+const DEAD_MOUNTS = healthScript("report_dead_mounts");
 const CEPH = `timeout ${TIMEOUT_SECONDS} ${STATUS}`;
-
-/** Of `ceph status --format json`. */
-interface CephStatus {
-  readonly health: { readonly checks: Readonly<Record<string, Check>> };
-  readonly osdmap: { readonly num_osds: number; readonly num_up_osds: number };
-  readonly pgmap: { readonly bytes_used: number; readonly bytes_total: number };
-}
-
-interface Check {
-  readonly summary: { readonly message: string };
-  readonly muted: boolean;
-}
 
 /** Ceph, and the shared filesystems as their hosts see them. */
 export const storage: Topic = {
@@ -51,12 +45,12 @@ export const storage: Topic = {
     const parts = [ceph(survey), ...sharedFilesOf(survey.site).map((one) => mount(one, survey))];
     return {
       summary: parts.flatMap(({ summary }) => summary ?? []).join("; ") || undefined,
-      attention: [...parts.flatMap(({ attention }) => attention), ...deadMounts(survey)],
+      problems: [...parts.flatMap(({ problems }) => problems), ...deadMounts(survey)],
     };
   },
 };
 
-function deadMounts(survey: Survey): Attention[] {
+function deadMounts(survey: Survey): Problem[] {
   return askedFor(survey, "dead mounts").flatMap(({ host, facts }) =>
     [...new Set(rows(facts["lost"]))].map((pod) => ({
       subject: `pod ${pod}`,
@@ -69,27 +63,63 @@ function deadMounts(survey: Survey): Attention[] {
 function ceph(survey: Survey): Verdict {
   const asked = askedFor(survey, "ceph");
   if (asked.length === 0) return unknown;
+  const blocking = (problem: string): Problem => ({
+    subject: "storage",
+    problem,
+    advice: repairAdvice(survey),
+    severity: "blocking",
+  });
   const { host, answer } = asked.find((one) => one.answer?.code === 0) ?? asked[0]!;
   if (answer?.code !== 0) {
     const summary = "Ceph does not answer";
-    const problem = [summary, ...rows(answer?.stderr).slice(-1)].join(": ");
-    return { summary, attention: [{ subject: "storage", problem, advice: repairAdvice(survey) }] };
+    return {
+      summary,
+      problems: [blocking([summary, ...rows(answer?.stderr).slice(-1)].join(": "))],
+    };
   }
-  const { health, osdmap, pgmap } = JSON.parse(answer.stdout) as CephStatus;
-  const warnings = Object.entries(health.checks)
-    // Keys of an old type are no fault: the hosts' own clients know no other.
-    .filter(([code, { muted }]) => !muted && !code.startsWith("AUTH_INSECURE_"))
-    .map(([, { summary }]) => summary.message);
+  const facts = parseFacts(answer.stdout);
+  const warnings = warningsOf(facts);
   const problem = `Ceph warns: ${warnings.join("; ")}`;
   const advice = `\`cephadm shell ceph health detail\` on ${host.name} says more.`;
   return {
     summary: [
       warnings.length === 0 ? "Ceph healthy" : "Ceph not healthy",
-      `${osdmap.num_up_osds} of ${counted(osdmap.num_osds, "disk")} up`,
-      `${percent(pgmap.bytes_used, pgmap.bytes_total)}% used`,
+      `${facts.osds.filter(({ up }) => up).length} of ${counted(facts.osds.length, "disk")} up`,
+      `${percent(facts.usage.usedBytes, facts.usage.totalBytes)}% used`,
     ].join(", "),
-    attention: warnings.length === 0 ? [] : [{ subject: "storage", problem, advice }],
+    problems: [
+      ...(warnings.length === 0 ? [] : [{ subject: "storage", problem, advice }]),
+      // Ceph warns of each of these if it lasts, but it may take a minute to, and a warning may be muted.
+      ...cephGaps(survey.site, facts).map((gap): Problem => ({
+        ...blocking(`Ceph: ${gap}`),
+        unlisted: true,
+      })),
+    ],
   };
+}
+
+/** What Ceph lacks of the daemons and copies that the inventory declares. */
+export function cephGaps(site: Site, facts: ClusterFacts): string[] {
+  const { hosts, services } = planStorage(site)!;
+  // The inventory accepts the loss of redundancy then, and `patch` leaves all of Ceph's hosts alone.
+  if (!hosts.every(isPresent)) return outagesOf(facts);
+  const daemons = [
+    ...facts.quorum.map((name) => `mon.${name}.`),
+    ...facts.managers.map((name) => `mgr.${name}`),
+    ...facts.metadataServers.map((name) => `mds.${name}`),
+    ...facts.gateways.map((name) => name.replace(/^[^.]*/, "rgw")),
+  ];
+  const missing = [
+    ...services.flatMap(({ service, hosts: on }) => on.map((name) => `${service}.${name}`)),
+    ...gatewayHosts(site).map(({ name }) => `rgw.${name}`),
+  ].filter((wanted) => !daemons.some((daemon) => daemon.startsWith(`${wanted}.`)));
+  return [
+    ...missing.map((daemon) => `${daemon} is missing`),
+    ...lostRedundancyOf(facts),
+    ...(facts.unclean > 0 ? ["some data lack copies, or are being moved"] : []),
+    ...(facts.upgrade ? ["an upgrade is under way"] : []),
+    ...outagesOf(facts),
+  ];
 }
 
 function mount({ mountPoint, hosts, origin }: SharedFiles, survey: Survey): Verdict {
@@ -108,12 +138,13 @@ function mount({ mountPoint, hosts, origin }: SharedFiles, survey: Survey): Verd
     .filter(([, some]) => some.length > 0)
     .map(([what, some]) => ({
       problem: `${mountPoint} ${what} on ${namesOf(some)}`,
+      severity: "blocking" as const,
       advice: repairAdvice(survey),
     }));
-  // A host's own disk is told with that host, and a CephFS has as many inodes as it uses.
+  // A host's own disk is reported with that host, and a CephFS has as many inodes as it uses.
   const shortages = disk && !origin ? shortagesOf({ ...disk, inodesPercent: 0 }) : [];
   return {
     summary: `${mountPoint} on ${good.length} of ${counted(hosts.length, "host")}${disk ? `, ${size(disk.freeBytes)} free` : ""}`,
-    attention: [...faults, ...shortages].map((one) => ({ subject: "storage", ...one })),
+    problems: [...faults, ...shortages].map((one) => ({ subject: "storage", ...one })),
   };
 }

@@ -1,9 +1,9 @@
-import { meshInterfaces } from "../../../components/mesh/live/names";
+import { meshInterfaces } from "../../mesh/live/names";
 import { rows } from "../../../provider/text";
-import { askedFor, namesOf, repairAdvice, statusScript, type Topic, unknown } from "../topic";
+import { askedFor, namesOf, repairAdvice, healthScript, type Topic, unknown } from "../topic";
 import { counted } from "../../units";
 
-const text = statusScript("report_mesh");
+const text = healthScript("report_mesh");
 
 /** Whether packets get from each host to each other, by whatever carrier or relay. */
 export const mesh: Topic = {
@@ -25,7 +25,7 @@ export const mesh: Topic = {
           other !== one &&
           !(one.reached.has(other.host.meshAddress) && other.reached.has(one.host.meshAddress)),
       );
-    // A broken link is told once, at the end that has more of them.
+    // A broken link is reported once, at the end that has more of them.
     const broken = members
       .map((one) => ({ one, count: missedBy(one, members).length }))
       .sort((a, b) => b.count - a.count)
@@ -35,8 +35,9 @@ export const mesh: Topic = {
     const { hosts, mesh } = survey.site;
     return {
       summary: `${mesh.carriers.join(" and ")}, ${members.length - broken.length} of ${counted(hosts.length, "host")} connected`,
-      attention: broken.map(({ host, missed }) => ({
+      problems: broken.map(({ host, missed }) => ({
         subject: "mesh",
+        severity: "degraded",
         problem: `${host.name} is cut off from ${namesOf(missed)}`,
         advice: repairAdvice(survey),
       })),

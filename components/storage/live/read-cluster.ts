@@ -33,7 +33,7 @@ interface CacheEntry {
 const cache = new Map<string, CacheEntry>();
 
 /** Makes the next read query the cluster. Called before and after every change to a cluster. */
-export function forgetLooks(): void {
+export function clearClusterCache(): void {
   cache.clear();
 }
 
@@ -42,7 +42,7 @@ export function forgetLooks(): void {
  * @throws SilentError if a member has a cluster whose monitors do not answer; UnreachableError if no member can be reached
  * @param freshFor maximum age in milliseconds of a cached result to reuse
  */
-export function look(
+export function readCluster(
   reader: Reader,
   members: Members,
   freshFor = freshForMilliseconds,
@@ -59,23 +59,23 @@ export function look(
   return fresh.result;
 }
 
-/** Like `look`, for callers that can report or do something even if the cluster does not answer. */
-export function lookOrSilence(
-  ...args: Parameters<typeof look>
+/** Like `readCluster`, for callers that can report or do something even if the cluster does not answer. */
+export function readClusterOrSilence(
+  ...args: Parameters<typeof readCluster>
 ): Promise<ClusterView | SilentError | undefined> {
-  return look(...args).catch((error: unknown) => {
+  return readCluster(...args).catch((error: unknown) => {
     if (error instanceof SilentError) return error;
     throw error;
   });
 }
 
-/** Like `look`, for a cluster that must exist. */
-export async function lookAtCluster(
+/** Like `readCluster`, for a cluster that must exist. */
+export async function readExistingCluster(
   reader: Reader,
   members: Members,
   freshFor: number,
 ): Promise<ClusterView> {
-  const seen = await look(reader, members, freshFor);
+  const seen = await readCluster(reader, members, freshFor);
   if (seen === undefined)
     throw new Error(`no Ceph cluster on ${members.map((m) => m.host).join(", ")}`);
   return seen;

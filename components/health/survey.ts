@@ -6,22 +6,28 @@ import { probeCommand } from "../../provider/ssh/boot";
 import { isSilent, OfflineError, UnreachableError, unusable } from "../../provider/ssh/errors";
 import { Pool } from "../../provider/ssh/pool";
 import { renderProbes } from "../../provider/ssh/script";
-import { type Heard, TIMEOUT_SECONDS, type Questions, type Survey, type Unheard } from "./topic";
+import {
+  type HostAnswers,
+  TIMEOUT_SECONDS,
+  type Questions,
+  type Survey,
+  type UnreachableHost,
+} from "./topic";
 
-/** A host sends what it has once no question has ended for this long. Those with a limit of their own end before. */
+/** A host sends what it has once no question has finished for this long. Those with a timeout of their own finish sooner. */
 const IDLE_SECONDS = TIMEOUT_SECONDS + 2;
-/** For a host that lets us in and then starts nothing, as with a dead system disk. */
+/** For a host that accepts the login and then runs nothing, as with a dead system disk. */
 const LIMIT_SECONDS = 20;
 
 /**
- * Asks all hosts that are not declared away at once, in one round trip each. The provider's probes would wait for minutes.
+ * Asks all hosts that are declared present, in parallel, in one round trip each. The provider's probes would wait for minutes.
  * @throws CredentialsError
  */
 export async function askHosts(
   hosts: readonly Host[],
   questionsOf: (host: Host) => Questions,
   env: NodeJS.ProcessEnv,
-): Promise<Pick<Survey, "heard" | "unheard">> {
+): Promise<Pick<Survey, "answered" | "unreachable">> {
   const pool = new Pool(env, TIMEOUT_SECONDS * 1000);
   try {
     const all = await Promise.all(
@@ -30,22 +36,22 @@ export async function askHosts(
         .map((host) => ask(pool, host, questionsOf(host)).catch((error) => failed(host, error))),
     );
     return {
-      heard: all.filter((one) => "answers" in one),
-      unheard: all.filter((one) => "reason" in one),
+      answered: all.filter((one) => "answers" in one),
+      unreachable: all.filter((one) => "reason" in one),
     };
   } finally {
     await pool.close();
   }
 }
 
-async function ask(pool: Pool, host: Host, questions: Questions): Promise<Heard> {
+async function ask(pool: Pool, host: Host, questions: Questions): Promise<HostAnswers> {
   const access = accessOf(host);
   const scripts = Object.values(questions);
-  const program = probeCommand(renderProbes(scripts, IDLE_SECONDS), LIMIT_SECONDS - 2);
+  const remoteCommand = probeCommand(renderProbes(scripts, IDLE_SECONDS), LIMIT_SECONDS - 2);
   await pool.connect(access, false);
   const before = Date.now() / 1000;
   const reply = await Promise.race([
-    pool.exchange(access, { program, scripts: scripts.length, patient: false }),
+    pool.exchange(access, { remoteCommand, scripts: scripts.length, waitForHost: false }),
     sleep(LIMIT_SECONDS * 1000, undefined, { ref: false }),
   ]);
   if (reply === undefined) throw unusable(access, `no answer within ${LIMIT_SECONDS} s`);
@@ -55,7 +61,7 @@ async function ask(pool: Pool, host: Host, questions: Questions): Promise<Heard>
   return { host, answers: Object.fromEntries(answers), between: [before, Date.now() / 1000] };
 }
 
-function failed(host: Host, error: unknown): Unheard {
+function failed(host: Host, error: unknown): UnreachableHost {
   if (error instanceof OfflineError)
     return { host, reason: `its jump host ${error.hosts[0]} is ${error.state}`, silent: false };
   if (!(error instanceof UnreachableError)) throw error;

@@ -1,6 +1,6 @@
 export const DAY_SECONDS = 86_400;
 
-/** "1 page", "2 pages" */
+/** "1 pod", "2 pods" */
 export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? "" : "s"}`;
 
@@ -19,5 +19,5 @@ export function size(bytes: number): string {
 }
 
 /** Rounded up, as by df. */
-export const percent = (part: number, whole: number): number =>
-  whole > 0 ? Math.ceil((100 * part) / whole) : 0;
+export const percent = (part: number, total: number): number =>
+  total > 0 ? Math.ceil((100 * part) / total) : 0;

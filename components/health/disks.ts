@@ -31,7 +31,7 @@ export function shortagesOf({ mountPoint, usedPercent, freeBytes, inodesPercent 
   if (usedPercent >= FULL_PERCENT)
     found.push({
       problem: `${mountPoint} is ${usedPercent}% full, with ${size(freeBytes)} left`,
-      advice: `Make room; \`du -xhd2 ${mountPoint} | sort -h | tail\` shows what takes it.`,
+      advice: `Free some space; \`du -xhd2 ${mountPoint} | sort -h | tail\` shows what takes it.`,
     });
   if (inodesPercent >= FULL_PERCENT)
     found.push({

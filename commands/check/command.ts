@@ -1,0 +1,77 @@
+import { existsSync } from "node:fs";
+import { loadArtifacts } from "../../artifacts/load";
+import { outOfSupport } from "../../artifacts/support";
+import { layers } from "../../components/layers";
+import { lockFaults } from "../../components/validate-lock";
+import { renderFault } from "../../inventory/fault";
+import { InventoryError } from "../../inventory/inventory-error";
+import { textsOf } from "../../inventory/load";
+import { examine } from "../../inventory/read";
+import type { Site } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
+import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
+import { parseStackLine, UsageError } from "../command-line";
+import type { Command, CommandContext } from "../run";
+import { filesOf } from "../site";
+import { renderSummary } from "./render";
+
+const usage = `${command("check", "--stack STACK")}
+
+Validates the stack's inventory and lock file, and lists what the site would have. It contacts no host, and needs neither
+the Pulumi CLI nor a secret, so it also suits a CI job. The exit status is 1 if there is a fault, and otherwise 0.
+
+A new site, which has no host keys and no lock file yet, is valid without them.`;
+
+interface CheckArgs {
+  readonly stack: string;
+}
+
+function parseCheck(line: readonly string[]): CheckArgs {
+  const { stack, positionals } = parseStackLine(line, {});
+  if (positionals.length > 0)
+    throw new UsageError(`check validates the entire site; leave out ${positionals.join(" ")}`);
+  return { stack };
+}
+
+async function check({ stack }: CheckArgs, context: CommandContext): Promise<boolean> {
+  const { say } = context;
+  // As under the engine: paths of the lock file and of charts are relative to the project.
+  process.chdir(context.project);
+  const files = filesOf(stack, context);
+  const examination = examine(layers, textsOf(files));
+  for (const warning of examination.warnings) say(`warning: ${renderFault(warning)}`);
+  const site = siteWithoutHostKeys(examination);
+  const { lock } = site.artifacts;
+  const isNew = !existsSync(lock) && site.hosts.every(({ hostKey }) => hostKey === "");
+  if (!isNew) {
+    if (examination.faults.length > 0) throw new InventoryError(examination.faults);
+    validateLock(site);
+  }
+  for (const text of outOfSupport(site, new Date().toISOString().slice(0, 10)))
+    say(`warning: ${text}`);
+  say(`${renderSummary(site)}\n`);
+  say(
+    isNew
+      ? `${files.inventory} is valid. Before the first \`pulumi up\`, run \`${command("trust", `--stack ${stack}`)}\` and \`${command("lock")}\`.`
+      : `${files.inventory} and ${lock} are valid.`,
+  );
+  return true;
+}
+
+/** @throws Error with all faults of the lock file */
+function validateLock(site: Site): void {
+  const faults = lockFaults(site, loadArtifacts(site)).map(
+    ({ path, reason }) => `${path}: ${reason}`,
+  );
+  if (faults.length > 0)
+    throw new UsageError(
+      [`${site.artifacts.lock} does not fit the inventory:`, ...faults].join("\n  "),
+    );
+}
+
+export const checkCommand: Command<CheckArgs> = {
+  usage,
+  unattended: true,
+  parse: parseCheck,
+  work: check,
+};

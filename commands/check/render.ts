@@ -1,0 +1,78 @@
+import type { Target } from "../../components/backups/schema";
+import { planDns } from "../../components/dns/plan";
+import { proxyHosts } from "../../components/loadbalancer/plan";
+import { exposedPorts } from "../../components/ports/exposed-ports";
+import { planStorage } from "../../components/storage/plan";
+import { counted } from "../../components/units";
+import { hasVolumes, volumesDirectory } from "../../components/volumes/plan";
+import { webAppHosts } from "../../components/web/plan";
+import { type Site, withRole } from "../../inventory/site";
+import { table } from "../table";
+
+const namesOf = (some: readonly { readonly name: string }[]) =>
+  some.map(({ name }) => name).join(", ");
+
+/** What a site would have: its hosts, its layers and its releases. */
+export function renderSummary(site: Site): string {
+  const hosts = site.hosts.map(({ name, address, meshAddress, architecture, roles, state }) => [
+    name,
+    address,
+    meshAddress,
+    architecture,
+    [roles.join(", "), state === "present" ? "" : `(${state})`].join(" ").trim(),
+  ]);
+  const releases = site.releases.map((release) => [
+    release.name,
+    release.programs?.map(({ image }) => `${image.repository}:${image.tag}`).join(", ") ??
+      `chart ${release.published?.url ?? release.chart}`,
+    exposedPorts(release.name, release)
+      .map(({ port }) => port)
+      .join(", "),
+  ]);
+  const layers = Object.entries(describeLayers(site)).flatMap(([name, text]) =>
+    text ? [[name, text]] : [],
+  );
+  return [
+    [["host", "address", "mesh", "architecture", "roles"], ...hosts],
+    layers,
+    ...(releases.length > 0 ? [[["release", "from", "ports"], ...releases]] : []),
+  ]
+    .map((rows) => table(rows).join("\n"))
+    .join("\n\n");
+}
+
+/** A line for each layer; empty or undefined for one that the site does not have. */
+function describeLayers(site: Site): Record<string, string | undefined> {
+  const { mesh, peers, kubernetes, storage, nfs, web, monitoring, backups } = site;
+  const carriers = mesh.carriers.map((carrier) => (carrier === "tinc" ? "tinc" : "WireGuard"));
+  const count = (role: "control-plane" | "worker") =>
+    counted(withRole(site, role).length, role.replace("-", " "));
+  const disks = site.hosts.flatMap((host) => host.disks).length;
+  const [proxies, dns] = [proxyHosts(site), planDns(site)];
+  return {
+    mesh: `${carriers.join(" and ")} in ${mesh.network}${peers.length > 0 ? `, with ${namesOf(peers)}` : ""}`,
+    "load balancing": proxies.length > 0 ? `HAProxy on ${namesOf(proxies)}` : undefined,
+    "virtual IP": kubernetes?.address,
+    DNS: dns && `dnsmasq on ${namesOf(dns.servers)}`,
+    Kubernetes:
+      kubernetes &&
+      `${kubernetes.version} by kubeadm with flannel, ${count("control-plane")}, ${count("worker")}`,
+    "service addresses":
+      kubernetes?.serviceAddresses && `MetalLB with ${kubernetes.serviceAddresses.join(", ")}`,
+    Ceph:
+      storage &&
+      `${storage.version} on ${counted(disks, "disk")}, replication ${planStorage(site)?.copies}, CephFS at ${storage.filesystem.mountPoint}`,
+    NFS: nfs && `${nfs.host}:${nfs.directory} at ${nfs.mountPoint}`,
+    volumes: hasVolumes(site) ? `in ${volumesDirectory(site)}` : undefined,
+    ingress: web && `Traefik for ${webAppHosts(site).join(", ") || web.domain}`,
+    monitoring:
+      monitoring &&
+      `Prometheus${monitoring.grafana ? " and Grafana" : ""} on ${namesOf(withRole(site, "monitoring"))}`,
+    backups: backups && `Borg, every night, to ${describeTarget(backups.to)}`,
+  };
+}
+
+function describeTarget(to: Target): string {
+  if ("repositories" in to) return "a repository for each host";
+  return "url" in to ? to.url : [to.host, to.folder].filter(Boolean).join(":");
+}

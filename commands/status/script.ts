@@ -1,0 +1,11 @@
+import { backupConstants } from "../../components/backups/live/places";
+import { TIMEOUT_SECONDS } from "../../components/health/topic";
+import { nodeConstants } from "../../components/kubernetes/live/shell";
+import { shellScripts } from "../../provider/shell-file";
+
+/** The functions of status.sh. */
+export const statusScript = shellScripts(__dirname, "status.sh", {
+  ...nodeConstants,
+  ...backupConstants,
+  TIMEOUT: TIMEOUT_SECONDS,
+});

@@ -1,0 +1,64 @@
+# The probes of the health check. They run in parallel, so one that hangs hides only its own facts.
+
+. ../../provider/waiting.sh
+. ../kubernetes/live/etcd/etcd.sh
+. ../storage/live/dead-mounts.sh
+
+# Fact `reached`: those of `$peers` that answer through one of `$interfaces`. A refused connection to the discard
+# port proves that, needs no ping, and leaves no line in a log.
+report_mesh() {
+  for peer in $peers; do
+    way=$(ip route get "$peer")
+    for interface in $interfaces; do
+      case $way in *" dev $interface "*) knock "$peer" & ;; esac
+    done
+  done | factf reached
+}
+
+knock() {
+  case $(timeout "$TIMEOUT" bash -c ': <"/dev/tcp/$0/9" && echo open' "$1" 2>&1) in
+    *open | *refused) echo "$1" ;;
+  esac
+}
+
+# Facts `inactive`: those of $units that are not running; `failed`: other enabled services that have failed or keep restarting;
+# `rebooting`; `pod_network`; and `addresses`, the host's IP addresses.
+report_services() {
+  for unit in $units; do systemctl --quiet is-active "$unit" || echo "$unit"; done | factf inactive
+  systemctl list-units --type=service --state=failed,activating --plain --no-legend | while read -r unit _; do
+    [ ! -h "/etc/systemd/system/multi-user.target.wants/$unit" ] || echo "$unit"
+  done | factf failed
+  [ ! -e "$REBOOT_SCRIPT" ] || fact rebooting yes
+  # After a quick reboot, the cluster still has the node's old status. flannel writes this file after each boot.
+  [ ! -e "$SUBNET_FILE" ] || fact pod_network up
+  fact addresses "$(ip -o address show scope global)"
+}
+
+report_api() {
+  on_node
+  own_server
+  case $(ask /readyz) in ok*) fact ready yes ;; esac
+}
+
+report_etcd() {
+  on_node
+  etcd_timeout=$TIMEOUT
+  fact health "$(ask_etcd "$local_etcd/health")"
+}
+
+report_dead_mounts() { lost_pods | factf lost; }
+
+# Reading `$folder/.` triggers an automount. A `df` that hangs is killed if it can be, since such processes would pile up under
+# --watch.
+report_mount() {
+  space=$(within "$TIMEOUT" timeout -s KILL "$TIMEOUT" df -B1 --output=used,avail,ipcent,target "$folder/.") || return
+  fact space "$space"
+}
+
+# `$route` is for curl's --connect-to. The request is a GET, since applications answer HEAD without their database, or not at
+# all. /dev/full ends it at the first byte of the body. Only these lines leave the host: others have cookies.
+report_web_app() {
+  curl -q -skvN --globoff --noproxy '*' --max-time "$TIMEOUT" --connect-to "$route" -o /dev/full -w '\n* code: %{http_code}\n' "$url" 2>&1 |
+    sed -nE 's/^\* +(code|subject|start date|expire date): /\1:/p' |
+    while IFS=: read -r name value; do fact "$name" "$value"; done
+}

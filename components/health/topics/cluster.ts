@@ -1,0 +1,166 @@
+import { isNode, withRole } from "../../../inventory/site";
+import { words } from "../../../provider/text";
+import {
+  type ClusterObject,
+  listClusterObjects,
+  unreadyAmong,
+} from "../../kubernetes/live/pods/cluster-objects";
+import {
+  isFailing,
+  isReady,
+  maxListedPods,
+  shouldRun,
+  troubleOf,
+} from "../../kubernetes/live/pods/pod";
+import { allowAdvice, allows } from "../../releases/allowances";
+import { counted, DAY_SECONDS, duration } from "../../units";
+import { clusterObjects, releaseOfContainer } from "../cluster-objects";
+import {
+  askedFor,
+  healthScript,
+  namesOf,
+  type Problem,
+  repairAdvice,
+  type Survey,
+  TIMEOUT_SECONDS,
+  type Topic,
+  unknown,
+} from "../topic";
+
+const questions = {
+  cluster: listClusterObjects(TIMEOUT_SECONDS),
+  api: { text: healthScript("report_api") },
+  etcd: { text: healthScript("report_etcd") },
+};
+
+/** An older OOM kill is not reported. */
+const OOM_SECONDS = 7 * DAY_SECONDS;
+
+/** Every control plane is asked, since nobody knows in advance which of them answers. */
+export const cluster: Topic = {
+  questions: (_site, { roles }) => (roles.includes("control-plane") ? questions : {}),
+
+  judge(survey) {
+    const servers = askedFor(survey, "cluster");
+    if (servers.length === 0) return unknown;
+    const members = askedFor(survey, "etcd");
+    const unhealthy = members.filter(({ facts }) => !facts["health"]?.includes('"health":"true"'));
+    const planes = withRole(survey.site, "control-plane").length;
+    const etcd = `etcd healthy on ${members.length - unhealthy.length} of ${planes}`;
+    const silent = servers.filter(({ facts }) => facts["objects"] === undefined);
+    const unready = askedFor(survey, "api").filter(
+      ({ host, facts }) => !facts["ready"] && !silent.some((one) => one.host === host),
+    );
+    const ofPlatform = (problem: string): Problem => ({
+      subject: "cluster",
+      problem,
+      advice: repairAdvice(survey),
+      severity: "blocking",
+    });
+    const problems = [
+      ...(silent.length > 0 ? [`its API does not answer on ${namesOf(silent)}`] : []),
+      ...(unready.length > 0 ? [`its API server is not ready on ${namesOf(unready)}`] : []),
+      ...(unhealthy.length > 0 ? [`etcd is not healthy on ${namesOf(unhealthy)}`] : []),
+      ...virtualIpProblems(survey),
+    ].map(ofPlatform);
+    const objects = clusterObjects(survey);
+    if (objects === undefined) return { summary: `no API, ${etcd}`, problems };
+
+    const nodes = objects.filter(({ kind }) => kind === "Node");
+    const pods = objects.filter((one) => one.kind === "Pod" && shouldRun(one));
+    const ready = (all: readonly ClusterObject[], noun: string) =>
+      `${all.filter(isReady).length} of ${counted(all.length, noun)}`;
+    return {
+      summary: `${ready(nodes, "node")} and ${ready(pods, "pod")} ready, ${etcd}`,
+      problems: [
+        ...problems,
+        ...nodeProblems(nodes, survey),
+        ...podProblems(unreadyAmong(objects), survey),
+        ...pods.flatMap((pod) => memoryKills(pod, survey)),
+      ],
+    };
+  },
+};
+
+/** A host that has not answered may have the virtual IP. */
+function virtualIpProblems(survey: Survey): string[] {
+  const address = survey.site.kubernetes?.address;
+  if (address === undefined || survey.unreachable.length > 0) return [];
+  const held = askedFor(survey, "services").some(
+    ({ answer, facts }) =>
+      !answer || words(facts["addresses"]).some((one) => one.startsWith(`${address}/`)),
+  );
+  return held ? [] : [`no host has the virtual IP ${address}`];
+}
+
+/** Only of hosts that answer. The others are reported as unreachable, or are declared `offline` or `stopped`. */
+function nodeProblems(nodes: readonly ClusterObject[], survey: Survey): Problem[] {
+  const hosts = survey.answered.map(({ host }) => host).filter(isNode);
+  return hosts.flatMap(({ name: subject }): Problem[] => {
+    const node = nodes.find(({ metadata }) => metadata.name === subject);
+    if (node === undefined || !isReady(node)) {
+      const problem = node ? "the node is not ready" : "is not in the cluster";
+      return [{ subject, problem, advice: repairAdvice(survey), severity: "blocking" }];
+    }
+    const pressure = node.status.conditions?.find(
+      ({ type, status }) => type.endsWith("Pressure") && status === "True",
+    );
+    if (pressure)
+      return [
+        {
+          subject,
+          problem: `has ${pressure.type}`,
+          advice: `Free some resources; \`kubectl describe node ${subject}\` says more.`,
+        },
+      ];
+    const advice = `Once the work on it is done, run \`kubectl uncordon ${subject}\`.`;
+    return node.cordoned ? [{ subject, problem: "is cordoned", advice }] : [];
+  });
+}
+
+function podProblems(unready: readonly ClusterObject[], { now }: Survey): Problem[] {
+  const failing = unready.filter((pod) => isFailing(pod, now));
+  const listed = failing.slice(0, maxListedPods);
+  const problems = unready.map((pod): Problem => {
+    const { namespace, metadata, owner, namePrefix, node } = pod;
+    return {
+      subject: `pod ${namespace}/${metadata.name}`,
+      problem: troubleOf(pod),
+      advice: `\`kubectl -n ${namespace} describe pod ${metadata.name}\` and its logs say more.`,
+      // A Deployment's pod has another name after a drain.
+      key: `pod ${namespace}/${owner === "ReplicaSet" ? `${namePrefix}*` : metadata.name} is not ready`,
+      // Jobs come and go, so their pods say nothing about what maintenance has done.
+      ...(owner !== "Job" && { severity: node === "" ? "degraded" : "starting" }),
+      ...(!listed.includes(pod) && { unlisted: true }),
+    };
+  });
+  if (failing.length === listed.length) return problems;
+  const problem = `${failing.length} pods in all are not ready`;
+  return [
+    ...problems,
+    { subject: "cluster", problem, advice: "`kubectl get pods -A` lists them." },
+  ];
+}
+
+/** Such a container is ready again within seconds, so nothing else shows it. */
+function memoryKills(
+  { namespace, metadata, status }: ClusterObject,
+  { site, now }: Survey,
+): Problem[] {
+  return (status.containerStatuses ?? []).flatMap(
+    ({ name, restartCount = 0, state, lastState }) => {
+      const { reason, finishedAt = "" } = state.terminated ?? lastState.terminated ?? {};
+      const age = (now.getTime() - Date.parse(finishedAt)) / 1000;
+      const release = releaseOfContainer(site, namespace, metadata.name, name);
+      if (reason !== "OOMKilled" || age > OOM_SECONDS || (release && allows(release, "oom-kills")))
+        return [];
+      const limit = release?.programs?.find((one) => one.name === name)?.memory;
+      const remedy = limit ? `Raise its \`memory\`, which is ${limit}.` : "Raise its memory limit.";
+      return {
+        subject: `pod ${namespace}/${metadata.name}`,
+        problem: `${name} was killed for lack of memory ${duration(age)} ago, and has restarted ${counted(restartCount, "time")}`,
+        advice: release ? `${remedy} ${allowAdvice(release.name, "oom-kills")}.` : remedy,
+      };
+    },
+  );
+}

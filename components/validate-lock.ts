@@ -1,0 +1,24 @@
+import type { ArtifactSources } from "../artifacts/resolve";
+import type { Site } from "../inventory/site";
+import type { ComponentFault } from "./refuse";
+import { clusterArtifactFaults } from "./kubernetes/artifacts";
+import { metricsServerArtifactFaults } from "./metrics-server/plan";
+import { chartFaults, imageFaults } from "./releases/artifacts";
+import { addressesArtifactFaults } from "./service-addresses/plan";
+import { storageArtifactFaults } from "./storage/artifacts";
+import { volumesArtifactFaults } from "./volumes/plan";
+import { webArtifactFaults } from "./web/plan";
+
+/** What the layers of a site would download or install, but the lock file has no matching hash for. */
+export function lockFaults(site: Site, artifacts: ArtifactSources): ComponentFault[] {
+  return [
+    clusterArtifactFaults,
+    storageArtifactFaults,
+    addressesArtifactFaults,
+    metricsServerArtifactFaults,
+    chartFaults,
+    imageFaults,
+    volumesArtifactFaults,
+    webArtifactFaults,
+  ].flatMap((faultsOf) => faultsOf(site, artifacts));
+}

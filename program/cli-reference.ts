@@ -1,0 +1,84 @@
+import { execFile } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { SUBCOMMANDS } from "./subcommands";
+
+/** What users can set in the environment of `pulumi` and `npx croft`. A test compares the names with the source. */
+export const environmentVariables = {
+  CROFT_SSH_KEY:
+    "Path of the private key that Croft logs in to hosts with. Without it, Croft uses the SSH agent.",
+  CROFT_SSH_KEY_PASSPHRASE: "Passphrase of that key.",
+  SSH_AUTH_SOCK: "Socket of the SSH agent.",
+  CROFT_OVERLAY: "Path of a YAML file that is merged over the [inventory](inventory.md).",
+  CROFT_MAAS_KEY: "API key of [MaaS](maas.md), in place of the secret `maasKey`.",
+  CROFT_IPMI_PASSWORD: "In place of the secret `ipmiPassword`.",
+  CROFT_DIGITAL_LOGGERS_PASSWORD: "In place of the secret `digitalLoggersPassword`.",
+  CROFT_TRACE:
+    "Path of a file in which Croft records its SSH round trips, for [benchmarks](benchmarks.md).",
+  CROFT_CACHE:
+    "Folder for the binaries and images of the [lab](lab.md) and the tests. The default is `~/.cache/croft`.",
+  CROFT_LAB_DEBIAN: "`trixie` gives new lab hosts Debian 13 instead of Debian 12.",
+};
+
+const stackSecrets = {
+  backupPassphrase: "Encrypts the [backups](backups.md). Keep a copy outside the site.",
+  secretSeed:
+    "The seed of all [`generated` secrets](applications.md#secrets) of releases. Never change it.",
+  "croft:RELEASE.NAME": "The value of a release's [`given` secret](applications.md#secrets).",
+  grafanaPassword: "Password of the user `admin` in [Grafana](monitoring.md).",
+  "lego:VARIABLE":
+    "A credential of the [DNS provider](web.md#wildcard-certificates-with-dns-01) for ACME's DNS-01 challenge.",
+  maasKey: "API key of [MaaS](maas.md).",
+  ipmiPassword: "Password of all [IPMI controllers](power.md#passwords).",
+  digitalLoggersPassword: "Password of all [Digital Loggers power switches](power.md#passwords).",
+};
+
+const table = (head: string, rows: Readonly<Record<string, string>>) =>
+  [
+    `| ${head} | meaning |`,
+    "| --- | --- |",
+    ...Object.entries(rows).map(([name, text]) => `| \`${name}\` | ${text} |`),
+  ].join("\n");
+
+/** docs/cli.md, from what the built commands print for `--help`. @param project the folder with `dist` */
+export async function renderCliReference(project: string): Promise<string> {
+  const helpOf = async (...args: string[]) => {
+    const { stdout } = await promisify(execFile)("node", [
+      join(project, "dist/program/croft.js"),
+      ...args,
+      "--help",
+    ]);
+    return `\`\`\`text\n${stdout.trimEnd()}\n\`\`\``;
+  };
+  const sections = [];
+  // `rehearse` is short for `lab rehearse`, and has the lab's help.
+  for (const name of Object.keys(SUBCOMMANDS).filter((one) => one !== "rehearse"))
+    sections.push(`### croft ${name}\n\n${await helpOf(name)}`);
+  return `# Command-line reference
+
+<!-- \`npm run docs\` generates this page from the commands' own help, and from program/cli-reference.ts. -->
+
+## Commands
+
+${await helpOf()}
+
+${sections.join("\n\n")}
+
+## Environment variables
+
+${table("variable", environmentVariables)}
+
+## Stack secrets
+
+Set each with \`pulumi config set --secret NAME\`. A site needs only those of the features that it uses. The one setting that is
+not secret is \`croft:inventory\`, the path of the stack's inventory. Its default is \`stacks/STACK.yaml\`.
+
+${table("secret", stackSecrets)}
+`;
+}
+
+if (require.main === module)
+  void renderCliReference(process.cwd()).then((text) =>
+    writeFileSync(join("docs", "cli.md"), text),
+  );

@@ -1,0 +1,72 @@
+import type { Command } from "../commands/run";
+
+type Subcommand = { readonly summary: string } & (
+  | { readonly load: () => Promise<Command<unknown>> }
+  | {
+      /** Starts a module outside commands/, which reads its arguments from `process.argv`. */
+      readonly start: () => Promise<unknown>;
+      /** Arguments before the caller's own. @default none */
+      readonly args?: readonly string[];
+    }
+);
+
+/** The subcommands of `npx croft`, in the order of its help. Each is loaded only when it runs. */
+export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
+  init: {
+    summary: "write the files of a new site",
+    load: async () => (await import("../commands/init/command.js")).initCommand,
+  },
+  check: {
+    summary: "validate the inventory and the lock file, and list what the site would have",
+    load: async () => (await import("../commands/check/command.js")).checkCommand,
+  },
+  lab: {
+    summary: "run a site on disposable hosts in containers",
+    start: () => import("../lab/main.js"),
+  },
+  rehearse: {
+    summary: "apply an inventory change in the lab, and report what it interrupts",
+    start: () => import("../lab/main.js"),
+    args: ["rehearse"],
+  },
+  trust: {
+    summary: "verify the machines' SSH host keys, and write them into the inventory",
+    load: async () => (await import("../commands/trust/command.js")).trustCommand,
+  },
+  import: {
+    summary: "convert a Compose file into a release, and copy its data",
+    load: async () => (await import("../commands/import/command.js")).importCommand,
+  },
+  lock: {
+    summary: "lock the hashes of everything that hosts download",
+    start: () => import("../artifacts/lock-main.js"),
+  },
+  status: {
+    summary: "check the site's health, and list what needs your attention",
+    load: async () => (await import("../commands/status/command.js")).statusCommand,
+  },
+  picture: {
+    summary: "draw a site from its inventory",
+    load: async () => (await import("../commands/picture/command.js")).pictureCommand,
+  },
+  backup: {
+    summary: "back up the Pulumi state or a release now",
+    load: async () => (await import("../commands/backup/command.js")).backupCommand,
+  },
+  restore: {
+    summary: "list backups, and restore from them",
+    load: async () => (await import("../commands/restore/command.js")).restoreCommand,
+  },
+  patch: {
+    summary: "install the distribution's updates, and reboot one host after another",
+    load: async () => (await import("../commands/patch/command.js")).patchCommand,
+  },
+  power: {
+    summary: "switch hosts on and off",
+    load: async () => (await import("../commands/power/command.js")).powerCommand,
+  },
+  maas: {
+    summary: "have MaaS install the hosts, and take their roles from its tags",
+    load: async () => (await import("../commands/maas/command.js")).maasCommand,
+  },
+};

@@ -1,0 +1,38 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { environmentVariables, renderCliReference } from "../../program/cli-reference";
+
+const root = join(__dirname, "../..");
+const output = (command: string, ...args: string[]) =>
+  execFileSync(command, args, { cwd: root, encoding: "utf8" });
+
+test("--version prints the package's version", () => {
+  const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
+    version: string;
+  };
+  expect(output("node", "dist/program/croft.js", "--version")).toBe(`${version}\n`);
+});
+
+test("docs/cli.md is what `npm run docs` writes", async () =>
+  expect(readFileSync(join(root, "docs/cli.md"), "utf8")).toBe(await renderCliReference(root)));
+
+/** Croft sets these itself, for its own child processes. */
+const internal = /^CROFT_(BRIDGE|CREATE|HOST|HOST_KEY|SCRIPT|STACK|UPDATE|WAITS_FOR|WORK)$/;
+
+test("the reference has every environment variable of the source, and no other", () => {
+  const found = output(
+    "git",
+    "grep",
+    "-ohE",
+    "CROFT_[A-Z_]+|SSH_AUTH_SOCK",
+    "--",
+    "*.ts",
+    ":!test",
+    ":!bench",
+    ":!program",
+  );
+  const names = [...new Set(found.trim().split("\n"))].filter((name) => !internal.test(name));
+  expect(names.sort()).toEqual(Object.keys(environmentVariables).sort());
+});

@@ -1,0 +1,29 @@
+import { existsSync } from "node:fs";
+import { isInstalled } from "../../lab/toolchain/workstation";
+import { ruff } from "./setup";
+
+export interface Linter {
+  readonly name: string;
+  /** A shell command. `$0` is the path of ruff. */
+  readonly command: string;
+  /** @default it is one of the npm packages */
+  readonly isInstalled?: () => boolean;
+}
+
+const cached = (name: string) =>
+  `--cache --cache-strategy content --cache-location dist/.${name}cache`;
+
+export const linters: readonly Linter[] = [
+  {
+    name: "shellcheck",
+    command: "git ls-files -z '*.sh' | xargs -0 shellcheck --severity=warning",
+    isInstalled: () => isInstalled("shellcheck"),
+  },
+  {
+    name: "ruff",
+    command: `git ls-files -z '*.py' | xargs -0 "$0" check --quiet --no-cache`,
+    isInstalled: () => existsSync(ruff),
+  },
+  { name: "eslint", command: `npx eslint . --max-warnings 0 ${cached("eslint")}` },
+  { name: "prettier", command: `npx prettier --check ${cached("prettier")} .` },
+];

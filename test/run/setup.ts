@@ -1,0 +1,79 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { versions } from "../../artifacts/versions";
+import { cacheFolder } from "../../lab/paths";
+import type { Progress } from "../../lab/progress";
+import { withFileLock } from "../../lab/toolchain/file-lock";
+import { goBinary } from "../../lab/toolchain/go-binaries";
+import { ensureGoBinary } from "../../lab/toolchain/go-build";
+import { cacheLock, ensureToolchain } from "../../lab/toolchain/toolchain";
+import { installPackages, isInstalled } from "../../lab/toolchain/workstation";
+import { run } from "../../lab/twin/run";
+
+/** One thing that the tests need. It throws if it cannot be had on this machine. */
+export type SetupStep = readonly [what: string, work: (progress: Progress) => Promise<unknown>];
+
+/** From PyPI, since Debian has no package. It goes into the cache, so that it needs no root. */
+const RUFF = "0.17.5";
+const ruffFolder = join(cacheFolder(), `ruff-${RUFF}`);
+export const ruff = join(ruffFolder, "bin", "ruff");
+
+/** Debian's packages, by a binary of each. */
+const forLint = { git: "git", shellcheck: "shellcheck", pip3: "python3-pip" };
+const forTests = {
+  sshd: "openssh-server",
+  ssh: "openssh-client",
+  rsync: "rsync",
+  sudo: "sudo",
+  nft: "nftables",
+  ip: "iproute2",
+  borg: "borgbackup",
+  curl: "curl",
+  gcc: "gcc",
+  openssl: "openssl",
+};
+
+async function ensurePackages(
+  packages: Readonly<Record<string, string>>,
+  progress: Progress,
+): Promise<void> {
+  const missing = Object.entries(packages).flatMap(([binary, name]) =>
+    isInstalled(binary) ? [] : name,
+  );
+  await installPackages(missing, progress);
+  // The tests start servers of their own on the loopback interface. The package's would open this machine to the network.
+  if (missing.includes("openssh-server"))
+    await run("sh", ["-c", "systemctl disable --now ssh.service"], { allowFailure: true });
+}
+
+async function ensureRuff(progress: Progress): Promise<void> {
+  if (existsSync(ruff)) return;
+  progress(`installing ruff ${RUFF}`);
+  await run("pip3", ["install", "--quiet", "--upgrade", "--target", ruffFolder, `ruff==${RUFF}`], {
+    timeoutSeconds: 600,
+  });
+}
+
+/** Upstream's releases have only images of the servers, so these are always built. */
+async function ensureKubernetes(progress: Progress): Promise<void> {
+  const binaries = [
+    ...["kubeadm", "kube-apiserver", "kube-controller-manager", "helm"].map((name) =>
+      goBinary(name),
+    ),
+    goBinary("etcd", versions.etcdImage),
+  ];
+  await withFileLock(cacheLock(), async () => {
+    for (const binary of binaries) await ensureGoBinary(binary, "amd64", progress);
+  });
+}
+
+export const lintSetup: readonly SetupStep[] = [
+  ["the linters' packages", (progress) => ensurePackages(forLint, progress)],
+  ["ruff", ensureRuff],
+];
+
+export const testSetup: readonly SetupStep[] = [
+  ["the tests' packages", (progress) => ensurePackages(forTests, progress)],
+  ["Pulumi, helm and kubectl", (progress) => ensureToolchain(progress)],
+  ["kubeadm, etcd and Kubernetes' control plane", ensureKubernetes],
+];
