@@ -62,6 +62,8 @@ const laterLayers = {
   // Load balancers and DNS servers come before the cluster, but their configuration lists what runs on it.
   "loadbalancer/plan": ["ports/exposed-ports", "storage/objects"],
   "dns/plan": ["web/plan"],
+  // It is a process of its own, which reads the inventory as strictly as the Pulumi program does.
+  "scripts/main": ["layers"],
   // These steps start a backup first, or wait for one that is running.
   "kubernetes/live/membership/leaving": ["backups/live/places"],
   "kubernetes/live/upgrade/upgrading": ["backups/live/places"],

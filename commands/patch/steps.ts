@@ -3,7 +3,7 @@ import { checkHealth, type HealthProblem } from "../../components/health/check";
 import { downtimeRisks, peersOf } from "../../components/health/downtime";
 import { isPresent } from "../../components/health/duties";
 import { planStorage } from "../../components/storage/plan";
-import { changeNode } from "../../components/power/switch";
+import { changeNode } from "../../components/kubernetes/live/node/drain";
 import { siteStopSeconds } from "../../components/kubernetes/plan";
 import { ceph } from "../../components/storage/live/commands";
 import { type Host, withRole } from "../../inventory/site";

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkHealth } from "../../components/health/check";
 import { downtimeRisks, peersOf } from "../../components/health/downtime";
-import { changeNode } from "../../components/power/switch";
+import { changeNode } from "../../components/kubernetes/live/node/drain";
 import { passwordsOf } from "../../devices/passwords";
 import { switchOf } from "../../devices/switches";
 import { withRole } from "../../inventory/site";

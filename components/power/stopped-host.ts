@@ -5,7 +5,8 @@ import type { HostAccess } from "../../provider/access";
 import type { Reader, Session } from "../../provider/kind";
 import { standingOf } from "../../provider/ssh/standing";
 import { downtimeRisks, noOtherControlPlane } from "../health/downtime";
-import { settle, shutDown, type SwitchedHost, switchOn, changeNode } from "./switch";
+import { settle, shutDown, type SwitchedHost, switchOn } from "./switch";
+import { changeNode } from "../kubernetes/live/node/drain";
 import type { MachineInputs } from "../host/kinds/machine/resource";
 
 type Inputs = Pick<MachineInputs, "access" | "switching">;

@@ -42,7 +42,7 @@ test("a web app that fails for a while is interrupted once", async () => {
   await pause();
   const [interruption] = await stop();
   server.close();
-  expect(interruption).toMatchObject({ what: "the page", times: 1 });
+  expect(interruption).toMatchObject({ what: "the web app", times: 1 });
   expect(interruption?.totalSeconds).toBeGreaterThan(0.4);
 });
 

@@ -19,7 +19,7 @@ const ethtool = `case $* in
   eno1) printf '\\tSupports Wake-on: pumbg\\n\\tWake-on: %s\\n' "$(cat "$host/wol")" ;;
 esac`;
 
-const byHand = "off, but may need your hand to start:";
+const byHand = "off, but may have to be switched on by hand:";
 
 test.each<[string, Record<string, string>, string, string]>([
   ["a card in a bridge", { "net/br0/address": mac, "net/eno1/address": mac }, "g", "off"],

@@ -55,7 +55,7 @@ describe("the stop timeout", () => {
       kubectl: `case $* in *" drain "*) echo "$*" >"$host/drain" ;; *) printf '30\\n600\\n\\n' ;; esac`,
     });
     await host.run(access("a"), {
-      text: scriptFrom("components/power/power.sh", "move_pods"),
+      text: scriptFrom("components/kubernetes/live/node/drain.sh", "move_pods"),
       vars: { node: "a" },
     });
     expect(host.text("drain")).toContain("--timeout=720s");

@@ -2,7 +2,7 @@ import type { HostAccess } from "../../../../provider/access";
 import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { backupConstants, longestBackupSeconds } from "../../../backups/live/places";
-import { changeNode } from "../../../power/switch";
+import { changeNode } from "../../../kubernetes/live/node/drain";
 import { readyControlPlane } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import { mountUnit, noObjectCache } from "../../live/client-files";
