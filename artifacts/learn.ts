@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { type ArtifactRow, fileName } from "./catalogue";
 import { rowKey, type LockRow } from "./lock";
 import { registryDigest } from "./registry-digest";
-import { Upstream } from "./upstream";
+import { Upstream, withCause } from "./upstream";
 
 /** Result of querying upstream: rows to write, and an error message for each row whose hash could not be fetched. */
 export interface Learned {
@@ -44,7 +44,7 @@ export async function learn(
       try {
         rows.push({ name, version, architecture, source, sha256: await fetchHash(row) });
       } catch (error) {
-        missed.push(`${rowKey(row)}: ${(error as Error).message}`);
+        missed.push(`${rowKey(row)}: ${withCause(error as Error)}`);
       }
   }
   return { rows, missed };

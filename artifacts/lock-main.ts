@@ -1,4 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { setDefaultAutoSelectFamilyAttemptTimeout } from "node:net";
 import { dirname, join, relative } from "node:path";
 import { projectFolder } from "../inventory/project";
 import { command } from "../inventory/suggest";
@@ -6,8 +7,9 @@ import type { ArtifactRow } from "./catalogue";
 import { downloadChart } from "./chart-download";
 import { keepCharts } from "./charts";
 import { learn, learnHash } from "./learn";
-import { parseLock, renderLock } from "./lock";
-import { chartsOfStacks, statedByStacks, wantedRows } from "./stated";
+import { parseLock, renderLock, rowKey } from "./lock";
+import { registryAt, splitReference } from "./registry-digest";
+import { chartsOfStacks, isUsedBy, statedByStacks, wantedRows } from "./stated";
 import { Upstream } from "./upstream";
 
 const usage = `${command("lock", "[FILE.yaml]")}
@@ -30,13 +32,20 @@ async function main(named?: string): Promise<number> {
     for (const { path, reason } of faults) process.stderr.write(`${file} ${path}: ${reason}\n`);
     return 1;
   }
-  const upstream = new Upstream();
+  // Node gives each address of a host 250 ms, which a distant or slow connection exceeds.
+  setDefaultAutoSelectFamilyAttemptTimeout(2000);
+  const upstream = new Upstream(15);
   const fetchHash = async (row: ArtifactRow) => {
-    const site = row.kind === "image" ? `https://${row.source}` : row.source;
-    if (!(await upstream.answers(site))) throw new Error(`${new URL(site).host} does not answer`);
+    const url =
+      row.kind === "image" ? `https://${registryAt(splitReference(row.source).host)}` : row.source;
+    const failure = await upstream.failureOf(url);
+    if (failure !== undefined)
+      throw new Error(`${new URL(url).host} cannot be reached: ${failure}`);
     return learnHash(row, upstream);
   };
-  const learned = await learn(known, fetchHash, wantedRows(statedByStacks(project)));
+  const sites = statedByStacks(project);
+  const wanted = wantedRows(sites);
+  const learned = await learn(known, fetchHash, wanted);
   const charts = await keepCharts(project, known, chartsOfStacks(project), downloadChart);
   const rows = [...learned.rows, ...charts.rows];
   const missed = [...learned.missed, ...charts.missed];
@@ -47,8 +56,14 @@ async function main(named?: string): Promise<number> {
   }
   const fresh = rows.filter((row) => !known.includes(row)).length;
   process.stdout.write(`${file}: ${rows.length} rows, ${fresh} new\n`);
-  for (const line of missed) process.stderr.write(`no hash for ${line}\n`);
-  return missed.length === 0 ? 0 : 1;
+  // These are locked in advance where possible, so that adding their layer needs no new hashes.
+  const unused = wanted.filter((row) => !sites.some((site) => isUsedBy(site, row))).map(rowKey);
+  const isNeeded = (line: string) => !unused.some((key) => line.startsWith(`${key}: `));
+  for (const line of missed)
+    process.stderr.write(
+      `no hash for ${line}${isNeeded(line) ? "" : " (no inventory uses it yet)"}\n`,
+    );
+  return missed.some(isNeeded) ? 1 : 0;
 }
 
 main(process.argv[2]).then(

@@ -62,6 +62,13 @@ export async function registryDigest(reference: string, send: Fetch = fetch): Pr
   const url = `https://${registryAt(host)}/v2/${repository}/manifests/${tag}`;
   const response = await registryRequest(url, { method: "HEAD", headers: { accept } }, send);
   const digest = response.headers.get("docker-content-digest") ?? "";
+  // Docker Hub and others answer 401 for a repository that does not exist, too.
+  if ([401, 403].includes(response.status))
+    throw new Error(
+      `${reference} does not exist, or is private; check its name. Croft cannot log in to registries`,
+    );
+  if (response.status === 404)
+    throw new Error(`${reference} does not exist; check its name and tag`);
   if (!response.ok || !/^sha256:[0-9a-f]{64}$/.test(digest))
     throw new Error(`resolving ${reference}: HTTP ${response.status}, digest "${digest}"`);
   return digest.slice("sha256:".length);

@@ -11,7 +11,7 @@ import { rowKey } from "./lock";
 import { clusterImagesOf, type Versions, versions } from "./versions";
 
 /** The sections in which an inventory states versions. */
-type Stating = Pick<Site, "kubernetes" | "storage"> & {
+export type Stating = Pick<Site, "kubernetes" | "storage"> & {
   readonly releases?: readonly {
     readonly programs?: readonly { readonly image: ImageReference }[];
   }[];
@@ -32,6 +32,13 @@ export function versionsOf({ kubernetes, storage, releases = [] }: Stating): Ver
     ...(storage ? { ceph: storage.version } : {}),
     ...(images.length > 0 ? { images } : {}),
   };
+}
+
+/** False for the artifacts of Ceph, MetalLB and metrics-server on a site that does not run them. */
+export function isUsedBy({ kubernetes, storage }: Stating, { name }: ArtifactRow): boolean {
+  if (name === "ceph" || name === "cephadm") return storage !== undefined;
+  if (name.startsWith("metallb-")) return kubernetes?.serviceAddresses !== undefined;
+  return name !== "metrics-server" || kubernetes?.metricsServer === true;
 }
 
 /** What the hosts of these sites may download from upstream, and always the pinned versions; each row once. */

@@ -2,9 +2,6 @@ import { createWriteStream } from "node:fs";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 
-/** Longer than any working site takes to answer a HEAD request, and short enough to try a dozen dead ones. */
-const answerMilliseconds = 3000;
-
 /** Twice what a release of 150 MB takes at 1 MB/s. */
 const downloadMilliseconds = 300_000;
 
@@ -21,22 +18,36 @@ export function parseChecksum(text: string, fileName: string): string | undefine
   return named?.[0]?.toLowerCase();
 }
 
+/** An error's message with its cause, since `fetch` itself says only "fetch failed". */
+export function withCause({ message, cause }: Error): string {
+  // If several addresses were tried, the cause has a code and no message.
+  const reason =
+    cause instanceof Error ? cause.message || (cause as NodeJS.ErrnoException).code : undefined;
+  return reason ? `${message}: ${reason}` : message;
+}
+
 /** Queries upstream sites. It remembers which of them do not answer, so each costs its timeout only once. */
 export class Upstream {
-  private readonly sites = new Map<string, Promise<boolean>>();
+  private readonly sites = new Map<string, Promise<string | undefined>>();
+
+  /** @param timeoutSeconds for a site's first answer. The default suits callers that have a fallback and try a dozen sites. */
+  constructor(private readonly timeoutSeconds = 3) {}
 
   /** Whether the URL's site answers at all, with whatever status. */
-  answers(url: string): Promise<boolean> {
+  async answers(url: string): Promise<boolean> {
+    return (await this.failureOf(url)) === undefined;
+  }
+
+  /** Why the URL's site does not answer; undefined if it does. */
+  failureOf(url: string): Promise<string | undefined> {
     const { origin } = new URL(url);
     const known = this.sites.get(origin);
     if (known !== undefined) return known;
-    const asked = fetch(origin, {
-      method: "HEAD",
-      redirect: "manual",
-      signal: AbortSignal.timeout(answerMilliseconds),
-    }).then(
-      () => true,
-      () => false,
+    const signal = AbortSignal.timeout(this.timeoutSeconds * 1000);
+    const asked = fetch(origin, { method: "HEAD", redirect: "manual", signal }).then(
+      () => undefined,
+      (error: Error) =>
+        signal.aborted ? `no answer within ${this.timeoutSeconds} s` : withCause(error),
     );
     this.sites.set(origin, asked);
     return asked;

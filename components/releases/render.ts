@@ -87,6 +87,8 @@ function renderContainer(container: Container, around: Surroundings): Values {
   const plain = variables.filter((variable) => !isSecret(variable));
   return filled({
     image: around.imageOf(container),
+    // Kubernetes pulls `latest` at every start, even beside a digest, so the container could not start while the registry is down.
+    imagePullPolicy: container.image.tag === "latest" && "IfNotPresent",
     memory,
     ports,
     command: container.entrypoint.map(literally),

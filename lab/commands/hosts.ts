@@ -59,7 +59,7 @@ export async function raiseHosts(
     building,
     versionsOf(statedIn(stated)),
     chartsIn(stated),
-    statedIn(stated).kubernetes,
+    statedIn(stated),
     chartImagesIn(stated),
   );
   // Two runs at once would both create a host that neither has found.

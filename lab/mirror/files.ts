@@ -85,13 +85,15 @@ async function fetched(
   upstream: Upstream,
   progress: Progress,
 ): Promise<boolean> {
-  if (row.checksum === undefined || !(await upstream.answers(row.source))) return false;
+  if (!(await upstream.answers(row.source))) return false;
   try {
-    const expected = await upstream.checksum(row.checksum, fileName(row));
+    // cephadm is published without a checksum.
+    const expected = row.checksum && (await upstream.checksum(row.checksum, fileName(row)));
     progress(`fetching ${row.name} ${row.version}`);
     await upstream.download(row.source, file);
     const actual = await sha256OfFile(file);
-    if (actual !== expected) throw new Error(`${row.source} has sha256 ${actual}, not ${expected}`);
+    if (expected && actual !== expected)
+      throw new Error(`${row.source} has sha256 ${actual}, not ${expected}`);
     return true;
   } catch (error) {
     progress(`${(error as Error).message}; building ${row.name} instead`);

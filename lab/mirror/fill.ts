@@ -2,10 +2,11 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "
 import { dirname, join } from "node:path";
 import { type ArtifactRow, catalogue } from "../../artifacts/catalogue";
 import { parseLock, renderLock, rowKey, type LockRow } from "../../artifacts/lock";
+import { isUsedBy, type Stating } from "../../artifacts/stated";
 import { Upstream } from "../../artifacts/upstream";
 import { type Versions, versions } from "../../artifacts/versions";
 import type { PublishedChart } from "../../inventory/published-chart";
-import type { Architecture, Site } from "../../inventory/site";
+import type { Architecture } from "../../inventory/site";
 import { cacheFolder } from "../paths";
 import type { Progress } from "../progress";
 import { withFileLock } from "../toolchain/file-lock";
@@ -25,12 +26,6 @@ const ofWorker = [
   ...["kubeadm", "kubelet", "kubectl", "containerd", "crictl", "cni-plugins", "flannel-cni"],
   ...["kube-proxy", "coredns", "pause", "flannel", "local-path-provisioner", "visits"],
 ];
-
-/** Skips building what the site's cluster does not run. */
-export function isWanted({ name }: ArtifactRow, kubernetes: Site["kubernetes"]): boolean {
-  if (name.startsWith("metallb-")) return kubernetes?.serviceAddresses !== undefined;
-  return name !== "metrics-server" || kubernetes?.metricsServer === true;
-}
 
 /** The mirror's registry server, and the tool that writes to it. */
 export async function ensureRegistryBinaries(
@@ -57,7 +52,7 @@ function withKnown(rows: readonly LockRow[], file: string): readonly LockRow[] {
  *
  * @param stated the versions that the site states
  * @param charts the published charts that the site names; the engine reports those that are not in the project
- * @param kubernetes that section of the site
+ * @param site its sections that decide which artifacts it uses
  * @param chartImages the images that the project's own charts name
  * @returns path of a lock file that lists the mirror's content
  * @throws Error for the first artifact that can be neither downloaded nor built
@@ -66,7 +61,7 @@ export async function ensureMirror(
   progress: Progress,
   stated: Versions = versions,
   charts: readonly PublishedChart[] = [],
-  kubernetes?: Site["kubernetes"],
+  site: Stating = {},
   chartImages: readonly ArtifactRow[] = [],
 ): Promise<{ lock: string }> {
   // No copy or substitute has the digest that an inventory states, so the hosts must get such an image themselves.
@@ -79,7 +74,7 @@ export async function ensureMirror(
         `the registry of ${repository} does not answer, and the lab cannot build an image with a given digest; connect to the internet, or remove its release`,
       );
   const rows = catalogue({ ...stated, ceph: labCeph(stated.ceph) }).filter(
-    (row) => row.architecture === architecture && isWanted(row, kubernetes),
+    (row) => row.architecture === architecture && isUsedBy(site, row),
   );
   return fill([...rows, ...chartImages], charts, progress);
 }

@@ -63,7 +63,14 @@ export async function openConnection(
           failed("checking its host key", `it offers no ${pinned.type} key, but one is pinned`),
         );
       } else if (error.level === "client-authentication") {
-        reject(failed(`logging in as ${access.user}`, "the host accepts none of our keys"));
+        // macOS always has an agent, which is empty after a boot, while `ssh` finds the key in ~/.ssh by itself.
+        const advice =
+          "agent" in credentials
+            ? " in the SSH agent; add yours with ssh-add, or set CROFT_SSH_KEY to its path"
+            : "";
+        reject(
+          failed(`logging in as ${access.user}`, `the host accepts none of our keys${advice}`),
+        );
       } else if (error.level === "client-timeout") {
         reject(failed("connecting", `no answer within ${milliseconds / 1000} s`));
       } else {

@@ -10,7 +10,7 @@ import {
   tokenUrl,
   type Fetch,
 } from "../../artifacts/registry-digest";
-import { statedByStacks, versionsOf, wantedRows } from "../../artifacts/stated";
+import { isUsedBy, statedByStacks, statedIn, versionsOf, wantedRows } from "../../artifacts/stated";
 import { clusterImagesOf, ownEtcdOf } from "../../artifacts/versions";
 
 const hash = (digit: string) => digit.repeat(64);
@@ -75,6 +75,13 @@ test("what the stacks' inventories state is wanted besides the pinned versions, 
   // Broken by: asking upstream for Croft's own example application, which always fails.
   expect(wantedRows([])).toEqual(catalogue().filter(({ name }) => name !== "visits"));
   expect(rows.length).toBeLessThan(3 * catalogue().length);
+});
+
+test("a site without storage uses neither Ceph's image nor cephadm", () => {
+  const unused = (inventory: object) =>
+    catalogue().filter((row) => row.name.startsWith("ceph") && !isUsedBy(statedIn(inventory), row));
+  expect(new Set(unused({}).map(({ name }) => name))).toEqual(new Set(["ceph", "cephadm"]));
+  expect(unused({ storage: { version: "20.2.4" } })).toEqual([]);
 });
 
 test("a fault in a stack's YAML is reported with the inventory's path", () => {
@@ -142,6 +149,14 @@ describe("image digests from a registry", () => {
     expect(registryDigest("reg.example/a/b:v1", registry([], {}))).rejects.toThrow(
       'resolving reg.example/a/b:v1: HTTP 200, digest ""',
     ));
+  test.each([
+    [401, "does not exist, or is private; check its name. Croft cannot log in to registries"],
+    [404, "does not exist; check its name and tag"],
+  ])("HTTP %d is explained", (status, reason) =>
+    expect(
+      registryDigest("reg.example/a/b:v1", async () => new Response(null, { status })),
+    ).rejects.toThrow(`reg.example/a/b:v1 ${reason}`),
+  );
   test("a Basic challenge has no token URL", () =>
     expect(tokenUrl('Basic realm="https://auth.example"')).toBeUndefined());
   test("a reference is split into host, repository and tag", () =>

@@ -1,10 +1,14 @@
+import { createHash } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { catalogue } from "../../artifacts/catalogue";
 import { parseChecksum, Upstream } from "../../artifacts/upstream";
+import { fillFile } from "../../lab/mirror/files";
+import { freePorts } from "../support/free-ports";
 
 const a = "a".repeat(64);
 const b = "b".repeat(64);
@@ -52,6 +56,22 @@ describe("an upstream site", () => {
   });
   test("does not answer if nothing listens there", async () =>
     expect(await new Upstream().answers("http://127.0.0.1:1/x")).toBe(false));
+  test("that cannot be reached has the cause in its failure", async () => {
+    const [port] = await freePorts(1);
+    expect(await new Upstream().failureOf(`http://127.0.0.1:${port}/x`)).toBe(
+      `fetch failed: connect ECONNREFUSED 127.0.0.1:${port}`,
+    );
+  });
+  // Broken by: building the entire Ceph image to take cephadm out of it.
+  test("fills the lab's mirror with a file that has no checksum", async () => {
+    vi.stubEnv("CROFT_CACHE", folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const row = { ...catalogue().find(({ name }) => name === "cephadm")!, source: `${base}/tool` };
+    expect(await fillFile(row, new Upstream(), () => undefined)).toMatchObject({
+      source: row.source,
+      sha256: createHash("sha256").update("bytes").digest("hex"),
+    });
+  });
   test("serves a file and its checksum", async () => {
     await new Upstream().download(`${base}/tool`, join(folder, "tool"));
     expect(readFileSync(join(folder, "tool"), "utf8")).toBe("bytes");

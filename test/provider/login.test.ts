@@ -47,7 +47,7 @@ describe.runIf(has("sshd"))("ways to log in", () => {
     // The agent offers its keys in the order in which they were added: the rejected one comes first.
     add("other");
     expect(await messageOf(whoami(sshd, { SSH_AUTH_SOCK: agent }))).toContain(
-      "logging in as root: the host accepts none of our keys",
+      "logging in as root: the host accepts none of our keys in the SSH agent; add yours with ssh-add, or set CROFT_SSH_KEY",
     );
     add("user");
     expect(await whoami(sshd, { SSH_AUTH_SOCK: agent })).toBe("root");

@@ -3,10 +3,11 @@ import { expect, test } from "vitest";
 import { catalogue } from "../../../artifacts/catalogue";
 import { Datacentre } from "../../../components/datacentre";
 import type { Site } from "../../../inventory/site";
-import { isWanted } from "../../../lab/mirror/fill";
+import { isUsedBy } from "../../../artifacts/stated";
 import { everyArtifact } from "../../support/artifacts";
 import { record } from "../../support/record";
 import { smallSite } from "../../support/site";
+import { siteOf, stackDocument } from "../../support/stacks";
 
 const plain = smallSite();
 const measured = smallSite({ kubernetes: { ...plain.kubernetes!, metricsServer: true } });
@@ -33,9 +34,13 @@ test("on a site with it, the fault explains how to get the hash", async () => {
 });
 
 test("the lab builds only what a cluster runs", () => {
+  const storage = siteOf(stackDocument("lab")).storage!;
   const spared = (kubernetes: Site["kubernetes"]) =>
     catalogue()
-      .filter((row) => row.architecture === "amd64" && !isWanted(row, kubernetes))
+      .filter(
+        (row) =>
+          row.architecture === "amd64" && !isUsedBy({ kubernetes: kubernetes!, storage }, row),
+      )
       .map(({ name }) => name);
   expect(spared(measured.kubernetes)).toEqual(["metallb-controller", "metallb-speaker"]);
   expect(spared({ ...plain.kubernetes!, serviceAddresses: ["192.0.2.240"] })).toEqual([

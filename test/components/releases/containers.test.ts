@@ -125,6 +125,12 @@ describe.runIf(has("helm"))("the chart", () => {
   }
   const pod = (spec: object) => ({ spec: { template: { spec } } });
 
+  test("`latest` starts without its registry, and the pods of other tags stay as they are", () => {
+    const policyOf = (tag: string) =>
+      /"imagePullPolicy":"(\w+)"/.exec(JSON.stringify(rendered({ image: `wiki:${tag}` })))?.[1];
+    expect([policyOf("latest"), policyOf("1.0")]).toEqual(["IfNotPresent", undefined]);
+  });
+
   test("a health check replaces the port's, and folders in memory of one size stay apart", () => {
     const { "Deployment wiki": deployment } = rendered({
       image,

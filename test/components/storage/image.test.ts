@@ -2,7 +2,8 @@
 import { expect, test } from "vitest";
 import { kind } from "../../../components/storage/kinds/ceph-image/kind";
 import { settled } from "../../../components/storage/live/settled";
-import { access } from "../kubernetes/fake-session";
+import { scriptFrom } from "../../support/scripts";
+import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 
 const programs = {
@@ -43,3 +44,24 @@ test("a new host gets the user with the image", async () => {
   expect(machine.text("etc/passwd")).toMatch(/^croft-ceph:.:167:167:.*nologin$/m);
   expect(machine.text("pulled")).toBe("");
 });
+
+test.each([
+  [
+    "QEMU's kvm64",
+    "fpu sse sse2 pni cx16 hypervisor",
+    [expect.stringMatching(/^node1 cannot run Ceph.* lacks popcnt, sse4_1, sse4_2, ssse3\. /)],
+  ],
+  ["Nehalem", "fpu sse sse2 pni ssse3 cx16 sse4_1 sse4_2 popcnt", []],
+  ["arm64", "", []],
+])("a processor below x86-64-v2 is refused: %s", async (_, flags, refusals) =>
+  expect(await kind.refuse!(new FakeSession({ node1: { flags } }), image)).toEqual(refusals),
+);
+
+test.runIf(process.arch === "x64")(
+  "the processor's flags are read from /proc/cpuinfo",
+  async () => {
+    const text = scriptFrom("components/storage/kinds/ceph-image/kind.sh", "read_cpu_flags");
+    const { facts } = await new StandInHost({}).probe(image.access, { text });
+    expect(facts["flags"]?.split(" ")).toContain("sse2");
+  },
+);

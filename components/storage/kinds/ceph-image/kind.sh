@@ -22,3 +22,5 @@ add_user() {
   getent passwd $CEPH_ID >/dev/null ||
     useradd --system --uid $CEPH_ID --gid $CEPH_ID --home-dir /nonexistent --shell /usr/sbin/nologin croft-ceph
 }
+
+read_cpu_flags() { fact flags "$(sed -n '/^flags/ { s/.*: //p; q; }' /proc/cpuinfo)"; }

@@ -1,7 +1,7 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silence";
-import { rows } from "../../../../provider/text";
+import { rows, words } from "../../../../provider/text";
 import type { CephImageInputs } from "./resource";
 
 /** User and group of the daemons in upstream's image. */
@@ -11,6 +11,11 @@ const script = shellScripts(__dirname, "kind.sh", { CEPH_ID });
 const PULL = script("pull_image");
 const ADD_USER = script("add_user");
 const READ = script("read_image");
+
+const READ_CPU = { text: script("read_cpu_flags") };
+
+/** What x86-64-v2 adds, as /proc/cpuinfo names it. Without these, glibc ends each process of upstream's image at its start. */
+const X86_64_V2 = ["cx16", "popcnt", "sse4_1", "sse4_2", "ssse3"];
 
 function pull(session: Session, { access, reference, digest }: CephImageInputs): Promise<unknown> {
   session.progress("pulling the image");
@@ -43,6 +48,16 @@ export const kind: Kind<CephImageInputs> = {
         ...(facts["user"] !== undefined && { user: facts["user"] }),
       },
     };
+  },
+  async refuse(reader, { access }) {
+    const flags = words((await reader.probe(access, READ_CPU)).facts["flags"]);
+    const missing = X86_64_V2.filter((flag) => !flags.includes(flag));
+    // An arm64 processor has no line "flags".
+    if (flags.length === 0 || missing.length === 0) return [];
+    return [
+      `${access.host} cannot run Ceph, whose image needs an x86-64-v2 processor: its own lacks ${missing.join(", ")}. If it is a ` +
+        'virtual machine, give it the CPU type "host". Otherwise, move its storage role or `storage.tiebreaker` to another host',
+    ];
   },
   async create(session, inputs) {
     await session.run(inputs.access, { text: ADD_USER });
