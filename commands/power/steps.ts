@@ -60,12 +60,24 @@ export async function perform(step: Step, context: PowerContext): Promise<boolea
 const isAwaited = (problem: HealthProblem) =>
   problem.topic === "pages" || (problem.topic === "cluster" && isBlocking(problem));
 
+/**
+ * One answer does not show that a web app is back: its Service may still lead to other pods that are starting. A pod that never
+ * becomes ready is no failure of this command, so it is waited for only this long.
+ */
+const STARTING_POLLS = 20;
+
 async function awaitSite({ checkHealth, pause }: PowerContext): Promise<string> {
+  let startingPolls = 0;
   for (let poll = 1; ; poll += 1) {
-    const problems = textsOf((await checkHealth()).filter(isAwaited));
-    if (problems.length === 0) return "the cluster and all web apps answer";
-    if (poll === MAX_POLLS)
-      throw new Error(`not ready yet: ${problems.join("; ")}. \`npx croft status\` says more.`);
+    const all = await checkHealth();
+    const awaited = textsOf(all.filter(isAwaited));
+    const starting = textsOf(all.filter(({ severity }) => severity === "starting"));
+    if (awaited.length > 0) {
+      if (poll >= MAX_POLLS)
+        throw new Error(`not ready yet: ${awaited.join("; ")}. \`npx croft status\` says more.`);
+    } else if (starting.length === 0 || ++startingPolls > STARTING_POLLS) {
+      return ["the cluster and all web apps answer", ...starting].join("; ");
+    }
     await pause(POLL_SECONDS);
   }
 }

@@ -5,6 +5,7 @@
 import { expect, test } from "vitest";
 import { parsePower } from "../../../commands/power/command";
 import { power } from "../../../commands/power/power";
+import type { HealthProblem } from "../../../components/health/check";
 import { POWER_OFF } from "../../../components/power/switch";
 import type { Switch } from "../../../devices/switches";
 import type { Host } from "../../../inventory/site";
@@ -36,6 +37,9 @@ class Room {
   /** What the check finds before a host goes down. */
   readonly risks: string[] = [];
 
+  /** For how many more health checks a pod is starting. */
+  startingFor = 0;
+
   /** @returns whether all was done */
   async does(line: string, reply: string | undefined = "yes"): Promise<boolean> {
     const served = () => ["gate", "node"].every((name) => this.running.has(name));
@@ -58,11 +62,17 @@ class Room {
       holdData: async (hold) => void this.log.push(hold ? "hold data" : "release data"),
       checkHealth: async () =>
         served()
-          ? []
+          ? this.startingPods()
           : [{ topic: "pages", severity: "degraded", text: "https://wiki/ does not answer" }],
       downtimeRisks: async () => this.risks,
       pause: () => Promise.resolve(),
     });
+  }
+
+  private startingPods(): HealthProblem[] {
+    if (this.startingFor === 0) return [];
+    this.startingFor -= 1;
+    return [{ topic: "cluster", severity: "starting", text: "pod web/a is not ready" }];
   }
 
   private run({ host: name }: HostAccess, { text }: Script): Promise<Answer> {
@@ -188,6 +198,15 @@ test("`on` fails with the web app that does not come back", async () => {
   expect(room.lines.at(-1)).toBe(
     "site: not ready yet: https://wiki/ does not answer. `npx croft status` says more.",
   );
+});
+
+test.each([
+  [3, "site: the cluster and all web apps answer"],
+  [999, "site: the cluster and all web apps answer; pod web/a is not ready"],
+])("`on` waits a while for a pod that is starting: %d checks", async (checks, last) => {
+  const room = new Room();
+  room.startingFor = checks;
+  expect([await room.does("on"), room.lines.at(-1)]).toEqual([true, last]);
 });
 
 test("nothing happens without a yes", async () => {
