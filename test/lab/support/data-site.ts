@@ -64,6 +64,8 @@ export class DataSite {
     const data = new DataSite(await LabSite.open(), readFileSync(inventory, "utf8"));
     data.edit((document) => {
       document.set("web", document.createNode({ domain: "lab.internal", certificates: "own" }));
+      // `web` takes port 80.
+      document.deleteIn(["releases", "visits", "expose"]);
       const backups = { to: "gate:/srv/backups", folders: ["/etc/ssh"], releases: { book: {} } };
       document.set("backups", document.createNode(backups));
       document.setIn(["releases", "book"], document.createNode(book));
