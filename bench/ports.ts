@@ -21,7 +21,7 @@ export async function ports(): Promise<void> {
       gaps.push(await longestGap(site));
       say(`the address moved: ${gaps.at(-1)!.toFixed(1)} s without an answer`);
     }
-    await writePart("Addresses", renderPorts(machine(), gaps));
+    await writePart("Service addresses", renderPorts(machine(), gaps));
   } finally {
     writeFileSync(inventory, before);
     await site.up();

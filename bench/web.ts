@@ -43,7 +43,7 @@ export async function web(): Promise<void> {
       gaps.push(await gapOfMove(site));
       say(`the virtual IP moved: ${gaps.at(-1)!.toFixed(1)} s without an answer`);
     }
-    await writePart("Pages", renderWeb(machine(), { ...answers, memory, gaps }));
+    await writePart("Web apps", renderWeb(machine(), { ...answers, memory, gaps }));
   } finally {
     writeFileSync(inventory, before);
     await site.up();

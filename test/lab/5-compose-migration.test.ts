@@ -213,7 +213,7 @@ test("a copy into the running release asks first, and holds it still", long, asy
   expect(await croft("done", ...copy, "--yes")).toMatch(/is stopped[^]*Copied[^]*starts again/);
   await expectWebApp(newPage, "early", "late");
   await writePart(
-    "Moving in",
+    "Migrating from Docker Compose",
     `Measured by \`npx vitest run --project lab test/lab/5-compose-migration\` on ${machine()}.
 
 A page with a MariaDB of ${figures.size}, on one host. Downloads come from the lab's mirror.
