@@ -31,6 +31,8 @@ const forTests = {
   curl: "curl",
   gcc: "gcc",
   openssl: "openssl",
+  ps: "procps",
+  iptables: "iptables",
 };
 
 async function ensurePackages(
