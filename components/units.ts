@@ -21,3 +21,7 @@ export function size(bytes: number): string {
 /** Rounded up, as by df. */
 export const percent = (part: number, total: number): number =>
   total > 0 ? Math.ceil((100 * part) / total) : 0;
+
+/** "node1, node2" */
+export const listNames = (some: readonly { readonly name: string }[]): string =>
+  some.map(({ name }) => name).join(", ");

@@ -3,14 +3,11 @@ import { planDns } from "../../components/dns/plan";
 import { proxyHosts } from "../../components/loadbalancer/plan";
 import { exposedPorts } from "../../components/ports/exposed-ports";
 import { planStorage } from "../../components/storage/plan";
-import { counted } from "../../components/units";
+import { counted, listNames } from "../../components/units";
 import { hasVolumes, volumesDirectory } from "../../components/volumes/plan";
 import { webAppHosts } from "../../components/web/plan";
 import { type Site, withRole } from "../../inventory/site";
 import { table } from "../table";
-
-const namesOf = (some: readonly { readonly name: string }[]) =>
-  some.map(({ name }) => name).join(", ");
 
 /** What a site would have: its hosts, its layers and its releases. */
 export function renderSummary(site: Site): string {
@@ -50,10 +47,10 @@ function describeLayers(site: Site): Record<string, string | undefined> {
   const disks = site.hosts.flatMap((host) => host.disks).length;
   const [proxies, dns] = [proxyHosts(site), planDns(site)];
   return {
-    mesh: `${carriers.join(" and ")} in ${mesh.network}${peers.length > 0 ? `, with ${namesOf(peers)}` : ""}`,
-    "load balancing": proxies.length > 0 ? `HAProxy on ${namesOf(proxies)}` : undefined,
+    mesh: `${carriers.join(" and ")} in ${mesh.network}${peers.length > 0 ? `, with ${listNames(peers)}` : ""}`,
+    "load balancing": proxies.length > 0 ? `HAProxy on ${listNames(proxies)}` : undefined,
     "virtual IP": kubernetes?.address,
-    DNS: dns && `dnsmasq on ${namesOf(dns.servers)}`,
+    DNS: dns && `dnsmasq on ${listNames(dns.servers)}`,
     Kubernetes:
       kubernetes &&
       `${kubernetes.version} by kubeadm with flannel, ${count("control-plane")}, ${count("worker")}`,
@@ -67,7 +64,7 @@ function describeLayers(site: Site): Record<string, string | undefined> {
     ingress: web && `Traefik for ${webAppHosts(site).join(", ") || web.domain}`,
     monitoring:
       monitoring &&
-      `Prometheus${monitoring.grafana ? " and Grafana" : ""} on ${namesOf(withRole(site, "monitoring"))}`,
+      `Prometheus${monitoring.grafana ? " and Grafana" : ""} on ${listNames(withRole(site, "monitoring"))}`,
     backups: backups && `Borg, every night, to ${describeTarget(backups.to)}`,
   };
 }

@@ -1,5 +1,6 @@
 import { interruptionsOf } from "../../components/health/duties";
 import { cycle, CYCLE_SECONDS } from "../../components/power/switch";
+import { listNames } from "../../components/units";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import type { Standing } from "../../provider/ssh/standing";
@@ -74,9 +75,9 @@ async function cycleAll(
   const fixed = hosts.filter((host) => context.switchOf(host)?.off === undefined);
   if (fixed.length > 0)
     throw new UsageError(
-      `nothing can cut the power of ${namesOf(fixed)}; \`power\` in the inventory could`,
+      `nothing can cut the power of ${listNames(fixed)}; \`power\` in the inventory could`,
     );
-  context.say(`${namesOf(hosts)}: without power for ${CYCLE_SECONDS} seconds, at once.`);
+  context.say(`${listNames(hosts)}: without power for ${CYCLE_SECONDS} seconds, at once.`);
   context.say("  What is not on the disks yet is lost.");
   if (!yes && !(await agreed(context, "do it"))) return false;
   return forEach(hosts, context, (host) => cycle(machineOf(host, context)));
@@ -104,14 +105,14 @@ async function switchAll(
       : planOn(site, ours, { isOn, entireSite });
   const silent = ours.filter((host) => !isOn(host));
   if (act === "off" && silent.length > 0)
-    say(`${namesOf(silent)}: no answer, so nothing is done there.`);
+    say(`${listNames(silent)}: no answer, so nothing is done there.`);
   steps.forEach((step, n) => say(`${n + 1}. ${sentence(step)}`));
   const manual = steps
     .flatMap((step) => (step.act === "shut down" || step.act === "switch on" ? step.hosts : []))
     .filter((host) => context.switchOf(host) === undefined);
   if (manual.length > 0)
     say(
-      `You have to switch on ${namesOf(manual)} by hand, since the inventory has no \`power\` for that.`,
+      `You have to switch on ${listNames(manual)} by hand, since the inventory has no \`power\` for that.`,
     );
   if (steps.length === 0) return known;
   if (act === "off" && !entireSite) await warnOfDowntime(ours.filter(isOn), context);
@@ -136,7 +137,7 @@ async function warnOfDowntime(
   const risks = await downtimeRisks(hosts).catch(({ message }: Error) => [
     `the check has failed: ${message}`,
   ]);
-  for (const risk of risks) say(`! ${namesOf(hosts)} should not go down now: ${risk}.`);
+  for (const risk of risks) say(`! ${listNames(hosts)} should not go down now: ${risk}.`);
 }
 
 function sentence(step: Step): string {
@@ -146,7 +147,7 @@ function sentence(step: Step): string {
     case "switch on":
     case "drain":
     case "admit pods to":
-      return `${step.act} ${namesOf(step.hosts)}`;
+      return `${step.act} ${listNames(step.hosts)}`;
     case "hold data":
       return "tell Ceph to leave all data where they are";
     case "release data":
@@ -154,8 +155,4 @@ function sentence(step: Step): string {
     case "await site":
       return "wait until the cluster and all web apps answer";
   }
-}
-
-function namesOf(hosts: readonly Host[]): string {
-  return hosts.map(({ name }) => name).join(", ");
 }

@@ -1,5 +1,5 @@
 /** The lines of a Corefile without their comments. */
-export function linesOf(corefile: string): string[] {
+export function uncommentedLines(corefile: string): string[] {
   return corefile.split("\n").map((line) => line.replace(/(^|\s)#.*$/, ""));
 }
 
@@ -21,7 +21,7 @@ export function forwardedTo(corefile: string, domain: string): string[] {
   const forwarded = new Map<string, string[]>();
   let zones: string[] = [];
   let depth = 0;
-  for (const line of linesOf(corefile)) {
+  for (const line of uncommentedLines(corefile)) {
     const tokens = (line.match(/[^\s{}]+/g) ?? []).map((it) => it.replace(/(?<!:):53$/, ""));
     const [plugin, from, ...servers] = tokens;
     if (depth === 0) zones = tokens;

@@ -1,12 +1,12 @@
 import { text } from "../../inventory/schema/texts";
-import { type Forwarding, forwardingLines, linesOf } from "../dns/forwarding";
+import { type Forwarding, forwardingLines, uncommentedLines } from "../dns/forwarding";
 
 /** Without these plugins, the cluster has no DNS names, CoreDNS is never ready, or a change waits for its next start. */
 const needed = ["kubernetes", "health", "ready", "reload"];
 
 /** @see CoreDNS's manual, "Configuration" */
 export const corefile = text((value) => {
-  const lines = linesOf(value);
+  const lines = uncommentedLines(value);
   const bare = lines.join("\n");
   if (bare.trim() === "")
     return "is empty; write the whole CoreDNS configuration, or remove it to use kubeadm's";

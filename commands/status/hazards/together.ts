@@ -1,4 +1,5 @@
 /** What is healthy by itself and wrong together with something else. */
+import { namesOf } from "../../../components/health/topic";
 import type { Role } from "../../../inventory/site";
 import { rows, words } from "../../../provider/text";
 import { DAY_MILLISECONDS, dayOf, type Hazard, type Seen } from "./hazard";
@@ -80,8 +81,4 @@ function sharing<T>(items: readonly T[], keyOf: (item: T) => string | undefined)
     if (key) groups.set(key, [...(groups.get(key) ?? []), item]);
   }
   return [...groups].filter(([, group]) => group.length > 1);
-}
-
-function namesOf(some: readonly Seen[]): string {
-  return some.map(({ host }) => host.name).join(", ");
 }
