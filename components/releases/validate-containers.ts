@@ -5,6 +5,7 @@ import { didYouMean } from "../../inventory/suggest";
 import { type DraftContainer, draftContainers, type DraftRelease, found } from "./drafts";
 import { containerFields } from "./container-schema";
 import { hostNetwork, isWithin } from "./containers";
+import { pageFindings } from "./validate-pages";
 import { secretFindings } from "./validate-secrets";
 import { mountFindings } from "./validate-volumes";
 
@@ -62,33 +63,6 @@ function sourceFindings({ isRefused }: Draft, name: string, release: DraftReleas
       isEmpty && "is empty; write a line like `programs: { db: { image: mariadb:11.8 } }`",
     ),
   ];
-}
-
-function pageFindings(
-  { isRefused }: Draft,
-  name: string,
-  { page, chart }: DraftRelease,
-  all: readonly DraftContainer[],
-): Finding[] {
-  const path = ["releases", name, "page", "service"];
-  if (page === undefined || isRefused(path)) return [];
-  const { service } = page;
-  const missing = (example: string) => `is missing; write a line like \`service: ${example}\``;
-  if (chart !== undefined) return found(path, service === undefined && missing("wiki"));
-  const names = all.filter(({ release }) => release === name).map((container) => container.name);
-  const meant = service ?? name;
-  if (
-    names.length === 0 ||
-    names.includes(meant) ||
-    isRefused(["releases", name, "programs", meant])
-  )
-    return [];
-  return found(
-    path,
-    service === undefined
-      ? `${missing(names[0]!)}, with the container that serves the web app`
-      : `${service} is not a container of this release; ${didYouMean(service, names)}`,
-  );
 }
 
 /** A container's name is also that of its Service. The chart derives further names from it, with "--". */
