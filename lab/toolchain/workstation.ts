@@ -19,6 +19,7 @@ const needs: readonly Need[] = [
   ["wirefilter", "vde-wirefilter"],
   ["gcc", "gcc"],
   ["tar", "tar"],
+  ["zstd", "zstd"],
   ["pip3", "python3-pip"],
   ["curl", "curl"],
 ];
