@@ -68,7 +68,7 @@ export interface DatacentreOutputs {
   readonly kubeconfig?: pulumi.Output<string>;
   /** URL of the release that is exposed on port 80. */
   readonly page?: string;
-  /** URLs of the releases' web apps, by release. */
+  /** URLs of the web apps. The first of each release has the release's name. */
   readonly pages?: Readonly<Record<string, string>>;
   /** Root certificate of the site's own CA for these web apps, PEM. */
   readonly webAuthority?: pulumi.Output<string>;

@@ -4,6 +4,7 @@ import { type Finding, type Path, pathText } from "../../inventory/fault";
 import { canonical, parseAddress, specialRangeOf } from "../../inventory/network";
 import { shown } from "../../inventory/one-line";
 import { didYouMean } from "../../inventory/suggest";
+import { draftPages } from "../releases/page-schema";
 import { forwardedTo, forwardingLines } from "./forwarding";
 import { homeAddress, ownDomain, serversAmong } from "./servers";
 
@@ -114,7 +115,7 @@ function nameClashFindings(draft: Draft): Finding[] {
   const findings: Finding[] = [];
   for (const [name, release] of releases) {
     // Its ingress route takes the name.
-    const yields = pages === own && release?.page?.name === name;
+    const yields = pages === own && draftPages(name, release).some((page) => page.name === name);
     if (!served || release?.address === undefined || yields) continue;
     findings.push(...taken(name, ["releases", name]));
     owners.set(name, pathText(["releases", name]));
@@ -124,7 +125,8 @@ function nameClashFindings(draft: Draft): Finding[] {
     ...findings,
     ...Object.keys(inventory.web?.pages ?? {}).flatMap((it) => taken(it, ["web", "pages", it])),
     ...releases
-      .flatMap(([name, it]) => taken(it?.page?.name ?? "", ["releases", name, "page", "name"]))
+      .flatMap(([name, release]) => draftPages(name, release))
+      .flatMap(({ name = "", at }) => taken(name, [...at, "name"]))
       // With the user's own DNS server, the web app works everywhere but on the hosts, whose /etc/hosts has the name.
       .map((finding): Finding => (served ? finding : { ...finding, warning: true })),
   ];

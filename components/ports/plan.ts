@@ -34,6 +34,18 @@ export function planServices(
   return planned;
 }
 
+/**
+ * A hash that changes whenever the release's own Services may have. Existing sites have it in their state, so a single route
+ * is hashed as `page`, and none is left out.
+ */
+export function fingerprintOf(
+  { pages, ...release }: Site["releases"][number],
+  chartDigest: string | undefined,
+): string {
+  const page = pages.length > 1 ? pages : pages[0];
+  return sha256(JSON.stringify([{ ...release, page }, chartDigest])).slice(0, 12);
+}
+
 /** A DNS label, however long the Service's is. */
 function nameOf(purpose: string, service: string): string {
   const name = `croft-${purpose}-${service}`;

@@ -1,12 +1,11 @@
 import type { Release as HelmRelease } from "@pulumi/kubernetes/helm/v3/release";
 import * as pulumi from "@pulumi/pulumi";
 import { type Site, withRole } from "../../inventory/site";
-import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
 import { chartDigest } from "../releases/chart-digest";
 import { Entrances } from "./kinds/entrances/resource";
-import { missingServiceFaults, planServices } from "./plan";
+import { fingerprintOf, missingServiceFaults, planServices } from "./plan";
 
 export interface PortsArgs {
   readonly site: Site;
@@ -40,7 +39,7 @@ export class Ports extends pulumi.ComponentResource {
       if (Object.keys(entrances).length === 0) continue;
       const helm = args.releases.get(release.name)!;
       const { namespace, chart } = release;
-      const follows = sha256(JSON.stringify([release, chart && chartDigest(chart)])).slice(0, 12);
+      const follows = fingerprintOf(release, chart && chartDigest(chart));
       // They copy from the release's Services.
       const dependsOn = helm.resourceNames.apply((objects) => {
         refuse(`${Ports.type} "${name}"`, missingServiceFaults(release.name, entrances, objects));

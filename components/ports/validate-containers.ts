@@ -1,5 +1,6 @@
 import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
+import { type DraftPage, draftPages } from "../releases/page-schema";
 import { exposedPorts, servicesAtAddress } from "./exposed-ports";
 
 interface Container {
@@ -10,19 +11,21 @@ interface Container {
 interface FromImages extends Container {
   readonly image?: string | undefined;
   readonly programs?: Readonly<Record<string, Container | undefined>> | undefined;
-  readonly page?:
-    { readonly service?: string | undefined; readonly port?: number | undefined } | undefined;
 }
 
 /** "1883" and "53/udp", by container. Undefined if they are a chart's, or if a port was refused. */
-function portsByContainer(name: string, release: FromImages): Map<string, string[]> | undefined {
-  const { image, page, programs = image === undefined ? {} : { [name]: release } } = release;
+function portsByContainer(
+  name: string,
+  release: FromImages,
+  pages: readonly DraftPage[],
+): Map<string, string[]> | undefined {
+  const { image, programs = image === undefined ? {} : { [name]: release } } = release;
   const all = Object.entries(programs);
   if (all.length === 0 || all.some(([, it]) => it?.ports?.includes(undefined))) return undefined;
   return new Map(
     all.map(([container, it]) => {
-      const routePort = container === (page?.service ?? name) ? page?.port : undefined;
-      const ports = [...(it?.ports ?? []), routePort];
+      const served = pages.filter(({ service = name }) => service === container);
+      const ports = [...(it?.ports ?? []), ...served.map(({ port }) => port)];
       return [container, ports.flatMap((port) => port?.toString().replace("/tcp", "") ?? [])];
     }),
   );
@@ -32,11 +35,12 @@ function portsByContainer(name: string, release: FromImages): Map<string, string
 export function deadEndFindings({ inventory, isRefused }: Draft): Finding[] {
   return Object.entries(inventory.releases ?? {}).flatMap(([name, release = {}]) => {
     const at: Path = ["releases", name];
-    const containers = portsByContainer(name, release);
+    const pages = draftPages(name, release);
+    const containers = portsByContainer(name, release, pages);
     const unsure =
       isRefused([...at, "ports"]) ||
       isRefused([...at, "page"]) ||
-      (release.page && release.page.port === undefined);
+      pages.some(({ port }) => port === undefined);
     if (containers === undefined || unsure) return [];
     const [some] = [...containers].find(([, ports]) => ports.length > 0) ?? containers.keys();
     const unknown = (service: string, line: string) =>

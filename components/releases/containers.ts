@@ -51,8 +51,12 @@ export interface Container {
 /** The value of `network` that does not name a container. */
 export const hostNetwork = "host";
 
-/** @param pagePort the port of the release's `page`, if this container serves it */
-export function containerOf(name: string, config: ContainerConfig, pagePort?: number): Container {
+/** @param pagePorts the ports of the release's `page` that this container serves */
+export function containerOf(
+  name: string,
+  config: ContainerConfig,
+  pagePorts: readonly number[] = [],
+): Container {
   const { network = name, user, host } = config;
   const [uid = 0, gid = uid] = String(user).split(":").map(Number);
   return {
@@ -65,7 +69,7 @@ export function containerOf(name: string, config: ContainerConfig, pagePort?: nu
       sortedEntries(config.environment ?? {}).map(([key, value]) => [key, String(value)]),
     ),
     files: config.files ?? {},
-    ports: portsOf([pagePort, ...(config.ports ?? [])]),
+    ports: portsOf([...pagePorts, ...(config.ports ?? [])]),
     volumes: sortedEntries(config.volumes ?? {}).map(([mountPath, written]) => {
       const volume = typeof written === "string" ? { size: written } : written;
       const source =

@@ -73,6 +73,14 @@ export const exposeFields = {
         "like the release.",
     )
     .meta({ examples: [["pihole-dns", "pihole-web"]] }),
+  externalTrafficPolicy: oneOf(["Cluster", "Local"])
+    .optional()
+    .describe(
+      "With `Local`, the application sees the IP address of each client that connects to `address`, and not that " +
+        "of a node. Only a node that runs one of its pods then announces the address, so all Services at the " +
+        "address must lead to the same pods, and these must run on nodes in the home network.",
+    )
+    .meta({ default: "Cluster", examples: ["Local"] }),
 };
 
 /** The values of these fields for one release. */
@@ -83,13 +91,16 @@ export interface Reach {
   readonly address?: string;
   /** @default absent: see `servicesAtAddress` */
   readonly atAddress?: readonly string[];
+  /** Of the Services at `address`. @default absent: "Cluster" */
+  readonly externalTrafficPolicy?: "Local";
 }
 
 export function reachOf(config: z.infer<z.ZodObject<typeof exposeFields>>): Reach {
-  const { expose, address, atAddress } = config;
+  const { expose, address, atAddress, externalTrafficPolicy } = config;
   return {
     ...(expose && { expose }),
     ...(address && { address }),
     ...(atAddress && { atAddress }),
+    ...(externalTrafficPolicy === "Local" && { externalTrafficPolicy }),
   };
 }

@@ -1,29 +1,88 @@
 import { z } from "zod";
-import { dnsLabel, port } from "../../inventory/schema/texts";
+import type { Path } from "../../inventory/fault";
+import { shown } from "../../inventory/one-line";
+import { oneOrList } from "../../inventory/schema/one-or-list";
+import { dnsLabel, port, text } from "../../inventory/schema/texts";
 
-/** A release's ingress route: a label below the site's web domain, and the Service behind it. */
+/** An ingress route of a release: a label below the site's web domain, and the Service behind it. */
 export interface Page {
   readonly name: string;
+  /** "/api", without a slash at its end. @default absent: all paths that no other route has */
+  readonly path?: string;
   readonly service: string;
   readonly port: number;
 }
 
-export const page = z
-  .strictObject({
-    name: dnsLabel
-      .describe(
-        "Subdomain of the web app: `wiki` with `domain: example.org` is served at https://wiki.example.org.",
-      )
-      .meta({ examples: ["wiki"] }),
-    service: dnsLabel
-      .optional()
-      .describe(
-        "The backend, which must serve plain HTTP: a Service of the chart, or one of the `programs`. The default is " +
-          "the container named like the release.",
-      )
-      .meta({ examples: ["wiki"] }),
-    port: port.describe("Port of the backend Service or container.").meta({ examples: [80] }),
-  })
+/** Whether a value is valid as the `path` of a route. Kubernetes refuses the segments "." and "..". */
+export function isRoutePath(value: string): boolean {
+  return value === "/" || /^(\/(?!\.\.?(\/|$))[\w.~@+:-]+)+$/.test(value);
+}
+
+const routePath = text((value) => {
+  if (isRoutePath(value)) return undefined;
+  const meant = `/${value.replace(/^\/+|[/*]+$/g, "")}`;
+  return isRoutePath(meant)
+    ? `${shown(value)} is not a path prefix; write ${meant}`
+    : `${shown(value)} is not a path prefix; write one like /api, with letters, digits and . _ ~ @ + : - between the slashes`;
+});
+
+const page = z.strictObject({
+  name: dnsLabel
+    .describe(
+      "Subdomain of the web app: `wiki` with `domain: example.org` is served at https://wiki.example.org.",
+    )
+    .meta({ examples: ["wiki"] }),
+  path: routePath
+    .optional()
+    .describe(
+      "Routes only this path and those below it: `/api` matches /api and /api/users, but not /apis. The backend " +
+        "receives the whole path. Routes with different paths can share a `name`, also across releases, and the " +
+        "longest match wins.",
+    )
+    .meta({ default: "/", examples: ["/api"] }),
+  service: dnsLabel
+    .optional()
+    .describe(
+      "The backend, which must serve plain HTTP: a Service of the chart, or one of the `programs`. The default is " +
+        "the container named like the release.",
+    )
+    .meta({ examples: ["wiki"] }),
+  port: port.describe("Port of the backend Service or container.").meta({ examples: [80] }),
+});
+
+export const pageField = oneOrList(page)
+  .optional()
   .describe(
-    "Ingress route that gives the release's web app a host name and HTTPS. It requires a `web` section.",
+    "An ingress route, or a list of routes, that gives a web app of the release a host name and HTTPS. It requires " +
+      "a `web` section.",
   );
+
+/** The routes of a release with their defaults, in the order in which they are written. */
+export function pagesOf(release: string, written: z.infer<typeof pageField> = []): Page[] {
+  return [written].flat().map(({ path = "/", ...page }) => ({
+    ...page,
+    service: page.service ?? release,
+    ...(path !== "/" && { path }),
+  }));
+}
+
+type Entry = { readonly [Field in keyof Page]?: Page[Field] | undefined };
+
+/** An entry of `page` as it is written, without what the schema refused. */
+export interface DraftPage extends Entry {
+  readonly release: string;
+  /** Its place in the inventory. */
+  readonly at: Path;
+}
+
+/** The routes of a release in a draft. A refused entry of a list has no fields. */
+export function draftPages(
+  release: string,
+  { page = [] }: { readonly page?: Entry | readonly (Entry | undefined)[] | undefined } = {},
+): DraftPage[] {
+  return [page].flat().map((entry, index) => ({
+    ...entry,
+    release,
+    at: ["releases", release, "page", ...(Array.isArray(page) ? [index] : [])],
+  }));
+}

@@ -5,7 +5,7 @@ import { section } from "../../inventory/sections";
 import { didYouMean } from "../../inventory/suggest";
 import { type Reach, reachOf, exposeFields } from "./expose-schema";
 import { sortedEntries } from "../../inventory/sorted-entries";
-import { page, type Page } from "./page-schema";
+import { type Page, pageField, pagesOf } from "./page-schema";
 import { type Allowance, allowField } from "./allowances";
 import { container, containerFields } from "./container-schema";
 import { type Container, containerOf } from "./containers";
@@ -23,8 +23,8 @@ export interface Release extends Reach {
   readonly published?: PublishedChart;
   /** Helm values, plain data. */
   readonly values: Readonly<Record<string, unknown>>;
-  /** Its ingress route. @default absent: none */
-  readonly page?: Page;
+  /** Its ingress routes, in the order in which they are written. */
+  readonly pages: readonly Page[];
   /** @default absent: none */
   readonly allow?: readonly Allowance[];
 }
@@ -97,7 +97,7 @@ const release = z
           "`secrets`.",
       ),
     ...exposeFields,
-    page: page.optional(),
+    page: pageField,
     allow: allowField,
   })
   .describe(
@@ -124,7 +124,7 @@ function releaseOf([name, release]: [string, ReleaseConfig]): Release {
     values: release.values ?? {},
     ...reachOf(release),
     ...(release.allow && { allow: release.allow }),
-    ...(release.page && { page: { ...release.page, service: release.page.service ?? name } }),
+    pages: pagesOf(name, release.page),
   };
 }
 
@@ -138,9 +138,9 @@ export function namespaceOf(
 
 function containersOf(release: string, config: ReleaseConfig): Container[] {
   const { page, programs = { [release]: { ...config, image: config.image! } } } = config;
-  return sortedEntries(programs).map(([name, own]) =>
-    containerOf(name, own, name === (page?.service ?? release) ? page?.port : undefined),
-  );
+  const pagePorts = (name: string) =>
+    pagesOf(release, page).flatMap(({ service, port }) => (service === name ? [port] : []));
+  return sortedEntries(programs).map(([name, own]) => containerOf(name, own, pagePorts(name)));
 }
 
 function chartOf(url: string, version: string | undefined): Pick<Release, "chart" | "published"> {

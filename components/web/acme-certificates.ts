@@ -11,8 +11,8 @@ import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import { Certificate } from "./kinds/certificate/resource";
-import type { WebPlan } from "./plan";
-import { certificateName, type CertifiedApp, outsideApps, traefik, wildcardName } from "./render";
+import type { CertifiedApp, WebPlan } from "./plan";
+import { certificateName, outsideApps, traefik, wildcardName } from "./render";
 import {
   renewalUnit,
   legoFolder,
@@ -42,14 +42,14 @@ export interface AcmeCertificatesArgs {
  * The web apps' certificates from an ACME CA, such as Let's Encrypt.
  *
  * Creates: on each control plane, the service that renews them; a Service and an Ingress for HTTP-01 challenges; a
- * Certificate for each web app. With a DNS provider, DNS-01 is used instead: each control plane gets lego and the
+ * Certificate for each host name. With a DNS provider, DNS-01 is used instead: each control plane gets lego and the
  * provider's variables, and one wildcard Certificate covers all web apps.
  *
  * Delete removes them. The CA keeps the account.
  */
 export class AcmeCertificates extends pulumi.ComponentResource {
   static readonly type = "croft:web:AcmeCertificates";
-  /** By release; none with a DNS provider. */
+  /** By `id`; none with a DNS provider. */
   readonly pages: Readonly<Record<string, Certificate>> = {};
   /** Undefined without a DNS provider. */
   readonly wildcard: Certificate | undefined;
@@ -87,19 +87,17 @@ export class AcmeCertificates extends pulumi.ComponentResource {
       const inCluster = { parent: this, provider, dependsOn: [args.traefik] };
       const service = new KubernetesService(name, challenges.service, inCluster);
       const ingress = new Ingress(name, challenges.ingress, { ...inCluster, dependsOn: [service] });
-      const certify = (app: CertifiedApp, namespaceOwner: pulumi.Resource) => {
+      const certify = (app: CertifiedApp) => {
+        const namespaceOwner = app.release ? releases.get(app.release)! : args.traefik;
         const secret = `${app.namespace}/${certificateName(app)}`;
         const certificate = new Certificate(
-          `${name}-${app.release}`,
+          `${name}-${app.id}`,
           { ...common, secret, hostname: app.host },
           { parent: this, dependsOn: [...renewers, ingress, namespaceOwner] },
         );
-        return [app.release, certificate] as const;
+        return [app.id, certificate] as const;
       };
-      this.pages = Object.fromEntries([
-        ...plan.pages.map((app) => certify(app, releases.get(app.release)!)),
-        ...outsideApps(plan).map((app) => certify(app, args.traefik)),
-      ]);
+      this.pages = Object.fromEntries([...plan.certified, ...outsideApps(plan)].map(certify));
     }
     this.registerOutputs({});
   }

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import { renewalDays } from "../kubernetes/live/node/certificates";
-import type { CertifiedApp } from "./render";
+import type { CertifiedApp } from "./plan";
 
 const hoursOfYear = 8760;
 
@@ -14,7 +14,7 @@ export interface AppCertificate {
 /**
  * The site's own CA for the web apps.
  *
- * Creates: its key and root certificate, valid for ten years; for each web app a key and a certificate, valid for one year
+ * Creates: its key and root certificate, valid for ten years; for each host name a key and a certificate, valid for one year
  * and renewed in the last month.
  *
  * Delete removes them from the state.
@@ -23,7 +23,7 @@ export class PageAuthority extends pulumi.ComponentResource {
   static readonly type = "croft:web:PageAuthority";
   /** The root certificate, PEM. */
   readonly certificate: pulumi.Output<string>;
-  /** By release. */
+  /** By `id`. */
   readonly pages: Readonly<Record<string, AppCertificate>>;
 
   constructor(
@@ -51,15 +51,15 @@ export class PageAuthority extends pulumi.ComponentResource {
       within,
     ).certPem;
     this.pages = Object.fromEntries(
-      args.pages.map(({ release, host }) => {
-        const own = keyOf(`${name}-${release}`);
+      args.pages.map(({ id, host }) => {
+        const own = keyOf(`${name}-${id}`);
         const request = new tls.CertRequest(
-          `${name}-${release}`,
+          `${name}-${id}`,
           { privateKeyPem: own, dnsNames: [host] },
           within,
         );
         const { certPem } = new tls.LocallySignedCert(
-          `${name}-${release}`,
+          `${name}-${id}`,
           {
             certRequestPem: request.certRequestPem,
             caPrivateKeyPem: key,
@@ -71,7 +71,7 @@ export class PageAuthority extends pulumi.ComponentResource {
           },
           within,
         );
-        return [release, { certificate: certPem, key: own }];
+        return [id, { certificate: certPem, key: own }];
       }),
     );
     this.registerOutputs({ certificate: this.certificate });

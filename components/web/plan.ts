@@ -1,19 +1,39 @@
 import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
+import { pathText } from "../../inventory/fault";
 import { networkOf, parseAddress } from "../../inventory/network";
 import { type Role, type Site, withRole } from "../../inventory/site";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import type { ComponentFault } from "../refuse";
+import type { Page } from "../releases/page-schema";
+import type { Release } from "../releases/schema";
 import { logins, providersManual } from "./dns-providers";
 import type { Acme, OutsideWebApp } from "./schema";
 
-/** A release's web app, from its `page`. */
+/** What is needed to issue the certificate of a host name. */
+export interface CertifiedApp {
+  /** Names its resources: see `hostId`. For a web app outside the cluster, it is the app's own name. */
+  readonly id: string;
+  /** The release in whose namespace it is kept. @default absent: it is in Traefik's */
+  readonly release?: string;
+  readonly namespace: string;
+  /** "wiki.home.internal" */
+  readonly host: string;
+}
+
+/** An ingress route of a release, from an entry of its `page`. */
 export interface WebAppPlan {
+  /** Names its Ingress: the `hostId`, or "wiki.docs/api" for a route with a path. */
+  readonly id: string;
   readonly release: string;
   readonly namespace: string;
   /** "wiki.home.internal" */
   readonly host: string;
+  /** "/api". @default absent: all paths that no other route has */
+  readonly path?: string;
   readonly service: string;
   readonly port: number;
+  /** Its place in the inventory: "releases.wiki.page". */
+  readonly at: string;
 }
 
 /** The web apps outside the cluster, from `web.pages`. */
@@ -34,6 +54,8 @@ export interface WebPlan {
   readonly balancers: readonly string[];
   /** In the releases' order. */
   readonly pages: readonly WebAppPlan[];
+  /** One for each host name of `pages`. */
+  readonly certified: readonly CertifiedApp[];
   /** @default absent: there are none */
   readonly outside?: OutsidePlan;
   /** The ACME CA that issues the certificates, and where its challenges come in. @default absent: the site's own CA */
@@ -58,11 +80,8 @@ export function planWeb(site: Site): WebPlan | undefined {
   return {
     front: (usesVirtualIp ? address : undefined) ?? entryHost.address,
     balancers: balancers.map(({ meshAddress }) => meshAddress),
-    pages: site.releases.flatMap(({ name, namespace, page }) => {
-      if (page === undefined) return [];
-      const { service, port } = page;
-      return [{ release: name, namespace, host: `${page.name}.${web.domain}`, service, port }];
-    }),
+    pages: site.releases.flatMap((release) => routesOf(release, web.domain)),
+    certified: certifiedApps(site.releases, web.domain),
     ...(web.pages && {
       outside: {
         pages: web.pages.map((page) => ({ ...page, host: `${page.name}.${web.domain}` })),
@@ -73,10 +92,74 @@ export function planWeb(site: Site): WebPlan | undefined {
   };
 }
 
-/** Fully qualified names of all web apps, including those outside the cluster: "wiki.home.internal". */
-export function webAppHosts(site: Site): string[] {
+/**
+ * "wiki" for the first host name of the release wiki, and "wiki.docs" for its host name "docs". So a release keeps its
+ * resources and its certificate when it gets more routes. No release has a dot in its name.
+ */
+function hostId({ name, pages }: Release, page: Page): string {
+  return page.name === pages[0]!.name ? name : `${name}.${page.name}`;
+}
+
+const fullId = (release: string, { name, path = "" }: Page) => `${release}.${name}${path}`;
+
+function routesOf(release: Release, domain: string): WebAppPlan[] {
+  const { name, namespace, pages } = release;
+  return pages.map((page, index) => ({
+    id: page.path === undefined ? hostId(release, page) : fullId(name, page),
+    release: name,
+    namespace,
+    host: `${page.name}.${domain}`,
+    ...(page.path !== undefined && { path: page.path }),
+    service: page.service,
+    port: page.port,
+    at: pathText(["releases", name, "page", ...(pages.length > 1 ? [index] : [])]),
+  }));
+}
+
+/**
+ * The certificate of a host name belongs to the route whose path sorts first, which is the one without a path if there is
+ * one. So it stays where it is when releases are reordered, or when another release adds a path.
+ */
+function certifiedApps(releases: readonly Release[], domain: string): CertifiedApp[] {
+  const all = releases.flatMap((release) => release.pages.map((page) => ({ release, page })));
+  const precedes = (one: Page, other: Page) =>
+    one.name === other.name && (one.path ?? "") < (other.path ?? "");
+  return all
+    .filter(({ page }) => !all.some((other) => precedes(other.page, page)))
+    .map(({ release, page }) => ({
+      id: hostId(release, page),
+      release: release.name,
+      namespace: release.namespace,
+      host: `${page.name}.${domain}`,
+    }));
+}
+
+/** Where a web app is served, and for one outside the cluster, the `url` of its server. */
+export type Route = Pick<WebAppPlan, "host" | "path"> & Partial<Pick<OutsideWebApp, "url">>;
+
+/** All ingress routes, including those to web apps outside the cluster. */
+export function webAppRoutes(site: Site): Route[] {
   const { pages = [], outside } = planWeb(site) ?? {};
-  return [...pages, ...(outside?.pages ?? [])].map(({ host }) => host);
+  return [...pages, ...(outside?.pages ?? [])];
+}
+
+/** Fully qualified names of all web apps, each once: "wiki.home.internal". */
+export function webAppHosts(site: Site): string[] {
+  return [...new Set(webAppRoutes(site).map(({ host }) => host))];
+}
+
+export const urlOf = ({ host, path = "/" }: Route): string => `https://${host}${path}`;
+
+/** The stack output `pages`. A release's first route has the release's name, and the others names like "wiki.docs/api". */
+export function webAppUrls({ releases, web }: Site): Record<string, string> {
+  const url = (page: Pick<Page, "name" | "path">) =>
+    urlOf({ ...page, host: `${page.name}.${web!.domain}` });
+  return Object.fromEntries([
+    ...releases.flatMap(({ name, pages }) =>
+      pages.map((page, index) => [index === 0 ? name : fullId(name, page), url(page)] as const),
+    ),
+    ...(web?.pages ?? []).map(({ name }) => [name, url({ name })] as const),
+  ]);
 }
 
 /** @see RFC 1918, RFC 4193 */
@@ -131,7 +214,7 @@ export function webArtifactFaults(site: Site, sources: ArtifactSources): Compone
  * @param objects names by kind and version, as the release reports them: `{ "Service/v1": ["wiki/wiki"] }`
  */
 export function serviceFaults(
-  { release, service }: WebAppPlan,
+  { at, service }: WebAppPlan,
   objects: Readonly<Record<string, readonly string[]>>,
 ): ComponentFault[] {
   const services = (objects["Service/v1"] ?? []).map((name) => name.slice(name.indexOf("/") + 1));
@@ -140,7 +223,7 @@ export function serviceFaults(
     services.length === 0 ? "which has none" : `which has only ${services.join(" and ")}`;
   return [
     {
-      path: `releases.${release}.page.service`,
+      path: `${at}.service`,
       reason: `${service} is not a Service of the release's chart, ${known}`,
     },
   ];

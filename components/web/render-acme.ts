@@ -4,7 +4,7 @@ import { quote, shellFile } from "../../provider/shell-file";
 import { bracketed } from "../../provider/text";
 import { certificateLabel, certificateList, renewalFolder as folder } from "./live/certificates";
 import type { WebPlan } from "./plan";
-import { traefik } from "./render";
+import { routerAnnotation as router, traefik } from "./render";
 
 /** The Service that routes challenges to whichever control plane is requesting a certificate. */
 const service = "certificates";
@@ -95,7 +95,6 @@ export function renderChallengeRoute({ pages }: WebPlan) {
   const metadata = { name: service, namespace: traefik };
   const backend = { service: { name: service, port: { number: 80 } } };
   const path = { path: "/.well-known/acme-challenge/", pathType: "Prefix", backend };
-  const router = "traefik.ingress.kubernetes.io/router";
   return {
     service: { metadata, spec: { ports: [{ port: 80 }] } },
     ingress: {

@@ -1,5 +1,6 @@
 import { parseAddress } from "../../inventory/network";
-import type { WebAppPlan, WebPlan } from "./plan";
+import { shortHash } from "../releases/containers";
+import type { CertifiedApp, WebAppPlan, WebPlan } from "./plan";
 
 /** Name of Traefik's objects, and the class of the Ingresses that it serves. */
 export const traefik = "croft-web";
@@ -103,13 +104,10 @@ export const rules = [
   { apiGroups: ["networking.k8s.io"], resources: ["ingresses/status"], verbs: ["update"] },
 ];
 
-/** What is needed to issue a web app's certificate. For an app outside the cluster, `release` is the app's own name. */
-export type CertifiedApp = Pick<WebAppPlan, "release" | "namespace" | "host">;
-
 /** The web apps outside the cluster, whose certificates are in Traefik's namespace. */
 export function outsideApps({ outside }: WebPlan): CertifiedApp[] {
   return (outside?.pages ?? []).map(({ name, host }) => ({
-    release: name,
+    id: name,
     namespace: traefik,
     host,
   }));
@@ -122,27 +120,44 @@ export const wildcardName = "wildcard";
  * Name of a web app's Ingress, and of the Secret with its certificate from the site's CA. The chart may have an Ingress
  * with the release's own name.
  */
-export function ingressName({ release }: CertifiedApp): string {
-  return `${release}-page`;
+export function ingressName({ id }: CertifiedApp | WebAppPlan): string {
+  return `${id.replace(/\/.*/, (path) => `.${shortHash(path)}`)}-page`;
 }
 
 /**
  * Name of the Secret with a web app's ACME certificate. It differs from `ingressName`, since the Secret from the site's
  * CA is deleted only after this one is created.
  */
-export function certificateName({ release }: CertifiedApp): string {
-  return `${release}-certificate`;
+export function certificateName({ id }: CertifiedApp): string {
+  return `${id}-certificate`;
 }
 
-/** @param secretName where its certificate is; undefined for the wildcard, which Traefik finds by the name */
+/** The prefix of the annotations that configure the routers of an Ingress. */
+export const routerAnnotation = "traefik.ingress.kubernetes.io/router";
+
+/**
+ * @param secretName where its certificate is; undefined if another Ingress names it, since Traefik then finds it by the
+ * host name
+ */
 export function renderIngress(app: WebAppPlan, secretName: string | undefined) {
-  const { namespace, host, service, port } = app;
+  const { namespace, host, path, service, port } = app;
   const backend = { service: { name: service, port: { number: port } } };
+  // Traefik compares a prefix by characters, so "/api" would match /apis too.
+  const paths = [
+    ...(path === undefined ? [] : [{ path, pathType: "Exact", backend }]),
+    { path: `${path ?? ""}/`, pathType: "Prefix", backend },
+  ];
+  const annotations = path !== undefined && {
+    // By default, the priority is the length of the rule, and the rule for the exact path is shorter than that for "/".
+    [`${routerAnnotation}.priority`]: String(`Host("${host}") && PathPrefix("${path}/")`.length),
+    // Otherwise the path /.well-known would take the ACME challenges, which arrive over plain HTTP.
+    [`${routerAnnotation}.entrypoints`]: "https",
+  };
   return {
-    metadata: { name: ingressName(app), namespace },
+    metadata: { name: ingressName(app), namespace, ...(annotations && { annotations }) },
     spec: {
       ingressClassName: traefik,
-      rules: [{ host, http: { paths: [{ path: "/", pathType: "Prefix", backend }] } }],
+      rules: [{ host, http: { paths } }],
       tls: [{ hosts: [host], ...(secretName && { secretName }) }],
     },
   };

@@ -4,6 +4,7 @@ import type { Finding } from "../../inventory/fault";
 import { canonical } from "../../inventory/network";
 import { hostOf } from "../../inventory/schema/texts";
 import { suggest } from "../../inventory/suggest";
+import { draftPages } from "../releases/page-schema";
 import { exampleBackend } from "./schema";
 
 /** Faults of the ingress routes to web apps outside the cluster. */
@@ -13,11 +14,12 @@ export function outsideFindings(draft: Draft): Finding[] {
 
 /** A release's own name counts too: its route uses that name in the stack outputs and resource names. */
 function nameFindings({ inventory: { web, releases = {} } }: Draft): Finding[] {
+  const pages = Object.entries(releases).flatMap(([name, release]) => draftPages(name, release));
   return entryNameFindings("pages", web?.pages, (name) => {
-    const user = Object.entries(releases).find(
-      ([key, release]) => release?.page !== undefined && [key, release.page.name].includes(name),
+    const user = pages.find((page) => [page.release, page.name].includes(name));
+    return (
+      user && `releases.${user.release} needs the name ${name} for itself; choose another name`
     );
-    return user && `releases.${user[0]} needs the name ${name} for itself; choose another name`;
   }).map(({ path, reason }) => ({ path: ["web", ...path], reason }));
 }
 

@@ -1,7 +1,8 @@
 import { type LayerValidation, type Listener, tcp } from "../../inventory/validate/contract";
 import { workerFindings } from "../../inventory/validate/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
-import type { Finding, Path } from "../../inventory/fault";
+import { type Finding, pathText } from "../../inventory/fault";
+import { draftPages } from "../releases/page-schema";
 import { outsideFindings } from "./validate-outside";
 
 /** Traefik on the workers, and the balancers in front of it. */
@@ -42,34 +43,45 @@ function resolverFindings({ inventory: { web }, isRefused }: Draft): Finding[] {
   return [{ path: ["web", "dnsResolvers"], reason: "is for a `dnsProvider`; remove this" }];
 }
 
-function webFindings(draft: Draft): Finding[] {
-  const { inventory, isRefused } = draft;
-  const hasWeb = "web" in inventory;
-  const users = new Map<string, string>();
-  const findings = Object.entries(inventory.releases ?? {}).flatMap(([name, release]) => {
-    const { page } = release ?? {};
-    const path: Path = ["releases", name];
-    const found: Finding[] = [];
-    if (page !== undefined && !hasWeb && !isRefused(["web"])) {
-      const reason =
-        "there is no `web` section, which this needs; add one like `web: { domain: home.internal, certificates: own }`";
-      found.push({ path: [...path, "page"], reason });
-    }
-    const other = users.get(page?.name ?? "");
-    if (other !== undefined) {
-      const reason = `${page?.name} is already used by releases.${other}; write another`;
-      found.push({ path: [...path, "page", "name"], reason });
-    } else if (page?.name !== undefined) users.set(page.name, name);
-    return found;
+function sectionFindings({ inventory, isRefused }: Draft): Finding[] {
+  if ("web" in inventory || isRefused(["web"])) return [];
+  const reason =
+    "there is no `web` section, which this needs; add one like `web: { domain: home.internal, certificates: own }`";
+  return Object.entries(inventory.releases ?? {})
+    .filter(([name, release]) => draftPages(name, release).length > 0)
+    .map(([name]) => ({ path: ["releases", name, "page"], reason }));
+}
+
+/** Two routes with the same name and path. */
+function duplicateFindings({ inventory, isRefused }: Draft): Finding[] {
+  const all = Object.entries(inventory.releases ?? {})
+    .flatMap(([name, release]) => draftPages(name, release))
+    .filter(({ name, at }) => name !== undefined && !isRefused([...at, "path"]))
+    .map((page) => ({ ...page, path: page.path ?? "/" }));
+  return all.flatMap((page): Finding[] => {
+    const { name, path, at, release } = page;
+    const first = all.find((other) => other.name === name && other.path === path)!;
+    if (first === page) return [];
+    const user = pathText(first.release === release ? first.at : ["releases", first.release]);
+    const [field, reason] =
+      path === "/"
+        ? ["name", `${name} is already used by ${user}; write another, or add a \`path\``]
+        : ["path", `${path} of ${name} is already used by ${user}; write another`];
+    return [{ path: [...at, field], reason }];
   });
+}
+
+function webFindings(draft: Draft): Finding[] {
+  const { inventory } = draft;
   // If there are releases, their validation reports the same.
-  const isAlone = hasWeb && Object.keys(inventory.releases ?? {}).length === 0;
+  const isAlone = "web" in inventory && Object.keys(inventory.releases ?? {}).length === 0;
   return [
     ...(isAlone ? workerFindings(draft, "web", "the reverse proxy needs a cluster") : []),
     ...certificateFindings(draft),
     ...resolverFindings(draft),
     ...outsideFindings(draft),
-    ...findings,
+    ...sectionFindings(draft),
+    ...duplicateFindings(draft),
   ];
 }
 

@@ -16,10 +16,9 @@ import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
 import { AcmeCertificates } from "./acme-certificates";
 import { PageAuthority } from "./certificate-authority";
-import { planWeb, serviceFaults } from "./plan";
+import { type CertifiedApp, planWeb, serviceFaults, webAppUrls } from "./plan";
 import {
   certificateName,
-  type CertifiedApp,
   outsideApps,
   ingressName,
   renderIngress,
@@ -49,8 +48,8 @@ export interface WebArgs {
  * Hostnames and HTTPS for releases, and for web apps outside the cluster.
  *
  * Creates: Traefik on every worker, with its RBAC objects and its IngressClass; the site's CA with a certificate and a
- * Secret for each web app, or else the AcmeCertificates; an Ingress for each release's `page`; a ConfigMap with the
- * routes to the other web apps; an Ingress for their certificates, or for the wildcard.
+ * Secret for each host name, or else the AcmeCertificates; an Ingress for each entry of a release's `page`; a ConfigMap
+ * with the routes to the other web apps; an Ingress for their certificates, or for the wildcard.
  *
  * Delete removes the ingress routes and keeps the releases.
  */
@@ -58,7 +57,7 @@ export class Web extends pulumi.ComponentResource {
   static readonly type = "croft:web:Web";
   /** Root certificate of the site's CA, PEM; undefined if an ACME CA issues the certificates. */
   readonly authority: pulumi.Output<string> | undefined;
-  /** URLs of the web apps, by release or by their name in `web.pages`. */
+  /** URLs of the web apps, by the names that `webAppUrls` gives them. */
   readonly pages: Readonly<Record<string, string>>;
 
   constructor(name: string, args: WebArgs, opts?: pulumi.ComponentResourceOptions) {
@@ -101,10 +100,10 @@ export class Web extends pulumi.ComponentResource {
       dependsOn: [account, binding, ingressClass, ...routes],
     });
 
-    const { acme, pages } = plan;
+    const { acme, pages, certified } = plan;
     const { releases } = args;
     const outside = outsideApps(plan);
-    const all = [...pages, ...outside];
+    const all = [...certified, ...outside];
     const certificates =
       acme &&
       new AcmeCertificates(
@@ -116,17 +115,17 @@ export class Web extends pulumi.ComponentResource {
       acme === undefined
         ? new PageAuthority(name, { site: site.name, pages: all }, { parent: this })
         : undefined;
-    const certificateOf = (app: CertifiedApp, namespaceOwner: pulumi.Resource) => {
-      if (certificates) return certificates.pages[app.release]!;
-      const { certificate, key } = authority!.pages[app.release]!;
+    const certificateOf = (app: CertifiedApp): pulumi.Resource => {
+      if (certificates) return certificates.pages[app.id]!;
+      const { certificate, key } = authority!.pages[app.id]!;
       return new Secret(
-        `${name}-${app.release}`,
+        `${name}-${app.id}`,
         {
           metadata: { name: ingressName(app), namespace: app.namespace },
           type: "kubernetes.io/tls",
           stringData: { "tls.crt": certificate, "tls.key": key },
         },
-        { ...within, dependsOn: [namespaceOwner] },
+        { ...within, dependsOn: [app.release ? releases.get(app.release)! : namespace] },
       );
     };
     const secretOf = acme === undefined ? ingressName : certificateName;
@@ -142,25 +141,30 @@ export class Web extends pulumi.ComponentResource {
     if (wildcard === undefined && outside.length > 0)
       keyring(
         Object.fromEntries(outside.map((app) => [app.host, secretOf(app)])),
-        outside.map((app) => certificateOf(app, namespace)),
+        outside.map(certificateOf),
       );
 
+    const byHost = new Map(certified.map((app) => [app.host, wildcard ?? certificateOf(app)]));
     for (const app of pages) {
-      const certificate = wildcard ?? certificateOf(app, releases.get(app.release)!);
+      const certificate = byHost.get(app.host)!;
+      // An Ingress can name only a Secret of its own namespace.
+      const own = certified.find(
+        ({ host, release }) => host === app.host && release === app.release,
+      );
       // Without its Service, an Ingress never becomes ready. What a chart has is known once Helm has rendered it.
       const after = releases.get(app.release)!.resourceNames.apply((objects) => {
         refuse(`${Web.type} "${name}"`, serviceFaults(app, objects));
         return [daemons, certificate];
       });
       new Ingress(
-        `${name}-${app.release}`,
-        renderIngress(app, wildcard ? undefined : secretOf(app)),
+        `${name}-${app.id}`,
+        renderIngress(app, own && !wildcard ? secretOf(own) : undefined),
         { ...within, dependsOn: after },
       );
     }
 
     this.authority = authority?.certificate;
-    this.pages = Object.fromEntries(all.map((app) => [app.release, `https://${app.host}/`]));
+    this.pages = webAppUrls(site);
     this.registerOutputs({ authority: this.authority, pages: this.pages });
   }
 }

@@ -139,7 +139,14 @@ test("a chart is fetched once, locked, and removed when no inventory uses it any
 test("only the locked file gets to Helm", () => {
   const path = join(project, "wiki.tgz");
   writeFileSync(path, chart);
-  const release = { name: "wiki", namespace: "wiki", chart: path, values: {}, published: wiki };
+  const release = {
+    name: "wiki",
+    namespace: "wiki",
+    chart: path,
+    values: {},
+    pages: [],
+    published: wiki,
+  };
   const site = { ...smallSite(), releases: [release] };
   const faults = (lock: { sha256: string }[]) =>
     chartFaults(site, {

@@ -71,6 +71,7 @@ describe("the site of a complete inventory", () => {
           namespace: "visits",
           chart: "charts/visits",
           values: { greeting: "hello" },
+          pages: [],
           expose: { port: 80, nodePort: 30080 },
         },
         {
@@ -78,6 +79,7 @@ describe("the site of a complete inventory", () => {
           namespace: "default",
           chart: "charts/wiki-1.0.tgz",
           values: {},
+          pages: [],
           expose: { port: 443, nodePort: 30443 },
         },
       ],

@@ -55,6 +55,7 @@ export function smallSite(changes: Partial<Site> = {}): Site {
         namespace: "web",
         chart: "charts/visits",
         values: {},
+        pages: [],
         expose: { port: 80, nodePort: 30123 },
       },
     ],

@@ -22,7 +22,10 @@ const programs = [
   containerOf("app", { image, volumes: { "/config": "1Gi", "/all": { path: "/srv/croft" } } }),
   containerOf("db", { image, volumes: { "/config": "1Gi", "/var/lib/mysql": "1Gi" } }),
 ];
-const releases = [{ name: "wiki", namespace: "w", values: {}, programs }, ...smallSite().releases];
+const releases = [
+  { name: "wiki", namespace: "w", values: {}, pages: [], programs },
+  ...smallSite().releases,
+];
 const site = smallSite({ hosts: nodes("solo"), releases });
 const volume = "/srv/croft/volumes/w/db-var-lib-mysql/data";
 

@@ -48,7 +48,7 @@ test("releases are backed up by a control plane that is present, and nothing run
   const plan = planReleaseBackups(
     smallSite({
       hosts: [gate2!.host, { ...node1!, state: "offline" }, node2!],
-      releases: [{ name: "wiki", namespace: "web", values: {}, programs }],
+      releases: [{ name: "wiki", namespace: "web", values: {}, pages: [], programs }],
       backups: { ...backups, releases: [{ name: "wiki", before: { cache: "save", db: "dump" } }] },
     }),
   );

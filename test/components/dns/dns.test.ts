@@ -12,7 +12,7 @@ import { ancestors, difference } from "../../support/graph";
 import { host, nodes, smallSite } from "../../support/site";
 import { recordingOf, stackDocument } from "../../support/stacks";
 
-const release = { namespace: "web", chart: "charts/visits", values: {} };
+const release = { namespace: "web", chart: "charts/visits", values: {}, pages: [] };
 const wiki = { ...release, name: "wiki", page: { name: "wiki", service: "http", port: 80 } };
 const siteWith = (changes: Partial<Site>) =>
   smallSite({

@@ -125,7 +125,7 @@ test("of a Secret, only the paths are shown, even for annotations", () => {
 test("edited objects are restored before Helm upgrades their release, and the next release waits for both", async () => {
   const [page] = smallSite().releases;
   const site = smallSite({
-    releases: [page!, { name: "next", namespace: "n", chart: page!.chart!, values: {} }],
+    releases: [page!, { name: "next", namespace: "n", chart: page!.chart!, values: {}, pages: [] }],
   });
   const graph = await record(
     () => void new Datacentre("small", { site, artifacts: everyArtifact() }),
