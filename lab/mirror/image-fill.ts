@@ -54,7 +54,7 @@ function planImage(row: ArtifactRow, progress: Progress): Plan | undefined {
       key: applicationKey(application),
       origin: applicationOrigin(application),
       async withLayout(use) {
-        await buildApplication(application, layout);
+        await buildApplication(application, layout, progress);
         await use(layout);
         rmSync(layout, { recursive: true });
       },

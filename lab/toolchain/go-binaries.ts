@@ -213,6 +213,10 @@ const list: readonly GoBinary[] = [
     "k8s.io/client-go/pkg/version.gitVersion",
   ),
   {
+    ...simple("miniflux", "2.3.5", "miniflux", "miniflux.app/v2"),
+    stamps: { "miniflux.app/v2/internal/version.Version": "2.3.5" },
+  },
+  {
     name: "pause",
     version: versions.pauseImage,
     module: "lab/mirror/images/pause",

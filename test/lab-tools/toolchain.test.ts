@@ -125,8 +125,15 @@ test("the lab can build all that a site on any of its Kubernetes versions needs"
 
 test("what the other host binaries depend on has one version in all, so that it is compiled once", () => {
   // Pulumi needs later versions, and its language host and the old plugin are years older. MetalLB and metrics-server
-  // have those of Kubernetes.
-  const apart = ["pulumi", "pulumi-language-nodejs", "flannel-cni", "metallb", "metrics-server"];
+  // have those of Kubernetes. Miniflux is built as its authors pin it.
+  const apart = [
+    "pulumi",
+    "pulumi-language-nodejs",
+    "flannel-cni",
+    "metallb",
+    "metrics-server",
+    "miniflux",
+  ];
   const several = Object.keys(versioned).map((name) => `${name}-`);
   const required = readdirSync(modules)
     .filter((name) => !apart.includes(name) && !several.some((start) => name.startsWith(start)))

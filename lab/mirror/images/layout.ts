@@ -11,6 +11,8 @@ export interface ImageConfig {
   readonly entrypoint?: readonly string[];
   readonly cmd?: readonly string[];
   readonly user?: string;
+  readonly stopSignal?: string;
+  readonly volumes?: readonly string[];
   readonly labels?: Readonly<Record<string, string>>;
 }
 
@@ -55,11 +57,19 @@ export async function writeLayout(
     const mediaType = "application/vnd.oci.image.layer.v1.tar";
     descriptors.push({ mediaType, digest: `sha256:${digest}`, size });
   }
-  const { architecture, env, entrypoint, cmd, user, labels } = config;
+  const { architecture, env, entrypoint, cmd, user, labels, stopSignal, volumes } = config;
   const image = {
     architecture,
     os: "linux",
-    config: { Env: env, Entrypoint: entrypoint, Cmd: cmd, User: user, Labels: labels },
+    config: {
+      Env: env,
+      Entrypoint: entrypoint,
+      Cmd: cmd,
+      User: user,
+      Labels: labels,
+      StopSignal: stopSignal,
+      Volumes: volumes && Object.fromEntries(volumes.map((path) => [path, {}])),
+    },
     // An uncompressed layer's digest is its diff id.
     rootfs: { type: "layers", diff_ids: descriptors.map((d) => d.digest) },
   };

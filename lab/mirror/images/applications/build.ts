@@ -1,6 +1,9 @@
 import { chownSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import type { Progress } from "../../../progress";
 import { cacheEntry } from "../../../toolchain/cache-entry";
+import { goBinary } from "../../../toolchain/go-binaries";
+import { ensureGoBinary, goBinaryKey } from "../../../toolchain/go-build";
 import { sha256OfTexts } from "../../../toolchain/hash";
 import { debianSources } from "../../../twin/debian-sources";
 import { run } from "../../../twin/run";
@@ -23,20 +26,30 @@ const read = (file: string): string => readFileSync(recipeFile(file), "utf8");
 
 /** Hash of everything the image is made from; computed without building anything. */
 export function applicationKey(recipe: ApplicationRecipe): string {
-  const { programs, downloads } = recipe;
+  const { programs, goBinaries = {}, downloads } = recipe;
   const files = [...Object.values(programs), ...(downloads ? [downloads.list] : [])];
-  return sha256OfTexts(JSON.stringify(recipe), ...rootfsArguments(recipe), ...files.map(read));
+  const built = Object.values(goBinaries).map((name) => goBinaryKey(goBinary(name), "amd64"));
+  const sources = [...rootfsArguments(recipe), ...files.map(read), ...built];
+  return sha256OfTexts(JSON.stringify(recipe), ...sources);
 }
 
 /** Where the image came from, for the lock file. */
-export const applicationOrigin = ({ downloads }: ApplicationRecipe): string =>
-  `built from the packages of Debian ${release}${downloads ? ` and ${downloads.origin}` : ""}`;
+export const applicationOrigin = ({ goBinaries = {}, downloads }: ApplicationRecipe): string =>
+  [
+    `built from the packages of Debian ${release}`,
+    ...Object.values(goBinaries).map((name) => goBinary(name).origin),
+    ...(downloads ? [downloads.origin] : []),
+  ].join(" and ");
 
 /**
  * Writes the image as an OCI layout. The caller holds the cache's lock.
  * @throws Error if a download has another hash, or a tool fails
  */
-export async function buildApplication(recipe: ApplicationRecipe, layout: string): Promise<void> {
+export async function buildApplication(
+  recipe: ApplicationRecipe,
+  layout: string,
+  progress: Progress,
+): Promise<void> {
   const { downloads, start } = recipe;
   const args = rootfsArguments(recipe);
   const cached = [
@@ -55,7 +68,7 @@ export async function buildApplication(recipe: ApplicationRecipe, layout: string
       ),
     );
   const own = `${layout}.tar`;
-  await pack(own, async (tree) => writeFiles(recipe, tree));
+  await pack(own, (tree) => writeFiles(recipe, tree, progress));
   // writeLayout moves its tar files; a hard link keeps them in the cache without a copy.
   const links = cached.map((tar, index) => {
     const link = `${layout}.${index}.tar`;
@@ -90,16 +103,24 @@ async function pack(tar: string, fill: (tree: string) => Promise<void>): Promise
   rmSync(tree, { recursive: true });
 }
 
-function writeFiles({ programs, texts = {}, user }: ApplicationRecipe, tree: string): void {
-  const put = (path: string, text: string, mode = 0o644): void => {
+async function writeFiles(
+  { programs, goBinaries = {}, texts = {}, user }: ApplicationRecipe,
+  tree: string,
+  progress: Progress,
+): Promise<void> {
+  const put = (path: string, content: string | Buffer, mode = 0o644): void => {
     mkdirSync(dirname(join(tree, path)), { recursive: true });
-    writeFileSync(join(tree, path), text, { mode });
+    writeFileSync(join(tree, path), content, { mode });
   };
   const users = [{ name: "root", id: 0, folders: [] }, ...(user ? [user] : [])];
   put("etc/passwd", users.map(({ name, id }) => `${name}:x:${id}:${id}::/:/bin/sh\n`).join(""));
   put("etc/group", users.map(({ name, id }) => `${name}:x:${id}:\n`).join(""));
   for (const [path, text] of Object.entries(texts)) put(path, text);
   for (const [path, file] of Object.entries(programs)) put(path, read(file), 0o755);
+  for (const [path, name] of Object.entries(goBinaries)) {
+    const { folder } = await ensureGoBinary(goBinary(name), "amd64", progress);
+    put(path, readFileSync(join(folder, name)), 0o755);
+  }
   for (const { id, folders } of users)
     for (const folder of folders) {
       mkdirSync(join(tree, folder), { recursive: true });

@@ -1,9 +1,12 @@
 import type { ArtifactRow } from "../../../../artifacts/catalogue";
+import { goBinary } from "../../../toolchain/go-binaries";
+import { searchPath } from "../layout";
 import { jars, wheels } from "./downloads";
 import type { ApplicationRecipe } from "./recipe";
 
 const java = ["openjdk-21-jre-headless", "kcat"];
 const python = ["python3", "python3-pymysql", "libstdc++6"];
+const postgresData = "/var/lib/postgresql/data";
 
 /** Each has the entry point, variables, paths and user of the official image, as far as Croft's examples use them. */
 export const applicationRecipes = {
@@ -34,6 +37,41 @@ export const applicationRecipes = {
       "etc/mysql/my.cnf": "[mariadbd]\nskip-name-resolve\n!includedir /etc/mysql/conf.d/\n",
     },
     start: { entrypoint: ["docker-entrypoint.sh"], cmd: ["mariadbd"] },
+  },
+  postgres: {
+    image: "docker.io/library/postgres:17",
+    packages: ["postgresql-17", "util-linux"],
+    programs: { "usr/local/bin/docker-entrypoint.sh": "postgres.sh" },
+    user: {
+      name: "postgres",
+      id: 999,
+      folders: ["var/lib/postgresql", "var/lib/postgresql/data", "var/run/postgresql"],
+    },
+    start: {
+      entrypoint: ["docker-entrypoint.sh"],
+      cmd: ["postgres"],
+      env: [
+        // The clients in /usr/bin are Debian's wrappers, which need a configured package.
+        searchPath.replace("=", "=/usr/lib/postgresql/17/bin:"),
+        "LANG=C.UTF-8",
+        `PGDATA=${postgresData}`,
+      ],
+      volumes: [postgresData],
+      // After SIGTERM, the server would wait until its clients disconnect.
+      stopSignal: "SIGINT",
+    },
+  },
+  miniflux: {
+    image: `docker.io/miniflux/miniflux:${goBinary("miniflux").version}`,
+    packages: ["tzdata"],
+    programs: {},
+    goBinaries: { "usr/bin/miniflux": "miniflux" },
+    user: { name: "nobody", id: 65534, folders: [] },
+    start: {
+      cmd: ["/usr/bin/miniflux"],
+      env: [searchPath, "LISTEN_ADDR=0.0.0.0:8080"],
+      user: "65534",
+    },
   },
   // The lab's own, so there is no official one.
   guestbook: {
