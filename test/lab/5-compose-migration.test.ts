@@ -7,11 +7,12 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { parse, stringify } from "yaml";
+import { stringify } from "yaml";
 import { machine, writePart } from "../../bench/page";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { projectRoot, stackPaths } from "../../lab/paths";
 import { twinNetwork } from "../../lab/twin/plan";
+import { mirrorRegistry, nameOldMachine } from "./support/old-machine";
 import { LabSite } from "./support/site";
 
 const stack = "moving";
@@ -78,14 +79,7 @@ let site: LabSite;
 beforeAll(async () => {
   LabSite.declare(stack, stringify(inventory));
   site = await LabSite.bare(stack);
-  // The owner's ssh knows the machine as "old".
-  writeFileSync(
-    join(folder, "config"),
-    `Host old\nHostName ${address}\nUser root\nIdentityFile "${paths.sshKey}"\nUserKnownHostsFile "${paths.knownHosts}"\n`,
-  );
-  const client = `#!/bin/sh\nexec /usr/bin/ssh -F ${folder}/config "$@"\n`;
-  writeFileSync(join(folder, "ssh"), client, { mode: 0o755 });
-  site.environment["PATH"] = `${folder}:${site.environment["PATH"]}`;
+  nameOldMachine(site, stack, address, folder);
 });
 afterAll(async () => {
   rmSync(folder, { recursive: true });
@@ -126,14 +120,11 @@ async function sign(page: readonly string[], line: string): Promise<void> {
 
 /** Starts the file's services, in the host's network. */
 async function composeUp(): Promise<void> {
-  const { artifacts } = parse(readFileSync(paths.overlay, "utf8")) as {
-    artifacts: { mirror: { registry: string } };
-  };
   const start = (service: keyof typeof services, option: string) =>
     [
       `podman run -d --name ${service} --net=host --cgroups=disabled --tls-verify=false ${option}`,
       ...services[service].environment.map((variable) => `-e ${variable}`),
-      services[service].image.replace(/^[^/]+/, new URL(artifacts.mirror.registry).host),
+      services[service].image.replace(/^[^/]+/, mirrorRegistry(stack).host),
     ].join(" ");
   await on(`${start("db", "-v /srv/wiki/db:/var/lib/mysql")} ${services.db.command}
     ${start("app", "--add-host db:127.0.0.1")}`);
