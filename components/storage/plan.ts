@@ -75,6 +75,9 @@ export function planStorage(site: Site): StoragePlan | undefined {
       "global/osd_pool_default_min_size": String(minimumCopies),
       "global/osd_pool_default_size": String(copies),
       "global/public_network": site.mesh.network,
+      // By default, cephadm pulls the image's tag again and deploys one of the digests that it finds. That bypasses the lock
+      // file, and the digest may be that of a single architecture.
+      "mgr/mgr/cephadm/use_repo_digest": "false",
       // The default warns at 30 % free space, which would never stop on a large disk shared with other data.
       // Monitors shut down at 5 %, which stays as it is.
       "mon/mon_data_avail_warn": "10",

@@ -3,6 +3,7 @@
  * kernel, kernel mounts of CephFS, real disks.
  */
 import { beforeAll, expect, test } from "vitest";
+import { expectLockedCeph } from "./support/ceph-images";
 import { eventually, LabSite } from "./support/site";
 
 let site: LabSite;
@@ -26,6 +27,8 @@ test("the visit count is on CephFS, and every node sees the same", async () => {
   expect(new Set(counts).size).toBe(1);
   expect(await site.on("node1", "findmnt -no FSTYPE /srv/home")).toMatch(/ceph/);
 });
+
+test("Ceph's daemons run the locked image, under its tag", () => expectLockedCeph(site));
 
 test("every pair of the mesh carries TCP", async () => {
   const hosts = {

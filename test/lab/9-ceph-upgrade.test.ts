@@ -8,14 +8,16 @@ import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { parse } from "yaml";
 import { machine, writePart } from "../../bench/page";
+import { expectLockedCeph } from "./support/ceph-images";
 import { nodes } from "./support/served";
 import { eventually, LabSite } from "./support/site";
 import { startWriting } from "./support/writing";
 
 const inventory = "stacks/lab.yaml";
 const before = readFileSync(inventory, "utf8");
-const [old, today] = ["18.2.7", "20.2.4"];
+let [old, today] = ["18.2.7", "20.2.4"];
 const declare = (version: string) =>
   writeFileSync(inventory, before.replace(/(?<=^storage:\n {2}version: ).*/m, version));
 
@@ -23,8 +25,15 @@ let site: LabSite;
 beforeAll(async () => {
   declare(old);
   site = await LabSite.raise("lab");
+  old = inTwin(old);
 });
 afterAll(() => writeFileSync(inventory, before));
+
+/** Without the internet, the lab's overlay replaces the declared version by Debian's patch release. */
+function inTwin(declared: string): string {
+  const overlay = readFileSync(site.environment["CROFT_OVERLAY"]!, "utf8");
+  return (parse(overlay) as { storage?: { version: string } }).storage?.version ?? declared;
+}
 
 async function running(): Promise<Record<string, number>> {
   const text = await site.on("node1", "cephadm shell -- ceph versions 2>/dev/null");
@@ -34,11 +43,33 @@ async function running(): Promise<Record<string, number>> {
   );
 }
 
+test("the daemons of a new cluster run the locked image, under its tag", () =>
+  expectLockedCeph(site));
+
+test("a cluster whose tag cephadm has replaced by a digest gets it back without a restart", async () => {
+  const ceph = (command: string) =>
+    site.on("node1", `cephadm shell -- ceph ${command} 2>/dev/null`);
+  const daemons = "podman ps --quiet --filter 'name=^ceph-.*-(mon|mgr|osd|mds)-' | sort";
+  const containers = () => Promise.all(nodes.map((node) => site.on(node, daemons)));
+  const first = await containers();
+  await ceph("config rm mgr mgr/cephadm/use_repo_digest");
+  await expect
+    .poll(() => ceph("config get mon container_image"), { timeout: 180_000, interval: 5000 })
+    .toContain("@sha256:");
+  const steps = await site.up();
+  expect(steps.map(({ op, kind }) => `${op} ${kind}`)).toEqual([
+    "update croft:storage:CephCluster",
+  ]);
+  await expectLockedCeph(site);
+  expect(await containers()).toEqual(first);
+});
+
 test("an edited version is previewed as the upgrade of each part that has one", async () => {
   expect(await site.preview(), "the site must stand on the version before").toEqual([]);
   expect(Object.keys(await running())).toEqual([old]);
   declare(today);
   await site.lab("hosts");
+  today = inTwin(today);
   const steps = await site.preview();
   expect(steps.map(({ op, kind, name }) => `${op} ${kind} ${name}`).sort()).toEqual([
     ...nodes.map((node) => `update croft:host:Artifact storage-${node}`),
@@ -72,6 +103,7 @@ test("Ceph goes on when the run that upgrades it is killed, and the next run fol
   const { files, longestSeconds } = await writing.stop();
   expect(Object.keys(await running())).toEqual([today]);
   expect(await site.preview()).toEqual([]);
+  await expectLockedCeph(site);
 
   await writing.checkOn("node3");
   await writePart(
@@ -89,6 +121,7 @@ From ${old} to ${today} on ${nodes.length} hosts, while files of 64 KiB were wri
 
 test("the version before is refused", async () => {
   declare(old);
+  await site.lab("hosts");
   const { code, stdout, stderr } = await site.run("pulumi", ["preview", "--non-interactive"]);
   expect(code).not.toBe(0);
   expect(stdout + stderr).toContain(

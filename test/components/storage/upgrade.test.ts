@@ -43,6 +43,21 @@ test("upgrades that cephadm would refuse", () => {
   ]);
 });
 
+// Broken by: checking only the members. cephadm also upgrades a host that is about to leave, and that lacks the image.
+test("an upgrade is refused in the run in which a host leaves", async () => {
+  const refused = (upgrade: object | null, version = "20.2.4") => {
+    clearClusterCache();
+    const stdout = JSON.stringify({ ...documents, upgrade });
+    const session = new FakeSession({ node1: { stdout }, node2: { stdout } });
+    return kind.refuse!(session, at(version), at("18.2.7"));
+  };
+  expect(await refused(null)).toEqual([
+    "Ceph cannot be upgraded in the same run in which node3 leaves it; " +
+      "keep 18.2.7 as storage.version for this run, and write 20.2.4 afterwards",
+  ]);
+  expect([await refused(null, "18.2.7"), await refused({ paused: false })]).toEqual([[], []]);
+});
+
 test("an upgrade is followed until the orchestrator has ended it", () => {
   const versions = { "18.2.7": 7, "20.2.4": 3 };
   const now = (error: string) => ({ versions, upgrade: { error } });
@@ -84,7 +99,7 @@ test("only an upgrade that is paused has failed", () => {
 
 function upgrading(state: object | null): FakeSession {
   clearClusterCache();
-  const stdout = JSON.stringify({ ...documents, mgr: ["node1.abcdef"], upgrade: state });
+  const stdout = JSON.stringify({ ...documents, mgr: ["node1.abcdef"], hosts: [], upgrade: state });
   return new FakeSession({ node1: { stdout }, node2: { stdout } });
 }
 const at = (version: string) => ({ members, version }) as never;

@@ -5,6 +5,7 @@ import { ceph, until } from "../../live/commands";
 import { readClusterOrSilence } from "../../live/read-cluster";
 import { bootstrap } from "./bootstrap";
 import { erase } from "./erase";
+import { describeImage, imageCommands } from "./image";
 import type { CephClusterInputs } from "./resource";
 import { served, describeServing } from "./serving";
 import {
@@ -18,7 +19,7 @@ import {
   describeOrchestrator,
   effectiveConfig,
 } from "./settings";
-import { upgrade, upgradeRefusals } from "./upgrade";
+import { isUpgraded, upgrade, upgradeRefusals } from "./upgrade";
 
 /** What a read returns in place of a secret that differs. */
 const differs = "[differs]";
@@ -30,7 +31,7 @@ export const kind: Kind<CephClusterInputs> = {
     members: "silent",
     fsid: "update",
     version: "update",
-    image: "silent",
+    image: "update",
     monitorAddresses: "silent",
     config: "update",
     flags: "update",
@@ -63,6 +64,7 @@ export const kind: Kind<CephClusterInputs> = {
         ...declared,
         fsid: facts.fsid,
         version: Object.keys(facts.versions).sort().join(", "),
+        image: describeImage(declared.image, facts.config),
         config: effectiveConfig(declared.config, facts.config),
         flags: maintenanceFlags(facts.flags),
         serving: describeServing(facts),
@@ -83,9 +85,10 @@ export const kind: Kind<CephClusterInputs> = {
     if (live.version === declared.version) return [];
     const seen = await readClusterOrSilence(reader, declared.members);
     const facts = seen !== undefined && "facts" in seen ? seen.facts : undefined;
-    // An upgrade that is under way restarts the managers itself.
-    const managers = facts?.upgrade === undefined ? facts?.managers : undefined;
-    return upgradeRefusals(declared, live.version.split(", "), managers);
+    // An upgrade that is under way has passed these checks, and restarts the managers itself.
+    const before = facts?.upgrade === undefined ? facts : undefined;
+    const hosts = before?.hosts.map(({ name }) => name);
+    return upgradeRefusals(declared, live.version.split(", "), before?.managers, hosts);
   },
 
   async create(session, inputs) {
@@ -93,6 +96,7 @@ export const kind: Kind<CephClusterInputs> = {
     const { facts } = await served(session, inputs);
     await ceph(session, inputs.members, [
       ...configCommands({}, inputs.config),
+      ...(isUpgraded(facts, inputs.version) ? imageCommands(inputs.image, facts.config) : []),
       ...flagCommands(maintenanceFlags(facts.flags), inputs.flags),
       ...keyCommands(inputs),
       ...orchestratorCommands({ ...facts.orchestrator, backend: "cephadm", enabled: true }),
@@ -118,8 +122,10 @@ export const kind: Kind<CephClusterInputs> = {
           ? undefined
           : "waiting for the orchestrator",
       );
-    if (Object.keys(facts.versions).some((version) => version !== news.version))
-      await upgrade(session, news);
+    // This comes after the options, one of which keeps cephadm from replacing the tag by a digest again.
+    const { config } = isUpgraded(facts, news.version) ? facts : await upgrade(session, news);
+    const commands = imageCommands(news.image, config);
+    if (commands.length > 0) await ceph(session, news.members, commands);
   },
 
   async delete(session, inputs) {

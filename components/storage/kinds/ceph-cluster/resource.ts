@@ -11,7 +11,10 @@ export interface CephClusterInputs {
   readonly fsid: string;
   /** "18.2.7" */
   readonly version: string;
-  /** "quay.io/ceph/ceph:v18.2.7" */
+  /**
+   * The tag that each member's CephImage has given to the locked image: "quay.io/ceph/ceph:v18.2.7". A read returns what
+   * cephadm would deploy daemons from.
+   */
   readonly image: string;
   /** Host name to the address that its monitor binds to: the mesh address. */
   readonly monitorAddresses: Readonly<Record<string, string>>;

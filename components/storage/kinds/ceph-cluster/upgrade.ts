@@ -18,21 +18,25 @@ function compared(a: string, b: string): number {
 const major = (version: string) => Number(version.split(".")[0]);
 
 /**
- * Why the running daemons cannot be upgraded to the declared version, one sentence each. These are cephadm's own preflight
+ * Why the running daemons cannot be upgraded to the declared version, one sentence each. Most are cephadm's own preflight
  * checks.
  * @param running versions of the daemons; several while an upgrade is under way
  * @param managers active and standby; undefined if the cluster does not answer, or is being upgraded
+ * @param hosts those that the orchestrator has; none in the same cases
  * @see `CephadmUpgrade.upgrade_start` and `_check_target_version` in Ceph's mgr/cephadm/upgrade.py
  */
 export function upgradeRefusals(
   { version, members }: Pick<CephClusterInputs, "version" | "members">,
   running: readonly string[],
   managers?: readonly string[],
+  hosts: readonly string[] = [],
 ): string[] {
   const sorted = [...running].sort(compared);
   const [oldest = version] = sorted;
   const newest = sorted.at(-1) ?? version;
   const offline = members.filter((access) => access.offline === true).map(({ host }) => host);
+  // A host leaves after the upgrade and gets no new image, so cephadm would pull whatever the registry has under the tag.
+  const leaving = hosts.filter((name) => !members.some(({ host }) => host === name));
   if (oldest === version && newest === version) return [];
   if (compared(newest, version) > 0)
     return [
@@ -57,7 +61,21 @@ export function upgradeRefusals(
             "switch it on, or remove it from the inventory",
         ]
       : []),
+    ...(leaving.length > 0
+      ? [
+          `Ceph cannot be upgraded in the same run in which ${leaving.join(", ")} leaves it; ` +
+            `keep ${newest} as storage.version for this run, and write ${version} afterwards`,
+        ]
+      : []),
   ];
+}
+
+/** Whether all daemons run this version and no upgrade is under way. An upgrade still has steps left after its last daemon. */
+export function isUpgraded(
+  { upgrade, versions }: Pick<ClusterFacts, "upgrade" | "versions">,
+  version: string,
+): boolean {
+  return upgrade === undefined && Object.keys(versions).every((one) => one === version);
 }
 
 /** Describes an upgrade's progress; undefined if none is under way. @throws Error if Ceph has paused it after a failure */
@@ -74,11 +92,12 @@ export function progressOf(
 /**
  * Has cephadm upgrade all daemons in its own order, each only when it is safe to stop. The command does nothing if the
  * upgrade is already under way, and resumes a paused one.
+ * @returns the cluster after the upgrade
  */
 export async function upgrade(
   session: Session,
   { members, image, version }: CephClusterInputs,
-): Promise<void> {
+): Promise<ClusterFacts> {
   const command = { prefix: "orch upgrade start", image };
   await ceph(session, members, [{ to: "mgr", command, retrySeconds: 60, timeoutSeconds: 120 }]);
   // A pause ends the wait and is thrown afterwards, because `until` treats any error as a restarting daemon and retries.
@@ -86,10 +105,11 @@ export async function upgrade(
     now.upgrade?.error ? undefined : progressOf(now, version),
   );
   progressOf(facts, version);
-  await until(session, members, 120, ({ versions }) => {
+  const ended = await until(session, members, 120, ({ versions }) => {
     const left = Object.keys(versions).filter((one) => one !== version);
     return left.length === 0
       ? undefined
       : `the upgrade has ended, but daemons still run ${left.join(", ")}`;
   });
+  return ended.facts;
 }

@@ -25,6 +25,27 @@ export const cephClusterTamperings: readonly Tampering[] = [
     rows: [row(cluster, "storage", 'config["global/osd_pool_default_size"]')],
   },
   {
+    title: "the orchestrator told to replace the image's tag by a digest",
+    host: "node1",
+    command: ceph(
+      "ceph config set mgr mgr/cephadm/use_repo_digest true",
+      "until ceph config get mon container_image | grep -q @sha256; do sleep 2; done",
+    ),
+    rows: [row(cluster, "storage", 'config["mgr/mgr/cephadm/use_repo_digest"]', "image")],
+    inside: orchestrator,
+    proof: {
+      command: "cephadm shell -- ceph config get mon container_image 2>/dev/null | cut -d: -f1",
+      prints: "quay.io/ceph/ceph",
+    },
+  },
+  {
+    title: "another image for some of the daemons",
+    host: "node1",
+    // The site has no such daemons, so nothing is deployed from it meanwhile.
+    command: ceph("ceph config set client.crash container_image localhost/ceph:test"),
+    rows: [row(cluster, "storage", "image")],
+  },
+  {
     title: "the orchestrator's public key",
     host: "node1",
     command: ceph(`ceph config-key set mgr/cephadm/ssh_identity_pub "ssh-ed25519 AAAAevil"`),

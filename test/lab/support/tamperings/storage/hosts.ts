@@ -57,6 +57,7 @@ export const storageHostTamperings: readonly Tampering[] = [
     host: "node3",
     command: "podman untag $(podman image ls --format '{{.Repository}}:{{.Tag}}' | grep ceph/ceph)",
     rows: [gone("croft:storage:CephImage", "storage-node3")],
+    alone: "a daemon that starts meanwhile would pull the tag",
   },
   {
     title: "another image under the name of the daemons'",
@@ -65,6 +66,7 @@ export const storageHostTamperings: readonly Tampering[] = [
       "image=$(podman image ls --format '{{.Repository}}:{{.Tag}}' | grep ceph/ceph) && " +
       'podman untag "$image" && tar -c -C /etc hostname | podman import --quiet - "$image" >/dev/null',
     rows: [row("croft:storage:CephImage", "storage-node2", "digest")],
+    alone: "a daemon that starts meanwhile would get that image",
     proof: {
       command: "podman run --rm quay.io/ceph/ceph:v20.2.4 ceph --version | cut -d' ' -f3",
       prints: "20.2.4",
