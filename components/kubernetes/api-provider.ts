@@ -26,6 +26,11 @@ export function apiProvider(
       // A renewed certificate replaces the old one in place. While a Secret is being replaced, clients would get
       // Traefik's default certificate.
       enableSecretMutable: true,
+      // A killed run, or a state from a backup, leaves objects that the state does not have. The price is that a resource
+      // needs an alias if its name or parent changes: the engine would adopt the object, and then delete it as the old one.
+      upsertExistingObjects: true,
+      // Without it, a field that another tool has edited is a conflict and is never put back.
+      enablePatchForce: true,
     },
     {
       parent,

@@ -86,6 +86,54 @@ test("the next preview is empty, and says where the volumes are", async () => {
   );
 });
 
+async function kubectl(...args: readonly string[]): Promise<string> {
+  const { code, stdout, stderr } = await site.run("kubectl", args);
+  expect(code, stderr).toBe(0);
+  return stdout;
+}
+
+test("a field that another tool has edited is put back", async () => {
+  const role = ["clusterrole", "croft-web"];
+  const rules = () => kubectl("get", ...role, "--output=jsonpath={.rules}");
+  const declared = await rules();
+  const edit = [{ op: "replace", path: "/rules/0/verbs/0", value: "delete" }];
+  await kubectl(
+    "patch",
+    ...role,
+    "--field-manager=editor",
+    "--type=json",
+    "-p",
+    JSON.stringify(edit),
+  );
+  expect((await site.up()).map(({ op, name }) => `${op} ${name}`)).toEqual(["update web"]);
+  expect(await rules()).toBe(declared);
+  expect(await site.preview()).toEqual([]);
+});
+
+test("an object that exists but is not in the state is adopted", async () => {
+  const kind = "kubernetes:storage.k8s.io/v1:StorageClass";
+  const classes = () =>
+    kubectl("get", "storageclass", "--output=jsonpath={.items[*].metadata.uid}");
+  const before = await classes();
+  // As after a run that was killed between the API's answer and the next checkpoint.
+  const state = JSON.parse((await site.run("pulumi", ["stack", "export"])).stdout) as {
+    deployment: { resources: { type: string; urn: string; dependencies?: string[] }[] };
+  };
+  const { deployment } = state;
+  const { urn } = deployment.resources.find(({ type }) => type === kind)!;
+  deployment.resources = deployment.resources
+    .filter((resource) => resource.urn !== urn)
+    .map((one) => ({ ...one, dependencies: one.dependencies?.filter((d) => d !== urn) ?? [] }));
+  const file = join(folder, "state.json");
+  writeFileSync(file, JSON.stringify(state));
+  const imported = await site.run("pulumi", ["stack", "import", "--file", file]);
+  expect(imported.code, imported.stderr).toBe(0);
+
+  expect((await site.up()).map((step) => `${step.op} ${step.kind}`)).toEqual([`create ${kind}`]);
+  expect(await classes()).toBe(before);
+  expect(await site.preview()).toEqual([]);
+});
+
 test("shared files that would give the database an empty folder are refused", async () => {
   const nfs = { host: "solo", mountPoint: "/srv/home" };
   expect(await refusalOf({ ...nfs, directory: "/srv/share" })).toContain(

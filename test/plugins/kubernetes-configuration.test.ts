@@ -51,6 +51,17 @@ test.each<[string, Properties, Properties, string[]]>([
     ["clusterIdentifier"],
   ],
   [
+    "upserts and forced patches are switched on",
+    { kubeconfig: config(one, "a"), clusterIdentifier: "lab" },
+    {
+      kubeconfig: config(one, "a"),
+      clusterIdentifier: "lab",
+      upsertExistingObjects: "true",
+      enablePatchForce: "true",
+    },
+    [],
+  ],
+  [
     "an identifier is added",
     { kubeconfig: config(one, "a") },
     { kubeconfig: config(one, "a"), clusterIdentifier: "lab" },

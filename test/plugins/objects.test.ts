@@ -52,7 +52,7 @@ describe.runIf(has("controlPlane"))("objects on a control plane", () => {
     expect(id).toBe("default/m");
     expect(outputs["metadata"]).toMatchObject({ namespace: "default", labels: { a: "1" } });
     expect(outputs).not.toHaveProperty("metadata.managedFields");
-    await expect(client.create(MAP, inputs)).rejects.toThrow("default/m already exists");
+    await expect(client.create(MAP, inputs)).rejects.toThrow('configmaps "m" already exists');
     const diff = async (olds: Properties, news: Properties, oldInputs = inputs) =>
       client.diff(MAP, { olds, oldInputs, news });
     expect((await diff(outputs, inputs)).paths).toEqual([]);
@@ -116,6 +116,79 @@ describe.runIf(has("controlPlane"))("objects on a control plane", () => {
     });
     expect(updated["metadata"]).toMatchObject({ labels: { a: "3" } });
     expect(updated).not.toHaveProperty("metadata.labels.b");
+  });
+
+  // The expectations are those of `Creation`, `ssaUpdate` and `patchForce` in the original's provider/pkg/await/await.go.
+  describe.each([
+    { upsertExistingObjects: false, enablePatchForce: false },
+    { upsertExistingObjects: true, enablePatchForce: false },
+    { upsertExistingObjects: false, enablePatchForce: true },
+    { upsertExistingObjects: true, enablePatchForce: true },
+  ])("with %j", (settings) => {
+    const { upsertExistingObjects: upsert, enablePatchForce: force } = settings;
+    const maps = "/api/v1/namespaces/default/configmaps";
+    const map = (name: string, data: object) => ({
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name: `${name}-${upsert}-${force}` },
+      data,
+    });
+    const pathOf = ({ metadata }: ReturnType<typeof map>) => `${maps}/${metadata.name}`;
+    const outcome = (work: Promise<unknown>) =>
+      work.then(
+        () => "done",
+        ({ message }: Error) => /already exists|conflict/.exec(message)?.[0] ?? message,
+      );
+    let own: StandInClient;
+    beforeAll(async () => {
+      own = await StandInClient.start(kubernetesStandIn());
+      await own.configure({ kubeconfig: plane.kubeconfig(), ...settings });
+    });
+    afterAll(() => own?.stop());
+
+    test("only an upsert adopts an object that exists, and the preview passes either way", async () => {
+      const same = map("same", { k: "ours" });
+      await plane.request("POST", `${maps}?fieldManager=editor`, same);
+      expect(await outcome(own.create(MAP, same, true))).toBe("done");
+      expect(await outcome(own.create(MAP, same))).toBe(upsert ? "done" : "already exists");
+    });
+
+    test("adopting an object with another value also needs force", async () => {
+      const declared = map("other", { k: "ours" });
+      await plane.request("POST", `${maps}?fieldManager=editor`, map("other", { k: "theirs" }));
+      expect(await outcome(own.create(MAP, declared, true))).toBe("done");
+      const refusal = upsert ? "conflict" : "already exists";
+      expect(await outcome(own.create(MAP, declared))).toBe(upsert && force ? "done" : refusal);
+      const { data } = await kubectl("GET", pathOf(declared));
+      expect(data).toEqual({ k: upsert && force ? "ours" : "theirs" });
+    });
+
+    async function editedBy(manager: string) {
+      const news = map(manager, { k: "ours" });
+      const { id, outputs } = await own.create(MAP, news);
+      const edit = { data: { k: "theirs", added: "theirs" } };
+      await kubectl("PATCH", `${pathOf(news)}?fieldManager=${manager}`, edit);
+      return { id, olds: outputs, oldInputs: news, news };
+    }
+
+    test("only force puts back a field that another tool has edited, and its own fields stay", async () => {
+      const states = await editedBy("editor");
+      expect(await outcome(own.update(MAP, states))).toBe(force ? "done" : "conflict");
+      const { data } = await kubectl("GET", pathOf(states.news));
+      expect(data).toEqual({ k: force ? "ours" : "theirs", added: "theirs" });
+    });
+
+    test("the preview shows that conflict, unless the object was created by a POST and never updated", async () => {
+      const states = await editedBy("previewed");
+      const expected = upsert && !force ? "conflict" : "done";
+      expect(await outcome(own.update(MAP, states, true))).toBe(expected);
+    });
+
+    test("whatever kubectl has edited or added is undone", async () => {
+      const states = await editedBy("kubectl-edit");
+      await own.update(MAP, states);
+      expect((await kubectl("GET", pathOf(states.news)))["data"]).toEqual({ k: "ours" });
+    });
   });
 
   test("a Secret's content is secret in every field", async () => {

@@ -20,9 +20,10 @@ import type { StandInResource } from "../../stand-in";
 import type { Cluster } from "../cluster";
 import { ApiError, UnreachableError } from "../cluster-api";
 import { withoutIgnored } from "../ignored";
-import { applyObject, createObject, takeOverFields } from "./apply";
+import { applyObject, createObject } from "./apply";
 import { awaitGone, awaitReady, timeoutOf } from "./await-object";
 import { equivalent } from "./equivalence";
+import { hasCreator, takeOverFields } from "./field-managers";
 import { isImmutable } from "./immutable";
 import {
   fromManifest,
@@ -34,6 +35,7 @@ import {
   type Manifest,
 } from "./manifest";
 import { annotationsOf, AUTONAMED, checkObject } from "./object-check";
+import type { ObjectClient } from "./object-client";
 import { checkpoint, importedInputs, namespaceOf, sealed, without } from "./object-state";
 import type { ObjectKind } from "./tokens";
 
@@ -74,27 +76,17 @@ export class ObjectResource implements StandInResource {
   async create(call: CreateCall): Promise<CreateAnswer> {
     const fieldManager = `pulumi-kubernetes-${randomBytes(4).toString("hex")}`;
     const manifest = toManifest(call.inputs);
+    const dryRun = call.preview;
+    const force = dryRun || this.force(manifest);
+    const send = (client: ObjectClient) =>
+      this.cluster().settings.upsertExistingObjects
+        ? applyObject(client, { manifest, fieldManager, force, dryRun })
+        : createObject(client, manifest, dryRun);
     if (call.preview) {
-      const dry = await this.dryRun(call.inputs, (client) =>
-        createObject(client, manifest, fieldManager, true),
-      );
-      return { id: "", outputs: dry ?? call.inputs };
+      return { id: "", outputs: (await this.dryRun(call.inputs, send, [400, 422])) ?? call.inputs };
     }
     const client = this.cluster().objects();
-    const { settings } = this.cluster();
-    const found = settings.upsertExistingObjects
-      ? undefined
-      : await client.request("GET", manifest);
-    if (found !== undefined) {
-      throw new Error(
-        `${found.kind} ${objectId(found)} already exists; import it, or set upsertExistingObjects on the provider`,
-      );
-    }
-    const force = this.force(manifest);
-    // Apply instead of POST, since the owner of the fields would otherwise have to change at the first update.
-    const made = await retryWhileMissing(call, () =>
-      applyObject(client, { manifest, fieldManager, force, dryRun: false }),
-    );
+    const made = await retryWhileMissing(call, () => send(client));
     const { outputs, id } = await this.settle(call, client, made, call.inputs, fieldManager);
     return { id, outputs };
   }
@@ -131,9 +123,12 @@ export class ObjectResource implements StandInResource {
     const fieldManager = String(call.olds[STATE.fieldManager] ?? "pulumi-kubernetes");
     const force = this.force(manifest);
     if (call.preview) {
-      const dry = await this.dryRun(call.news, (client) =>
-        applyObject(client, { manifest, fieldManager, force: true, dryRun: true }),
-      );
+      // A preview takes no fields over, so it must override those of the POST that created the object.
+      const send = async (client: ObjectClient) => {
+        const forced = force || hasCreator(await client.request("GET", manifest));
+        return applyObject(client, { manifest, fieldManager, force: forced, dryRun: true });
+      };
+      const dry = await this.dryRun(call.news, send, [400, 409, 422]);
       return { outputs: dry ?? { ...call.olds, ...call.news } };
     }
     const client = this.cluster().objects();
@@ -172,7 +167,7 @@ export class ObjectResource implements StandInResource {
   /** Waits until the object is ready. If it does not become ready, it is still recorded in the state. */
   private async settle(
     call: OperationCall,
-    client: Awaited<ReturnType<Cluster["objects"]>>,
+    client: ObjectClient,
     made: Manifest,
     inputs: Properties,
     fieldManager: string,
@@ -192,10 +187,14 @@ export class ObjectResource implements StandInResource {
     return { id, outputs };
   }
 
-  /** The API's result of a dry run; undefined if only the real change can tell. */
+  /**
+   * The API's result of a dry run; undefined if only the real change can tell.
+   * @param failing the HTTP statuses that fail the preview
+   */
   private async dryRun(
     inputs: Properties,
-    request: (client: Awaited<ReturnType<Cluster["objects"]>>) => Promise<Manifest>,
+    request: (client: ObjectClient) => Promise<Manifest>,
+    failing: readonly number[],
   ): Promise<Properties | undefined> {
     if (containsUnknown(inputs)) {
       return undefined;
@@ -204,7 +203,7 @@ export class ObjectResource implements StandInResource {
       const made = without(await request(this.cluster().objects()), "status");
       return checkpoint(made as Manifest, inputs, "");
     } catch (error) {
-      const invalid = error instanceof ApiError && (error.status === 400 || error.status === 422);
+      const invalid = error instanceof ApiError && failing.includes(error.status);
       // An immutable field is "invalid" for an update, but this will be a replacement.
       if (invalid && !/immutable/.test(error.message)) throw error;
       return undefined;
