@@ -17,6 +17,7 @@ import { goBinary } from "../toolchain/go-binaries";
 import { ensureToolchain } from "../toolchain/toolchain";
 import { ensureWorkstation } from "../toolchain/workstation";
 import { raiseLimits } from "../twin/limits";
+import type { MirrorFacts } from "../twin/overlay";
 import { run } from "../twin/run";
 import { Twin } from "../twin/twin";
 import type { Command, CommandInput } from "./command";
@@ -55,7 +56,7 @@ export async function raiseHosts(
   await ensureWorkstation(progress);
   const building = withForecast(progress);
   const bin = await ensureToolchain(building);
-  const { lock } = await ensureMirror(
+  const content = await ensureMirror(
     building,
     versionsOf(statedIn(stated)),
     chartsIn(stated),
@@ -63,13 +64,13 @@ export async function raiseHosts(
     chartImagesIn(stated),
   );
   // Two runs at once would both create a host that neither has found.
-  return withFileLock(hostsLock(), () => raise(stack, bin, lock, progress, inventory));
+  return withFileLock(hostsLock(), () => raise(stack, bin, content, progress, inventory));
 }
 
 async function raise(
   stack: string,
   bin: string,
-  lock: string,
+  content: Pick<MirrorFacts, "lock" | "ceph">,
   progress: Progress,
   inventory?: string,
 ): Promise<Raised> {
@@ -80,7 +81,7 @@ async function raise(
   await twin.up(progress, async (gateway) => {
     const { http, registry } = await serveMirror(gateway, progress);
     progress(`mirror: ${http} and ${registry}`);
-    return { lock, http, registry };
+    return { ...content, http, registry };
   });
   const engine = new Engine(stack, twin.paths, bin);
   await engine.prepare(progress, inventory);

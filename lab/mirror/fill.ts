@@ -13,9 +13,9 @@ import { withFileLock } from "../toolchain/file-lock";
 import { ensureGoBinary } from "../toolchain/go-build";
 import { goBinary } from "../toolchain/go-binaries";
 import { cacheLock } from "../toolchain/toolchain";
+import { labCeph } from "./ceph-version";
 import { fillChart, fillFile } from "./files";
 import { fillImage } from "./image-fill";
-import { labCeph } from "./images/ceph";
 import { RegistryWriter } from "./registry";
 
 /** The lab's hosts run on the workstation's kernel, so they have its architecture. */
@@ -54,7 +54,7 @@ function withKnown(rows: readonly LockRow[], file: string): readonly LockRow[] {
  * @param charts the published charts that the site names; the engine reports those that are not in the project
  * @param site its sections that decide which artifacts it uses
  * @param chartImages the images that the project's own charts name
- * @returns path of a lock file that lists the mirror's content
+ * @returns path of a lock file that lists the mirror's content, and the version of Ceph in it if that is not the site's
  * @throws Error for the first artifact that can be neither downloaded nor built
  */
 export async function ensureMirror(
@@ -63,7 +63,7 @@ export async function ensureMirror(
   charts: readonly PublishedChart[] = [],
   site: Stating = {},
   chartImages: readonly ArtifactRow[] = [],
-): Promise<{ lock: string }> {
+): Promise<{ lock: string; ceph?: string }> {
   // No copy or substitute has the digest that an inventory states, so the hosts must get such an image themselves.
   for (const { repository, sha256 } of stated.images ?? [])
     if (
@@ -73,10 +73,15 @@ export async function ensureMirror(
       throw new Error(
         `the registry of ${repository} does not answer, and the lab cannot build an image with a given digest; connect to the internet, or remove its release`,
       );
-  const rows = catalogue({ ...stated, ceph: labCeph(stated.ceph) }).filter(
+  const ceph =
+    site.storage === undefined
+      ? stated.ceph
+      : await withFileLock(cacheLock(), () => labCeph(stated.ceph, new Upstream(), progress));
+  const rows = catalogue({ ...stated, ceph }).filter(
     (row) => row.architecture === architecture && isUsedBy(site, row),
   );
-  return fill([...rows, ...chartImages], charts, progress);
+  const { lock } = await fill([...rows, ...chartImages], charts, progress);
+  return { lock, ...(ceph !== stated.ceph && { ceph }) };
 }
 
 /** The rows of the catalogue that a virtual machine needs as a worker. */

@@ -35,7 +35,15 @@ function planImage(row: ArtifactRow, progress: Progress): Plan | undefined {
     return {
       key: hash,
       origin: `built from the packages of Debian ${release}`,
-      withLayout: async (use) => use(await buildCephImage(row.version, progress)),
+      async withLayout(use) {
+        const { version, layout } = await buildCephImage(row.version, progress);
+        // Croft compares the daemons' version with the inventory's, so the image must contain what its tag says.
+        if (version !== row.version)
+          throw new Error(
+            `${row.source} could not be copied, and the lab can build only Ceph ${version}; try again, or write ${version} as storage.version`,
+          );
+        await use(layout);
+      },
     };
   }
   const layout = join(cacheFolder(), "mirror", "making");

@@ -8,6 +8,8 @@ export interface MirrorFacts {
   readonly lock: string;
   readonly http: string;
   readonly registry: string;
+  /** The version of Ceph that the mirror has in place of the inventory's. @default absent: it has the inventory's */
+  readonly ceph?: string;
 }
 
 /**
@@ -38,6 +40,7 @@ export function renderOverlay(
     lock: mirror.lock,
     mirror: { http: mirror.http, registry: mirror.registry },
   };
+  const storage = mirror?.ceph === undefined ? undefined : { version: mirror.ceph };
   const kubernetes = virtualIp && {
     ...services.kubernetes,
     address: twinVirtualIp(virtualIp, plan.network),
@@ -45,7 +48,13 @@ export function renderOverlay(
   return (
     `# Written by the lab for its twin of stack ${plan.stack}; every "up" rewrites it.\n` +
     stringify(
-      { hosts, ...services, ...(kubernetes && { kubernetes }), ...(artifacts && { artifacts }) },
+      {
+        hosts,
+        ...services,
+        ...(kubernetes && { kubernetes }),
+        ...(storage && { storage }),
+        ...(artifacts && { artifacts }),
+      },
       { lineWidth: 0 },
     )
   );

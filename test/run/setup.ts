@@ -33,7 +33,11 @@ const forTests = {
   openssl: "openssl",
   ps: "procps",
   iptables: "iptables",
+  zstd: "zstd",
+  "docker-registry": "docker-registry",
 };
+
+const servers = { "openssh-server": "ssh.service", "docker-registry": "docker-registry.service" };
 
 async function ensurePackages(
   packages: Readonly<Record<string, string>>,
@@ -43,9 +47,10 @@ async function ensurePackages(
     isInstalled(binary) ? [] : name,
   );
   await installPackages(missing, progress);
-  // The tests start servers of their own on the loopback interface. The package's would open this machine to the network.
-  if (missing.includes("openssh-server"))
-    await run("sh", ["-c", "systemctl disable --now ssh.service"], { allowFailure: true });
+  // The tests start servers of their own on the loopback interface. The packages' would open this machine to the network.
+  for (const [name, unit] of Object.entries(servers))
+    if (missing.includes(name))
+      await run("sh", ["-c", `systemctl disable --now ${unit}`], { allowFailure: true });
 }
 
 async function ensureRuff(progress: Progress): Promise<void> {

@@ -23,7 +23,9 @@ const prerequisites = {
   sshd: ["root and openssh-server", () => isRoot() && existsSync("/usr/sbin/sshd")],
   sudo: ["sudo", () => existsSync("/usr/bin/sudo") && existsSync("/etc/sudoers")],
   dpkg: ["dpkg", () => existsSync("/usr/bin/dpkg")],
+  zstd: ["zstd", () => succeeds("zstd", "--version")],
   borg: ["borgbackup", () => succeeds("borg", "-V")],
+  registry: ["docker-registry", () => succeeds("docker-registry", "--version")],
   nft: ["root and nftables", () => succeeds("unshare", "--net", "/usr/sbin/nft", "list", "chains")],
   namespaces: [
     "the right to create namespaces",

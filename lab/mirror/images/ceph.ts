@@ -1,7 +1,6 @@
 import { createHash } from "node:crypto";
 import {
   copyFileSync,
-  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -10,7 +9,6 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
-import { versions } from "../../../artifacts/versions";
 import { cacheFolder, packageRoot } from "../../paths";
 import type { Progress } from "../../progress";
 import { debianSources } from "../../twin/debian-sources";
@@ -18,9 +16,9 @@ import { type DebianRelease, expiryHooks } from "../../twin/recipe";
 import { run } from "../../twin/run";
 import { searchPath, writeLayout } from "./layout";
 
-/** What an image of one version of Ceph is made of. */
+/** What an image of one release series of Ceph is made of. */
 interface Source {
-  /** The Debian release that has this version. */
+  /** The Debian release that has this series. */
   readonly release: DebianRelease;
   /** Debian's packages beside those of Ceph itself. */
   readonly packages: readonly string[];
@@ -30,26 +28,29 @@ interface Source {
   readonly start?: string;
 }
 
-/** The version that new sites get, and an earlier one, from which a lab's site is upgraded. */
+/** The series that new sites get, and an earlier one, from which a lab's site is upgraded. */
 const sources: Readonly<Record<string, Source>> = {
-  "18.2.7": {
+  "18.2": {
     release: "trixie",
     packages: ["ceph-volume", "python3-asyncssh", "python3-cffi"],
     modules: "ceph-modules.txt",
     start: "type-versions.py",
   },
-  "20.2.4": {
+  "20.2": {
     release: "forky",
     packages: ["ceph-volume", "python3-asyncssh", "python3-cffi"],
     start: "python-executable.py",
   },
 };
 
-/** The version of Ceph that a lab has for a site. @param stated by the site */
-export const labCeph = (stated: string): string => (stated in sources ? stated : versions.ceph);
+/** "20.2" of "20.2.4". */
+const seriesOf = (version: string): string => version.split(".", 2).join(".");
+
+/** Whether the lab can build some patch release of this version's series. */
+export const isBuildable = (version: string): boolean => seriesOf(version) in sources;
 
 function sourceOf(version: string): Source {
-  const source = sources[version];
+  const source = sources[seriesOf(version)];
   if (source === undefined) throw new Error(`no Debian release is known to have Ceph ${version}`);
   return source;
 }
@@ -93,8 +94,6 @@ const beside = (file: string): string => join(packageRoot(), "lab", "mirror", "i
 interface CephRecipe {
   /** Hash of the image's recipe, twelve hex digits. */
   readonly hash: string;
-  /** Path of the image's layout once it is built. */
-  readonly layout: string;
   readonly release: DebianRelease;
 }
 
@@ -106,24 +105,31 @@ export function cephRecipe(version: string): CephRecipe {
   );
   const recipe = JSON.stringify([source.release, rootfsArguments(source), moduleTarget, ...texts]);
   const hash = createHash("sha256").update(recipe).digest("hex").slice(0, 12);
-  const layout = join(cacheFolder(), "images", `ceph-${version}-${hash}`);
-  return { hash, layout, release: source.release };
+  return { hash, release: source.release };
+}
+
+export interface CephBuild {
+  /** The patch release that Debian had when the image was built. */
+  readonly version: string;
+  /** An OCI layout folder, for `crane push`. */
+  readonly layout: string;
 }
 
 /**
- * A substitute for quay.io/ceph/ceph, built from Debian's packages of the same Ceph version, for workstations that cannot
+ * A substitute for quay.io/ceph/ceph, built from Debian's packages of the same release series, for workstations that cannot
  * reach that registry. Built once per recipe (about a minute) and cached.
  *
- * @returns an OCI layout folder, for `crane push`
- * @throws Error if Debian has another version of Ceph by now, or a tool fails
+ * @throws Error if Debian has another series of Ceph by now, or a tool fails
  */
-export async function buildCephImage(version: string, progress: Progress): Promise<string> {
-  const source = sourceOf(version);
-  const { release } = source;
-  const { layout } = cephRecipe(version);
+export async function buildCephImage(wanted: string, progress: Progress): Promise<CephBuild> {
+  const source = sourceOf(wanted);
+  const { hash, release } = cephRecipe(wanted);
   const folder = join(cacheFolder(), "images");
-  if (existsSync(layout)) return layout;
   mkdirSync(folder, { recursive: true });
+  for (const name of readdirSync(folder)) {
+    const version = new RegExp(`^ceph-([0-9.]+)-${hash}$`).exec(name)?.[1];
+    if (version !== undefined) return { version, layout: join(folder, name) };
+  }
   const work = mkdtempSync(join(folder, "ceph-"));
   try {
     progress(`ceph image: installing Ceph on Debian ${release} (about a minute)`);
@@ -135,7 +141,9 @@ export async function buildCephImage(version: string, progress: Progress): Promi
       input: debianSources(release),
       timeoutSeconds: 1200,
     });
-    await refuseOtherVersion(rootfs, version, release);
+    const status = await run("tar", ["-xOf", rootfs, "./var/lib/dpkg/status"]);
+    const version = installedCeph(status.stdout, wanted);
+    const layout = join(folder, `ceph-${version}-${hash}`);
     progress("ceph image: adding the Python modules of the manager");
     const modules = await pythonLayer(work, source);
     progress("ceph image: writing the layout");
@@ -146,18 +154,18 @@ export async function buildCephImage(version: string, progress: Progress): Promi
       // cephadm refuses an image without this label.
       labels: { ceph: "True", version },
     });
-    return layout;
+    return { version, layout };
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
 }
 
 /**
- * The cephadm executable of the same version, which Debian ships as one file (a Python zipapp).
+ * The cephadm executable of the same series, which Debian ships as one file (a Python zipapp).
  * @returns its bytes
  */
 export async function cephadmExecutable(version: string, progress: Progress): Promise<Buffer> {
-  const layout = await buildCephImage(version, progress);
+  const { layout } = await buildCephImage(version, progress);
   const blobs = join(layout, "blobs", "sha256");
   const index = JSON.parse(readFileSync(join(layout, "index.json"), "utf8")) as Manifests;
   const manifest = JSON.parse(
@@ -193,16 +201,18 @@ function hex(digest: string | undefined): string {
   return digest.replace("sha256:", "");
 }
 
-/** The image must contain the version that its tag promises. */
-async function refuseOtherVersion(
-  rootfs: string,
-  version: string,
-  release: DebianRelease,
-): Promise<void> {
-  const { stdout } = await run("tar", ["-xOf", rootfs, "./var/lib/dpkg/status"]);
-  const found = /^Package: ceph-common\n(?:.+\n)*?Version: ([0-9.]+)/m.exec(stdout)?.[1];
-  if (found !== version)
-    throw new Error(`Debian ${release} has Ceph ${found} by now, and no longer ${version}`);
+/**
+ * The version of Ceph in an image.
+ * @param status text of its /var/lib/dpkg/status
+ * @throws Error if it is of another series than the wanted version, for which the recipe was written
+ */
+export function installedCeph(status: string, wanted: string): string {
+  const found = /^Package: ceph-common\n(?:.+\n)*?Version: ([0-9.]+)/m.exec(status)?.[1];
+  if (found !== undefined && seriesOf(found) === seriesOf(wanted)) return found;
+  throw new Error(
+    `Debian ${sourceOf(wanted).release} has Ceph ${found} by now, and no longer ${seriesOf(wanted)}; ` +
+      "connect to the internet, so that the lab can copy the official image",
+  );
 }
 
 /**
