@@ -43,6 +43,7 @@ const layers = [
     "shared-files",
     "volumes",
     "service-addresses",
+    "registries",
     "releases",
     "ports",
     "web",

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { type ArtifactRow, fileName } from "./catalogue";
 import { rowKey, type LockRow } from "./lock";
-import { registryDigest } from "./registry-digest";
+import { Registries } from "./registry";
 import { Upstream, withCause } from "./upstream";
 
 /** Result of querying upstream: rows to write, and an error message for each row whose hash could not be fetched. */
@@ -11,8 +11,12 @@ export interface Learned {
 }
 
 /** The hash that upstream publishes for a row. @throws Error if there is none */
-export async function learnHash(row: ArtifactRow, upstream = new Upstream()): Promise<string> {
-  if (row.kind === "image") return registryDigest(row.source);
+export async function learnHash(
+  row: ArtifactRow,
+  upstream = new Upstream(),
+  registries = new Registries(),
+): Promise<string> {
+  if (row.kind === "image") return registries.digest(row.source);
   if (row.checksum !== undefined) return upstream.checksum(row.checksum, fileName(row));
   // Published without a checksum, so all we can lock is the hash of what is served today.
   const response = await fetch(row.source, { signal: AbortSignal.timeout(300_000) });

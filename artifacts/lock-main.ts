@@ -6,16 +6,22 @@ import { command } from "../inventory/suggest";
 import type { ArtifactRow } from "./catalogue";
 import { downloadChart } from "./chart-download";
 import { keepCharts } from "./charts";
+import { readImage } from "./image-config";
+import { lockImages } from "./images";
 import { learn, learnHash } from "./learn";
 import { parseLock, renderLock, rowKey } from "./lock";
-import { registryAt, splitReference } from "./registry-digest";
-import { chartsOfStacks, isUsedBy, statedByStacks, wantedRows } from "./stated";
+import { loginsOfStacks } from "./logins";
+import { Registries, registryAt, splitReference } from "./registry";
+import { chartsOfStacks, isUsedBy, statedByStacks, versionsOf, wantedRows } from "./stated";
 import { Upstream } from "./upstream";
 
 const usage = `${command("lock", "[FILE.yaml]")}
 
 Adds the missing hashes of the artifacts that the stacks' inventories use to a lock file (artifacts/lock.yaml by default),
 and removes the rows that no inventory uses any more. Helm charts are kept in artifacts/charts/.
+
+It also records the architectures and the VOLUME paths of each release's image, which the preview checks. For a host in
+an inventory's \`registries\`, it reads the password from that stack with the Pulumi CLI.
 `;
 
 async function main(named?: string): Promise<number> {
@@ -35,20 +41,33 @@ async function main(named?: string): Promise<number> {
   // Node gives each address of a host 250 ms, which a distant or slow connection exceeds.
   setDefaultAutoSelectFamilyAttemptTimeout(2000);
   const upstream = new Upstream(15);
-  const fetchHash = async (row: ArtifactRow) => {
-    const url =
-      row.kind === "image" ? `https://${registryAt(splitReference(row.source).host)}` : row.source;
+  const registries = new Registries(loginsOfStacks(project));
+  const reach = async (url: string) => {
     const failure = await upstream.failureOf(url);
     if (failure !== undefined)
       throw new Error(`${new URL(url).host} cannot be reached: ${failure}`);
-    return learnHash(row, upstream);
+  };
+  const fetchHash = async (row: ArtifactRow) => {
+    await reach(row.kind === "image" ? registryAt(splitReference(row.source).host) : row.source);
+    return learnHash(row, upstream, registries);
   };
   const sites = statedByStacks(project);
   const wanted = wantedRows(sites);
   const learned = await learn(known, fetchHash, wanted);
-  const charts = await keepCharts(project, known, chartsOfStacks(project), downloadChart);
-  const rows = [...learned.rows, ...charts.rows];
-  const missed = [...learned.missed, ...charts.missed];
+  const images = await lockImages(
+    known,
+    sites.flatMap((site) => versionsOf(site).images ?? []),
+    async (repository, reference) => {
+      await reach(registryAt(repository.split("/")[0]!));
+      process.stderr.write(`reading ${repository}\n`);
+      return readImage(registries, repository, reference);
+    },
+  );
+  const charts = await keepCharts(project, known, chartsOfStacks(project), (chart) =>
+    downloadChart(chart, registries),
+  );
+  const rows = [...learned.rows, ...images.rows, ...charts.rows];
+  const missed = [...learned.missed, ...images.missed, ...charts.missed];
   // If there are no rows, an absent file stays absent: an empty one would look intentional.
   if (rows.length > 0) {
     mkdirSync(dirname(file), { recursive: true });
@@ -63,6 +82,8 @@ async function main(named?: string): Promise<number> {
     process.stderr.write(
       `no hash for ${line}${isNeeded(line) ? "" : " (no inventory uses it yet)"}\n`,
     );
+  for (const line of images.unread)
+    process.stderr.write(`warning: the architectures and volumes stay unchecked for ${line}\n`);
   return missed.some(isNeeded) ? 1 : 0;
 }
 

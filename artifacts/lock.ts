@@ -14,6 +14,13 @@ export interface LockRow {
   readonly source: string;
   /** 64 hexadecimal digits: hash of the file, or digest of the image's manifest. */
   readonly sha256: string;
+  /**
+   * The VOLUME paths of a release's image. An image with this field has rows for exactly the architectures that it is built for.
+   * @default absent: only the digest is known
+   */
+  readonly volumes?: readonly string[] | undefined;
+  /** The command of that image's HEALTHCHECK. @default absent: none */
+  readonly healthcheck?: readonly string[] | undefined;
 }
 
 /** Why a lock file or an artifact is refused. */
@@ -31,6 +38,8 @@ const schema = z.strictObject({
       architecture: z.enum([...architectures, "all"]),
       source: z.string().min(1),
       sha256: z.string().regex(/^[0-9a-f]{64}$/, "must be 64 lower-case hexadecimal digits"),
+      volumes: z.array(z.string()).optional(),
+      healthcheck: z.array(z.string()).optional(),
     }),
   ),
 });
@@ -95,12 +104,9 @@ function describeIssue(issue: z.core.$ZodIssue): string {
 /** Text of a lock file. Rows are in key order, so that updating a hash changes one line. */
 export function renderLock(rows: readonly LockRow[]): string {
   const sorted = [...rows].sort((a, b) => (rowKey(a) < rowKey(b) ? -1 : 1));
-  const artifacts = sorted.map(({ name, version, architecture, source, sha256 }) => ({
-    name,
-    version,
-    architecture,
-    source,
-    sha256,
-  }));
-  return `# Hashes of artifacts, written by a program; one row each.\n${stringify({ artifacts }, { lineWidth: 0 })}`;
+  const artifacts = sorted.map((row) => {
+    const { name, version, architecture, source, sha256, volumes, healthcheck } = row;
+    return { name, version, architecture, source, sha256, volumes, healthcheck };
+  });
+  return `# Hashes of artifacts, written by a program; one row each.\n${stringify({ artifacts }, { lineWidth: 0, aliasDuplicateObjects: false })}`;
 }

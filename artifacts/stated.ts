@@ -41,10 +41,10 @@ export function isUsedBy({ kubernetes, storage }: Stating, { name }: ArtifactRow
   return name !== "metrics-server" || kubernetes?.metricsServer === true;
 }
 
-/** What the hosts of these sites may download from upstream, and always the pinned versions; each row once. */
+/** What the hosts of these sites may download from upstream besides the images of releases, and always the pinned versions; each row once. */
 export function wantedRows(sites: readonly Stating[]): readonly ArtifactRow[] {
   const rows = [{}, ...sites]
-    .flatMap((site) => catalogue(versionsOf(site)))
+    .flatMap((site) => catalogue({ ...versionsOf(site), images: [] }))
     .filter(({ unpublished }) => !unpublished);
   return [...new Map(rows.map((row) => [rowKey(row), row])).values()];
 }
@@ -55,19 +55,21 @@ export function wantedRows(sites: readonly Stating[]): readonly ArtifactRow[] {
  * @throws Error with the path of an inventory that is not YAML
  */
 export function statedByStacks(project: string): Stating[] {
-  return inventoriesOf(project).map(statedIn);
+  return inventoriesOf(project).map(({ inventory }) => statedIn(inventory));
 }
 
 /** The published charts that each stack's inventory names, as leniently. */
 export function chartsOfStacks(project: string): WantedChart[] {
-  return inventoriesOf(project).flatMap(chartsIn);
+  return inventoriesOf(project).flatMap(({ inventory }) => chartsIn(inventory));
 }
 
-function inventoriesOf(project: string): unknown[] {
-  return stacksOf(project)
-    .map((stack) => inventoryOf(project, stack))
-    .filter((path) => existsSync(resolve(project, path)))
-    .map((path) => parsed(path, readFileSync(resolve(project, path), "utf8")));
+/** Each stack's inventory, as parsed from YAML. */
+export function inventoriesOf(project: string): { stack: string; inventory: unknown }[] {
+  return stacksOf(project).flatMap((stack) => {
+    const path = inventoryOf(project, stack);
+    const file = resolve(project, path);
+    return existsSync(file) ? [{ stack, inventory: parsed(path, readFileSync(file, "utf8")) }] : [];
+  });
 }
 
 function parsed(path: string, text: string): unknown {

@@ -16,6 +16,7 @@ import { monitoringValidation } from "./monitoring/validate";
 import { prepareNfs } from "./nfs/prepare";
 import { nfsValidation } from "./nfs/validate";
 import { portsValidation } from "./ports/validate";
+import { registriesValidation } from "./registries/validate";
 import { releasesValidation } from "./releases/validate";
 import { prepareScripts } from "./scripts/prepare";
 import { scriptsValidation } from "./scripts/validate";
@@ -40,6 +41,7 @@ export const layers: readonly Layer[] = [
   { ...nfsValidation, preparation: prepareNfs },
   { ...volumesValidation, preparation: prepareVolumes },
   { ...serviceAddressesValidation, preparation: prepareServiceAddresses },
+  registriesValidation,
   releasesValidation,
   portsValidation,
   { ...webValidation, preparation: prepareWeb },

@@ -6,6 +6,7 @@ import { maasSection } from "./maas/schema";
 import { meshSection } from "./mesh/schema";
 import { monitoringSection } from "./monitoring/schema";
 import { nfsSection } from "./nfs/schema";
+import { registriesSection } from "./registries/schema";
 import { releasesSection } from "./releases/schema";
 import { scriptsSection } from "./scripts/schema";
 import { storageSection } from "./storage/schema";
@@ -21,6 +22,7 @@ export const sections = {
   storage: storageSection,
   nfs: nfsSection,
   volumes: volumesSection,
+  registries: registriesSection,
   releases: releasesSection,
   web: webSection,
   monitoring: monitoringSection,

@@ -1,5 +1,4 @@
-import { execFile } from "node:child_process";
-import { promisify } from "node:util";
+import { readStackSecret } from "../inventory/stack-secret";
 
 /** The stack secret and environment variable for the password of each kind of device, and for the MaaS API key. */
 export const names = {
@@ -44,13 +43,8 @@ function missingMessage(secret: string, variable: string): string {
   return `there is no ${what}: set ${variable}, or run \`pulumi config set --secret ${secret}\``;
 }
 
-async function secretOf(stack: string, secret: string, variable: string): Promise<string> {
-  const args = ["config", "get", secret, "--stack", stack, "--non-interactive"];
-  try {
-    return (await promisify(execFile)("pulumi", args)).stdout.replace(/\n$/, "");
-  } catch (error) {
-    const { stderr, message } = error as Error & { stderr?: string };
-    const reason = (stderr?.trim() || message).split("\n").at(-1);
-    throw new Error(`${missingMessage(secret, variable)} (${reason})`);
-  }
+function secretOf(stack: string, secret: string, variable: string): Promise<string> {
+  return readStackSecret(stack, secret).catch(({ message }: Error) => {
+    throw new Error(`${missingMessage(secret, variable)} (${message})`);
+  });
 }

@@ -25,3 +25,13 @@ export function parseImage(text: string): ImageReference | undefined {
 export function taggedImage({ repository, tag }: ImageReference): string {
   return `${repository}:${tag}`;
 }
+
+/** "docker.io", "nas:5000" */
+export function registryOf({ repository }: ImageReference): string {
+  return repository.slice(0, repository.indexOf("/"));
+}
+
+/** Whether an image reference can begin with this. */
+export function isRegistry(host: string): boolean {
+  return new RegExp(`^(?:${registry})$`).test(host);
+}

@@ -26,6 +26,8 @@ const stackSecrets = {
   secretSeed:
     "The seed of all [`generated` secrets](applications.md#secrets) of releases. Never change it.",
   "croft:RELEASE.NAME": "The value of a release's [`given` secret](applications.md#secrets).",
+  "croft:registryPassword.HOST":
+    "Password or access token of a [private registry](applications.md#private-registries).",
   grafanaPassword: "Password of the user `admin` in [Grafana](monitoring.md).",
   "lego:VARIABLE":
     "A credential of the [DNS provider](web.md#wildcard-certificates-with-dns-01) for ACME's DNS-01 challenge.",

@@ -1,7 +1,9 @@
 import { existsSync } from "node:fs";
 import { loadArtifacts } from "../../artifacts/load";
+import type { ArtifactSources } from "../../artifacts/resolve";
 import { outOfSupport } from "../../artifacts/support";
 import { layers } from "../../components/layers";
+import { imageWarnings } from "../../components/releases/images";
 import { lockFaults } from "../../components/validate-lock";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
@@ -45,7 +47,9 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
   const isNew = !existsSync(lock) && site.hosts.every(({ hostKey }) => hostKey === "");
   if (!isNew) {
     if (examination.faults.length > 0) throw new InventoryError(examination.faults);
-    validateLock(site);
+    const artifacts = loadArtifacts(site);
+    validateLock(site, artifacts);
+    for (const text of imageWarnings(site, artifacts)) say(`warning: ${text}`);
   }
   for (const text of outOfSupport(site, new Date().toISOString().slice(0, 10)))
     say(`warning: ${text}`);
@@ -59,10 +63,8 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
 }
 
 /** @throws Error with all faults of the lock file */
-function validateLock(site: Site): void {
-  const faults = lockFaults(site, loadArtifacts(site)).map(
-    ({ path, reason }) => `${path}: ${reason}`,
-  );
+function validateLock(site: Site, artifacts: ArtifactSources): void {
+  const faults = lockFaults(site, artifacts).map(({ path, reason }) => `${path}: ${reason}`);
   if (faults.length > 0)
     throw new UsageError(
       [`${site.artifacts.lock} does not fit the inventory:`, ...faults].join("\n  "),

@@ -41,10 +41,10 @@ resume_noted() (
 # Sets `$pod` to the release's first one in which the container $1 is ready.
 find_container() {
   for selector in $(workloads | cut -d ' ' -f 3 | sed 's/^,//; s/,$//'); do
-    pod=$(bounded -n "$namespace" get pods -l "$selector" -o go-template='
+    pod=$(bounded -n "$namespace" get pods -l "$selector" -o go-template="$(with_sidecars '
       {{- range $pod := .items}}{{if not .metadata.deletionTimestamp}}{{range .status.containerStatuses}}
         {{- if .ready}}{{.name}} {{$pod.metadata.name}}{{"\n"}}{{end}}
-      {{- end}}{{end}}{{end}}' | awk -v name="$1" '$1 == name { print $2; exit }')
+      {{- end}}{{end}}{{end}}')" | awk -v name="$1" '$1 == name { print $2; exit }')
     [ -z "$pod" ] || return 0
   done
   return 1

@@ -4,15 +4,18 @@
 
 is_allowed() { case " $allow " in *" $1 "*) ;; *) return 1 ;; esac; }
 
+# Prints a Go template about a pod's containers, and then the same about its init containers, which include the sidecars.
+with_sidecars() { printf '%s' "$1"; printf '%s' "$1" | sed 's/\.container/.initContainer/g'; }
+
 # Prints "POD NODE CONTAINER" for each of the release's running containers that can write to a claim or a folder of its host.
 writing_containers() {
   for selector in $(workloads | cut -d ' ' -f 3 | sed 's/^,//; s/,$//'); do
-    bounded -n "$namespace" get pods -l "$selector" -o go-template='
+    bounded -n "$namespace" get pods -l "$selector" -o go-template="$(with_sidecars '
       {{- range $pod := .items}}{{range $status := .status.containerStatuses}}{{if .state.running}}
       {{- range $pod.spec.containers}}{{if eq .name $status.name}}{{range $mount := .volumeMounts}}{{if not .readOnly}}
       {{- range $pod.spec.volumes}}{{if and (eq .name $mount.name) (or .persistentVolumeClaim .hostPath)}}
         {{- $pod.metadata.name}} {{$pod.spec.nodeName}} {{$status.name}}{{"\n"}}
-      {{- end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}'
+      {{- end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}')"
   done | sort -u
 }
 
@@ -69,10 +72,10 @@ stop_release() {
   writers=$(writing_containers)
   ends=$BACKUP_HOME/exit-codes
   : >"$ends"
-  timeout "$STOP_SCRIPT_SECONDS" kubectl --server "https://$server" -n "$namespace" get pods --watch -o go-template='
+  timeout "$STOP_SCRIPT_SECONDS" kubectl --server "https://$server" -n "$namespace" get pods --watch -o go-template="$(with_sidecars '
     {{- $pod := .metadata.name}}{{range .status.containerStatuses}}
       {{- $pod}} {{.name}} {{with .state.terminated}}exit {{.exitCode}}{{end}}{{"\n"}}
-    {{- end}}' </dev/null >>"$ends" 2>/dev/null 9>&- &
+    {{- end}}')" </dev/null >>"$ends" 2>/dev/null 9>&- &
   watcher=$!
   await 15 "the watch" has_seen_all "" 2>/dev/null || :
   # Earlier crashes do not count.

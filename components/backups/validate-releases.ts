@@ -29,7 +29,7 @@ export function releaseFindings(draft: Draft): Finding[] {
         path,
         "has no volume with a size, and a `path` is backed up by `folders`; remove this",
       );
-    const names = containers.map((one) => one.name);
+    const names = containers.filter(({ config }) => !config.runBefore).map((one) => one.name);
     return Object.keys(backup?.before ?? {})
       .filter((one) => !names.includes(one) && !isRefused(["releases", name, "programs", one]))
       .flatMap((one) => unknown([...path, "before", one], `${name} has no container`, names));

@@ -1,15 +1,16 @@
 import { readFileSync } from "node:fs";
 import { chartRow, sha256Of } from "../../artifacts/charts";
+import { lockedImage } from "../../artifacts/images";
 import { rowKey } from "../../artifacts/lock";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { taggedImage } from "../../inventory/image-reference";
-import { type Site, withRole } from "../../inventory/site";
+import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import type { ComponentFault } from "../refuse";
 import { sharedFilesOf } from "../shared-files";
 import { awaitedFolders } from "./host-folders";
-import type { Container } from "./containers";
-import type { Surroundings } from "./render";
+import { digestOf, onlyArchitecture } from "./images";
+import type { Surroundings } from "./render-values";
 
 /** Published charts whose file in the project is not the locked one. */
 export function chartFaults({ releases }: Site, { lock }: ArtifactSources): ComponentFault[] {
@@ -28,18 +29,6 @@ export function chartFaults({ releases }: Site, { lock }: ArtifactSources): Comp
   });
 }
 
-/** Container images whose digest is neither written nor locked. */
-export function imageFaults(site: Site, sources: ArtifactSources): ComponentFault[] {
-  return site.releases.flatMap(({ name, programs = [] }) =>
-    programs
-      .filter((container) => digestOf(site, sources, container) === undefined)
-      .map(({ image }) => ({
-        path: `releases.${name}`,
-        reason: `${taggedImage(image)} has no digest in the lock file; add it with "${command("lock")}"`,
-      })),
-  );
-}
-
 /** For a site with a worker, and without `imageFaults`. */
 export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundings {
   return {
@@ -48,6 +37,9 @@ export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundin
     shell: sources.catalogue.find(({ name }) => name === "flannel")!.source,
     imageOf: (container) =>
       `${taggedImage(container.image)}@sha256:${digestOf(site, sources, container)}`,
+    imageHealthcheckOf: ({ image }) => lockedImage(sources, image)[0]?.healthcheck ?? [],
+    architectureOf: (members) => onlyArchitecture(site, sources, members),
+    registries: (site.registries ?? []).map(({ host }) => host),
     awaitedBy: (container) =>
       awaitedFolders(
         site,
@@ -55,18 +47,4 @@ export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundin
         container,
       ),
   };
-}
-
-/** Upstream's digest is that of an index, the same for all architectures. A mirror's lock file may have only the site's. */
-function digestOf(
-  site: Site,
-  sources: ArtifactSources,
-  { image, host }: Container,
-): string | undefined {
-  if (image.sha256 !== undefined) return image.sha256;
-  const { architecture } = withRole(site, "worker").find(({ name }) => name === (host ?? name))!;
-  const row = sources.catalogue.find(({ source }) => source === taggedImage(image));
-  return (
-    row && sources.lock.find((one) => rowKey(one) === rowKey({ ...row, architecture }))?.sha256
-  );
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { parseImage } from "../../inventory/image-reference";
 import { shown } from "../../inventory/one-line";
-import { absolutePath, dnsLabel, text } from "../../inventory/schema/texts";
+import { absolutePath, dnsLabel, labelPattern, text } from "../../inventory/schema/texts";
 import { longestStopSeconds } from "../kubernetes/live/pods/stopping";
 import { capability } from "./capabilities";
 
@@ -25,11 +25,40 @@ function sizeReason(value: string): string | undefined {
   return `${shown(value)} is not a size; write ${advice}`;
 }
 
-const memory = text((value) =>
-  /^\d+Mi$/.test(value) && parseInt(value) < leastMebibytes
+/** The value of `memory` for a container without a limit. */
+export const unlimited = "unlimited";
+
+const memory = text((value) => {
+  if (value === unlimited) return undefined;
+  if (/^(none|no|off|0|unlimited)$/i.test(value))
+    return `${shown(value)} is not a size; write ${unlimited}`;
+  return /^\d+Mi$/.test(value) && parseInt(value) < leastMebibytes
     ? `no container starts in ${value}; write ${leastMebibytes}Mi`
-    : sizeReason(value),
+    : sizeReason(value);
+});
+
+/** 1.5 or "1500m" in millicores; NaN for anything else. */
+export function millicoresOf(quantity: string | number): number {
+  const [, cores, millicores] = /^(?:(\d{1,3}(?:\.\d+)?)|(\d{1,6})m)$/.exec(String(quantity)) ?? [];
+  return cores === undefined ? Number(millicores) : Math.round(Number(cores) * 1000);
+}
+
+const cpu = numberOrText(
+  (value) => millicoresOf(value) >= 10,
+  "is not a CPU limit of at least 0.01 cores; write one like 2, 0.5 or 500m",
 );
+
+/** Linux allows 64 characters. */
+const hostname = text((value) =>
+  value.length <= 64 && value.split(".").every((label) => labelPattern.test(label))
+    ? undefined
+    : `${shown(value)} is not a hostname of up to 64 characters; write one in lower case, like mail or mail.example.org`,
+);
+
+/** Whether a sysctl belongs to a pod's own network or IPC namespace. Any other would change the whole node. */
+export function isNamespacedSysctl(name: string): boolean {
+  return /^(net(\.[\w-]+)+|kernel\.(shm\w+|msg\w+|sem)|fs\.mqueue\.\w+)$/.test(name);
+}
 
 /** A number, or a string that adds a suffix to one. */
 function numberOrText(isValid: (value: string) => boolean, error: string) {
@@ -138,8 +167,26 @@ export const containerFields = {
     .meta({ examples: [{ "/config": "10Gi" }] }),
   memory: memory
     .optional()
-    .describe("Memory limit. A container that exceeds it is killed and restarted.")
+    .describe("Memory limit, or `unlimited`. A container that exceeds it is killed and restarted.")
     .meta({ default: containerDefaults.memory, examples: ["2Gi"] }),
+  cpu: cpu
+    .optional()
+    .describe("CPU limit in cores or millicores. By default, there is none.")
+    .meta({ examples: [1.5] }),
+  hostname: hostname
+    .optional()
+    .describe("The pod's hostname, which may have dots. Only the pod itself resolves it.")
+    .meta({ examples: ["mail.example.org"] }),
+  sysctls: z
+    .record(
+      z.string(),
+      z.union([z.string(), z.number()], { error: "is not a sysctl's value; write one like 1" }),
+    )
+    .optional()
+    .describe(
+      "Kernel parameters of the pod's network and IPC namespaces. A privileged init container sets them.",
+    )
+    .meta({ examples: [{ "net.ipv4.ip_forward": 1 }] }),
   user: user
     .optional()
     .describe(
@@ -187,12 +234,13 @@ export const containerFields = {
     )
     .meta({ examples: [{ "/dev/shm": "128Mi" }] }),
   healthcheck: z
-    .array(z.string())
-    .min(1, { error: "is empty; remove it" })
+    .union([z.array(z.string()).min(1, { error: "is empty; remove it" }), z.literal("none")], {
+      error: "is neither a command nor `none`; write one like [redis-cli, ping]",
+    })
     .optional()
     .describe(
       "Readiness probe: a command that runs in the container every ten seconds, instead of the check of a port. The " +
-        "container receives traffic only while it is ready.",
+        "container receives traffic only while it is ready. With `none`, it is ready as soon as it runs.",
     )
     .meta({ examples: [["redis-cli", "ping"]] }),
   stopTimeout: stopTimeout
@@ -213,6 +261,21 @@ export const containerFields = {
         "networking.",
     )
     .meta({ examples: ["host"] }),
+  sidecar: z
+    .boolean()
+    .optional()
+    .describe(
+      "For a container whose `network` others share, such as a VPN client. They start only after its `healthcheck`, " +
+        "or else its image's HEALTHCHECK, has passed, and they stop before it does.",
+    )
+    .meta({ default: false, examples: [true] }),
+  runBefore: dnsLabel
+    .optional()
+    .describe(
+      "Name of another container of the release. This one becomes an init container of its pod, such as a database " +
+        "migration: it must run to completion each time before the other starts.",
+    )
+    .meta({ examples: ["app"] }),
   replicas: z
     .int()
     .min(0)

@@ -2,7 +2,12 @@ import { createHash } from "node:crypto";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { dataStopSeconds, defaultStopSeconds } from "../kubernetes/live/pods/stopping";
-import { containerDefaults, type ContainerConfig, secondsOf } from "./container-schema";
+import {
+  containerDefaults,
+  type ContainerConfig,
+  millicoresOf,
+  secondsOf,
+} from "./container-schema";
 
 export interface ContainerPort {
   readonly port: number;
@@ -18,7 +23,7 @@ export type ContainerVolume = { readonly mountPath: string; readonly readOnly: b
 export interface Container {
   /** Also that of its Service. */
   readonly name: string;
-  /** The container whose pod it runs in: itself, unless it shares a network. */
+  /** The container whose pod it runs in: itself, unless it shares a network or is an init container. */
   readonly pod: string;
   readonly image: ImageReference;
   readonly entrypoint: readonly string[];
@@ -30,20 +35,30 @@ export interface Container {
   readonly ports: readonly ContainerPort[];
   /** In the order of their paths, so a folder comes before those in it. */
   readonly volumes: readonly ContainerVolume[];
+  /** A size, or "unlimited". */
   readonly memory: string;
+  readonly sysctls: Readonly<Record<string, string>>;
   readonly devices: readonly string[];
   readonly capabilities: { readonly add: readonly string[]; readonly drop: readonly string[] };
   readonly readOnlyRoot: boolean;
   /** Sizes by path. */
   readonly tmpfs: Readonly<Record<string, string>>;
   /** Empty if readiness is probed on a port. */
-  readonly healthcheck: readonly string[];
+  readonly healthcheck: readonly string[] | "none";
+  /** Whether the other containers of its pod wait for it. */
+  readonly sidecar: boolean;
   readonly hostNetwork: boolean;
   readonly replicas: number;
   /** Between SIGTERM and SIGKILL. A pod has the longest of its containers'. */
   readonly stopSeconds: number;
   /** @default absent: the image's */
   readonly user?: { readonly uid: number; readonly gid: number };
+  /** The CPU limit. @default absent: none */
+  readonly millicores?: number;
+  /** @default absent: the pod's name */
+  readonly hostname?: string;
+  /** The container that waits for this one to complete. @default absent: it is not an init container */
+  readonly runBefore?: string;
   /** @default absent: any worker */
   readonly host?: string;
 }
@@ -51,23 +66,44 @@ export interface Container {
 /** The value of `network` that does not name a container. */
 export const hostNetwork = "host";
 
-/** @param pagePorts the ports of the release's `page` that this container serves */
-export function containerOf(
+/**
+ * The containers of one release, in name order.
+ * @param pagePortsOf the ports of the release's `page` that a container serves
+ */
+export function planContainers(
+  configs: Readonly<Record<string, ContainerConfig>>,
+  pagePortsOf: (container: string) => readonly number[] = () => [],
+): Container[] {
+  return sortedEntries(configs).map(([name, config]) =>
+    containerOf(name, podOf(name, configs), config, pagePortsOf(name)),
+  );
+}
+
+/** The name of the container whose pod this one runs in. */
+export function podOf(
   name: string,
+  configs: Readonly<Record<string, Pick<ContainerConfig, "network" | "runBefore"> | undefined>>,
+): string {
+  const main = configs[name]?.runBefore ?? name;
+  const network = configs[main]?.network ?? main;
+  return network === hostNetwork ? main : network;
+}
+
+function containerOf(
+  name: string,
+  pod: string,
   config: ContainerConfig,
-  pagePorts: readonly number[] = [],
+  pagePorts: readonly number[],
 ): Container {
-  const { network = name, user, host } = config;
+  const { user, host, cpu, hostname, runBefore } = config;
   const [uid = 0, gid = uid] = String(user).split(":").map(Number);
   return {
     name,
-    pod: network === hostNetwork ? name : network,
+    pod,
     image: parseImage(config.image)!,
     entrypoint: config.entrypoint ?? [],
     command: config.command ?? [],
-    environment: Object.fromEntries(
-      sortedEntries(config.environment ?? {}).map(([key, value]) => [key, String(value)]),
-    ),
+    environment: asStrings(config.environment),
     files: config.files ?? {},
     ports: portsOf([...pagePorts, ...(config.ports ?? [])]),
     volumes: sortedEntries(config.volumes ?? {}).map(([mountPath, written]) => {
@@ -79,17 +115,26 @@ export function containerOf(
       return { mountPath, readOnly: volume.readOnly ?? false, ...source };
     }),
     memory: config.memory ?? containerDefaults.memory,
+    sysctls: asStrings(config.sysctls),
     devices: [...new Set(config.devices)],
     capabilities: { add: config.capabilities?.add ?? [], drop: config.capabilities?.drop ?? [] },
     readOnlyRoot: config.readOnlyRoot ?? false,
     tmpfs: config.tmpfs ?? {},
     healthcheck: config.healthcheck ?? [],
+    sidecar: config.sidecar ?? false,
     hostNetwork: config.network === hostNetwork,
     replicas: config.replicas ?? containerDefaults.replicas,
     stopSeconds: stopSecondsOf(config),
     ...(user === undefined ? {} : { user: { uid, gid } }),
     ...(host === undefined ? {} : { host }),
+    ...(cpu === undefined ? {} : { millicores: millicoresOf(cpu) }),
+    ...(hostname === undefined ? {} : { hostname }),
+    ...(runBefore === undefined ? {} : { runBefore }),
   };
+}
+
+function asStrings(values: Readonly<Record<string, unknown>> = {}): Record<string, string> {
+  return Object.fromEntries(sortedEntries(values).map(([key, value]) => [key, String(value)]));
 }
 
 function stopSecondsOf({ stopTimeout, volumes = {} }: ContainerConfig): number {

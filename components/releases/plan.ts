@@ -1,5 +1,6 @@
-import { renderContainers, renderSecret, type Surroundings } from "./render";
-import { secretsRelease } from "./secrets";
+import { privateRegistries, renderContainers, renderSecret } from "./render";
+import type { Surroundings } from "./render-values";
+import { pullSecretOf, secretsRelease, stringsIn } from "./secrets";
 import type { Release } from "./schema";
 
 /** A release as Helm gets it. */
@@ -13,13 +14,15 @@ export interface ReleasePlan {
   readonly values: Readonly<Record<string, unknown>>;
   /** For Croft's own chart, which fills in secrets itself: the release that names them. @default absent: another chart */
   readonly secretsOf?: string;
+  /** For Croft's own chart: the registries whose logins its image pull secret has. @default absent: it has none */
+  readonly registries?: readonly string[];
   /** Name of the release that must be installed before this one. @default absent for the first */
   readonly after?: string;
 }
 
 /**
- * Assigns Croft's own chart to releases from images. The same chart creates the Secret of any other chart, in a separate
- * release before it, because the Secret must exist first, in a namespace that Helm creates.
+ * Assigns Croft's own chart to releases from images. The same chart creates the Secrets of any other chart, in a separate
+ * release before it, because they must exist first, in a namespace that Helm creates.
  *
  * @param ownChart path of charts/programs
  */
@@ -30,10 +33,17 @@ export function withCharts(
 ): ChartRelease[] {
   return releases.flatMap((release): ChartRelease[] => {
     const { name, namespace, chart, programs = [], secrets } = release;
-    const own = { namespace, chart: ownChart, secretsOf: name };
+    const usesPullSecret = stringsIn(release.values).includes(pullSecretOf(name));
+    const registries = usesPullSecret ? around.registries : privateRegistries(programs, around);
+    const own = {
+      namespace,
+      chart: ownChart,
+      secretsOf: name,
+      ...(registries.length > 0 && { registries }),
+    };
     if (chart === undefined) return [{ ...own, name, values: renderContainers(programs, around) }];
-    if (secrets === undefined) return [{ ...release, chart }];
-    const values = renderSecret(name, Object.keys(secrets));
+    if (secrets === undefined && registries.length === 0) return [{ ...release, chart }];
+    const values = renderSecret(name, Object.keys(secrets ?? {}));
     return [
       { ...own, name: secretsRelease(name), values },
       { ...release, chart },
@@ -60,6 +70,7 @@ export function planReleases(
       chart: release.chart,
       values: withChartDigest(release.values, digests[release.name]),
       ...(release.secretsOf && { secretsOf: release.secretsOf }),
+      ...(release.registries && { registries: release.registries }),
       ...(before === undefined ? {} : { after: before.name }),
     };
   });

@@ -13,7 +13,13 @@ import { ReleaseObjects } from "./kinds/release-objects/resource";
 import { surroundingsOf } from "./artifacts";
 import { chartDigest } from "./chart-digest";
 import { dataGuard } from "./data-guard";
-import { secretValuesOf, type StackSecret, valuesWithSecrets } from "./secret-values";
+import { imageWarnings } from "./images";
+import {
+  pullSecretValues,
+  secretValuesOf,
+  type StackSecret,
+  valuesWithSecrets,
+} from "./secret-values";
 import { planReleases, withCharts } from "./plan";
 import { mentionsIn } from "./secrets";
 import { helmSecondsOf, SlowImages } from "./slow-images";
@@ -61,13 +67,18 @@ export class Releases extends pulumi.ComponentResource {
     const plans = planReleases(releases, digests);
     super(Releases.type, name, {}, opts);
 
+    for (const text of imageWarnings(site, args.artifacts)) void pulumi.log.warn(text, this);
+
     const { provider } = args;
     const made = new Map<string, HelmRelease>();
     const secretValues = secretValuesOf(site, args.stackSecret);
     const guard = dataGuard(name, site, secretValues, this);
     for (const plan of plans) {
       const timeout = helmSecondsOf(site.releases.find((one) => one.name === plan.name));
-      const values = valuesWithSecrets(plan, secretValues);
+      const values = {
+        ...valuesWithSecrets(plan, secretValues),
+        ...pullSecretValues(site, plan, args.stackSecret),
+      };
       const before = plan.after === undefined ? undefined : made.get(plan.after);
       const objects = new ReleaseObjects(
         `${name}-${plan.name}`,

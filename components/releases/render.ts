@@ -1,24 +1,19 @@
-import type { Host } from "../../inventory/site";
+import { registryOf } from "../../inventory/image-reference";
 import { sortedEntries } from "../../inventory/sorted-entries";
-import { isMapping } from "../../inventory/source";
 import { defaultStopSeconds } from "../kubernetes/live/pods/stopping";
-import type { SharedFiles } from "../shared-files";
-import { isWithin, type Container, type ContainerVolume, shortHash } from "./containers";
+import { unlimited } from "./container-schema";
+import type { Container } from "./containers";
+import {
+  fileKey,
+  hostRoot,
+  mountsOf,
+  preparationOf,
+  renderMount,
+  renderMountWait,
+  volumeName,
+} from "./render-mounts";
+import { filled, literally, type Surroundings, type Values } from "./render-values";
 import { mentionOf, mentionsIn } from "./secrets";
-
-/** What rendering the pods needs to know about the site. */
-export interface Surroundings {
-  readonly hosts: readonly Host[];
-  readonly shared: readonly SharedFiles[];
-  /** Full reference of an image with a shell that every node has. */
-  readonly shell: string;
-  /** Full reference, with its digest. */
-  readonly imageOf: (container: Container) => string;
-  /** Folders of its node that must be mounted before it starts, if /etc/fstab lists their filesystems. */
-  readonly awaitedBy: (container: Container) => readonly string[];
-}
-
-type Values = Record<string, unknown>;
 
 /** The values of charts/programs, which refer to secrets but contain none. `texts` are the contents of Secrets, by name. */
 export function renderContainers(containers: readonly Container[], around: Surroundings): Values {
@@ -33,10 +28,10 @@ export function renderContainers(containers: readonly Container[], around: Surro
   });
 }
 
-/** The values of charts/programs for nothing but the Secret of another chart. */
+/** The values of charts/programs for the Secret of another chart. */
 export function renderSecret(release: string, names: readonly string[]): Values {
   const texts = Object.fromEntries(names.map((name) => [name, mentionOf(name)]));
-  return { texts: { [`${release}-secrets`]: texts } };
+  return filled({ texts: filled({ [`${release}-secrets`]: texts }) });
 }
 
 function renderPod(leader: Container, all: readonly Container[], around: Surroundings): Values {
@@ -46,6 +41,7 @@ function renderPod(leader: Container, all: readonly Container[], around: Surroun
   const taints = around.hosts.find(({ name }) => name === host)?.taints ?? [];
   const preparation = preparationOf(members, around);
   const awaited = [...new Set(members.flatMap(around.awaitedBy))];
+  const sysctls = sortedEntries(Object.assign({}, ...members.map((one) => one.sysctls)) as Values);
   const stopSeconds = Math.max(...members.map((one) => one.stopSeconds));
   const mounts = [
     ...members.flatMap((one) => mountsOf(one, around)),
@@ -55,6 +51,10 @@ function renderPod(leader: Container, all: readonly Container[], around: Surroun
   return filled({
     replicas,
     host,
+    architecture: around.architectureOf(members),
+    // A pod's `hostname` is a single label.
+    [leader.hostname?.includes(".") ? "hostnameOverride" : "hostname"]: leader.hostname,
+    private: privateRegistries(members, around).length > 0,
     tolerations: taints.map((taint) => ({ key: taint.split(/[=:]/)[0], operator: "Exists" })),
     hostNetwork,
     stopsFirst:
@@ -71,8 +71,37 @@ function renderPod(leader: Container, all: readonly Container[], around: Surroun
     stopSeconds: stopSeconds !== defaultStopSeconds && stopSeconds,
     mountWait: awaited.length > 0 && renderMountWait(awaited, around),
     preparation: preparation?.container,
+    sysctls: sysctls.length > 0 && {
+      image: around.shell,
+      args: sysctls.flatMap(([name, value]) => [name, literally(String(value))]),
+    },
+    ...startOrder(leader, members),
     programs: Object.fromEntries(members.map((one) => [one.name, renderContainer(one, around)])),
   });
+}
+
+/**
+ * The names of a pod's init containers and of its other containers, in the order in which the kubelet starts them. The owner of
+ * the network comes first. A sidecar is an init container that keeps running.
+ */
+function startOrder(leader: Container, members: readonly Container[]): Values {
+  if (members.length === 1) return {};
+  const inits = members.filter(({ runBefore }) => runBefore !== undefined);
+  const others = members.filter((one) => one !== leader && !inits.includes(one));
+  const early = inits.filter(({ runBefore }) => runBefore === leader.name);
+  const late = inits.filter((one) => !early.includes(one));
+  const names = (...some: Container[]) => some.map(({ name }) => name);
+  return leader.sidecar
+    ? { init: names(...early, leader, ...late), main: names(...others) }
+    : { init: names(...early, ...late), main: names(leader, ...others) };
+}
+
+/** The registries of these containers' images that need a login. */
+export function privateRegistries(
+  containers: readonly Container[],
+  { registries }: Pick<Surroundings, "registries">,
+): string[] {
+  return registries.filter((host) => containers.some(({ image }) => registryOf(image) === host));
 }
 
 function writtenClaims(containers: readonly Container[]): string[] {
@@ -80,7 +109,7 @@ function writtenClaims(containers: readonly Container[]): string[] {
   return [...new Set(volumes.flatMap((one) => ("claim" in one && !one.readOnly ? one.claim : [])))];
 }
 
-/** Fields of a container, besides `memory`, `ports` and `environment`, which the chart expands. */
+/** Fields of a container, besides `memory`, `cpu`, `ports` and `environment`, which the chart expands. */
 function renderContainer(container: Container, around: Surroundings): Values {
   const { name, memory, ports, user, devices } = container;
   const variables = Object.entries(container.environment);
@@ -89,13 +118,18 @@ function renderContainer(container: Container, around: Surroundings): Values {
     image: around.imageOf(container),
     // Kubernetes pulls `latest` at every start, even beside a digest, so the container could not start while the registry is down.
     imagePullPolicy: container.image.tag === "latest" && "IfNotPresent",
-    memory,
+    memory: memory !== unlimited && memory,
+    cpu: container.millicores && cpuQuantity(container.millicores),
     ports,
     command: container.entrypoint.map(literally),
     args: container.command.map(literally),
     environment: Object.fromEntries(plain.map(([key, value]) => [key, literally(value)])),
     envFrom: variables.some(isSecret) && [{ secretRef: { name: `${name}-environment` } }],
     readinessProbe: probeOf(container),
+    ...(container.sidecar && {
+      restartPolicy: "Always",
+      startupProbe: startupProbeOf(container, around),
+    }),
     // Without a device plugin, Kubernetes lets only a privileged container open a device.
     securityContext: filled({
       runAsUser: user?.uid,
@@ -108,8 +142,27 @@ function renderContainer(container: Container, around: Surroundings): Values {
   });
 }
 
+/** In the form that the API returns. */
+function cpuQuantity(millicores: number): string {
+  return millicores % 1000 === 0 ? String(millicores / 1000) : `${millicores}m`;
+}
+
+/**
+ * What the other containers of a sidecar's pod wait for. It is never a port, since one of them may be serving that. The sidecar
+ * is restarted if it has not passed after about five minutes.
+ */
+function startupProbeOf(sidecar: Container, around: Surroundings): Values | undefined {
+  const { healthcheck } = sidecar;
+  if (healthcheck === "none") return undefined;
+  const command = healthcheck.length > 0 ? healthcheck : around.imageHealthcheckOf(sidecar);
+  if (command.length === 0) return undefined;
+  const exec = { command: command.map(literally) };
+  return { exec, periodSeconds: 2, timeoutSeconds: 30, failureThreshold: 150 };
+}
+
 /** An exec probe costs more than a TCP probe, so it runs less often. Its timeout is Docker's default. */
 function probeOf({ healthcheck, ports }: Container): Values | undefined {
+  if (healthcheck === "none") return undefined;
   if (healthcheck.length > 0)
     return { exec: { command: healthcheck.map(literally) }, periodSeconds: 10, timeoutSeconds: 30 };
   const port = ports.find(({ protocol }) => protocol === "TCP")?.port;
@@ -118,9 +171,6 @@ function probeOf({ healthcheck, ports }: Container): Values | undefined {
 
 const isSecret = ([, value]: readonly [string, string]) => mentionsIn(value).length > 0;
 
-/** The kubelet would replace `$(NAME)`, and turn `$$` into `$`. */
-const literally = (text: string) => text.replace(/\$(?=[$(])/g, "$$$$");
-
 function textsOf({ name, environment, files }: Container): Values {
   return filled({
     [`${name}-environment`]: Object.fromEntries(Object.entries(environment).filter(isSecret)),
@@ -128,134 +178,4 @@ function textsOf({ name, environment, files }: Container): Values {
       sortedEntries(files).map(([path, text]) => [fileKey(path), text]),
     ),
   });
-}
-
-/** A key of a Secret, in which the reader of a preview recognises the file. */
-function fileKey(path: string): string {
-  return `${path.slice(1).replace(/\W+/g, "-").slice(-200)}-${shortHash(path)}`;
-}
-
-interface Mount {
-  /** A volume of a pod, without its name. */
-  readonly source: Values;
-  /** Of that volume. @default absent: mounts of equal sources share one */
-  readonly name?: string;
-  readonly mountPath: string;
-  readonly readOnly?: boolean;
-  readonly subPath?: string;
-  readonly mountPropagation?: "HostToContainer";
-}
-
-const following = { mountPropagation: "HostToContainer" } as const;
-const volumeName = (source: Values) => `volume-${shortHash(JSON.stringify(source))}`;
-const renderMount = ({ source, ...mount }: Mount) => filled({ name: volumeName(source), ...mount });
-
-/** A host path has no type: it may be a file, and containerd creates a missing folder only when the container starts. */
-function sourceOf(volume: ContainerVolume): Values {
-  return "claim" in volume
-    ? { persistentVolumeClaim: { claimName: volume.claim } }
-    : { hostPath: { path: volume.path } };
-}
-
-function sharing(volume: ContainerVolume, { shared }: Surroundings): SharedFiles | undefined {
-  return shared.find(({ mountPoint }) => "path" in volume && isWithin(volume.path, mountPoint));
-}
-
-function mountsOf(
-  { name, volumes, files, tmpfs, devices }: Container,
-  around: Surroundings,
-): Mount[] {
-  return [
-    ...volumes.map((volume) => ({
-      source: sourceOf(volume),
-      mountPath: volume.mountPath,
-      readOnly: volume.readOnly,
-      ...(sharing(volume, around) && following),
-    })),
-    ...sortedEntries(files).map(([mountPath]) => ({
-      source: { secret: { secretName: `${name}-files` } },
-      mountPath,
-      subPath: fileKey(mountPath),
-      readOnly: true,
-    })),
-    ...sortedEntries(tmpfs).map(([mountPath, sizeLimit]) => ({
-      source: { emptyDir: { medium: "Memory", sizeLimit } },
-      name: `tmpfs-${shortHash(name + mountPath)}`,
-      mountPath,
-    })),
-    ...devices.flatMap((path) => {
-      const type = deviceTypes.find(([pattern]) => pattern.test(path))?.[1];
-      return type === undefined ? [] : [{ source: { hostPath: { path, type } }, mountPath: path }];
-    }),
-  ];
-}
-
-/**
- * A privileged container has its host's devices anyway. A mount adds udev's links, and has the pod wait for an unplugged
- * device. It needs the type, or containerd would create a folder in the place of a missing device.
- */
-const deviceTypes: readonly (readonly [RegExp, string])[] = [
-  [/^\/dev\/(tty\w+|(serial|v4l|input)\/by-\w+\/.+)$/, "CharDevice"],
-  [/^\/dev\/disk\/by-\w+\/./, "BlockDevice"],
-  [/^\/dev\/(dri|snd|dvb|bus\/usb)$/, "Directory"],
-];
-
-const hostRoot: Mount = {
-  source: { hostPath: { path: "/" } },
-  mountPath: "/host",
-  readOnly: true,
-  ...following,
-};
-
-/** The container that runs charts/programs/wait-for-mounts.sh. */
-function renderMountWait(folders: readonly string[], { shell }: Surroundings): Values {
-  return {
-    image: shell,
-    args: folders.map(literally),
-    env: [{ name: "WAIT", value: "yes" }],
-    volumeMounts: [renderMount(hostRoot)],
-  };
-}
-
-/** The container that runs charts/programs/prepare.sh; undefined if it has nothing to do. */
-function preparationOf(members: readonly Container[], around: Surroundings) {
-  const mounts = new Map<string, Mount>();
-  const args: string[] = [];
-  let cephfs: string | undefined;
-  for (const { user, volumes } of members) {
-    for (const volume of volumes) {
-      const owner = user && !volume.readOnly ? `${user.uid}:${user.gid}` : undefined;
-      const shared = sharing(volume, around);
-      if ("path" in volume && shared?.onDemand === false) {
-        cephfs = shared.mountPoint;
-        mounts.set(cephfs, {
-          source: { hostPath: { path: cephfs } },
-          mountPath: cephfs,
-          ...following,
-        });
-        args.push(owner ?? "-", literally(volume.path));
-      } else if (owner !== undefined) {
-        const source = sourceOf(volume);
-        const mountPath = `/${volumeName(source)}`;
-        mounts.set(mountPath, { source, mountPath, ...(shared && following) });
-        args.push(owner, mountPath);
-      }
-    }
-  }
-  if (args.length === 0) return undefined;
-  const env = cephfs && [{ name: "CEPHFS", value: cephfs }];
-  const all = [...mounts.values()];
-  return {
-    mounts: all,
-    container: filled({ image: around.shell, args, env, volumeMounts: all.map(renderMount) }),
-  };
-}
-
-/** Without what is absent, false or empty. Helm's plugin turns an empty list into null, and a preview reads better. */
-function filled(fields: Values): Values {
-  const isSet = (value: unknown) =>
-    Array.isArray(value) || isMapping(value)
-      ? Object.keys(value).length > 0
-      : value !== undefined && value !== false;
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => isSet(value)));
 }

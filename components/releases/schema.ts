@@ -4,11 +4,10 @@ import { dnsLabel, named, relativePath, text, version } from "../../inventory/sc
 import { section } from "../../inventory/sections";
 import { didYouMean } from "../../inventory/suggest";
 import { type Reach, reachOf, exposeFields } from "./expose-schema";
-import { sortedEntries } from "../../inventory/sorted-entries";
 import { type Page, pageField, pagesOf } from "./page-schema";
 import { type Allowance, allowField } from "./allowances";
 import { container, containerFields } from "./container-schema";
-import { type Container, containerOf } from "./containers";
+import { type Container, planContainers } from "./containers";
 
 export interface Release extends Reach {
   readonly name: string;
@@ -140,7 +139,7 @@ function containersOf(release: string, config: ReleaseConfig): Container[] {
   const { page, programs = { [release]: { ...config, image: config.image! } } } = config;
   const pagePorts = (name: string) =>
     pagesOf(release, page).flatMap(({ service, port }) => (service === name ? [port] : []));
-  return sortedEntries(programs).map(([name, own]) => containerOf(name, own, pagePorts(name)));
+  return planContainers(programs, pagePorts);
 }
 
 function chartOf(url: string, version: string | undefined): Pick<Release, "chart" | "published"> {

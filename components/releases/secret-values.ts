@@ -2,11 +2,13 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Site } from "../../inventory/site";
 import { isMapping } from "../../inventory/source";
 import type { ComponentFault } from "../refuse";
+import { passwordSetting } from "../registries/schema";
 import type { ReleasePlan } from "./plan";
 import {
   fullName,
   generatedSecret,
   mentionsIn,
+  pullSecretOf,
   secretSettings,
   seedSetting,
   withSecrets,
@@ -15,12 +17,23 @@ import {
 /** A secret of the stack by its name after "croft:"; undefined if it is not set. */
 export type StackSecret = (setting: string) => pulumi.Output<string> | undefined;
 
-/** One for each setting that the releases' secrets need and the stack lacks. */
-export function secretValueFaults({ releases }: Site, secret?: StackSecret): ComponentFault[] {
+const setCommand = (setting: string) => `pulumi config set --secret croft:${setting}`;
+
+/** One for each setting that the registries or the releases' secrets need and the stack lacks. */
+export function secretValueFaults(
+  { releases, registries = [] }: Site,
+  secret?: StackSecret,
+): ComponentFault[] {
   const faults = new Map<string, ComponentFault>();
+  for (const { host } of registries) {
+    const setting = passwordSetting(host);
+    const reason = `has no password in the stack's configuration; run "${setCommand(setting)}"`;
+    if (secret?.(setting) === undefined)
+      faults.set(setting, { path: `registries.${host}`, reason });
+  }
   for (const [name, setting] of secretSettings(releases)) {
     if (faults.has(setting) || secret?.(setting) !== undefined) continue;
-    const set = `pulumi config set --secret croft:${setting}`;
+    const set = setCommand(setting);
     const reason =
       setting === seedSetting
         ? `is generated from a secret that the stack lacks; run "openssl rand -hex 32 | ${set}", and never change it`
@@ -71,4 +84,20 @@ export function valuesWithSecrets(
     return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, filled(inner)]));
   };
   return filled(values) as Record<string, unknown>;
+}
+
+/** The values of Croft's own chart for a plan's image pull secret, if it has one. For a site without `secretValueFaults`. */
+export function pullSecretValues(
+  site: Site,
+  { name, secretsOf = name, registries }: ReleasePlan,
+  secret?: StackSecret,
+): Record<string, unknown> {
+  if (registries === undefined) return {};
+  const logins = site
+    .registries!.filter(({ host }) => registries.includes(host))
+    .map(({ host, username }) => [
+      host,
+      { username, password: pulumi.secret(secret!(passwordSetting(host))!) },
+    ]);
+  return { pullSecret: pullSecretOf(secretsOf), logins: Object.fromEntries(logins) };
 }

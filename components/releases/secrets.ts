@@ -10,12 +10,16 @@ const mention = /\$\(secret:([^)]*)\)/g;
 /** The placeholder for a secret in a string. */
 export const mentionOf = (name: string) => `$(secret:${name})`;
 
+/** The string values in plain data, at any depth. */
+export function stringsIn(value: unknown): string[] {
+  if (typeof value === "string") return [value];
+  return Array.isArray(value) || isMapping(value) ? Object.values(value).flatMap(stringsIn) : [];
+}
+
 /** The secrets that the strings in plain data refer to, each once and as written: "password", "broker.password". */
 export function mentionsIn(value: unknown): string[] {
-  const inner = Array.isArray(value) || isMapping(value) ? Object.values(value) : [];
-  const own =
-    typeof value === "string" ? [...value.matchAll(mention)].map(([, name]) => name!) : [];
-  return [...new Set([...own, ...inner.flatMap(mentionsIn)])];
+  const matches = stringsIn(value).flatMap((text) => [...text.matchAll(mention)]);
+  return [...new Set(matches.map(([, name]) => name!))];
 }
 
 /** @param secretValues by the names that `mentionsIn` finds */
@@ -53,3 +57,6 @@ export function generatedSecret(seed: string, name: string): string {
 
 /** The Helm release that has a chart's Secret. No release of an inventory has a dot in its name. */
 export const secretsRelease = (release: string) => `${release}.secrets`;
+
+/** The name of a release's image pull secret. */
+export const pullSecretOf = (release: string) => `${release}-registries`;

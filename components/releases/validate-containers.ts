@@ -6,6 +6,7 @@ import { type DraftContainer, draftContainers, type DraftRelease, found } from "
 import { containerFields } from "./container-schema";
 import { hostNetwork, isWithin } from "./containers";
 import { pageFindings } from "./validate-pages";
+import { isGuest, podFindings, podMembers } from "./validate-pods";
 import { secretFindings } from "./validate-secrets";
 import { mountFindings } from "./validate-volumes";
 
@@ -19,7 +20,7 @@ export function containerFindings(draft: Draft): Finding[] {
     ]),
     ...containers.flatMap((container) => [
       ...found(container.path, nameReason(container, containers)),
-      ...networkFindings(draft, container, containers),
+      ...podFindings(draft, container, containers),
       ...hostFindings(draft, container, containers),
       ...Object.keys(container.config.environment ?? {}).flatMap((name) =>
         found(
@@ -84,35 +85,6 @@ function nameReason(container: DraftContainer, all: readonly DraftContainer[]): 
     : `${pathText(first.path)} has the same name in the namespace ${namespace}; rename one of the two`;
 }
 
-const joins = ({ config: { network } }: DraftContainer) =>
-  network !== undefined && network !== hostNetwork;
-
-function networkFindings(
-  { isRefused }: Draft,
-  container: DraftContainer,
-  all: readonly DraftContainer[],
-): Finding[] {
-  const { config, path, release } = container;
-  const { network = "" } = config;
-  if (!joins(container) || isRefused(["releases", release, "programs", network])) return [];
-  const leaders = all
-    .filter((other) => other.release === release && !joins(other))
-    .map(({ name }) => name);
-  if (!leaders.includes(network)) {
-    const advice = leaders.length === 0 ? "remove this" : didYouMean(network, leaders);
-    return found(
-      [...path, "network"],
-      `${network} is not a container of this release with a network of its own; ${advice}`,
-    );
-  }
-  return ["host", "replicas"].flatMap((field) =>
-    found(
-      [...path, field],
-      field in config && `is decided by ${network}, whose pod this container shares; remove this`,
-    ),
-  );
-}
-
 /** A device or local folder ties a pod to one host. */
 function hostFindings(
   draft: Draft,
@@ -123,7 +95,7 @@ function hostFindings(
     .filter(({ roles }) => roles.includes("worker"))
     .map(({ name }) => name);
   const path = [...container.path, "host"];
-  if (!draft.rolesKnown || workers.length === 0 || joins(container) || draft.isRefused(path))
+  if (!draft.rolesKnown || workers.length === 0 || isGuest(container) || draft.isRefused(path))
     return [];
   const { host } = container.config;
   if (host !== undefined)
@@ -132,12 +104,7 @@ function hostFindings(
       !workers.includes(host) &&
         `${host} is not a host with the role worker; ${didYouMean(host, workers)}`,
     );
-  const [local] = all
-    .filter(
-      (other) =>
-        other === container ||
-        (other.release === container.release && other.config.network === container.name),
-    )
+  const [local] = podMembers(container, all)
     .flatMap(({ config: { devices = [], volumes = {} } }) => [
       ...devices.map(() => "/dev"),
       ...Object.values(volumes).map((volume) =>

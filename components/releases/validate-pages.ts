@@ -13,7 +13,8 @@ export function pageFindings(
   release: DraftRelease,
   all: readonly DraftContainer[],
 ): Finding[] {
-  const names = all.filter((it) => it.release === name).map((container) => container.name);
+  const own = all.filter((it) => it.release === name);
+  const names = own.filter(({ config }) => config.runBefore === undefined).map((it) => it.name);
   return draftPages(name, release).flatMap(({ service, at }) => {
     const path = [...at, "service"];
     if (isRefused(at) || isRefused(path)) return [];
@@ -29,7 +30,7 @@ export function pageFindings(
       path,
       service === undefined
         ? `${missing(names[0]!)}, with the container that serves the web app`
-        : `${service} is not a container of this release; ${didYouMean(service, names)}`,
+        : `${service} ${own.some((it) => it.name === service) ? "has `runBefore`, so it serves nothing" : "is not a container of this release"}; ${didYouMean(service, names)}`,
     );
   });
 }

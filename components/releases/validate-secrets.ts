@@ -4,7 +4,7 @@ import { shown } from "../../inventory/one-line";
 import { isMapping, ownValue } from "../../inventory/source";
 import { suggest } from "../../inventory/suggest";
 import { type DraftContainer, found } from "./drafts";
-import { fullName, mentionsIn, secretsRelease } from "./secrets";
+import { fullName, mentionsIn, pullSecretOf, secretsRelease, stringsIn } from "./secrets";
 
 /** Helm reserves ten characters of a label for what it appends. @see helm.sh, "The Chart Template Developer's Guide" */
 export const longestRelease = 53;
@@ -21,7 +21,7 @@ export function secretFindings(draft: Draft, containers: readonly DraftContainer
         ...found(
           ["releases", release],
           chart &&
-            secrets &&
+            (secrets || stringsIn(values).includes(pullSecretOf(release))) &&
             release.length > longest &&
             `has more than the ${longest} characters that a chart with \`secrets\` may have; shorten it`,
         ),

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { downloadChart } from "../../artifacts/chart-download";
 import { chartRow, chartsIn, keepCharts, sha256Of } from "../../artifacts/charts";
+import { Registries } from "../../artifacts/registry";
 import { chartFaults } from "../../components/releases/artifacts";
 import { chartFile } from "../../inventory/published-chart";
 import { everyArtifact } from "../support/artifacts";
@@ -36,8 +37,10 @@ entries:
 });
 
 const server = createServer(({ url = "", headers }, response) => {
-  const body = served(`http://${host}`)[url];
-  if (url.startsWith("/v2/") && headers.authorization !== "Bearer t0k") {
+  const body = served(`http://${host}`)[url.replace(/^\/private/, "")];
+  if (url.startsWith("/private/") && headers.authorization !== `Basic ${btoa("me:word")}`)
+    response.writeHead(401, { "www-authenticate": 'Basic realm="charts"' }).end();
+  else if (url.startsWith("/v2/") && headers.authorization !== "Bearer t0k") {
     const challenge = `Bearer realm="http://${host}/token",service="here",scope="pull"`;
     response.writeHead(401, { "www-authenticate": challenge }).end();
   } else response.writeHead(body === undefined ? 404 : 200).end(body);
@@ -57,12 +60,20 @@ test.each([
   expect(await downloadChart({ url: here(url), version })).toEqual(chart),
 );
 
+test("a private repository of charts gets the login of its host", async () => {
+  const wanted = { url: here("http://HOST/private/stable/wiki"), version: "1.2.3" };
+  const as = (password: string) => new Registries(async () => ({ username: "me", password }));
+  expect(await downloadChart(wanted, as("word"))).toEqual(chart);
+  await expect(downloadChart(wanted, as("other"))).rejects.toThrow(`${host} refuses the user me`);
+  await expect(downloadChart(wanted)).rejects.toThrow("or is private");
+});
+
 test("a chart of Docker Hub comes from its registry, and not from its website", async () => {
   const asked = vi.spyOn(globalThis, "fetch").mockResolvedValue(new Response("", { status: 404 }));
   onTestFinished(() => asked.mockRestore());
   await expect(
     downloadChart({ url: "oci://docker.io/some/wiki", version: "1.2.3" }),
-  ).rejects.toThrow("HTTP 404");
+  ).rejects.toThrow("docker.io/some/wiki:1.2.3 does not exist");
   expect(asked.mock.calls.map(([url]) => url)).toEqual([
     "https://registry-1.docker.io/v2/some/wiki/manifests/1.2.3",
   ]);
@@ -74,7 +85,11 @@ test("a chart whose registry is gone comes from the site's mirror", async () => 
 });
 
 test.each([
-  ["oci://HOST/charts/wiki", "9.9.9", /manifests\/9.9.9: HTTP 404$/],
+  [
+    "oci://HOST/charts/wiki",
+    "9.9.9",
+    /charts\/wiki:9.9.9 does not exist; check its name and version$/,
+  ],
   ["oci://HOST/images/wiki", "1.2.3", /images\/wiki:1.2.3 is not a Helm chart$/],
   ["http://HOST/stable/wiki", "2.0.0", /its SHA-256 is \w{64}, not \w{64}$/],
   [

@@ -4,12 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { type ArtifactRow, catalogue } from "../../artifacts/catalogue";
 import { learn } from "../../artifacts/learn";
-import {
-  registryDigest,
-  splitReference,
-  tokenUrl,
-  type Fetch,
-} from "../../artifacts/registry-digest";
+import { type Fetch, Registries, splitReference, tokenUrl } from "../../artifacts/registry";
 import { isUsedBy, statedByStacks, statedIn, versionsOf, wantedRows } from "../../artifacts/stated";
 import { clusterImagesOf, ownEtcdOf } from "../../artifacts/versions";
 
@@ -121,6 +116,8 @@ test.each([
 );
 
 describe("image digests from a registry", () => {
+  const registryDigest = (reference: string, send: Fetch) =>
+    new Registries(undefined, send).digest(reference);
   const challenge =
     'Bearer realm="https://auth.example/token",service="reg",scope="repository:a/b:pull"';
   const registry =
@@ -147,16 +144,31 @@ describe("image digests from a registry", () => {
   });
   test("a missing digest is an error that names the image", async () =>
     expect(registryDigest("reg.example/a/b:v1", registry([], {}))).rejects.toThrow(
-      'resolving reg.example/a/b:v1: HTTP 200, digest ""',
+      "the registry names no digest for reg.example/a/b:v1",
     ));
   test.each([
-    [401, "does not exist, or is private; check its name. Croft cannot log in to registries"],
-    [404, "does not exist; check its name and tag"],
+    [
+      401,
+      'does not exist, or is private; check its name, or add `registries: { "reg.example": { username: NAME } }` to the inventory',
+    ],
+    [404, "does not exist; check its name and version"],
   ])("HTTP %d is explained", (status, reason) =>
     expect(
       registryDigest("reg.example/a/b:v1", async () => new Response(null, { status })),
     ).rejects.toThrow(`reg.example/a/b:v1 ${reason}`),
   );
+  test("a password is not sent to a token server without TLS", async () => {
+    const headers = { "www-authenticate": 'Bearer realm="http://auth.example/token"' };
+    const asked: string[] = [];
+    const registries = new Registries(
+      async () => ({ username: "me", password: "secret" }),
+      async (url) => (asked.push(url), new Response(null, { status: 401, headers })),
+    );
+    await expect(registries.digest("reg.example/a/b:v1")).rejects.toThrow(
+      "auth.example asks for the password of reg.example without TLS; serve it over HTTPS",
+    );
+    expect(asked).toEqual(["https://reg.example/v2/a/b/manifests/v1"]);
+  });
   test("a Basic challenge has no token URL", () =>
     expect(tokenUrl('Basic realm="https://auth.example"')).toBeUndefined());
   test("a reference is split into host, repository and tag", () =>

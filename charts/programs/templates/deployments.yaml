@@ -36,8 +36,16 @@ spec:
       {{- /* These would set DB_PORT to a URL for every program beside one that is called db. */}}
       enableServiceLinks: false
       securityContext: { seccompProfile: { type: RuntimeDefault } }
-      {{- with .host }}
-      nodeSelector: { kubernetes.io/hostname: {{ quote . }} }
+      {{- if .host }}
+      nodeSelector: { kubernetes.io/hostname: {{ quote .host }} }
+      {{- else if .architecture }}
+      nodeSelector: { kubernetes.io/arch: {{ .architecture }} }
+      {{- end }}
+      {{- range $field, $value := pick . "hostname" "hostnameOverride" }}
+      {{ $field }}: {{ quote $value }}
+      {{- end }}
+      {{- if .private }}
+      imagePullSecrets: [{ name: {{ $.Values.pullSecret }} }]
       {{- end }}
       {{- with .tolerations }}
       tolerations: {{ toJson . }}
@@ -60,7 +68,7 @@ spec:
       {{- with .stopSeconds }}
       terminationGracePeriodSeconds: {{ . }}
       {{- end }}
-      {{- if or .mountWait .preparation }}
+      {{- if or .mountWait .preparation .sysctls .init }}
       initContainers:
       {{- end }}
       {{- /* First, and without the volumes: containerd would create their folders below the bare mount point. */}}
@@ -80,20 +88,22 @@ spec:
           {{ $field }}: {{ toJson $value }}
           {{- end }}
       {{- end }}
-      containers:
-        {{- range $name, $program := .programs }}
-        - name: {{ quote $name }}
-          {{- /* Without a request, the whole limit would be reserved, and few programs would fit on a small host. */}}
-          resources: { requests: { memory: 16Mi }, limits: { memory: {{ .memory }} } }
-          {{- with .environment }}
-          env:
-            {{- range $variable, $value := . }}
-            - { name: {{ toJson $variable }}{{ with $value }}, value: {{ toJson . }}{{ end }} }
-            {{- end }}
-          {{- end }}
-          {{- range $field, $value := omit . "memory" "environment" "ports" }}
+      {{- /* The pod's own `securityContext.sysctls` accepts only those that each kubelet has been told to allow. */}}
+      {{- with .sysctls }}
+        - name: set--sysctls
+          command: [/bin/sh, -c, {{ $.Files.Get "set-sysctls.sh" | toJson }}, set-sysctls]
+          resources: { requests: { memory: 16Mi }, limits: { memory: 64Mi } }
+          securityContext: { privileged: true }
+          {{- range $field, $value := . }}
           {{ $field }}: {{ toJson $value }}
           {{- end }}
+      {{- end }}
+        {{- range .init }}
+        {{- include "programs.container" (list . (get $its.programs .)) | nindent 8 }}
+        {{- end }}
+      containers:
+        {{- range .main | default (list $pod) }}
+        {{- include "programs.container" (list . (get $its.programs .)) | nindent 8 }}
         {{- end }}
       {{- with .volumes }}
       volumes:

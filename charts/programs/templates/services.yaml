@@ -1,6 +1,8 @@
 {{- range $pod, $its := .Values.pods }}
 {{- $labels := dict "app.kubernetes.io/instance" $.Release.Name "app.kubernetes.io/name" $pod }}
 {{- range $name, $program := $its.programs }}
+{{- /* An init container serves nothing, unless it is a sidecar. */}}
+{{- if and (has $name ($its.init | default list)) (not .restartPolicy) }}{{ continue }}{{ end }}
 ---
 apiVersion: v1
 kind: Service

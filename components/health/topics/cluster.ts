@@ -13,6 +13,7 @@ import {
   troubleOf,
 } from "../../kubernetes/live/pods/pod";
 import { allowAdvice, allows } from "../../releases/allowances";
+import { unlimited } from "../../releases/container-schema";
 import { counted, DAY_SECONDS, duration } from "../../units";
 import { clusterObjects, releaseOfContainer } from "../cluster-objects";
 import {
@@ -147,7 +148,7 @@ function memoryKills(
   { namespace, metadata, status }: ClusterObject,
   { site, now }: Survey,
 ): Problem[] {
-  return (status.containerStatuses ?? []).flatMap(
+  return [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].flatMap(
     ({ name, restartCount = 0, state, lastState }) => {
       const { reason, finishedAt = "" } = state.terminated ?? lastState.terminated ?? {};
       const age = (now.getTime() - Date.parse(finishedAt)) / 1000;
@@ -155,7 +156,12 @@ function memoryKills(
       if (reason !== "OOMKilled" || age > OOM_SECONDS || (release && allows(release, "oom-kills")))
         return [];
       const limit = release?.programs?.find((one) => one.name === name)?.memory;
-      const remedy = limit ? `Raise its \`memory\`, which is ${limit}.` : "Raise its memory limit.";
+      const remedy =
+        limit === unlimited
+          ? "It has no limit, so its node ran out of memory. Give the largest containers a `memory` limit."
+          : limit
+            ? `Raise its \`memory\`, which is ${limit}.`
+            : "Raise its memory limit.";
       return {
         subject: `pod ${namespace}/${metadata.name}`,
         problem: `${name} was killed for lack of memory ${duration(age)} ago, and has restarted ${counted(restartCount, "time")}`,

@@ -13,7 +13,7 @@ import {
 import type { Backups } from "../../../components/backups/schema";
 import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
-import { containerOf } from "../../../components/releases/containers";
+import { planContainers } from "../../../components/releases/containers";
 import { layers } from "../../../components/layers";
 import type { Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
@@ -41,10 +41,10 @@ test("each host has a repository of its own, which the backup server reaches as 
 
 test("releases are backed up by a control plane that is present, and nothing runs in a stopped container", () => {
   const [, , node1, node2] = site.hosts;
-  const programs = [
-    containerOf("db", { image: "db:1", volumes: { "/data": "1Gi" } }),
-    containerOf("cache", { image: "cache:1", replicas: 0 }),
-  ];
+  const programs = planContainers({
+    db: { image: "db:1", volumes: { "/data": "1Gi" } },
+    cache: { image: "cache:1", replicas: 0 },
+  });
   const plan = planReleaseBackups(
     smallSite({
       hosts: [gate2!.host, { ...node1!, state: "offline" }, node2!],

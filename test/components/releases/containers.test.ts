@@ -7,18 +7,17 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { statedIn, wantedRows } from "../../../artifacts/stated";
-import { imageFaults, surroundingsOf } from "../../../components/releases/artifacts";
-import { releasedObjects } from "../../../components/releases/kinds/release-objects/manifest";
+import { catalogue } from "../../../artifacts/catalogue";
+import { statedIn, versionsOf } from "../../../artifacts/stated";
+import { imageFaults } from "../../../components/releases/images";
 import { secretValueFaults } from "../../../components/releases/secret-values";
 import { claimName, podLabels } from "../../../components/releases/containers";
-import { renderContainers } from "../../../components/releases/render";
 import { generatedSecret } from "../../../components/releases/secrets";
 import { claimsVolumes } from "../../../components/volumes/plan";
 import { parseImage } from "../../../inventory/image-reference";
 import { everyArtifact } from "../../support/artifacts";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
-import { cachedTool } from "../../support/toolchain";
+import { pod, renderedChart } from "../support/rendered-chart";
 import { has } from "../../support/prerequisites";
 
 const image = "mariadb:11.8";
@@ -36,9 +35,9 @@ test.each([
 test("each image is locked once, unless the inventory has its digest", () => {
   const pinned = { image: `redis:8@sha256:${"a".repeat(64)}` };
   const releases = { one: { image }, two: { programs: { db: { image }, pinned } } };
-  const rows = wantedRows([statedIn({ releases: { ...releases, empty: null } })]);
+  const rows = catalogue(versionsOf(statedIn({ releases: { ...releases, empty: null } })));
   expect(
-    rows.slice(wantedRows([]).length).map((row) => `${row.source} ${row.architecture}`),
+    rows.filter(({ name }) => name.includes("/")).map((row) => `${row.source} ${row.architecture}`),
   ).toEqual(["docker.io/library/mariadb:11.8 amd64", "docker.io/library/mariadb:11.8 arm64"]);
   const site = siteWith(releases);
   const reason =
@@ -106,24 +105,7 @@ test("secret values are Pulumi secrets, and a chart's Secret comes before it", a
 });
 
 describe.runIf(has("helm"))("the chart", () => {
-  /** By "Kind name". */
-  function rendered(wiki: object, secrets = {}) {
-    const site = siteWith({ wiki });
-    const values = renderContainers(
-      site.releases[0]!.programs!,
-      surroundingsOf(site, everyArtifact(site)),
-    );
-    const input = JSON.stringify({ ...values, secrets });
-    const helmArgs = ["template", "wiki", "charts/programs", "--namespace=wiki", "--values=-"];
-    const manifest = execFileSync(cachedTool("helm")!, helmArgs, { input, encoding: "utf8" });
-    return Object.fromEntries(
-      releasedObjects(manifest, "wiki", "wiki").map((one) => [
-        `${one.kind} ${one.metadata.name}`,
-        one,
-      ]),
-    );
-  }
-  const pod = (spec: object) => ({ spec: { template: { spec } } });
+  const rendered = (wiki: object, secrets = {}) => renderedChart(siteWith({ wiki }), { secrets });
 
   test("`latest` starts without its registry, and the pods of other tags stay as they are", () => {
     const policyOf = (tag: string) =>
@@ -203,7 +185,7 @@ describe.runIf(has("helm"))("the chart", () => {
     ]);
   });
 
-  test("containers with one network have one pod, and only that with devices is privileged", () => {
+  test("containers with one network have one pod, its owner starts first, and only that with devices is privileged", () => {
     const objects = rendered({
       programs: {
         app: {
@@ -221,14 +203,14 @@ describe.runIf(has("helm"))("the chart", () => {
       podLabels("wiki", { pod: "vpn" }),
     );
     expect(objects["Deployment vpn"]).toHaveProperty(
-      "spec.template.spec.containers.0.securityContext",
+      "spec.template.spec.containers.1.securityContext",
       { runAsUser: 7, runAsGroup: 8 },
     );
     expect(objects["Deployment vpn"]).toMatchObject(
       pod({
         nodeSelector: { "kubernetes.io/hostname": "node2" },
         initContainers: [{ args: ["7:8", "/srv/home/a"], env: [{ value: "/srv/home" }] }],
-        containers: [{ name: "app" }, { securityContext: { privileged: true } }],
+        containers: [{ name: "vpn", securityContext: { privileged: true } }, { name: "app" }],
       }),
     );
   });

@@ -6,6 +6,9 @@ const withFields = (fields: string) => `${base.slice(0, base.indexOf("releases:"
   app: { image: a:1, ${fields} }
 `;
 
+const withPrograms = (programs: string) =>
+  withFields("").replace("image: a:1, ", `programs: { ${programs} }`);
+
 export const cases = faultCases("containers", [
   {
     title: "a container with capabilities, a tmpfs and a health check",
@@ -31,6 +34,104 @@ export const cases = faultCases("containers", [
     text: withFields("healthcheck: [ls, $(secret:a)], secrets: { a: given }"),
     faults: [
       "site.yaml:60:40 releases.app.healthcheck[1]: would expose a secret in the host's process list; remove it here, and pass it in `environment` or `files`",
+    ],
+  },
+  {
+    title: "a container with limits, a hostname and sysctls",
+    text: withFields(
+      "memory: unlimited, cpu: 0.5, hostname: a.example.org, sysctls: { net.ipv4.ip_forward: 1 }, healthcheck: none",
+    ),
+    faults: [],
+  },
+  {
+    title: "no memory limit in other words",
+    text: withFields("memory: none"),
+    faults: ["site.yaml:60:22 releases.app.memory: none is not a size; write unlimited"],
+  },
+  {
+    title: "a CPU limit of zero",
+    text: withFields("cpu: 0"),
+    faults: [
+      "site.yaml:60:22 releases.app.cpu: is not a CPU limit of at least 0.01 cores; write one like 2, 0.5 or 500m",
+    ],
+  },
+  {
+    title: "a hostname with an underscore",
+    text: withFields("hostname: my_app"),
+    faults: [
+      "site.yaml:60:22 releases.app.hostname: my_app is not a hostname of up to 64 characters; write one in lower case, like mail or mail.example.org",
+    ],
+  },
+  {
+    title: "a hostname on the host's network",
+    text: withFields("hostname: a, network: host"),
+    faults: [
+      "site.yaml:60:22 releases.app.hostname: is that of the node with `network: host`; remove this",
+    ],
+  },
+  {
+    title: "a sysctl of the whole node",
+    text: withFields("sysctls: { vm.max_map_count: 262144 }"),
+    faults: [
+      'site.yaml:60:33 releases.app.sysctls."vm.max_map_count": would change the whole node, not only this pod; remove it, and set it in /etc/sysctl.d on the workers',
+    ],
+  },
+  {
+    title: "a network sysctl on the host's network",
+    text: withFields("sysctls: { net.ipv4.ip_forward: 1 }, network: host"),
+    faults: [
+      'site.yaml:60:33 releases.app.sysctls."net.ipv4.ip_forward": would change the whole node, not only this pod; remove it, and set it in /etc/sysctl.d on the workers',
+    ],
+  },
+  {
+    title: "two values of a sysctl in one pod",
+    text: withPrograms(
+      "a: { image: a:1, sysctls: { kernel.shmmni: 1 } }, b: { image: a:1, network: a, sysctls: { kernel.shmmni: 2 } }",
+    ),
+    faults: [
+      'site.yaml:60:112 releases.app.programs.b.sysctls."kernel.shmmni": is 1 in a, which runs in the same pod; remove one of the two',
+    ],
+  },
+  {
+    title: "a health check as one string",
+    text: withFields("healthcheck: redis-cli ping"),
+    faults: [
+      "site.yaml:60:22 releases.app.healthcheck: is neither a command nor `none`; write one like [redis-cli, ping]",
+    ],
+  },
+  {
+    title: "a sidecar whose network nobody shares",
+    text: withFields("sidecar: true"),
+    faults: [
+      "site.yaml:60:22 releases.app.sidecar: is for a container whose network others share, and none has `network: app`; remove this",
+    ],
+  },
+  {
+    title: "an init container of an unknown container",
+    text: withPrograms("web: { image: a:1 }, b: { image: a:1, runBefore: wep }"),
+    faults: [
+      "site.yaml:60:60 releases.app.programs.b.runBefore: wep is not a container of this release that keeps running; did you mean web?",
+    ],
+  },
+  {
+    title: "an init container with ports",
+    text: withPrograms("a: { image: a:1 }, b: { image: a:1, runBefore: a, ports: [80] }"),
+    faults: [
+      "site.yaml:60:72 releases.app.programs.b.ports: is not for a container with `runBefore`, which runs to completion; remove this",
+    ],
+  },
+  {
+    title: "a registry written as a URL",
+    text: `${withFields("")}registries: { "https://ghcr.io/me": { username: me } }\n`,
+    faults: [
+      'site.yaml:61:15 registries."https://ghcr.io/me": is not the host as images name it; write ghcr.io',
+    ],
+  },
+  {
+    title: "Docker Hub by the name of its endpoint",
+    text: `${withFields("")}registries: { registry-1.docker.io: { username: me } }\n`,
+    faults: [
+      'site.yaml:61:15 registries."registry-1.docker.io": is not the host as images name it; write docker.io',
     ],
   },
 ]);

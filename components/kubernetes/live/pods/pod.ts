@@ -78,13 +78,13 @@ const STARTUP_SECONDS = 60;
  */
 export function isFailing(pod: Pod, now: Date): boolean {
   if (!isUnready(pod)) return false;
-  const { conditions = [], containerStatuses = [] } = pod.status ?? {};
+  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
   const since =
     conditions.find(({ type }) => type === "Ready")?.lastTransitionTime ??
     pod.metadata.creationTimestamp;
   return (
     now.getTime() - Date.parse(since ?? "") > STARTUP_SECONDS * 1000 ||
-    containerStatuses.some(({ state }) =>
+    [...initContainerStatuses, ...containerStatuses].some(({ state }) =>
       /back-off ([4-9]\ds|\d+m)/.test(state.waiting?.message ?? ""),
     )
   );

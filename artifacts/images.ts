@@ -1,0 +1,65 @@
+import { type ImageReference, taggedImage } from "../inventory/image-reference";
+import { catalogue } from "./catalogue";
+import type { ImageFacts } from "./image-config";
+import type { Learned } from "./learn";
+import type { LockRow } from "./lock";
+import type { ArtifactSources } from "./resolve";
+import { withCause } from "./upstream";
+
+/** The name and version of an image's rows. An image with its digest in the inventory may have rows, and needs none. */
+function rowOf({ repository: name, tag, sha256 }: ImageReference) {
+  const version = sha256 === undefined ? tag : `${tag}@sha256:${sha256}`;
+  return { name, version, source: `${name}:${version}` };
+}
+
+const rowsLike = (rows: readonly LockRow[], like: Pick<LockRow, "name" | "version">) =>
+  rows.filter(({ name, version }) => name === like.name && version === like.version);
+
+/** The lock file's rows for the image of a release, one for each architecture. */
+export function lockedImage(sources: ArtifactSources, image: ImageReference): LockRow[] {
+  // One of Croft's own images is locked under a short name.
+  const own = rowOf(image);
+  return rowsLike(
+    sources.lock,
+    sources.catalogue.find(({ source }) => source === own.source) ?? own,
+  );
+}
+
+/**
+ * Lock rows for the images of releases. A locked digest is kept, and an image is read only once.
+ *
+ * @param known rows of the current lock file
+ * @param read takes a tag, or "sha256:..."
+ * @returns with `unread`, a message for each image that has its digest but could not be read
+ */
+export async function lockImages(
+  known: readonly LockRow[],
+  images: readonly ImageReference[],
+  read: (repository: string, reference: string) => Promise<ImageFacts[]>,
+): Promise<Learned & { readonly unread: readonly string[] }> {
+  const [rows, missed, unread] = [[] as LockRow[], [] as string[], [] as string[]];
+  const seen = new Set(catalogue().map(({ source }) => source));
+  for (const image of images) {
+    const row = rowOf(image);
+    if (seen.has(row.source)) continue;
+    seen.add(row.source);
+    const locked = rowsLike(known, row);
+    // A mirror's rows name another source, or a digest for each architecture.
+    const isSettled = locked.some(
+      (one) => one.volumes || one.source !== row.source || one.sha256 !== locked[0]!.sha256,
+    );
+    if (isSettled) {
+      rows.push(...locked);
+      continue;
+    }
+    const digest = image.sha256 ?? locked[0]?.sha256;
+    try {
+      const facts = await read(image.repository, digest ? `sha256:${digest}` : image.tag);
+      rows.push(...facts.map((one) => ({ ...row, ...one })));
+    } catch (error) {
+      rows.push(...locked);
+      (digest ? unread : missed).push(`${taggedImage(image)}: ${withCause(error as Error)}`);
+    }
+  }
+  return { rows, missed, unread };
+}

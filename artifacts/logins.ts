@@ -1,0 +1,37 @@
+import { passwordSetting } from "../components/registries/schema";
+import { readStackSecret } from "../inventory/stack-secret";
+import type { Login, Logins } from "./registry";
+import { inventoriesOf } from "./stated";
+
+/**
+ * The logins of the `registries` in the project's inventories. A password is read when a registry first asks for it, from the
+ * first stack that has it, so that locking public images needs neither Pulumi nor a passphrase.
+ */
+export function loginsOfStacks(project: string): Logins {
+  const read = async (host: string): Promise<Login | undefined> => {
+    const key = `croft:${passwordSetting(host)}`;
+    let failure: Error | undefined;
+    for (const { stack, inventory } of inventoriesOf(project)) {
+      const { registries } = (inventory ?? {}) as {
+        registries?: Record<string, { username?: unknown } | null> | null;
+      };
+      const username = registries?.[host]?.username;
+      if (typeof username !== "string") continue;
+      try {
+        return { username, password: await readStackSecret(stack, key) };
+      } catch (error) {
+        failure ??= new Error(
+          `the password of ${host} cannot be read (${(error as Error).message}); set it with ` +
+            `"pulumi config set --secret --stack ${stack} ${key}"`,
+        );
+      }
+    }
+    if (failure !== undefined) throw failure;
+    return undefined;
+  };
+  const known = new Map<string, Promise<Login | undefined>>();
+  return (host) => {
+    if (!known.has(host)) known.set(host, read(host));
+    return known.get(host)!;
+  };
+}
