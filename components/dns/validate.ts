@@ -4,7 +4,7 @@ import { type Finding, type Path, pathText } from "../../inventory/fault";
 import { canonical, parseAddress, specialRangeOf } from "../../inventory/network";
 import { shown } from "../../inventory/one-line";
 import { didYouMean } from "../../inventory/suggest";
-import { draftPages } from "../releases/page-schema";
+import { entriesAt } from "../../inventory/schema/one-or-list";
 import { forwardedTo, forwardingLines } from "./forwarding";
 import { homeAddress, ownDomain, serversAmong } from "./servers";
 
@@ -112,10 +112,14 @@ function nameClashFindings(draft: Draft): Finding[] {
     return owner === undefined ? [] : [{ path, reason }];
   };
   const releases = Object.entries(inventory.releases ?? {});
+  const routes = releases.flatMap(([release, it]) =>
+    entriesAt(["releases", release, "page"], it?.page).map((page) => ({ ...page, release })),
+  );
   const findings: Finding[] = [];
   for (const [name, release] of releases) {
     // Its ingress route takes the name.
-    const yields = pages === own && draftPages(name, release).some((page) => page.name === name);
+    const yields =
+      pages === own && routes.some((page) => page.release === name && page.name === name);
     if (!served || release?.address === undefined || yields) continue;
     findings.push(...taken(name, ["releases", name]));
     owners.set(name, pathText(["releases", name]));
@@ -124,8 +128,7 @@ function nameClashFindings(draft: Draft): Finding[] {
   return [
     ...findings,
     ...Object.keys(inventory.web?.pages ?? {}).flatMap((it) => taken(it, ["web", "pages", it])),
-    ...releases
-      .flatMap(([name, release]) => draftPages(name, release))
+    ...routes
       .flatMap(({ name = "", at }) => taken(name, [...at, "name"]))
       // With the user's own DNS server, the web app works everywhere but on the hosts, whose /etc/hosts has the name.
       .map((finding): Finding => (served ? finding : { ...finding, warning: true })),

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Path } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
-import { oneOrList } from "../../inventory/schema/one-or-list";
+import { entriesAt, oneOrList } from "../../inventory/schema/one-or-list";
 import { dnsLabel, port, text } from "../../inventory/schema/texts";
 
 /** An ingress route of a release: a label below the site's web domain, and the Service behind it. */
@@ -75,14 +75,10 @@ export interface DraftPage extends Entry {
   readonly at: Path;
 }
 
-/** The routes of a release in a draft. A refused entry of a list has no fields. */
+/** The routes of a release in a draft. */
 export function draftPages(
   release: string,
-  { page = [] }: { readonly page?: Entry | readonly (Entry | undefined)[] | undefined } = {},
+  { page }: { readonly page?: Entry | readonly (Entry | undefined)[] | undefined } = {},
 ): DraftPage[] {
-  return [page].flat().map((entry, index) => ({
-    ...entry,
-    release,
-    at: ["releases", release, "page", ...(Array.isArray(page) ? [index] : [])],
-  }));
+  return entriesAt(["releases", release, "page"], page).map((entry) => ({ ...entry, release }));
 }

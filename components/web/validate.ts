@@ -65,8 +65,11 @@ function duplicateFindings({ inventory, isRefused }: Draft): Finding[] {
     const user = pathText(first.release === release ? first.at : ["releases", first.release]);
     const [field, reason] =
       path === "/"
-        ? ["name", `${name} is already used by ${user}; write another, or add a \`path\``]
-        : ["path", `${path} of ${name} is already used by ${user}; write another`];
+        ? [
+            "name",
+            `${name} is already used by ${user}; write another, or add a line like \`path: /${release}\``,
+          ]
+        : ["path", `${path} of ${name} is already used by ${user}; write another, like ${path}/v2`];
     return [{ path: [...at, field], reason }];
   });
 }

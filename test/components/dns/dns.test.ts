@@ -13,7 +13,7 @@ import { host, nodes, smallSite } from "../../support/site";
 import { recordingOf, stackDocument } from "../../support/stacks";
 
 const release = { namespace: "web", chart: "charts/visits", values: {}, pages: [] };
-const wiki = { ...release, name: "wiki", page: { name: "wiki", service: "http", port: 80 } };
+const wiki = { ...release, name: "wiki", pages: [{ name: "wiki", service: "http", port: 80 }] };
 const siteWith = (changes: Partial<Site>) =>
   smallSite({
     dns: { upstream: [] },

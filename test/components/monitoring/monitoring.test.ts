@@ -72,7 +72,11 @@ test("certificates are probed where they are used", () => {
   const { expose, ...wiki } = release!;
   expect(expose).not.toBe(undefined);
   const page = { name: "wiki", service: "wiki", port: 80 };
-  const withApp = { ...site, web: { domain: "home.internal" }, releases: [{ ...wiki, page }] };
+  const withApp = {
+    ...site,
+    web: { domain: "home.internal" },
+    releases: [{ ...wiki, pages: [page] }],
+  };
   expect(planProbes(withApp).map(({ parameters }) => parameters)).toEqual([
     { module: "tls", target: "10.9.8.21:6443" },
     { module: "tls", target: "10.9.8.22:6443" },

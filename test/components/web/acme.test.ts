@@ -22,10 +22,12 @@ const wiki = {
   namespace: "notes",
   chart: "charts/visits",
   values: {},
-  page: { name: "read", service: "wiki-http", port: 8081 },
+  pages: [{ name: "read", service: "wiki-http", port: 8081 }],
 };
 const site = smallSite({ web: { domain: "home.internal" }, releases: [wiki] });
 const page = {
+  id: "wiki",
+  at: "releases.wiki.page",
   release: "wiki",
   namespace: "notes",
   host: "read.home.internal",
@@ -150,7 +152,7 @@ test.each([
 );
 
 test("children, and no root certificate", async () => {
-  const release = { ...wiki, page: { ...wiki.page, service: "wiki" } };
+  const release = { ...wiki, pages: [{ ...wiki.pages[0]!, service: "wiki" }] };
   const small = { ...certified, releases: [release] };
   const { resources, outputs, one } = await record(
     () => new Datacentre("small", { site: small, artifacts: everyArtifact() }).outputs,

@@ -19,10 +19,12 @@ const wiki = {
   namespace: "notes",
   chart: "charts/visits",
   values: {},
-  page: { name: "read", service: "wiki-http", port: 8081 },
+  pages: [{ name: "read", service: "wiki-http", port: 8081 }],
 };
 const site = smallSite({ web: { domain: "home.internal" }, releases: [wiki] });
 const page = {
+  id: "wiki",
+  at: "releases.wiki.page",
   release: "wiki",
   namespace: "notes",
   host: "read.home.internal",
@@ -32,12 +34,19 @@ const page = {
 const withoutBalancers: Site = { ...site, hosts: site.hosts.slice(2) };
 
 test("web apps are behind the first balancer, or the first worker on a site without balancers", () => {
+  const certified = [{ id: "wiki", release: "wiki", namespace: "notes", host: page.host }];
   expect(planWeb(site)).toEqual({
     front: "192.0.2.11",
     balancers: ["10.9.8.11", "10.9.8.12"],
     pages: [page],
+    certified,
   });
-  expect(planWeb(withoutBalancers)).toEqual({ front: "192.0.2.21", balancers: [], pages: [page] });
+  expect(planWeb(withoutBalancers)).toEqual({
+    front: "192.0.2.21",
+    balancers: [],
+    pages: [page],
+    certified,
+  });
   expect(planWeb(smallSite())).toBe(undefined);
 });
 
@@ -129,7 +138,7 @@ test("Traefik's image must be locked on a site with web apps", () => {
 test("children, outputs, and secrets", async () => {
   const of = (release: typeof wiki, service: string) => ({
     ...release,
-    page: { ...release.page, service },
+    pages: release.pages.map((one) => ({ ...one, service })),
   });
   const program = () =>
     new Datacentre("small", {

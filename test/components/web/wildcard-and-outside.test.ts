@@ -29,7 +29,9 @@ import { smallSite } from "../../support/site";
 const page = { name: "read", service: "wiki", port: 80 };
 const siteWith = (certificates: "own" | "letsencrypt", dnsProvider?: string) =>
   smallSite({
-    releases: [{ name: "wiki", namespace: "notes", chart: "charts/visits", values: {}, page }],
+    releases: [
+      { name: "wiki", namespace: "notes", chart: "charts/visits", values: {}, pages: [page] },
+    ],
     web: webSection.facts({
       domain: "example.org",
       certificates,

@@ -1,3 +1,4 @@
+import type { Edit } from "../support/base";
 import { faultCases } from "../support/cases";
 
 const web = "\nweb: { domain: home.internal, certificates: own }\nreleases:\n";
@@ -8,13 +9,71 @@ const pages = [
   ["expose: { port: 443, nodePort: 30443 }", "page: { name: read, service: wiki, port: 80 }"],
 ] as const;
 
+/** With these entries as the `page` of the release wiki. */
+const listed = (...entries: string[]): Edit[] => [
+  ...pages.slice(0, 2),
+  [pages[2][0], ["page:", ...entries].join("\n      - ")],
+];
+
 export const cases = faultCases("web", [
   { title: "two web apps", edits: pages, faults: [] },
   {
     title: "two web apps with one name",
     edits: [...pages, ["name: read", "name: wiki"]],
     faults: [
-      "site.yaml:69:13 releases.wiki.page.name: wiki is already used by releases.visits; write another",
+      "site.yaml:69:13 releases.wiki.page.name: wiki is already used by releases.visits; write another, or add a line like `path: /wiki`",
+    ],
+  },
+  {
+    title: "several routes of a release, and one name in two releases",
+    edits: listed(
+      "{ name: read, service: a, port: 80 }",
+      "{ name: wiki, path: /a, service: a, port: 80 }",
+    ),
+    faults: [],
+  },
+  {
+    title: "one name and path twice",
+    edits: listed(
+      "{ name: read, path: /a, service: a, port: 80 }",
+      "{ name: read, path: /a, service: b, port: 80 }",
+      "{ name: wiki, path: /, service: a, port: 80 }",
+    ),
+    faults: [
+      "site.yaml:71:23 releases.wiki.page[1].path: /a of read is already used by releases.wiki.page[0]; write another, like /a/v2",
+      "site.yaml:72:11 releases.wiki.page[2].name: wiki is already used by releases.visits; write another, or add a line like `path: /wiki`",
+    ],
+  },
+  {
+    title: "paths that are no prefixes, which do not count as the same path",
+    edits: listed(
+      "{ name: wiki, path: api/*, service: a, port: 80 }",
+      "{ name: wiki, path: /a/../b, service: a, port: 80 }",
+    ),
+    faults: [
+      "site.yaml:70:23 releases.wiki.page[0].path: api/* is not a path prefix; write /api",
+      "site.yaml:71:23 releases.wiki.page[1].path: /a/../b is not a path prefix; write one like /api, with letters, digits and . _ ~ @ + : - between the slashes",
+    ],
+  },
+  {
+    title: "a chart's second route without a Service",
+    edits: listed("{ name: read, service: a, port: 80 }", "{ name: edit, port: 80 }"),
+    faults: [
+      "site.yaml:71:9 releases.wiki.page[1].service: is missing; write a line like `service: wiki`",
+    ],
+  },
+  {
+    title: "a route and a port that lead to an init container",
+    edits: [
+      ...pages,
+      [
+        "chart: charts/wiki-1.0.tgz",
+        "programs: { app: { image: a:1, ports: [25] }, wiki: { image: a:1, runBefore: app } }\n    expose: { port: 25 }",
+      ],
+    ],
+    faults: [
+      "site.yaml:69:15 releases.wiki.expose.port: wiki has `runBefore`, so it serves nothing; write one like `service: app`",
+      "site.yaml:70:25 releases.wiki.page.service: wiki has `runBefore`, so it serves nothing; write app",
     ],
   },
   {

@@ -44,7 +44,9 @@ export class Owner {
     this.document = parseDocument(text, { stringKeys: true });
     this.path =
       pathsOf(this.document.contents).find((path) => pathText(path) === fault.path) ??
-      fault.path.split(".");
+      fault.path
+        .split(/\.|(?=\[\d+\])/)
+        .map((step) => (step.startsWith("[") ? Number(step.slice(1, -1)) : step));
   }
 
   get around(): Path {
