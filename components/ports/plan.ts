@@ -1,6 +1,7 @@
 import { isNode, type Site } from "../../inventory/site";
 import { sha256 } from "../../provider/text";
 import type { ComponentFault } from "../refuse";
+import { planAddresses } from "../service-addresses/plan";
 import { exposedPorts, servicesAtAddress } from "./exposed-ports";
 
 /** A Service that Croft adds to route traffic from outside the cluster to the pods behind one of the release's own. */
@@ -11,7 +12,13 @@ export type ServicePlan = { readonly service: string } & (
       /** Mesh addresses. */
       readonly nodes: readonly string[];
     }
-  | { readonly address: string }
+  | {
+      readonly address: string;
+      /** @default absent: "Cluster" */
+      readonly externalTrafficPolicy?: "Local";
+      /** With "Local", the nodes from which a pod cannot serve the address. @default absent: none */
+      readonly away?: readonly string[];
+    }
 );
 
 /** The Services that Croft adds for a release, by name. A port with a `nodePort` needs none. */
@@ -30,20 +37,31 @@ export function planServices(
   }
   if (address !== undefined)
     for (const service of servicesAtAddress(name, release))
-      planned[nameOf("address", service)] = { service, address };
+      planned[nameOf("address", service)] = { service, address, ...policyOf(site, release) };
   return planned;
 }
 
+function policyOf(site: Site, { externalTrafficPolicy }: Site["releases"][number]) {
+  if (externalTrafficPolicy === undefined) return {};
+  const { away } = planAddresses(site)!;
+  return { externalTrafficPolicy, ...(away.length > 0 && { away }) };
+}
+
 /**
- * A hash that changes whenever the release's own Services may have. Existing sites have it in their state, so a single route
- * is hashed as `page`, and none is left out.
+ * A hash that changes whenever the release's own Services may have. Existing sites have it in their state, so what is hashed
+ * must keep its form: a single route is `page`, and two fields of containers that no Service depends on are left out.
  */
 export function fingerprintOf(
   { pages, ...release }: Site["releases"][number],
   chartDigest: string | undefined,
 ): string {
   const page = pages.length > 1 ? pages : pages[0];
-  return sha256(JSON.stringify([{ ...release, page }, chartDigest])).slice(0, 12);
+  const programs = release.programs?.map((it) => ({
+    ...it,
+    sysctls: undefined,
+    sidecar: undefined,
+  }));
+  return sha256(JSON.stringify([{ ...release, programs, page }, chartDigest])).slice(0, 12);
 }
 
 /** A DNS label, however long the Service's is. */

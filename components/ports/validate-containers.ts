@@ -5,6 +5,7 @@ import { exposedPorts, servicesAtAddress } from "./exposed-ports";
 
 interface Container {
   readonly ports?: readonly (number | string | undefined)[] | undefined;
+  readonly runBefore?: string | undefined;
 }
 
 /** What decides the Services of a release from images. */
@@ -13,14 +14,14 @@ interface FromImages extends Container {
   readonly programs?: Readonly<Record<string, Container | undefined>> | undefined;
 }
 
-/** "1883" and "53/udp", by container. Undefined if they are a chart's, or if a port was refused. */
+/** "1883" and "53/udp", by container that keeps running. Undefined if they are a chart's, or if a port was refused. */
 function portsByContainer(
   name: string,
   release: FromImages,
   pages: readonly DraftPage[],
 ): Map<string, string[]> | undefined {
   const { image, programs = image === undefined ? {} : { [name]: release } } = release;
-  const all = Object.entries(programs);
+  const all = Object.entries(programs).filter(([, it]) => it?.runBefore === undefined);
   if (all.length === 0 || all.some(([, it]) => it?.ports?.includes(undefined))) return undefined;
   return new Map(
     all.map(([container, it]) => {
@@ -43,8 +44,12 @@ export function deadEndFindings({ inventory, isRefused }: Draft): Finding[] {
       pages.some(({ port }) => port === undefined);
     if (containers === undefined || unsure) return [];
     const [some] = [...containers].find(([, ports]) => ports.length > 0) ?? containers.keys();
-    const unknown = (service: string, line: string) =>
-      `${service} is not a container of this release; write one like \`${line}\``;
+    const unknown = (service: string, line: string) => {
+      const why = release.programs?.[service]?.runBefore
+        ? "has `runBefore`, so it serves nothing"
+        : "is not a container of this release";
+      return `${service} ${why}; write one like \`${line}\``;
+    };
     const exposed = exposedPorts(name, release);
     const ofPorts = exposed.flatMap(({ service, servicePort, nodePort, path }): Finding[] => {
       if (nodePort !== undefined)

@@ -11,6 +11,7 @@ import { isNode } from "../../inventory/site";
 import { ports as monitoringPorts } from "../metrics-ports";
 import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "./exposed-ports";
 import { deadEndFindings } from "./validate-containers";
+import { policyFindings } from "./validate-policy";
 
 const allPorts = ({ inventory }: Draft): ExposedPort[] =>
   Object.entries(inventory.releases ?? {}).flatMap(([name, it]) => exposedPorts(name, it));
@@ -52,6 +53,7 @@ function portsFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
       ];
     }),
     ...deadEndFindings(draft),
+    ...policyFindings(draft),
   ];
 }
 

@@ -1,7 +1,7 @@
 /** What the kind makes of a namespace's Services. Its scripts run in test/lab/5-ports.test.ts. */
 import { expect, test } from "vitest";
 import { kind } from "../../../components/ports/kinds/entrances/kind";
-import { renderServices } from "../../../components/ports/kinds/entrances/services";
+import { obstacles, renderServices } from "../../../components/ports/kinds/entrances/services";
 import { SilentError } from "../../../provider/silence";
 import { access, FakeSession } from "../kubernetes/fake-session";
 
@@ -23,9 +23,9 @@ const source = (spec = {}) => ({
   spec: { selector: { app: "dns" }, ports: [udp, tcp], ...spec },
 });
 const [ports, own] = renderServices(declared, [source()]);
-const cluster = (items: readonly unknown[], others = "") =>
+const cluster = (items: readonly unknown[], others = "", placed = "") =>
   new FakeSession({
-    one: { member: "yes", ready: "yes", services: JSON.stringify({ items }), others },
+    one: { member: "yes", ready: "yes", services: JSON.stringify({ items }), others, placed },
   });
 
 test("a port leads to the target of the Service's TCP port, and an address to all", () => {
@@ -64,4 +64,50 @@ test.each([
 ])("nothing is changed if: %s", async (reason, session) => {
   await expect(kind.create(session, declared)).rejects.toThrow(reason);
   expect(session.ran).toEqual([]);
+});
+
+const keeping = (service: string) =>
+  ({ service, address: "192.168.1.241", externalTrafficPolicy: "Local", away: ["far"] }) as const;
+const local = { ...declared, entrances: { own: keeping("dns") } };
+const [kept] = renderServices(local, [source()]);
+const stranded =
+  "releases.app.externalTrafficPolicy: the pods of dns run only on far, outside the network of the address, so no node " +
+  "announces it with Local; keep them on a worker at home, with `host` or the chart's node selector, or remove this";
+
+test("Local is the only difference of a Service that keeps the client's address", () =>
+  expect(kept).toEqual({ ...own, spec: { ...own!.spec, externalTrafficPolicy: "Local" } }));
+
+test.each([
+  ["open", kept, "dns far near\nother far\n"],
+  ["open", kept, "dns \n"],
+  ["own differs in externalTrafficPolicy", own, "dns near\n"],
+  [stranded, kept, "dns far far\nother near\n"],
+])("a read of an address with Local (%#)", async (state, service, placed) =>
+  expect((await kind.read(cluster([source(), service], "", placed), local))?.inputs.state).toBe(
+    state,
+  ),
+);
+
+test("Local is not set while no pod is on a node that announces", async () => {
+  const session = cluster([source(), own], "", "dns far\n");
+  await expect(kind.create(session, local)).rejects.toThrow(stranded);
+  expect(session.ran).toEqual([]);
+});
+
+test("Services share an address with Local only if their selectors are identical", () => {
+  const web = (selector: object) => ({
+    ...source({ selector, ports: [{ ...tcp, port: 80 }] }),
+    metadata: { name: "web" },
+  });
+  const both = { ...declared, entrances: { a: keeping("dns"), b: keeping("web") } };
+  expect(obstacles(both, [source(), web({ app: "dns" })])).toEqual([]);
+  const live = [source(), web({ app: "dns", part: "web" })];
+  expect(obstacles(both, live)).toEqual([
+    "releases.app.externalTrafficPolicy: the Services dns and web have different selectors, so they cannot share an " +
+      "address with Local; write one of them in `atAddress`, or remove this",
+  ]);
+  const { own: a } = declared.entrances;
+  expect(obstacles({ ...declared, entrances: { a, b: { ...a, service: "web" } } }, live)).toEqual(
+    [],
+  );
 });

@@ -6,7 +6,7 @@ import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
 import { webAppUrl, planListeners, proxyHosts } from "../../../components/loadbalancer/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
-import { missingServiceFaults, planServices } from "../../../components/ports/plan";
+import { fingerprintOf, missingServiceFaults, planServices } from "../../../components/ports/plan";
 import { Ports } from "../../../components/ports/ports";
 import { deadEndFindings } from "../../../components/ports/validate-containers";
 import { layers } from "../../../components/layers";
@@ -114,6 +114,58 @@ test("only nodes at home announce, and no chart gets a release's address by chan
     { autoAssign: false, addresses: ["192.168.1.241/32"] },
     { ipAddressPools: ["free", "named"] },
   ]);
+});
+
+test("only the Services at an address get the policy Local, and the default changes no input", () => {
+  const cloud: Part = { roles: ["worker"], facing: "internet" };
+  const planned = (hosts: Record<string, Part>, externalTrafficPolicy: string) => {
+    const site = siteOf(
+      hosts,
+      { address, expose: { port: 25 }, externalTrafficPolicy },
+      { kubernetes },
+    );
+    return planServices(site, site.releases[0]!);
+  };
+  const own = { service: "app", address };
+  expect(planned({ node }, "Local")).toEqual({
+    "croft-ports-app": { service: "app", ports: { 25: 25 }, nodes: ["10.66.0.10"] },
+    "croft-address-app": { ...own, externalTrafficPolicy: "Local" },
+  });
+  expect(planned({ node, cloud }, "Local")["croft-address-app"]).toEqual({
+    ...own,
+    externalTrafficPolicy: "Local",
+    away: ["cloud"],
+  });
+  expect(planned({ node, cloud }, "Cluster")["croft-address-app"]).toStrictEqual(own);
+});
+
+test("Local is refused if no worker is in the address's network", () => {
+  const hosts: Record<string, Part> = {
+    cloud: { roles: ["worker"], facing: "internet" },
+    head: { roles: ["control-plane"] },
+  };
+  expect(() => siteOf(hosts, { address, externalTrafficPolicy: "Local" }, { kubernetes })).toThrow(
+    "answers only from a pod on a node in its network, and no worker is there; remove this",
+  );
+});
+
+// The hashes are those that commit 2bab29ec computed. Broken by: a new field of every Release or Container, which would
+// update the ports of every existing site.
+test.each([
+  ["e23fc8cdfe23", undefined],
+  ["10d5e87e5e74", { name: "wiki", port: 80 }],
+  ["10d5e87e5e74", [{ name: "wiki", port: 80 }]],
+])("a release keeps the fingerprint %s (%#)", (hash, page) => {
+  const app = {
+    image: "a:1",
+    ports: [25],
+    volumes: { "/data": { path: "/srv/a" } },
+    expose: { port: 25 },
+    page,
+  };
+  const web = { domain: "home.internal", certificates: "own" };
+  const site = inventoryOf({ node }, { releases: { app }, web });
+  expect(fingerprintOf(site.releases[0]!, undefined)).toBe(hash);
 });
 
 test("a twin has the addresses in its own network", () => {

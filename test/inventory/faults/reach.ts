@@ -9,6 +9,16 @@ const range = (text = "192.168.1.240-192.168.1.250"): Edit => [
   `serviceAddresses: [${text}]`,
 ];
 
+const local = "address: 192.168.1.241\n    externalTrafficPolicy: Local";
+const fromImages = (fields: string): Edit[] => [
+  range(),
+  ["chart: charts/wiki-1.0.tgz", fields],
+  wiki(local),
+];
+const atticAway: Edit = ["address: 192.168.1.13", "address: 192.168.178.13"];
+const twoContainers = (more: string) =>
+  `programs: { a: { image: a:1, ports: [1] }, b: { image: a:1, ports: [2]${more} } }\n    atAddress: [a, b]`;
+
 export const cases = faultCases("ports and addresses of releases", [
   {
     title: "the port of SSH",
@@ -134,6 +144,40 @@ export const cases = faultCases("ports and addresses of releases", [
     edits: [wiki("atAddress: [wiki]")],
     faults: [
       "site.yaml:68:5 releases.wiki.atAddress: is for a release with an `address`; remove this",
+    ],
+  },
+  {
+    title: "a traffic policy without an address",
+    edits: [wiki("externalTrafficPolicy: Local")],
+    faults: [
+      "site.yaml:68:5 releases.wiki.externalTrafficPolicy: is for a release with an `address`; remove this",
+    ],
+  },
+  {
+    title: "Local for two containers of one pod",
+    edits: fromImages(twoContainers(", network: a")),
+    faults: [],
+  },
+  {
+    title: "Local for two pods",
+    edits: fromImages(twoContainers("")),
+    faults: [
+      "site.yaml:70:5 releases.wiki.externalTrafficPolicy: a and b run in different pods, so they cannot share an address with Local; write `atAddress: [a]`, or remove this",
+    ],
+  },
+  {
+    title: "Local for a pod on a node that announces nothing",
+    edits: [...fromImages("image: a:1\n    ports: [1]\n    host: attic"), atticAway],
+    faults: [
+      "site.yaml:71:5 releases.wiki.externalTrafficPolicy: with Local, 192.168.1.241 answers only from a pod on a node in its network, and attic is not; write `host: den` for the container wiki, or remove this",
+    ],
+  },
+  {
+    title: "Local for a pod that may get such a node",
+    edits: [...fromImages("image: a:1\n    ports: [1]"), atticAway],
+    faults: [],
+    warnings: [
+      "site.yaml:70:5 releases.wiki.externalTrafficPolicy: with Local, 192.168.1.241 answers only from a pod on a node in its network, but the pod may be scheduled on attic; write `host: den` for the container wiki",
     ],
   },
 ]);

@@ -1,12 +1,14 @@
 . ../../../kubernetes/live/node/node.sh
 
-# Without a cluster there are no Services.
+# Without a cluster there are no Services. With `$placement`, fact `placed`: "SERVICE NODE..." of each EndpointSlice.
 list_services() {
   on_node
   use_admin_kubeconfig
   [ -n "$(member)" ] || { fact outside yes; exit 0; }
   services=$(bounded -n "$namespace" get services -o json)
   fact services "$services"
+  [ -z "$placement" ] || bounded -n "$namespace" get endpointslices \
+    -o 'jsonpath={range .items[*]}{.metadata.labels.kubernetes\.io/service-name} {.endpoints[*].nodeName}{"\n"}{end}' | factf placed
 }
 
 # Replaced and not applied, which would keep ports that somebody has added. The API ignores the status in both.

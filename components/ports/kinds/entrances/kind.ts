@@ -12,6 +12,7 @@ import {
   createdFor,
   obstacles,
   ownerLabel,
+  placementObstacles,
   renderServices,
   type Service,
 } from "./services";
@@ -42,9 +43,10 @@ export const kind: Kind<EntrancesInputs> = {
     `${{ create: "open", update: "update", delete: "close" }[verb]} the ports of ${release}`,
 
   async read(reader, declared) {
-    const live = await servicesOf(reader, declared);
+    const { live, placed } = await observe(reader, declared);
     if (createdFor(declared.release, live).length === 0) return undefined;
-    return { inputs: { ...declared, state: differences(declared, live).join("; ") || "open" } };
+    const state = [...differences(declared, live), ...placementObstacles(declared, placed)];
+    return { inputs: { ...declared, state: state.join("; ") || "open" } };
   },
 
   create: open,
@@ -52,27 +54,35 @@ export const kind: Kind<EntrancesInputs> = {
   update: (session, _, news) => open(session, news),
 
   async delete(session, inputs) {
-    const names = createdFor(inputs.release, await servicesOf(session, inputs));
+    const names = createdFor(inputs.release, (await observe(session, inputs)).live);
     if (names.length > 0)
       await remove(session, await readyControlPlane(session, inputs.members), inputs, names);
   },
 };
 
-/** All Services of the namespace. @throws SilentError if no API answers */
-async function servicesOf(
+/**
+ * All Services of the namespace, and where it matters, the nodes of their pods.
+ * @throws SilentError if no API answers
+ */
+async function observe(
   reader: Reader,
-  { members, namespace }: EntrancesInputs,
-): Promise<Service[]> {
+  { members, namespace, entrances }: EntrancesInputs,
+): Promise<{ live: Service[]; placed: string[] }> {
+  const placement = Object.values(entrances).some((it) => "away" in it) ? "yes" : "";
   const results = await firstThenOthers(
     members,
     async (access): Promise<Answer["facts"]> =>
-      (await reader.probe(access, { text: LIST, vars: { namespace } }).catch(() => undefined))
-        ?.facts ?? {},
+      (
+        await reader
+          .probe(access, { text: LIST, vars: { namespace, placement } })
+          .catch(() => undefined)
+      )?.facts ?? {},
     ({ services }) => services !== undefined,
   );
-  const json = results.find(({ services }) => services !== undefined)?.["services"];
-  if (json !== undefined) return (JSON.parse(json) as { items: Service[] }).items;
-  if (results.every(({ outside }) => outside !== undefined)) return [];
+  const { services: json, placed } = results.find(({ services }) => services !== undefined) ?? {};
+  if (json !== undefined)
+    return { live: (JSON.parse(json) as { items: Service[] }).items, placed: rows(placed) };
+  if (results.every(({ outside }) => outside !== undefined)) return { live: [], placed: [] };
   throw new SilentError("the cluster's API does not answer");
 }
 
@@ -88,9 +98,10 @@ async function remove(
 async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
   const { release, namespace, entrances } = inputs;
   const through = await readyControlPlane(session, inputs.members);
-  const live = await servicesOf(session, inputs);
+  const { live, placed } = await observe(session, inputs);
   const impossible = [
     ...obstacles(inputs, live),
+    ...placementObstacles(inputs, placed),
     ...(await addressConflicts(session, through, inputs)),
   ];
   if (impossible.length > 0) throw new Error(impossible.join("\n"));
@@ -110,8 +121,8 @@ async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
   }
   let left = "";
   const done = await poll(session, addressSeconds, async () => {
-    left = await servicesOf(session, inputs).then(
-      (now) => differences(inputs, now).join("; "),
+    left = await observe(session, inputs).then(
+      (now) => differences(inputs, now.live).join("; "),
       (error: Error) => error.message,
     );
     if (left !== "") session.progress(`waiting: ${left}`);

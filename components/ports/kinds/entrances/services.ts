@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import { words } from "../../../../provider/text";
 import type { ServicePlan } from "../../plan";
 import type { EntrancesInputs } from "./resource";
 
@@ -34,8 +35,56 @@ const named = (services: readonly Service[], name: string) =>
 
 const tcpPorts = ({ spec }: Service) => spec.ports?.filter((it) => it.protocol === "TCP") ?? [];
 
+const isLocal = (planned: ServicePlan) =>
+  "address" in planned && planned.externalTrafficPolicy === "Local";
+
 /** Why the release's own Services cannot be exposed as declared, with what to write instead. */
-export function obstacles({ release, entrances }: Declared, live: readonly Service[]): string[] {
+export function obstacles(declared: Declared, live: readonly Service[]): string[] {
+  const ofPorts = portObstacles(declared, live);
+  return ofPorts.length > 0 ? ofPorts : selectorObstacles(declared, live);
+}
+
+/**
+ * MetalLB lets Services with the policy Local share an address only if their selectors are identical.
+ * @see MetalLB, `BackendKey` in internal/allocator/k8salloc
+ */
+function selectorObstacles({ release, entrances }: Declared, live: readonly Service[]): string[] {
+  const [first, ...others] = Object.values(entrances)
+    .filter(isLocal)
+    .map(({ service }) => named(live, service)!);
+  return others
+    .filter(({ spec }) => !isDeepStrictEqual(spec.selector, first!.spec.selector))
+    .map(
+      ({ metadata }) =>
+        `releases.${release}.externalTrafficPolicy: the Services ${first!.metadata.name} and ${metadata.name} have ` +
+        "different selectors, so they cannot share an address with Local; write one of them in `atAddress`, or remove this",
+    );
+}
+
+/**
+ * With the policy Local, only a node that has both a speaker and a pod of the Service announces the address.
+ * @param placed "SERVICE NODE..." for each EndpointSlice of the namespace
+ * @see MetalLB, `ShouldAnnounce` in speaker/layer2_controller.go
+ */
+export function placementObstacles(
+  { release, entrances }: Declared,
+  placed: readonly string[],
+): string[] {
+  return Object.values(entrances).flatMap((planned) => {
+    const away = ("address" in planned && planned.away) || [];
+    const nodes = placed
+      .map(words)
+      .flatMap(([service, ...nodes]) => (service === planned.service ? nodes : []));
+    if (nodes.length === 0 || !nodes.every((node) => away.includes(node))) return [];
+    return [
+      `releases.${release}.externalTrafficPolicy: the pods of ${planned.service} run only on ` +
+        `${[...new Set(nodes)].join(" and ")}, outside the network of the address, so no node announces it with Local; ` +
+        "keep them on a worker at home, with `host` or the chart's node selector, or remove this",
+    ];
+  });
+}
+
+function portObstacles({ release, entrances }: Declared, live: readonly Service[]): string[] {
   const users = new Map<string, string>();
   return Object.values(entrances).flatMap((planned) => {
     const { service } = planned;
@@ -81,7 +130,7 @@ export function renderServices({ release, entrances }: Declared, live: readonly 
         // @see kubernetes.io, "Kubernetes v1.36: Deprecation and removal of Service ExternalIPs"
         loadBalancerClass: own ? undefined : "croft.internal/nodes",
         allocateLoadBalancerNodePorts: false,
-        externalTrafficPolicy: "Cluster",
+        externalTrafficPolicy: isLocal(planned) ? "Local" : "Cluster",
         // Listed explicitly, so that a value that somebody has set shows as drift.
         loadBalancerSourceRanges: undefined,
         sessionAffinity: source.spec["sessionAffinity"],
