@@ -92,13 +92,14 @@ function layerOf(
 ): LayerStatus & Pick<Report, "attention" | "notes"> {
   if (!appliesTo(survey.site, topic))
     return { state: "absent", summary: "not in the inventory", attention: [], notes: [] };
-  const { summary, problems, notes = [] } = verdictOf(name, topic.judge, survey);
+  const { summary, problems, incomplete, notes = [] } = verdictOf(name, topic.judge, survey);
   const attention = problems
     .filter(({ unlisted }) => !unlisted)
     .map(({ subject, problem, advice }) => ({ subject, problem, advice }));
   if (summary === undefined)
     return { state: "unknown", summary: "no host has reported it", attention, notes };
-  return { state: attention.length > 0 ? "attention" : "ok", summary, attention, notes };
+  const state = attention.length > 0 ? "attention" : incomplete ? "unknown" : "ok";
+  return { state, summary, attention, notes };
 }
 
 function hazardsOf(survey: Survey): Verdict {

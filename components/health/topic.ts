@@ -71,6 +71,8 @@ export interface Verdict {
   /** One line; undefined if none of the hosts that could know has answered. */
   readonly summary: string | undefined;
   readonly problems: readonly Problem[];
+  /** Whether a part could not be checked in time. @default false */
+  readonly incomplete?: boolean;
   /** What may be intended, and so does not change the exit status. @default none */
   readonly notes?: readonly Problem[];
 }

@@ -2,12 +2,12 @@ import {
   certificateExpiries,
   renewalDays,
 } from "../../../components/kubernetes/live/node/certificates";
-import { webAppHosts } from "../../../components/web/plan";
+import { urlOf, webAppRoutes } from "../../../components/web/plan";
 import { isNode } from "../../../inventory/site";
 import { askedFor, type Survey, type Topic, unknown } from "../../../components/health/topic";
 import { statusScript } from "../script";
 import { DAY_SECONDS, duration } from "../../../components/units";
-import { webAppQuestion } from "../../../components/health/topics/web-apps";
+import { responsesTo } from "../../../components/health/topics/web-apps";
 
 const questions = { certificates: { text: statusScript("report_certificates") } };
 const RENEWAL_SECONDS = renewalDays * DAY_SECONDS;
@@ -68,23 +68,22 @@ function ofNodes(survey: Survey): Certificate[] {
 
 function ofWebApps(survey: Survey): Certificate[] {
   const acme = survey.site.web?.acme;
-  return webAppHosts(survey.site)
-    .map(webAppQuestion)
-    .flatMap((subject) =>
-      askedFor(survey, subject).flatMap(({ facts }) => {
-        const time = (name: string) => Date.parse(facts[name] ?? "") / 1000;
-        const end = time("expire date");
-        if (Number.isNaN(end)) return [];
-        return {
-          subject,
-          what: "the certificate",
-          end: facts["subject"]?.includes("TRAEFIK DEFAULT CERT") ? undefined : end,
-          // The control planes renew it when a third is left, so at a quarter they have failed to.
-          dueSeconds: acme ? (end - time("start date")) / 4 : RENEWAL_SECONDS,
-          advice: acme
-            ? "`journalctl -u croft-certificates` on the control planes says why."
-            : renewal(survey),
-        };
-      }),
-    );
+  return webAppRoutes(survey.site).flatMap((route) =>
+    responsesTo(survey, urlOf(route)).flatMap((response) => {
+      const time = (name: string) => Date.parse(response[name] ?? "") / 1000;
+      const end = time("expire date");
+      if (Number.isNaN(end)) return [];
+      return {
+        // All paths of a host name have the same certificate.
+        subject: urlOf({ host: route.host }),
+        what: "the certificate",
+        end: response["subject"]?.includes("TRAEFIK DEFAULT CERT") ? undefined : end,
+        // The control planes renew it when a third is left, so at a quarter they have failed to.
+        dueSeconds: acme ? (end - time("start date")) / 4 : RENEWAL_SECONDS,
+        advice: acme
+          ? "`journalctl -u croft-certificates` on the control planes says why."
+          : renewal(survey),
+      };
+    }),
+  );
 }

@@ -1,34 +1,45 @@
 import { inMesh } from "../../metrics-ports";
 import { exposedPorts, entryHostsOf } from "../../ports/exposed-ports";
-import { webAppHosts, planWeb } from "../../web/plan";
+import { urlOf, webAppRoutes } from "../../web/plan";
 import { type Host, type Site, withRole } from "../../../inventory/site";
-import { bracketed } from "../../../provider/text";
-import { askedFor, namesOf, repairAdvice, healthScript, type Topic, unknown } from "../topic";
+import { bracketed, rows } from "../../../provider/text";
+import {
+  askedFor,
+  namesOf,
+  type Problem,
+  repairAdvice,
+  healthScript,
+  type Survey,
+  TIMEOUT_SECONDS,
+  type Topic,
+  unknown,
+} from "../topic";
 import { counted } from "../../units";
 
-const text = healthScript("report_web_app");
+const text = healthScript("report_web_apps");
+const QUESTION = "web apps";
+
+/** All requests of a host end together. One that had less time than this for its response proves nothing. */
+const FAIR_SECONDS = TIMEOUT_SECONDS / 2;
+/** curl's exit code. */
+const TIMED_OUT = "28";
 
 interface WebApp {
-  /** The name of its question too. */
   readonly name: string;
   /** The hosts that clients connect to. */
   readonly entries: readonly Host[];
-  readonly vars: (entry: Host) => Readonly<Record<"url" | "route", string>>;
+  readonly url: (entry: Host) => string;
   /** The URL of a server outside the cluster. @default absent: in the cluster */
   readonly upstream?: string | undefined;
 }
 
-/** Name of the question for a web app of the `web` section. */
-export const webAppQuestion = (host: string): string => `https://${host}/`;
-
 function webAppsOf(site: Site): WebApp[] {
   const balancers = withRole(site, "load-balancer");
-  const outside = planWeb(site)?.outside?.pages;
-  const named = webAppHosts(site).map((host): WebApp => ({
-    name: webAppQuestion(host),
+  const named = webAppRoutes(site).map((route): WebApp => ({
+    name: urlOf(route),
     entries: balancers.length > 0 ? balancers : withRole(site, "worker"),
-    vars: (entry) => ({ url: `https://${host}/`, route: `::${inMesh(entry, 443)}` }),
-    upstream: outside?.find((one) => one.host === host)?.url,
+    url: () => urlOf(route),
+    upstream: route.url,
   }));
   const plain = site.releases
     .flatMap((release) => exposedPorts(release.name, release))
@@ -36,44 +47,92 @@ function webAppsOf(site: Site): WebApp[] {
     .map((exposed): WebApp => ({
       name: `web app of ${exposed.release}`,
       entries: entryHostsOf(site.hosts, exposed),
-      vars: ({ address }) => ({ url: `http://${bracketed(address)}/`, route: ":::" }),
+      url: ({ address }) => `http://${bracketed(address)}/`,
     }));
   return [...named, ...plain];
 }
 
-/** A login, or an application that has nothing at "/", is an answer. */
-const isAnswer = (code = "") => /^[1-4]\d\d$/.test(code);
+/** What `request` of health.sh prints, by name. It is empty for a request that was not made. */
+type Response = Readonly<Record<string, string>>;
 
-/** Each host that clients connect to sends the request itself, so the workstation needs nothing but SSH. */
+function responseOf(fact: string | undefined): Response {
+  return Object.fromEntries(rows(fact).map((row) => row.split(/: (.*)/, 2) as [string, string]));
+}
+
+/** One from each host that was asked for any web app. */
+export function responsesTo(survey: Survey, url: string): Response[] {
+  return askedFor(survey, QUESTION).map(({ facts }) => responseOf(facts[url]));
+}
+
+const wasSent = (response: Response) => Number(response["bytes sent"]) > 0;
+
+/** @param proxyWorks whether the host could send any of its requests */
+function stateOf(response: Response, proxyWorks: boolean): "up" | "down" | "unknown" {
+  const code = Number(response["code"]);
+  // A login, or an application that has nothing at its path, is an answer.
+  if (code > 0) return code < 500 ? "up" : "down";
+  if (response["exit"] === undefined) return "unknown";
+  if (response["exit"] !== TIMED_OUT) return "down";
+  // A reverse proxy that accepts only some connections in time is busy, which says nothing about the application.
+  if (!wasSent(response) && proxyWorks) return "unknown";
+  const start = wasSent(response) ? Number(response["sent at"]) : 0;
+  return Number(response["ended at"]) - start >= FAIR_SECONDS ? "down" : "unknown";
+}
+
+/** Each host that clients connect to sends the requests itself, so the workstation needs nothing but SSH. */
 export const webApps: Topic = {
-  questions: (site, host) =>
-    Object.fromEntries(
-      webAppsOf(site)
-        .filter(({ entries }) => entries.includes(host))
-        .map(({ name, vars }) => [name, { text, vars: vars(host) }]),
-    ),
+  questions(site, host) {
+    const urls = webAppsOf(site)
+      .filter(({ entries }) => entries.includes(host))
+      .map(({ url }) => url(host));
+    const vars = { urls: urls.join(" "), route: `:443:${inMesh(host, 443)}` };
+    return urls.length === 0 ? {} : { [QUESTION]: { text, vars } };
+  },
 
   judge(survey) {
+    const asked = askedFor(survey, QUESTION).map(({ host, facts }) => ({
+      host,
+      facts,
+      proxyWorks: Object.values(facts).map(responseOf).some(wasSent),
+    }));
+    if (asked.length === 0) return unknown;
     const all = webAppsOf(survey.site).map((app) => {
-      const asked = askedFor(survey, app.name);
-      return { ...app, asked, failed: asked.filter(({ facts }) => !isAnswer(facts["code"])) };
+      const probes = asked
+        .filter(({ host }) => app.entries.includes(host))
+        .map(({ host, facts, proxyWorks }) => {
+          const response = responseOf(facts[app.url(host)]);
+          return { host, code: Number(response["code"]), state: stateOf(response, proxyWorks) };
+        });
+      return { ...app, probes, failed: probes.filter(({ state }) => state === "down") };
     });
-    if (all.every(({ asked }) => asked.length === 0)) return unknown;
-    const served = all.filter(({ asked, failed }) => failed.length < asked.length);
+    const served = all.filter(({ probes }) => probes.some(({ state }) => state === "up"));
+    const late = all.filter(({ probes }) => probes.every(({ state }) => state === "unknown"));
+    const rest = late.length > 0 ? `, ${late.length} not checked in time` : "";
     return {
-      summary: `${served.length} of ${counted(all.length, "web app")} answering`,
-      problems: all
-        .filter(({ failed }) => failed.length > 0)
-        .map(({ name, failed, upstream }) => {
-          const code = Number(failed[0]!.facts["code"]);
-          return {
-            subject: name,
-            severity: "degraded",
-            key: `${name} does not answer`,
-            problem: `${code ? `error ${code}` : "no answer"} through ${namesOf(failed)}`,
-            advice: upstream ? `See whether ${upstream} answers.` : repairAdvice(survey),
-          };
-        }),
+      summary: `${served.length} of ${counted(all.length, "web app")} answering${rest}`,
+      incomplete: late.length > 0,
+      problems: [
+        ...all
+          .filter(({ failed }) => failed.length > 0)
+          .map(({ name, failed, upstream }): Problem => {
+            const { code } = failed[0]!;
+            return {
+              subject: name,
+              severity: "degraded",
+              key: `${name} does not answer`,
+              problem: `${code ? `error ${code}` : "no answer"} through ${namesOf(failed)}`,
+              advice: upstream ? `See whether ${upstream} answers.` : repairAdvice(survey),
+            };
+          }),
+        // Maintenance waits for them. The key is their own, so that it does not excuse an app that fails later.
+        ...late.map(({ name }): Problem => ({
+          subject: name,
+          severity: "degraded",
+          unlisted: true,
+          problem: "not checked in time",
+          advice: "Try again when the site is less busy.",
+        })),
+      ],
     };
   },
 };

@@ -62,8 +62,26 @@ export const ceph = (code: string, muted = false, more: object = {}) => {
 };
 export const services = (changes = {}) =>
   answer({ inactive: "", failed: "", pod_network: "up", ...changes });
+/** The fact of one request for a web app. */
+export const response = (fields: Record<string, string | number>) =>
+  Object.entries({
+    code: 200,
+    "bytes sent": 80,
+    "sent at": 0.1,
+    "ended at": 0.2,
+    exit: 23,
+    ...fields,
+  })
+    .map(([name, value]) => `${name}: ${value}`)
+    .join("\n");
 export const page = (days: number, changes = {}) =>
-  answer({ code: "200", "start date": inDays(days - 90), "expire date": inDays(days), ...changes });
+  answer({
+    [WEB_APP]: response({
+      "start date": inDays(days - 90),
+      "expire date": inDays(days),
+      ...changes,
+    }),
+  });
 export const kubelet = (days: number) =>
   answer({ certificates: `# kubelet\n${certifiedFor("node", -9, days).certificate}` });
 export const alert = (alertname: string, state: string, summary = "it burns") =>
@@ -88,8 +106,7 @@ export const healthy: Answers = {
   etcd: answer({ health: '{"health":"true","reason":""}' }),
   ceph: ceph("AUTH_INSECURE_KEYS_ALLOWED"),
   "/srv/home": answer({ space: df(10, "100%", "/srv/home") }),
-  [WEB_APP]: page(80),
-  "web app of visits": answer({ code: "200" }),
+  "web apps": answer({ ...page(80).facts, "http://10.77.0.10/": response({}) }),
   certificates: kubelet(300),
   backup: answer({ since: ago(30 * DAY), newest: ago(8 * 3600) }),
   "dead mounts": answer({ lost: "" }),

@@ -124,14 +124,18 @@ test.each<[string, string, Answers]>([
     "node1",
     { "/srv/home": answer({ space: df(1, "-", "/") }) },
   ],
-  [`${WEB_APP}: error 502 through gate`, "gate", { [WEB_APP]: page(80, { code: "502" }) }],
-  [`${WEB_APP}: error 501 through gate`, "gate", { [WEB_APP]: page(80, { code: "501" }) }],
-  [`${WEB_APP}: no answer through gate`, "gate", { [WEB_APP]: answer({ code: "000" }) }],
-  [`${WEB_APP}: the certificate expires in 29 days`, "gate", { [WEB_APP]: page(29) }],
+  [`${WEB_APP}: error 502 through gate`, "gate", { "web apps": page(80, { code: "502" }) }],
+  [`${WEB_APP}: error 501 through gate`, "gate", { "web apps": page(80, { code: "501" }) }],
+  [
+    `${WEB_APP}: no answer through gate`,
+    "gate",
+    { "web apps": page(80, { code: "000", exit: 7 }) },
+  ],
+  [`${WEB_APP}: the certificate expires in 29 days`, "gate", { "web apps": page(29) }],
   [
     `${WEB_APP}: the certificate is missing`,
     "gate",
-    { [WEB_APP]: page(80, { subject: "CN=TRAEFIK DEFAULT CERT" }) },
+    { "web apps": page(80, { subject: "CN=TRAEFIK DEFAULT CERT" }) },
   ],
   ["node1: the certificate kubelet has expired", "node1", { certificates: kubelet(-1) }],
   ["gate: backups are not set up", "gate", { backup: answer({}) }],
@@ -160,14 +164,14 @@ test.each<[string, Answers]>([
   ],
   ["a muted warning", { ceph: ceph("OSD_DOWN", true) }],
   ["a failed service of the owner's", { services: services({ failed: "cups.service" }) }],
-  ["a login", { [WEB_APP]: page(80, { code: "401" }) }],
+  ["a login", { "web apps": page(80, { code: "401" }) }],
   ["a silenced alert", { Alertmanager: alert("TooHot", "suppressed") }],
 ])("nobody is needed for %s", (_, all) => expect(problems(report({ all }))).toEqual([]));
 
 test("a certificate by ACME needs a person only once its renewal is overdue", () => {
   const site: Site = { ...fullSite, web: { ...fullSite.web!, acme: { server: "", email: "" } } };
   expect(
-    [29, 22].map((days) => report({ all: { [WEB_APP]: page(days) } }, site).attention.length),
+    [29, 22].map((days) => report({ all: { "web apps": page(days) } }, site).attention.length),
   ).toEqual([0, 1]);
 });
 

@@ -1,13 +1,14 @@
 /** The real scripts through a real sshd on the loopback interface. Not proved here: a cluster, Ceph, and a real disk's SMART. */
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
-import { createServer as createHttps } from "node:https";
+import { createSecureServer, type Http2ServerResponse } from "node:http2";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { hostQuestions, hostStatus } from "../../../commands/status/hosts";
 import { askHosts } from "../../../components/health/survey";
 import { healthScript, type Questions } from "../../../components/health/topic";
+import { responsesTo, webApps } from "../../../components/health/topics/web-apps";
 import { statusScript } from "../../../commands/status/script";
 import type { Host } from "../../../inventory/site";
 import { Sshd } from "../../provider/support/sshd";
@@ -78,18 +79,68 @@ describe.runIf(has("sshd"))("a survey", { timeout: 60_000 }, () => {
     expect(calls).toBe(1);
   });
 
-  test("reads a web app's status and certificate, and none of its headers", async () => {
+  /** Requests these web apps from a server that speaks HTTP/2, as Traefik does. */
+  async function requested(
+    names: readonly string[],
+    serve: (name: string, to: Http2ServerResponse) => void,
+  ) {
     const { certificate: cert, key } = certifiedFor("wiki.home.internal", -1, 10);
     const port = await portOf(
-      createHttps({ cert, key }, (_, answer) => answer.writeHead(503, { "set-cookie": "a" }).end()),
+      createSecureServer({ cert, key }, ({ authority }, to) => serve(authority.split(".")[0]!, to)),
     );
-    const facts = await factsOf(healthScript("report_web_app"), {
-      url: "https://wiki.home.internal/",
-      route: `::127.0.0.1:${port}`,
+    const pages = names.map((name) => ({ name, service: name, port: 80 }));
+    const gate: Host = { ...here, roles: ["load-balancer"] };
+    const releases = [{ name: "all", namespace: "all", values: {}, pages }];
+    const site = smallSite({ hosts: [gate], web: { domain: "home.internal" }, releases });
+    const { text, vars } = webApps.questions(site, gate)["web apps"]!;
+    const question = { text, vars: { ...vars, route: `:443:127.0.0.1:${port}` } };
+    const answers = await askHosts([gate], () => ({ "web apps": question }), sshd.environment);
+    return { stack: "home", site, now: new Date(), ...answers };
+  }
+
+  test("reads a web app's status and certificate, and none of its headers", async () => {
+    const survey = await requested(["wiki"], (_, to) =>
+      to.writeHead(503, { "set-cookie": "a" }).end(),
+    );
+    const [response = {}] = responsesTo(survey, "https://wiki.home.internal/");
+    expect(Object.keys(response).sort()).toEqual([
+      "bytes sent",
+      "code",
+      "ended at",
+      "exit",
+      "expire date",
+      "sent at",
+      "start date",
+      "subject",
+    ]);
+    expect(response["code"]).toBe("503");
+    expect((Date.parse(response["expire date"]!) - Date.now()) / 86_400_000).toBeCloseTo(10);
+  });
+
+  const apps = (count: number) => Array.from({ length: count }, (_, n) => `app${n}`);
+
+  // Broken by: a batch that waits for a request that hangs, so that the apps after it never get their turn.
+  test("web apps that hang are down, and do not hide the others", async () => {
+    const survey = await requested(apps(24), (name, to) => {
+      if (Number(name.slice(3)) >= 8) to.end("hello");
     });
-    expect(Object.keys(facts).sort()).toEqual(["code", "expire date", "start date", "subject"]);
-    expect(facts["code"]).toBe("503");
-    expect((Date.parse(facts["expire date"]!) - Date.now()) / 86_400_000).toBeCloseTo(10);
+    const { summary, problems } = webApps.judge(survey);
+    expect(summary).toBe("16 of 24 web apps answering");
+    expect(problems.map(({ key }) => key)).toEqual(
+      apps(8).map((name) => `https://${name}.home.internal/ does not answer`),
+    );
+  });
+
+  test("at most eight requests a second are left open, and the web apps that come too late are unknown", async () => {
+    let requests = 0;
+    const survey = await requested(apps(100), () => (requests += 1));
+    const { incomplete, problems } = webApps.judge(survey);
+    expect(requests).toBeLessThanOrEqual(80);
+    expect(incomplete).toBe(true);
+    expect([problems[0]?.problem, problems.at(-1)?.problem]).toEqual([
+      "no answer through here",
+      "not checked in time",
+    ]);
   });
 
   test("tells a failing disk from one that sleeps", async () => {

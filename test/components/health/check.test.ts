@@ -57,7 +57,7 @@ test.each<[string, string, Answers]>([
     { services: services({ failed: "cups.service" }) },
   ],
   // Broken by: probing only the release on port 80, which a site with `web` cannot have.
-  [`degraded: ${WEB_APP} does not answer`, "gate", { [WEB_APP]: page(80, { code: "503" }) }],
+  [`degraded: ${WEB_APP} does not answer`, "gate", { "web apps": page(80, { code: "503" }) }],
   [
     "starting: pod web/db-0 is not ready",
     "all",
