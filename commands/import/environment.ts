@@ -1,54 +1,73 @@
 import type { Project } from "./compose/load";
-import { parseEnv, unset } from "./compose/variables";
-import type { Member } from "./members";
+import { parseEnv } from "./compose/variables";
+import { type Aliases, withoutAliases } from "./docker-names";
+import { imageName, type Member } from "./members";
+import { type Note, shortList } from "./notes";
+import { isSecretName, Secrets } from "./secrets";
 
-/** A service's variables, from its `env_file` and `environment`. Unset variables stay marked. */
-export function environmentOf({ service, note }: Member, project: Project): Map<string, string> {
-  const all = new Map<string, string>();
+/** The variables of all containers. */
+export interface Variables {
+  readonly secrets: Secrets;
+  /** Each member's `environment`, with references in place of secrets. */
+  readonly environments: ReadonlyMap<Member, Readonly<Record<string, string>>>;
+  /** Each member's variables as they were written, also those without a value. */
+  readonly written: ReadonlyMap<Member, readonly (readonly [string, string])[]>;
+  readonly notes: readonly Note[];
+}
+
+export function variablesOf(
+  members: readonly Member[],
+  project: Project,
+  aliases: Aliases,
+): Variables {
+  const declared = new Map(members.map((it) => [it, [...declaredBy(it, project)]]));
+  const written = new Map(
+    [...declared].map(([member, all]) => [
+      member,
+      all.map(([name, value]) => [name, value ?? ""] as const),
+    ]),
+  );
+  const names = members.map(({ name }) => name);
+  const secrets = new Secrets(
+    [...[...written.values()].flat(), ...project.variables],
+    [...names, ...aliases.keys(), ...members.map(({ service }) => imageName(service))],
+  );
+  const environments = new Map<Member, Record<string, string>>();
+  for (const [member, variables] of declared) {
+    const entries = variables.flatMap(([name, value]) => {
+      if (value === undefined) return [];
+      const text = secrets.hide(name, withoutAliases(member, [name, value], aliases));
+      if (
+        /.host$/i.test(name) &&
+        /^[a-z][\w-]*$/i.test(text) &&
+        ![...names, "localhost", "true", "false", "null"].includes(text)
+      )
+        member.warn(
+          `${name} is ${text}, but no container here has that name; for one of another release, write CONTAINER.RELEASE`,
+        );
+      // An empty value would override the image's default.
+      return text === "" && value !== "" ? [] : [[name, text] as const];
+    });
+    environments.set(member, Object.fromEntries(entries));
+  }
+  const unset = [...declared.values()]
+    .flat()
+    .flatMap(([name, value]) => (value === undefined ? [name] : []))
+    .sort((one, other) => Number(isSecretName(other)) - Number(isSecretName(one)));
+  const text = `left out, as in Compose, because .env gives them no value: ${shortList(unset)}`;
+  return { secrets, environments, written, notes: unset.length ? [{ text, breaks: false }] : [] };
+}
+
+/** From `env_file` and `environment`. A variable that is only passed through is undefined if nothing sets it. */
+function declaredBy({ service, warn }: Member, project: Project): Map<string, string | undefined> {
+  const all = new Map<string, string | undefined>();
   for (const { path, required = true } of service.env_file ?? []) {
     const text = project.readPath(path)?.text;
     if (text === undefined && required)
-      note(`without the variables of ${path}: the file is missing`);
+      warn(`without the variables of ${path}: the file is missing`);
     for (const [name, value] of parseEnv(text ?? "", project.variables)) all.set(name, value);
   }
-  for (const [name, written] of Object.entries(service.environment ?? {})) {
-    const value = written ?? project.variables.get(name) ?? all.get(name);
-    if (value === undefined) note(`no value for ${name}: it is not in .env`);
-    if (value === "" && /password/i.test(name)) note(`${name} is empty, as in the file`);
-    all.set(name, value ?? unset(name));
-  }
+  for (const [name, written] of Object.entries(service.environment ?? {}))
+    all.set(name, written ?? project.variables.get(name) ?? all.get(name));
   return all;
-}
-
-/** Container names, keyed by the aliases that they had in Docker. */
-export function aliasesOf(members: readonly Member[]): Map<string, string> {
-  const links = members.flatMap(({ service }) => service.links ?? []).map((it) => it.split(":"));
-  const aliases = new Map<string, string>();
-  for (const { key, name, service, note } of members) {
-    const others = [
-      key,
-      service.container_name,
-      service.hostname,
-      ...Object.values(service.networks ?? {}).flatMap((it) => it?.aliases ?? []),
-      ...links.map(([to, alias]) => (to === key ? alias : undefined)),
-    ].flatMap((alias) => (alias && !members.some((it) => it.name === alias) ? [alias] : []));
-    for (const alias of others) aliases.set(alias, name);
-    if (others.length > 0 && members.length > 1)
-      note(
-        `is reached as ${name}, no longer as ${[...new Set(others)].join(" or ")}: variables are corrected, commands and files are not`,
-      );
-  }
-  return aliases;
-}
-
-/** A variable's value, with every host name in it passed through `rename`. */
-export function withHosts(
-  variable: string,
-  value: string,
-  rename: (host: string) => string,
-): string {
-  const hosts = /(host|hostname|server|addr|address)$/i.test(variable)
-    ? /(?<=^|:\/\/|@)[a-z][\w-]*(?=(:\d+)?(\/|$))/gi
-    : /(?<=:\/\/([^/\s]*@)?)[a-z][\w-]*(?=(:\d+)?(\/|$))|^[a-z][\w-]*(?=:\d+$)/gi;
-  return value.replace(hosts, rename);
 }

@@ -1,5 +1,5 @@
 import { isUtf8 } from "node:buffer";
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, resolve } from "node:path";
 import { fullName } from "../../components/releases/secrets";
@@ -13,9 +13,10 @@ import type { CommandContext } from "../run";
 import { filesOf } from "../site";
 import { loadProject, type ReadPath } from "./compose/load";
 import { containerName, slug } from "./members";
+import type { OldPlace } from "./mounts";
 import { type ImportPlan, planImport } from "./plan";
 import { renderRelease, withRelease } from "./render";
-import { type OldPlace, renderReport } from "./report";
+import { renderReport } from "./report";
 import { storeSecrets } from "./settings";
 
 /** The parsed command line. */
@@ -63,6 +64,10 @@ export function convert(
     throw new UsageError(
       `${inventory.file} already has a release ${release}; remove it there, or add --release with another name`,
     );
+  if (site.web?.pages?.some(({ name }) => name === release))
+    throw new UsageError(
+      `${inventory.file} already has ${release} in \`web.pages\`; remove it there, or add --release with another name`,
+    );
   const faultsWith = (config: object) => {
     const text = withRelease(inventory.text, release, config);
     return examine(layers, { ...texts, inventory: { ...inventory, text } }).faults;
@@ -72,6 +77,7 @@ export function convert(
     prefix: project.name || folder.toLowerCase().replace(/[^\w-]/g, ""),
     project,
     site,
+    old,
     // The inventory's validation already knows which ports are taken.
     isFree: (port) =>
       !faultsWith({ image: "any:1", ports: [port], expose: { port, from: "home" } }).some(
@@ -97,15 +103,17 @@ const readFromDisk: ReadPath = (written) => {
   const path = written.replace(/^~(?=\/)/, homedir);
   if (!existsSync(path)) return undefined;
   const found = statSync(path);
-  if (!found.isFile() || found.size > maxBytes) return { isFolder: found.isDirectory() };
+  const isFolder = found.isDirectory();
   try {
+    if (isFolder) return { isFolder, entries: readdirSync(path).sort() };
+    if (!found.isFile() || found.size > maxBytes) return { isFolder };
     const bytes = readFileSync(path);
     return {
-      isFolder: false,
+      isFolder,
       ...(isUtf8(bytes) && !bytes.includes(0) && { text: bytes.toString() }),
     };
   } catch {
     // Files that a container wrote are often readable only by root.
-    return { isFolder: false };
+    return { isFolder };
   }
 };

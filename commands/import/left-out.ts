@@ -1,60 +1,55 @@
-import { type Service, serviceFields } from "./compose/service";
+import type { ContainerConfig } from "../../components/releases/container-schema";
+import { serviceFields } from "./compose/service";
+import type { Member } from "./members";
+import { shortList } from "./notes";
 import { labelsOf, pageLabel } from "./routes";
 
-const reasons: readonly (readonly [RegExp, string])[] = [
+/** Fields whose work the cluster does in its own way. */
+const unneeded =
+  /^(depends_on|links|networks|logging|tty|stdin_open|pull_policy|labels|deploy\.(restart_policy|update_config|rollback_config))$/;
+
+const reasons: readonly (readonly [field: RegExp, reason: string, breaks?: true])[] = [
   [/^build$/, "Croft builds nothing, so its image has to be in a registry"],
-  [
-    /^(depends_on|restart|deploy\.restart_policy)$/,
-    "all containers start at once, and are restarted whenever they exit",
-  ],
-  [
-    /^(networks|links|mac_address|network_mode)/,
-    "all containers are on the pod network, and reach each other by name",
-  ],
-  [/^(dns.*|extra_hosts|domainname|hostname)$/, "the cluster's DNS resolves names"],
-  [/^privileged$/, "write the `devices` or `capabilities` that it needs"],
-  [/^sysctls$/, "the kubelet refuses most of them"],
-  [/^logging$/, "the kubelet keeps and rotates logs"],
-  [/^(tty|stdin_open)$/, "containers run without a terminal"],
+  [/^restart$/, "containers are restarted whenever they exit"],
+  [/^(mac_address|network_mode)$/, "all containers are on the pod network"],
+  [/^(dns.*|extra_hosts)$/, "the cluster's DNS resolves names"],
+  [/^privileged$/, "write the `devices` or `capabilities` that it needs", true],
   [/^deploy\.(placement|mode)$/, "the site is not a Swarm; `host` names a worker"],
-  [/^volumes_from$/, "containers share a volume by its `name`"],
-  [/^labels /, "nothing reads them here"],
+  [/^volumes_from$/, "give the volumes a `name`, and write them for both containers", true],
+  [/^labels /, "the site's reverse proxy does not read them"],
   [/^/, "a release from images has no such field"],
 ];
 
-/** One line for each reason why fields of a service are not imported. Every such field is listed, even an unknown one. */
-export function leftOutOf(service: Service, hasDevices: boolean): string[] {
-  const { deploy, networks = {}, network_mode: mode = "", restart = "" } = service;
+/** Reports every field of a service that is not imported, even an unknown one. @returns those that need no explanation */
+export function reportLeftOut({ service, note, warn }: Member, config: ContainerConfig): string[] {
+  const { deploy, network_mode: mode = "", restart = "" } = service;
+  const hasDevices = Boolean(config.devices?.length);
   const others = (prefix: string, fields: object = {}, known: readonly string[]) =>
     Object.entries(fields)
       .filter(([name, it]) => !known.includes(name) && !name.startsWith("x-") && it !== "false")
       .map(([name]) => prefix + name);
-  const listed = (field: string, names: readonly string[]) =>
-    names.length > 0 ? [`${field} (${[...new Set(names)].join(", ")})`] : [];
   const labels = labelsOf(service).flatMap(([name]) => (pageLabel.test(name) ? [] : [name]));
+  const ofProxy = labels.filter((name) => /^(traefik|caddy)/.test(name));
   const fields = [
     ...others("", service, [...Object.keys(serviceFields), ...(hasDevices ? ["privileged"] : [])]),
-    ...["depends_on", "links", "hostname"].filter((name) => name in service),
+    ...["depends_on", "links", "networks"].filter((name) => name in service),
+    ...(service.domainname && !config.hostname ? ["domainname"] : []),
     ...(/^(no|on-failure)/.test(restart) ? ["restart"] : []),
     ...(mode === "none" ? ["network_mode"] : []),
-    ...listed(
-      "networks",
-      Object.entries(networks).map(([name, it]) =>
-        it?.ipv4_address ? `${name} at ${it.ipv4_address}` : name,
-      ),
-    ),
     ...others("deploy.", deploy, ["replicas", "resources", "labels"]),
     ...others("deploy.resources.", deploy?.resources, ["limits"]),
-    ...others("deploy.resources.limits.", deploy?.resources?.limits, ["memory"]),
-    ...listed(
-      "labels",
-      labels.map((name) => (/^(traefik|caddy)/.test(name) ? name : name.replace(/\.[^.]+$/, ".*"))),
-    ),
+    ...others("deploy.resources.limits.", deploy?.resources?.limits, ["memory", "cpus"]),
+    ...(labels.length > ofProxy.length ? ["labels"] : []),
+    ...(ofProxy.length > 0 ? [`labels (${shortList(ofProxy.map(shortLabel))})`] : []),
   ];
-  return reasons.flatMap((reason) => {
+  for (const reason of reasons) {
     const its = fields.filter(
-      (field) => reasons.find(([pattern]) => pattern.test(field)) === reason,
+      (field) => !unneeded.test(field) && reasons.find(([it]) => it.test(field)) === reason,
     );
-    return its.length > 0 ? [`without ${its.join(", ")}: ${reason[1]}`] : [];
-  });
+    if (its.length > 0) (reason[2] ? warn : note)(`without ${its.join(", ")}: ${reason[1]}`);
+  }
+  return fields.filter((field) => unneeded.test(field));
 }
+
+/** "traefik.http.middlewares.login.*" for all the options of that middleware. */
+const shortLabel = (name: string) => name.replace(/^((?:[^.]+\.){4})[^.]+\..*/, "$1*");

@@ -2,7 +2,8 @@ import { hostNetwork } from "../../components/releases/containers";
 import { labelReason } from "../../inventory/schema/texts";
 import { type Project, refusal } from "./compose/load";
 import type { Service } from "./compose/service";
-import { routeOf } from "./routes";
+import type { Note } from "./notes";
+import { awaitsEnd } from "./start-order";
 
 /** A Compose service that becomes a container of the release. */
 export interface Member {
@@ -12,9 +13,15 @@ export interface Member {
   readonly name: string;
   /** The container whose network namespace it shares; undefined if it has its own. */
   readonly leader: string | undefined;
+  /** The container whose pod it runs in. */
+  readonly pod: string;
+  /** The container that starts after it has ended, if it is an init container. */
+  readonly runBefore?: string;
   readonly service: Service;
-  /** Adds a note about it to the report. */
-  readonly note: (line: string) => void;
+  /** Reports a difference from Docker. */
+  readonly note: (text: string) => void;
+  /** Reports something that is expected to fail until the user acts. */
+  readonly warn: (text: string) => void;
 }
 
 /** "my-db" for "My_DB" */
@@ -36,7 +43,7 @@ export const imageName = ({ image = "" }: Service) => image.split("/").at(-1)!.s
 export const isDockerSocket = (path = "") => /\/(docker|podman)\.sock$/.test(path);
 
 /** The services that can run in a cluster. The others get a note. @throws UsageError if there is none, or names collide */
-export function membersOf(project: Project, note: (key: string, line: string) => void): Member[] {
+export function membersOf(project: Project, report: (note: Note) => void): Member[] {
   const members: Member[] = [];
   const faults: string[] = [];
   const { services } = project.file;
@@ -48,7 +55,13 @@ export function membersOf(project: Project, note: (key: string, line: string) =>
       unfitReason(key, project) ??
       (orphan && `it has the network of ${leader}, which is not imported`);
     if (reason) {
-      note(key, `left out: ${reason}`);
+      // Without its image, a part of the application is missing. The other reasons concern tools around it.
+      const breaks = !hasImage(service) || unfitReason(key, project) === undefined;
+      report({
+        service: key,
+        text: `left out: ${reason}`,
+        breaks: breaks && isEnabled(service, project),
+      });
       faults.push(project.fault(["services", key], reason));
       continue;
     }
@@ -65,8 +78,10 @@ export function membersOf(project: Project, note: (key: string, line: string) =>
       key,
       name,
       leader: leader && containerName(leader),
+      pod: leader ? containerName(leader) : name,
       service,
-      note: (line) => note(key, line),
+      note: (text) => report({ service: key, text, breaks: false }),
+      warn: (text) => report({ service: key, text, breaks: true }),
     });
   }
   if (members.length > 0) return members;
@@ -81,34 +96,39 @@ function leaderOf({ network_mode: mode = "" }: Service, { file }: Project): stri
   return Object.entries(file.services).find(([, it]) => it.container_name === name)?.[0] ?? name;
 }
 
-function unfitReason(key: string, { file: { services }, variables }: Project): string | undefined {
-  const service = services[key]!;
-  const { image, profiles = [], volumes = [], ports = [] } = service;
+const hasImage = ({ image }: Service) => Boolean(image && !image.startsWith(":"));
+
+function isEnabled({ profiles = [] }: Service, { variables }: Project): boolean {
   const active = variables.get("COMPOSE_PROFILES")?.split(/ *, */) ?? [];
-  if (profiles.length > 0 && ![...profiles, "*"].some((it) => active.includes(it)))
+  return profiles.length === 0 || [...profiles, "*"].some((it) => active.includes(it));
+}
+
+/** Images that do nothing but manage Docker. */
+const managingDocker =
+  /portainer|watchtower|ouroboros|dockge|dozzle|socket-proxy|autoheal|diun|ofelia|docker-gen|(acme|proxy)-companion|whats-up-docker|\/wud\b|yacht/;
+
+function unfitReason(key: string, project: Project): string | undefined {
+  const { services } = project.file;
+  const service = services[key]!;
+  const { image = "", profiles = [], volumes = [] } = service;
+  if (!isEnabled(service, project))
     return `its profile is off; COMPOSE_PROFILES=${profiles[0]} in .env switches it on`;
-  if (!image || image.startsWith(":"))
+  if (!hasImage(service))
     return "build" in service
       ? "it has `build:` and no image; build it, push it to a registry, and write `image:`"
       : "it has no image; write `image:`";
   if (volumes.some(({ source }) => isDockerSocket(source))) {
     if (/traefik|caddy|nginx-proxy/.test(imageName(service)))
       return "it needs docker.sock, and the site's own `web` does its work";
-    // A dashboard is still useful without the Docker socket.
-    const serves = ports.length > 0 || routeOf(service) !== undefined;
-    if (!serves || /portainer|watchtower|dockge|dozzle|socket-proxy/.test(image))
-      return "it needs docker.sock, and the site has no Docker";
+    if (managingDocker.test(image)) return "it needs docker.sock, and the site has no Docker";
   }
   if (
     volumes.some(({ source = "" }) => /^\/proc\/?$/.test(source)) ||
     /^(node-exporter|cadvisor)$/.test(imageName(service))
   )
     return "it monitors one machine through host mounts; the site's own `monitoring` covers all hosts";
-  if (
-    Object.values(services).some(
-      (it) => it.depends_on?.[key]?.condition === "service_completed_successfully",
-    )
-  )
-    return "it runs once and exits, but a release's containers are always restarted";
+  const waiting = Object.values(services).filter((it) => awaitsEnd(it, key));
+  if (waiting.length > 0 && !waiting.some((it) => hasImage(it) && isEnabled(it, project)))
+    return "it runs once, and only for services that are not imported";
   return undefined;
 }

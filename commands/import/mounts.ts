@@ -8,6 +8,7 @@ import { sharedFilesOf } from "../../components/shared-files";
 import { type Site, withRole } from "../../inventory/site";
 import type { Project } from "./compose/load";
 import { isPath, isRelative, type Mount, sizeOf } from "./compose/service";
+import { settingsIn, staysInPlace, type Use } from "./folders";
 import { isDockerSocket, type Member } from "./members";
 import type { Secrets } from "./secrets";
 
@@ -19,12 +20,19 @@ export interface Copy {
   readonly mountPath: string;
 }
 
+/** Where a Compose file is on the old machine. */
+export interface OldPlace {
+  readonly host: string;
+  readonly folder: string;
+}
+
 export interface MountsArgs {
   readonly release: string;
   /** Prefix of the names of Docker's volumes. */
   readonly prefix: string;
   readonly project: Project;
   readonly site: Site;
+  readonly old: OldPlace | undefined;
   readonly secrets: Secrets;
 }
 
@@ -48,20 +56,24 @@ const tidy = (path: string) => posix.normalize(path).replace(/(?<=.)\/$/, "");
 export class Mounts {
   /** One for each volume. */
   readonly copies: Copy[] = [];
-  private readonly sources: readonly (string | undefined)[];
+  private readonly uses: readonly Use[];
 
   constructor(
     members: readonly Member[],
     private readonly args: MountsArgs,
   ) {
-    this.sources = members
-      .flatMap(({ service }) => service.volumes ?? [])
-      .map((it) => this.sourceOf(it));
+    this.uses = members.flatMap(({ name: program, service }) =>
+      (service.volumes ?? []).flatMap((mount) => {
+        const source = this.sourceOf(mount);
+        const use = { program, target: tidy(mount.target), readOnly: mount.read_only ?? false };
+        return source === undefined || source === "/" ? [] : [{ source, ...use }];
+      }),
+    );
   }
 
   /** To be called once for each member. */
   configOf(member: Member): MountConfig {
-    const { service, note } = member;
+    const { service } = member;
     const config: MountConfig = {
       volumes: {},
       files: this.granted(member),
@@ -75,8 +87,6 @@ export class Mounts {
     for (const { target, source = target } of service.devices ?? [])
       addDevice(source, target, config, member);
     for (const mount of service.volumes ?? []) this.add(mount, config, member);
-    if (service.volumes?.some(({ relabel }) => relabel))
-      note("without :z and :Z: they are for SELinux");
     return config;
   }
 
@@ -84,14 +94,16 @@ export class Mounts {
     const { site, project } = this.args;
     const [source = "", target] = [this.sourceOf(mount), tidy(mount.target)];
     const mode = mount.read_only ? { readOnly: true } : {};
-    const without = (why: string) => member.note(`without ${mount.source ?? target}: ${why}`);
+    const without = (why: string, report = member.warn) =>
+      report(`without ${mount.source ?? target}: ${why}`);
     const remote = project.file.volumes?.[mount.source ?? ""]?.driver_opts?.["type"] ?? "";
     // Any other path refers to the old machine, whatever the workstation has there.
     const here = source && isRelative(source) ? project.readPath(source) : undefined;
     if (!/^\/./.test(target)) without("its target in the container is not an absolute path");
     else if (mount.type === "tmpfs" || remote === "tmpfs" || source === "/dev/shm")
       config.tmpfs[target] = mount.tmpfs?.size ?? containerDefaults.memory;
-    else if (isDockerSocket(source)) without("the site has no Docker");
+    else if (isDockerSocket(source))
+      without("the site has no Docker, so features that need it will fail");
     else if (source === "/") without("name the folders that it needs, each as a `path`");
     else if (/^(nfs|cifs)/.test(remote))
       without("it is on another machine; give the site an `nfs` section, and write a `path` in it");
@@ -99,31 +111,72 @@ export class Mounts {
       source === "/etc/timezone" ||
       (source === "/etc/localtime" && withRole(site, "worker").length > 1)
     )
-      without("it differs from host to host; TZ in `environment` sets the time zone");
+      without("it differs from host to host; TZ in `environment` sets the time zone", member.note);
     else if (/^\/dev\/(?!null|u?random|log)/.test(source))
       addDevice(source, target, config, member);
     else if (ofMachine.test(source) || isShared(source, site))
       config.volumes[target] = { path: source, ...mode };
     else if (here ? !here.isFolder : likeFile.test(source))
       this.addFile(mount, here?.text, config, member);
-    else {
-      const name = this.claim(
-        { source: source || undefined, program: member.name, mountPath: target },
-        member,
-      );
-      config.volumes[target] =
-        name || mount.read_only ? { size, ...(name && { name }), ...mode } : size;
+    else if (!this.addSettings(source, target, config, member)) {
+      const path = source ? this.pathOf(source, member) : undefined;
+      if (path) config.volumes[target] = { path, ...mode };
+      else {
+        const copy = { source: source || undefined, program: member.name, mountPath: target };
+        const name = this.claim(copy, member);
+        config.volumes[target] =
+          name || mount.read_only ? { size, ...(name && { name }), ...mode } : size;
+      }
     }
+  }
+
+  /** @returns whether the folder has become `files` */
+  private addSettings(
+    source: string,
+    target: string,
+    { files }: MountConfig,
+    member: Member,
+  ): boolean {
+    const settings = source ? settingsIn(source, this.uses, this.args.project.readPath) : undefined;
+    if (settings === undefined) return false;
+    const inner = this.uses.filter(
+      (it) => it.program === member.name && it.target !== target && isWithin(it.target, target),
+    );
+    for (const [path, text] of settings) {
+      const place = posix.join(target, path);
+      if (inner.some((it) => isWithin(place, it.target))) continue;
+      files[place] = this.hidden(posix.basename(path), text);
+      if (text.startsWith("#!")) member.note(`${place} is no longer executable`);
+    }
+    member.note(
+      `${source} is now in \`files\`, which are read-only and do not hide the image's own files in ${target}`,
+    );
+    return true;
+  }
+
+  /** The absolute path of a folder that has to stay where it is. */
+  private pathOf(source: string, { note, warn }: Member): string | undefined {
+    const { site, old } = this.args;
+    if (!staysInPlace(source, this.uses, site)) return undefined;
+    const path = old && isRelative(source) ? posix.join(old.folder, source) : source;
+    if (!path.startsWith("/") || path.includes("${")) {
+      warn(
+        `${source} has become a separate volume, which nothing else fills or reads, because its full path is unknown; write it as a \`path\``,
+      );
+      return undefined;
+    }
+    note(`${path} stays a \`path\` and is not copied, so the worker must have this folder`);
+    return path;
   }
 
   private addFile(
     mount: Mount,
     text: string | undefined,
     { files }: MountConfig,
-    { note }: Member,
+    { note, warn }: Member,
   ): void {
     if (text === undefined || text.length > maxCharacters)
-      return note(
+      return warn(
         `without the file ${mount.source}: it is not here, or is not a short text file; write it into \`files\`, or as a \`path\``,
       );
     files[tidy(mount.target)] = this.hidden(posix.basename(mount.target), text);
@@ -143,13 +196,14 @@ export class Mounts {
     const first = this.copies.find((it) => source && it.source === source) ?? copy;
     if (first === copy) this.copies.push(copy);
     if (source === undefined) return undefined;
-    const outer = this.sources.find((it) => it && it !== source && isWithin(source, it));
+    const sources = this.uses.map((it) => it.source);
+    const outer = sources.find((it) => it !== source && isWithin(source, it));
     if (outer)
       note(
         `${source} is now a volume of its own, and no part of ${outer}; to keep it there, write a \`path\` for both`,
       );
     // No two releases may have the same name for a volume.
-    return this.sources.filter((it) => it === source).length > 1
+    return sources.filter((it) => it === source).length > 1
       ? claimName(`${this.args.release}-${first.program}`, first.mountPath)
       : undefined;
   }
@@ -171,7 +225,7 @@ export class Mounts {
   }
 
   /** Its `secrets` and `configs`, as files. */
-  private granted({ service, note }: Member): Record<string, string> {
+  private granted({ service, warn }: Member): Record<string, string> {
     const { project, secrets } = this.args;
     const files: Record<string, string> = {};
     for (const kind of ["secrets", "configs"] as const) {
@@ -179,7 +233,7 @@ export class Mounts {
         const { file, environment = "", content } = project.file[kind]?.[source] ?? {};
         const text =
           content ?? (file ? project.readPath(file)?.text : project.variables.get(environment));
-        if (text === undefined) note(`without the content of ${file ?? source}: it is not here`);
+        if (text === undefined) warn(`without the content of ${file ?? source}: it is not here`);
         if (kind === "secrets")
           files[posix.resolve("/run/secrets", target)] = secrets.take(source, text);
         else if (text !== undefined) files[posix.resolve("/", target)] = this.hidden(source, text);
@@ -197,11 +251,11 @@ function addDevice(
   source: string,
   target: string,
   { devices }: MountConfig,
-  { note }: Member,
+  { warn }: Member,
 ): void {
   if (!source.startsWith("/dev/"))
-    return note(`without the device ${source}: it is not a path below /dev`);
+    return warn(`without the device ${source}: it is not a path below /dev`);
   devices.push(tidy(source));
   if (target.startsWith("/") && tidy(target) !== tidy(source))
-    note(`sees ${source} under this name, not as ${target}; correct its settings`);
+    warn(`sees ${source} under this name, not as ${target}; correct its settings`);
 }

@@ -1,63 +1,79 @@
-import type { Reach } from "../../components/releases/expose-schema";
 import {
   containerDefaults,
   type ContainerConfig,
 } from "../../components/releases/container-schema";
 import { hostNetwork } from "../../components/releases/containers";
+import type { Reach } from "../../components/releases/expose-schema";
 import type { Page } from "../../components/releases/page-schema";
 import { withRole } from "../../inventory/site";
-import { aliasesOf, environmentOf, withHosts } from "./environment";
-import { leftOutOf } from "./left-out";
-import { imageName, type Member, membersOf } from "./members";
+import { aliasesOf, reportDockerNames, textsOf } from "./docker-names";
+import { variablesOf } from "./environment";
+import { userOf } from "./folders";
+import { reportLeftOut } from "./left-out";
+import { type Member, membersOf } from "./members";
 import { type Copy, isShared, Mounts, type MountsArgs } from "./mounts";
-import { planPage } from "./web-app";
-import { Secrets } from "./secrets";
-import { keepsHostNetwork, refuseDoublePorts } from "./ports";
-import { imageOf, processOf, hasSecretInCommand } from "./process";
+import { type Note, shortList } from "./notes";
+import { reportOpenServices } from "./open-services";
+import { reportOwnUrls } from "./own-url";
+import { keepsHostNetwork, publishedBy, refuseDoublePorts } from "./ports";
+import { hasSecretInCommand, imageOf, processOf } from "./process";
 import { namedPorts, planReach, type ReachArgs } from "./reach";
+import { readinessOf } from "./readiness";
+import { looksRandom } from "./secrets";
+import { reportSqlite } from "./sqlite";
+import { isSidecar, withJobs } from "./start-order";
+import { planPages } from "./web-app";
 
 export type ImportArgs = Omit<MountsArgs, "secrets"> & Pick<ReachArgs, "isFree">;
 
 /** What a Compose file becomes. */
 export interface ImportPlan {
   readonly release: string;
-  readonly page: Page | undefined;
+  readonly pages: readonly Page[];
+  /** The published port that a route replaces. */
+  readonly replaced: ReadonlyMap<Page, number | undefined>;
   readonly reach: Reach;
   readonly programs: Readonly<Record<string, ContainerConfig>>;
   /** By name. The value is undefined if the files do not contain it. */
   readonly secrets: ReadonlyMap<string, string | undefined>;
   readonly copies: readonly Copy[];
-  /** What is left out or differs, in general and by service. */
-  readonly notes: {
-    readonly general: readonly string[];
-    readonly services: ReadonlyMap<string, ReadonlySet<string>>;
-  };
+  readonly notes: readonly Note[];
+  /** Fields that are left out, and that applications do without. */
+  readonly unneeded: readonly string[];
 }
 
 /** @throws UsageError */
 export function planImport(args: ImportArgs): ImportPlan {
-  const { release, project, site } = args;
-  const services = new Map(
-    Object.keys(project.file.services).map((key) => [key, new Set<string>()]),
+  const { release, project } = args;
+  const notes = [...project.notes];
+  const members = withJobs(
+    membersOf(project, (note) => notes.push(note)),
+    release,
   );
-  const members = membersOf(project, (key, line) => services.get(key)!.add(line));
   refuseDoublePorts(members, project);
-  const page = planPage(members, release, project, site);
-  const reach = planReach(members, { ...args, page });
-  const { secrets, environments } = variablesOf(members, args);
-  const mounts = new Mounts(members, { ...args, secrets });
+  const aliases = aliasesOf(members);
+  const variables = variablesOf(members, project, aliases);
+  const { secrets } = variables;
+  const all = { ...args, members, aliases, variables, secrets };
+  const pages = planPages(all);
+  reportOwnUrls(pages, all);
+  const reach = planReach(members, { ...args, pages });
+  const mounts = new Mounts(members, all);
   const programs: Record<string, ContainerConfig> = {};
   for (const member of members)
     programs[member.name] = {
       image: imageOf(member),
       network: networkOf(member),
+      runBefore: member.runBefore,
+      sidecar: isSidecar(member, members) || undefined,
       ...processOf(member, secrets),
-      environment: environments.get(member),
+      ...readinessOf(member, all),
+      environment: variables.environments.get(member),
       ...mounts.configOf(member),
     };
   for (const member of members) {
     const config = programs[member.name]!;
-    const pod = members.filter(({ name, leader = name }) => leader === member.name);
+    const pod = members.filter((it) => it.pod === member.name);
     const replicas = pod.some((it) => hasSecretInCommand(it, secrets))
       ? 0
       : Number(member.service.deploy?.replicas || 1);
@@ -67,61 +83,55 @@ export function planImport(args: ImportArgs): ImportPlan {
       pod.map(({ name }) => programs[name]!),
       args,
     );
-    config.ports = portsOf(member, programs).filter(
-      (it) => page?.service !== member.name || it !== page.port,
+    const ports = portsOf(member, programs);
+    config.ports = ports.filter(
+      (it) => !pages.some(({ service, port }) => service === member.name && port === it),
     );
-    const devices = config.devices?.join(", ");
-    if (devices) member.note(`is privileged, to open ${devices}`);
-    leftOutOf(member.service, Boolean(devices)).forEach(member.note);
+    // The default probe waits for one port, which a first-run wizard on another may have yet to open.
+    if (!config.sidecar && ports.filter((it) => typeof it === "number").length > 1)
+      config.healthcheck ??= "none";
+    reportContainer(member, config);
+    reportSqlite(member, config, all);
   }
-  const general = [...project.notes];
-  if (Object.values(programs).some(({ memory }) => memory === undefined))
-    general.push(
-      `a container without \`memory\` is killed if it uses more than ${containerDefaults.memory}`,
-    );
+  const shown = (member: Member) => textsOf(programs[member.name]!);
+  const written = [...variables.written.values()].flat();
+  const texts = (member: Member) =>
+    shown(member).map(([place, text]) => [place, secrets.reveal(text)] as const);
+  const ofNames = reportDockerNames({ ...all, written, texts });
+  reportOpenServices({ members, texts: shown });
+  const unneeded = members.flatMap((it) => reportLeftOut(it, programs[it.name]!));
   if (members.every((it) => namedPorts(it).length === 0 && !keepsHostNetwork(it.service)))
-    general.push("no container has a port, so there is nothing to open in a browser");
+    notes.push({ text: "no container has a port, so nothing is published", breaks: false });
   return {
     release,
-    page,
+    pages,
+    replaced: new Map(pages.map((page) => [page, replacedBy(page, members)])),
     reach,
     programs,
     secrets: secrets.taken,
     copies: mounts.copies,
-    notes: { general, services },
+    notes: [...notes, ...variables.notes, ...ofNames],
+    unneeded,
   };
 }
 
-/** Each member's `environment`, and the secrets that were extracted from them. */
-function variablesOf(members: readonly Member[], { project }: ImportArgs) {
-  const written = new Map(members.map((it) => [it, [...environmentOf(it, project)]]));
-  const aliases = aliasesOf(members);
-  const names = members.map(({ name }) => name);
-  const secrets = new Secrets(
-    [...[...written.values()].flat(), ...project.variables],
-    [...names, ...aliases.keys(), ...members.map(({ service }) => imageName(service))],
-  );
-  const environments = new Map<Member, Record<string, string>>();
-  for (const [member, variables] of written) {
-    const entries = variables.flatMap(([name, value]) => {
-      const text = secrets.hide(
-        name,
-        withHosts(name, value, (host) => aliases.get(host) ?? host),
-      );
-      if (
-        /.host$/i.test(name) &&
-        /^[a-z][\w-]*$/i.test(text) &&
-        ![...names, "localhost", "true", "false"].includes(text)
-      )
-        member.note(
-          `${name} is ${text}, but no container here has that name; for one of another release, write CONTAINER.RELEASE`,
-        );
-      // An empty value would override the image's default.
-      return text === "" && value !== "" ? [] : [[name, text] as const];
-    });
-    environments.set(member, Object.fromEntries(entries));
-  }
-  return { secrets, environments };
+function replacedBy({ service, port }: Page, members: readonly Member[]): number | undefined {
+  const ports = publishedBy(members.find(({ name }) => name === service)!.service);
+  return ports.find(({ target, udp }) => target === port && !udp)?.published;
+}
+
+function reportContainer({ service, note }: Member, config: ContainerConfig): void {
+  const { devices = [], environment = {}, sidecar, healthcheck } = config;
+  if (devices.length > 0) note(`is privileged, to open ${devices.join(", ")}`);
+  const random = Object.keys(environment).filter((name) => looksRandom(String(environment[name])));
+  if (random.length > 0)
+    note(
+      `${shortList(random)} may be secret, but stays in the inventory; if it is, move it to \`secrets\` before you commit`,
+    );
+  if (sidecar && !healthcheck && !service.image!.includes("gluetun"))
+    note(
+      "the containers in its network wait for its image's HEALTHCHECK; if there is none, write a `healthcheck`, or they may start before it is up",
+    );
 }
 
 function networkOf({ leader, service, note }: Member): string | undefined {
@@ -140,9 +150,9 @@ function networkOf({ leader, service, note }: Member): string | undefined {
 
 /** The worker to pin a pod to, if it needs something that only one machine has. */
 function hostOf(
-  { note }: Member,
+  { warn }: Member,
   pod: readonly ContainerConfig[],
-  { site }: ImportArgs,
+  { site, old }: ImportArgs,
 ): string | undefined {
   const workers = withRole(site, "worker");
   const [need] = pod.flatMap(({ devices = [], volumes = {}, network }) => [
@@ -153,9 +163,13 @@ function hostOf(
     ...(network === hostNetwork ? ["its network"] : []),
   ]);
   if (need === undefined || workers.length < 2) return undefined;
+  const known = userOf(need, site)?.host ?? old?.host.replace(/^.*@/, "");
   const { name } =
-    workers.find(({ facing, state }) => facing === "home" && state !== "offline") ?? workers[0]!;
-  note(`is pinned to ${name} for ${need}; if that is the wrong machine, correct \`host\``);
+    workers.find((it) => it.name === known || it.address === known) ??
+    workers.find(({ facing, state }) => facing === "home" && state !== "offline") ??
+    workers[0]!;
+  if (name !== known)
+    warn(`is pinned to ${name} for ${need}; if another machine has that, correct \`host\``);
   return name;
 }
 

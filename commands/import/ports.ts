@@ -3,7 +3,7 @@ import type { Site } from "../../inventory/site";
 import { type Project, refusal } from "./compose/load";
 import type { Port, Service } from "./compose/service";
 import { imageName, type Member } from "./members";
-import { routeOf } from "./routes";
+import { routesOf } from "./routes";
 
 /** Images that discover devices, or are discovered, by broadcasts, which a published port does not carry. */
 const broadcasting =
@@ -31,7 +31,7 @@ export function publishedBy(service: Service): Port[] {
   const { ports = [], expose = [], image = "" } = service;
   if (service.network_mode !== "host") return ports;
   if (broadcasting.test(image)) return [];
-  const target = routeOf(service)?.port ?? usualPorts.get(imageName(service));
+  const target = routesOf(service)[0]?.port ?? usualPorts.get(imageName(service));
   const named = [...ports, ...expose];
   const all = named.length === 0 && target ? [{ target, udp: false }] : named;
   return all.map((port) => ({ ...port, published: port.target, local: false }));

@@ -1,17 +1,20 @@
 import { longestStopSeconds } from "../../components/kubernetes/live/pods/stopping";
 import { capabilityName } from "../../components/releases/capabilities";
-import type { ContainerConfig } from "../../components/releases/container-schema";
+import {
+  type ContainerConfig,
+  isNamespacedSysctl,
+  unlimited,
+} from "../../components/releases/container-schema";
+import { withoutGaps } from "./compose/variables";
 import type { Member } from "./members";
+import { keepsHostNetwork } from "./ports";
 import type { Secrets } from "./secrets";
 
 /** A service's image, with a tag. */
-export function imageOf({ service, note }: Member): string {
+export function imageOf({ service }: Member): string {
   const [name = "", digest] = service.image!.split("@");
   const tagged = /:[^/]+$/.test(name) ? name : name.replace(/:?$/, ":latest");
-  if (digest) return `${tagged}@${digest}`;
-  if (!/:[^/]*\d[^/]*$/.test(tagged))
-    note(`${tagged} may be newer than what you run; write your version before you lock it`);
-  return tagged;
+  return digest ? `${tagged}@${digest}` : tagged;
 }
 
 /** Whether its command line contains a secret, which must appear neither in the inventory nor in a process list. */
@@ -27,8 +30,9 @@ export function processOf(member: Member, secrets: Secrets): Omit<ContainerConfi
   const { service } = member;
   return {
     ...startOf(member, secrets),
-    healthcheck: healthcheckOf(member, secrets),
-    memory: service.deploy?.resources?.limits?.memory ?? service.mem_limit,
+    memory: service.deploy?.resources?.limits?.memory ?? service.mem_limit ?? unlimited,
+    cpu: service.deploy?.resources?.limits?.cpus ?? service.cpus,
+    sysctls: sysctlsOf(member),
     user: userOf(member),
     stopTimeout: stopTimeoutOf(member),
     capabilities: {
@@ -47,18 +51,22 @@ function startOf(
   // Kubernetes treats an empty entrypoint as unset, and would use the image's.
   if (!hasSecretInCommand(member, secrets))
     return entrypoint?.join("") === "" ? { entrypoint: command } : { entrypoint, command };
-  member.note(
+  member.warn(
     "is stopped, and without its command: that has a password; pass it in `environment` or `files`, write the rest as `command`, and remove `replicas: 0`",
   );
   return {};
 }
 
-function healthcheckOf({ service, note }: Member, secrets: Secrets): string[] | undefined {
-  const { test: [kind = "NONE", ...args] = [], disable } = service.healthcheck ?? {};
-  if (disable || kind === "NONE") return undefined;
-  if (!secrets.showIn(args.join(" "))) return kind === "CMD" ? args : ["/bin/sh", "-c", ...args];
-  note("without healthcheck: it has a password");
-  return undefined;
+function sysctlsOf({ service, warn }: Member): ContainerConfig["sysctls"] {
+  const entries = Object.entries(service.sysctls ?? {}).flatMap(([name, written]) => {
+    const value = withoutGaps(written ?? "").trim();
+    if (value === "") return [];
+    if (isNamespacedSysctl(name) && !(name.startsWith("net.") && keepsHostNetwork(service)))
+      return [[name, /^(0|[1-9]\d{0,8})$/.test(value) ? Number(value) : value] as const];
+    warn(`without the sysctl ${name}: it applies to the whole machine, so set it there`);
+    return [];
+  });
+  return Object.fromEntries(entries);
 }
 
 function stopTimeoutOf({ service, note }: Member): string | undefined {
@@ -70,12 +78,12 @@ function stopTimeoutOf({ service, note }: Member): string | undefined {
   return timeout;
 }
 
-function userOf({ service: { user = "" }, note }: Member): ContainerConfig["user"] {
+function userOf({ service: { user = "" }, warn }: Member): ContainerConfig["user"] {
   const numbers = user.replace(/\broot\b/g, "0");
   if (/^\d+$/.test(numbers)) return Number(numbers);
   if (/^\d+:\d+$/.test(numbers)) return numbers;
   if (user)
-    note(
+    warn(
       `without user "${user}": write the number that \`id\` prints in the container as \`user\``,
     );
   return undefined;

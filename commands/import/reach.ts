@@ -1,19 +1,21 @@
 import { isWebPort } from "../../components/ports/exposed-ports";
 import type { Exposure, Reach } from "../../components/releases/expose-schema";
 import type { Page } from "../../components/releases/page-schema";
-import { addressesIn } from "../../inventory/address-range";
-import type { Site } from "../../inventory/site";
+import { announcers } from "../../components/service-addresses/plan";
+import { addressesIn, stemOf } from "../../inventory/address-range";
+import { type Site, withRole } from "../../inventory/site";
 import { type Project, refusal } from "./compose/load";
 import type { Port } from "./compose/service";
 import type { Member } from "./members";
-import { routedPort } from "./web-app";
+import { shortList } from "./notes";
+import { routedPorts } from "./web-app";
 import { keepsHostNetwork, portFault, describePort, publishedBy, releaseAt } from "./ports";
-import { routeOf } from "./routes";
+import { routesOf } from "./routes";
 
 export interface ReachArgs {
   readonly project: Project;
   readonly site: Site;
-  readonly page: Page | undefined;
+  readonly pages: readonly Page[];
   /** Whether the site lets a release expose this port. */
   readonly isFree: (port: number) => boolean;
 }
@@ -21,9 +23,12 @@ export interface ReachArgs {
 /** DHCP broadcasts do not reach a Service. */
 const isDhcp = ({ target, udp }: Port) => udp && target === 67;
 
+/** DNS and mail servers decide by a client's address whom to serve, to limit, or to relay for. */
+const needsClient = ({ target }: Port) => [25, 53, 465, 587].includes(target);
+
 /**
- * Published ports are exposed on the site's hosts. A container whose ports cannot all be exposed there gets a service
- * address of its own.
+ * Published ports are exposed on the site's hosts. A container gets a service address if its ports cannot all be exposed
+ * there, or if it needs to see its clients' addresses.
  * @throws UsageError if another release has one of them
  */
 export function planReach(members: readonly Member[], args: ReachArgs): Reach {
@@ -40,7 +45,7 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
       ? unused(port < 1024 ? port + 8000 : (port % 65535) + 1)
       : port;
   for (const member of members) {
-    const { name, service, note } = member;
+    const { name, service, note, warn } = member;
     const ports = openPorts(member, args);
     const isSites = (port: number) => !releaseAt(port, site) && !isFree(port);
     const unfit = ports.filter((it) => it.udp || (it.published && isSites(it.published)));
@@ -51,22 +56,31 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
       namedPorts(other).some((it) => namedPorts(member).includes(it)),
     );
     if (hadOne && namedPorts(member).length === 0)
-      note("without its own address: it names no ports; write its `ports` and an `address`");
-    else if ((unfit.length > 0 || hadOne) && address && !rival) {
+      warn("without its own address: it names no ports; write its `ports` and an `address`");
+    else if ((unfit.length > 0 || hadOne || ports.some(needsClient)) && address && !rival) {
       addressed.push(member);
+      reportLocalPorts(member, args, "the address opens it to the home network");
       note(
-        `answers at ${address}, with all its ports (${namedPorts(member).join(", ")}); update its clients and your router`,
+        `answers at ${address}, with all its ports (${shortList(namedPorts(member))}); update its clients and your router`,
       );
       continue;
     }
+    reportLocalPorts(member, args, "now only containers reach it");
     const why = rival
       ? `${rival.name} has the same port at this release's`
       : "`kubernetes.serviceAddresses` has none free";
     if (unfit.length > 0)
-      note(
-        `without publishing ${unfit.map(describePort).join(", ")}: UDP and the site's own ports need an \`address\`, and ${why}`,
+      warn(
+        `without publishing ${shortList(unfit.map(describePort))}: UDP and the site's own ports need an \`address\`, and ${why}`,
       );
-    for (const one of ports.filter((it) => !unfit.includes(it))) {
+    const exposed = ports.filter((it) => !unfit.includes(it));
+    if (exposed.length > 0)
+      reportLostClients(
+        member,
+        exposed,
+        "an `address` with `externalTrafficPolicy: Local` keeps them",
+      );
+    for (const one of exposed) {
       const port = one.published ?? unused(one.target);
       const other = releaseAt(port, site);
       if (other) faults.push(portFault(member, one, `releases.${other}`, project));
@@ -82,37 +96,65 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
     }
   }
   if (faults.length > 0) throw refusal(faults);
-  const atAddress = addressed.map(({ name }) => name);
-  return { expose, ...(address && atAddress.length > 0 && { address, atAddress }) };
+  if (!address || addressed.length === 0) return { expose };
+  const reach = { expose, address, atAddress: addressed.map(({ name }) => name) };
+  const obstacle = localObstacle(addressed, address, site);
+  if (obstacle === undefined) return { ...reach, externalTrafficPolicy: "Local" };
+  for (const member of addressed) reportLostClients(member, publishedBy(member.service), obstacle);
+  return reach;
+}
+
+/** Why the address cannot have `externalTrafficPolicy: Local`, if it cannot. */
+function localObstacle(
+  addressed: readonly Member[],
+  address: string,
+  site: Site,
+): string | undefined {
+  if (new Set(addressed.map(({ pod }) => pod)).size > 1)
+    return "`externalTrafficPolicy: Local` keeps them, but only at an `address` that leads to one container";
+  const near = announcers(site.hosts, stemOf(address)!);
+  return withRole(site, "worker").some((it) => !near.includes(it))
+    ? "to keep them, write `externalTrafficPolicy: Local` and a `host` in the address's network"
+    : undefined;
+}
+
+function reportLostClients({ note, warn }: Member, ports: readonly Port[], advice: string): void {
+  const lost = "sees a node's address instead of its clients' addresses";
+  if (ports.some(needsClient))
+    warn(`${lost}, so its rules and limits for clients apply to all alike; ${advice}`);
+  else note(`${lost}; ${advice}`);
 }
 
 /** Every port that a service names, each once and as the inventory has it. */
 export function namedPorts({ service }: Member): (string | number)[] {
   const named = [...publishedBy(service), ...(service.expose ?? [])].filter((it) => !isDhcp(it));
-  const routed = routedPort(service);
-  return [...new Set([...(routed ? [routed] : []), ...named.map(describePort)])];
+  return [...new Set([...routedPorts(service), ...named.map(describePort)])];
 }
 
-/** The ports that clients on the home network reached, except the one that the ingress route replaces. */
-function openPorts({ name, service, note }: Member, { page }: ReachArgs): Port[] {
+const isRouted = (name: string, port: Port, pages: readonly Page[]) =>
+  pages.some((it) => it.service === name && it.port === describePort(port));
+
+function reportLocalPorts(
+  { name, service, note }: Member,
+  { pages }: ReachArgs,
+  now: string,
+): void {
+  for (const port of publishedBy(service))
+    if (port.local && !isRouted(name, port, pages))
+      note(`port ${describePort(port)} was open only on the machine itself; ${now}`);
+}
+
+/** The ports that clients on the home network reached, except those that an ingress route replaces. */
+function openPorts({ name, service, warn }: Member, { pages }: ReachArgs): Port[] {
   if (keepsHostNetwork(service)) return [];
   const own = publishedBy(service);
-  const target = routeOf(service)?.guarded ? undefined : routedPort(service);
-  const isOpen = own.some((it) => it.target === target && !it.local);
-  const routed =
-    target && !isOpen ? [{ target, published: undefined, udp: false, local: false }] : [];
+  const routed = (routesOf(service).some(({ guarded }) => guarded) ? [] : routedPorts(service))
+    .filter((target) => !own.some((it) => it.target === target && !it.local))
+    .map((target) => ({ target, published: undefined, udp: false, local: false }));
   return [...own, ...routed].filter((port) => {
-    if (page?.service === name && describePort(port) === page.port) {
-      if (port.published)
-        note(`without publishing ${port.published} on the hosts: its ingress route replaces it`);
-      return false;
-    }
+    if (isRouted(name, port, pages)) return false;
     if (isDhcp(port))
-      note("without 67/udp: DHCP needs the home network's broadcasts, and so `network: host`");
-    else if (port.local)
-      note(
-        `without publishing ${describePort(port)} on the hosts: it was open only on the machine itself`,
-      );
+      warn("without 67/udp: DHCP needs the home network's broadcasts, and so `network: host`");
     return !port.local && !isDhcp(port);
   });
 }

@@ -6,11 +6,11 @@ import { UsageError } from "../command-line";
 import type { ImportPlan } from "./plan";
 
 /** The release as plain data, without empty fields. */
-export function renderRelease({ release, page, reach, secrets, programs }: ImportPlan): object {
+export function renderRelease({ release, pages, reach, secrets, programs }: ImportPlan): object {
   const isAlone = isDeepStrictEqual(Object.keys(programs), [release]);
   const given = Object.fromEntries([...secrets.keys()].map((name) => [name, "given"]));
   return pruned({
-    page,
+    page: pages.length === 1 ? pages[0] : pages,
     ...reach,
     secrets: given,
     ...(isAlone ? programs[release] : { programs }),

@@ -2,14 +2,9 @@ import { posix } from "node:path";
 import { fullName } from "../../components/releases/secrets";
 import { command } from "../../inventory/suggest";
 import { isRelative } from "./compose/service";
-import type { Copy } from "./mounts";
+import type { Copy, OldPlace } from "./mounts";
+import { renderNotes, shortList } from "./notes";
 import type { ImportPlan } from "./plan";
-
-/** Where a Compose file is on the old machine. */
-export interface OldPlace {
-  readonly host: string;
-  readonly folder: string;
-}
 
 export interface ReportArgs {
   readonly stack: string;
@@ -24,22 +19,29 @@ const indented = (lines: Iterable<string>) => [...lines].map((line) => `  ${line
 const forShell = (arg: string) =>
   /^[\w@:./+-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
 
-/** What was written, what was not, and what to do next. */
+/** What will break, what was written, what differs, and what to do next. */
 export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
-  const { release, programs, secrets, page, notes } = plan;
+  const { release, programs, secrets, pages, replaced, notes, unneeded } = plan;
   const set = [...secrets].flatMap(([name, value]) => (value === undefined ? [] : [name]));
-  const differences = [
-    ...notes.general,
-    ...[...notes.services].flatMap(([key, lines]) =>
-      lines.size > 0 ? [`${key}:`, ...indented(lines)] : [],
-    ),
-  ];
+  const breaking = renderNotes(notes.filter(({ breaks }) => breaks));
+  const differences = renderNotes(notes.filter(({ breaks }) => !breaks));
+  const routes = pages.map((page) => {
+    const instead = replaced.get(page)
+      ? `, and replaces the published port ${replaced.get(page)}`
+      : "";
+    return `https://${page.name}.${args.domain}${page.path ?? ""} leads to port ${page.port} of ${page.service}${instead}.`;
+  });
   return [
+    ...(breaking.length > 0
+      ? ["Likely to break until you change it:", ...indented(breaking), ""]
+      : []),
     `${args.inventory} now has the release ${release}, with ${Object.keys(programs).join(", ")}.`,
-    ...(page ? [`Its URL will be https://${page.name}.${args.domain}.`] : []),
-    ...(set.length > 0 ? [`Stored as secrets of the stack: ${set.join(", ")}.`] : []),
-    "Read it before you commit it: a password with an unusual name is not recognised.",
-    ...(differences.length > 0 ? ["", "Left out or different:", ...indented(differences)] : []),
+    ...indented([
+      ...routes,
+      ...(set.length > 0 ? [`Stored as secrets of the stack: ${shortList(set)}.`] : []),
+      ...(unneeded.length > 0 ? [`Not imported: ${shortList(unneeded)}.`] : []),
+    ]),
+    ...(differences.length > 0 ? ["", "Different from Docker:", ...indented(differences)] : []),
     "",
     "Next:",
     ...indented(nextSteps(plan, args)),
@@ -47,7 +49,10 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
 }
 
 function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
-  const { release, secrets, copies } = plan;
+  const { release, secrets, copies, programs } = plan;
+  const floating = Object.keys(programs).filter(
+    (it) => !/:[^/]*\d[^/]*$/.test(programs[it]!.image),
+  );
   const missing = [...secrets].filter(([, value]) => value === undefined);
   const hint = (applies: (source: string | undefined) => unknown, line: string) =>
     copies.some(({ source }) => applies(source)) ? [`# ${line}`] : [];
@@ -55,17 +60,19 @@ function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
     ...missing.map(
       ([name]) => `pulumi config set --secret croft:${fullName(release, name)} --stack ${stack}`,
     ),
-    command("lock"),
+    // A newer version may convert the data, or refuse to open them.
+    command("lock") +
+      (floating.length > 0
+        ? `   # first write the version that you run for ${shortList(floating)}`
+        : ""),
     ...hint(
       () => true,
       "Copy the data, stop the old containers, and copy again (docs/migrating-from-compose.md).",
     ),
     ...hint(
-      (it) => it && /^\/(?!var\/lib\/docker\/)/.test(it),
-      "A large folder on a worker can stay there, as the volume's `path`.",
+      () => !old,
+      "HOST is the old machine, as your ssh knows it; /FOLDER is that of the Compose file there.",
     ),
-    ...hint(() => !old, "HOST is the old machine, as your ssh knows it."),
-    ...hint((it) => !old && it && isRelative(it), "/FOLDER is that of the Compose file there."),
     ...hint((it) => it && /^~|\$\{/.test(it), "Write out ~ and variables as they are there."),
     ...hint(
       (it) => !it || it.startsWith("/var/lib/docker/"),

@@ -4,21 +4,31 @@ import { gapsIn, withoutGaps } from "./compose/variables";
 import { slug } from "./members";
 
 const secretName =
-  /password|passwd|passphrase|secret|credential|(?<!by|com|proxy-)pass(-|$)|(token|key|pwd)(-|$)|(^|-)(pw|psk|salt|pepper|claim|webhook|dsn)(-|$)|-(auth|keys)$/;
+  /password|passwd|passphrase|secret|credential|(?<!by|com|(proxy|[sw]gi|cgi|grpc|memcached)-)pass(-|$)|(token|key|pwd)(-|$)|(^|-)(pw|psk|salt|pepper|claim|webhook|dsn)(-|$)|-(auth|keys)$/;
 /** Names of settings that concern a secret but are not secret themselves. */
 const aboutOne =
-  /^file-|public-key|-(file|path|dir|length|enabled?|required|type|ttl|timeout|user|username|name|host|port)$/;
+  /^(file|enable|disable)-|public-key|cache-key$|token-(\w+-)?(url|uri|endpoint)$|-(file|path|dir|length|enabled?|required|type|ttl|timeout|user|username|name|host|port)$/;
 const inUrl = /(?<=:\/\/[^\s:/@]*:)[^\s/]+(?=@)/g;
+
+/** Whether a variable of that name normally has a secret. */
+export const isSecretName = (name: string) =>
+  secretName.test(slug(name)) && !aboutOne.test(slug(name));
+
+/** Whether a value looks like a generated password or token. */
+export const looksRandom = (value: string) =>
+  /^[\w+/=-]{20,}$/.test(value) && (value.match(/\d[a-z]/gi) ?? []).length > 2;
 
 function isSecret(name: string, value: string): boolean {
   const plain =
-    /^(|true|false|yes|no|on|off|none|0|1|\/(run|etc|config|certs?|ssl|data)\/[\w./-]+)$/i;
-  return secretName.test(slug(name)) && !aboutOne.test(slug(name)) && !plain.test(value);
+    /^(|true|false|yes|no|on|off|none|0|1|https?:\/\/[\w.:-]*\/?|\/(run|etc|config|certs?|ssl|data)\/[\w./-]+)$/i;
+  return isSecretName(name) && !plain.test(value);
 }
 
 /** Whether a text has a secret like `password: x`, `?token=x` or `--requirepass x`. A shell variable does not count. */
 function assignsSecret(text: string): boolean {
-  const assignments = text.matchAll(
+  // In a comment of several words, "pass the request" is prose.
+  const settings = text.replace(/^[ \t]*#[ \t]*[a-z]+( [a-z,.]+){3,}[ \t]*$/gim, "");
+  const assignments = settings.matchAll(
     /(?<![\w.-])([\w.-]+)(?=["']?(?:[ \t]*[=:>,]+\s*|[ \t]+)["']?([^\s"']+))/g,
   );
   return (
@@ -73,6 +83,14 @@ export class Secrets {
     const parts = new RegExp(`${inUrl.source}|${this.anyKnown.source}`, "g");
     return withoutGaps(
       value.replace(parts, (it) => this.take(this.known.get(it) ?? `${name}-password`, it)),
+    );
+  }
+
+  /** A text with its references replaced by their values. It is for searching, and must not be printed. */
+  reveal(text: string): string {
+    return [...this.taken].reduce(
+      (it, [name, value = ""]) => it.replaceAll(mentionOf(name), () => value),
+      text,
     );
   }
 

@@ -1,11 +1,14 @@
-import type { Page } from "../../components/releases/page-schema";
+import { isRoutePath, type Page } from "../../components/releases/page-schema";
 import { onOneLine } from "../../inventory/one-line";
 import type { Site } from "../../inventory/site";
 import type { Project } from "./compose/load";
 import type { Port, Service } from "./compose/service";
-import { type Member, containerName } from "./members";
+import { containerName, imageName, type Member, slug } from "./members";
+import { ownUrls, type UrlArgs } from "./own-url";
 import { publishedBy } from "./ports";
-import { routeOf } from "./routes";
+import { type Route, routesOf } from "./routes";
+
+export type PagesArgs = UrlArgs & { readonly project: Project };
 
 /** Brokers, databases, streams, SSH and TLS. */
 const notHttp = [
@@ -15,83 +18,116 @@ const notHttp = [
 const mayBeHttp = ({ target, udp }: Port) =>
   !udp && (target === 80 || (target > 1023 && target < 10000 && !notHttp.includes(target)));
 
-/** The port that its labels route to. If they name none, a proxy uses the image's, which is unknown here. */
-export function routedPort(service: Service): number | undefined {
-  const route = routeOf(service);
-  const named = [...publishedBy(service), ...(service.expose ?? [])];
-  return route && (route.port ?? named.find(mayBeHttp)?.target ?? 80);
+/** Images that have a web app, but only assist another. */
+const assisting = /adminer|phpmyadmin|pgadmin|mongo-express|mailhog|mailpit|maildev|minio|exporter/;
+
+/** If the labels name no port, a proxy uses the image's, which is unknown here. */
+function portOf({ port }: Route, service: Service): number {
+  return port ?? [...publishedBy(service), ...(service.expose ?? [])].find(mayBeHttp)?.target ?? 80;
 }
 
-/** The release's ingress route: from the first service with proxy labels, or else to the most likely HTTP port. */
-export function planPage(
-  members: readonly Member[],
-  release: string,
-  project: Project,
-  site: Site,
-): Page | undefined {
-  const routed = members.filter(({ service }) => routeOf(service));
-  if (routed.length === 0) return guessedPage(members, release, project, site);
-  let first: Page | undefined;
-  for (const { name: program, service, note } of routed) {
-    const { host, path, port, guarded } = routeOf(service)!;
-    const name = freeName(containerName((!path && host.split(".")[0]) || program), site);
-    const page = { name, service: program, port: routedPort(service)! };
-    const without = (why: string) => note(`without its ingress route ${host || name}: ${why}`);
-    if (port === undefined) note(`its labels name no port, so ${page.port} is a guess`);
-    if (guarded)
-      without(
-        `its proxy may have asked for a login, and an ingress route does not; if it needs none, write \`page: ${onOneLine(page)}\``,
-      );
-    else if (site.web === undefined) without("the site has no `web` section");
-    else if (first) without("a release has only one `page`; `web.pages` can give its port a name");
-    else {
-      first = page;
-      const now = `${name}.${site.web.domain}`;
-      if (path) note(`without the path ${path}: an ingress route covers an entire host name`);
-      if (host && host !== now) note(`its host name is ${now}, no longer ${host}`);
+/** The ports that a service's labels route to. */
+export const routedPorts = (service: Service) => [
+  ...new Set(routesOf(service).map((route) => portOf(route, service))),
+];
+
+/** The release's ingress routes: those of the proxy labels, or else to the most likely HTTP port. */
+export function planPages(args: PagesArgs): Page[] {
+  const isLabelled = args.members.some(({ service }) => routesOf(service).length > 0);
+  return isLabelled ? labelledPages(args) : guessedPages(args);
+}
+
+function labelledPages({ members, site }: PagesArgs): Page[] {
+  const pages: Page[] = [];
+  const names = new Map<string, string>();
+  for (const { name: program, service, note, warn } of members)
+    for (const route of routesOf(service)) {
+      const { host, path, guarded } = route;
+      const wanted = containerName(host.split(".")[0] || program);
+      const known = names.get(host);
+      const isTaken = pages.some((it) => it.name === known && it.path === path);
+      const name = known && !isTaken ? known : freeName(wanted, site, pages);
+      const page = { name, ...(path && { path }), service: program, port: portOf(route, service) };
+      const without = (why: string) =>
+        warn(`without its ingress route ${host || name}${path ?? ""}: ${why}`);
+      if (route.port === undefined) note(`its labels name no port, so ${page.port} is a guess`);
+      if (path && !isRoutePath(path)) without("a `path` must be a plain prefix, like /api");
+      else if (guarded)
+        without(
+          `its proxy may have asked for a login, and an ingress route does not; if it needs none, add \`${onOneLine(page)}\` to \`page\``,
+        );
+      else if (site.web === undefined) without("the site has no `web` section");
+      else {
+        pages.push(page);
+        if (!known) names.set(host, name);
+        if (path && route.strips)
+          warn(
+            `requests now keep the prefix ${path}; set it as the application's base path, or give the route a \`name\` of its own and no \`path\``,
+          );
+      }
     }
-  }
-  return first;
+  return pages;
 }
 
-function guessedPage(
-  members: readonly Member[],
-  release: string,
-  { file }: Project,
-  site: Site,
-): Page | undefined {
+/** One for the likeliest port, and one for each further container whose own URL is in the site's domain. */
+function guessedPages(args: PagesArgs): Page[] {
+  const { release, site } = args;
+  if (site.web === undefined) return [];
+  const { acme, domain } = site.web;
+  const pages: Page[] = [];
+  for (const [index, { member, port }] of candidatesOf(args).entries()) {
+    const label = ownUrls(member, args)
+      .map(({ host }) => host.split(/\.(.*)/))
+      .find(([first = "", rest]) => rest === domain && first === slug(first))?.[0];
+    const isServed = pages.some(({ name, service }) => service === member.name || name === label);
+    if (index > 0 && (!label || isServed)) continue;
+    const name = freeName(label || release, site, pages);
+    const page = { name, service: member.name, port: port.target };
+    if ((acme && !acme.dns) || site.hosts.some(({ facing }) => facing === "internet")) {
+      member.note(
+        `has no ingress route, since this site's web apps are reachable from the internet; for one, write \`page: ${onOneLine(page)}\``,
+      );
+      return [];
+    }
+    if (port.local)
+      member.note(
+        `port ${port.published ?? port.target} was open only on the machine itself; the ingress route opens it to other machines`,
+      );
+    pages.push(page);
+  }
+  return pages;
+}
+
+/** The ports that may be a web app, the likeliest first. */
+function candidatesOf(args: PagesArgs): { member: Member; port: Port }[] {
+  const { release, members, project } = args;
   const candidates = members.flatMap((member) => {
     const { networks = {}, expose = [] } = member.service;
     // An external network is how a reverse proxy reaches it.
-    const proxied = Object.keys(networks).some((name) => file.networks?.[name]?.external);
+    const proxied = Object.keys(networks).some((name) => project.file.networks?.[name]?.external);
     const all = [...publishedBy(member.service), ...(proxied ? expose : [])];
-    const rank = ({ target }: Port) => (target === 80 ? 0 : all.every(mayBeHttp) ? 1 : 2);
-    return all.filter(mayBeHttp).map((port) => ({ member, port, rank: rank(port) }));
+    const pod = members.filter((it) => it.pod === member.name);
+    const urls = members.flatMap((it) => ownUrls(it, args));
+    return all.filter(mayBeHttp).map((port) => {
+      const merits = [
+        !port.local,
+        pod.some(({ name }) => name === release),
+        pod.some(({ service }) => imageName(service) === release),
+        !assisting.test(member.service.image!),
+        urls.some((url) => url.port && url.port === port.published),
+        port.target === 80,
+        all.every(mayBeHttp),
+      ];
+      // Each merit outweighs all those after it.
+      return { member, port, rank: parseInt(merits.map(Number).join(""), 2) };
+    });
   });
-  const [best] = candidates.sort((one, other) => one.rank - other.rank);
-  if (best === undefined || site.web === undefined) return undefined;
-  const { member, port } = best;
-  const page = { name: freeName(release, site), service: member.name, port: port.target };
-  const { acme } = site.web;
-  if ((acme && !acme.dns) || site.hosts.some(({ facing }) => facing === "internet")) {
-    member.note(
-      `has no ingress route, since this site's web apps are reachable from the internet; for one, write \`page: ${onOneLine(page)}\``,
-    );
-    return undefined;
-  }
-  member.note(
-    `port ${port.target} is assumed to be its web app, and must serve plain HTTP; if not, correct \`page\``,
-  );
-  if (port.local)
-    member.note(
-      `port ${port.published ?? port.target} was open only on the machine itself; the ingress route opens it to other machines`,
-    );
-  return page;
+  return candidates.sort((one, other) => other.rank - one.rank);
 }
 
-function freeName(wanted: string, { releases, web }: Site): string {
-  const taken = [...releases.map(({ page }) => page), ...(web?.pages ?? [])].map((it) => it?.name);
+function freeName(wanted: string, { releases, web }: Site, own: readonly Page[]): string {
+  const taken = [...releases.flatMap(({ pages }) => pages), ...(web?.pages ?? []), ...own];
   let name = wanted;
-  for (let n = 2; taken.includes(name); n += 1) name = `${wanted}-${n}`;
+  for (let n = 2; taken.some((it) => it.name === name); n += 1) name = `${wanted}-${n}`;
   return name;
 }

@@ -4,13 +4,16 @@ import { type Path, pathText, renderFault } from "../../../inventory/fault";
 import { isMapping, ownValue } from "../../../inventory/source";
 import { didYouMean } from "../../../inventory/suggest";
 import { UsageError } from "../../command-line";
+import { type Note, shortList } from "../notes";
 import { type ComposeFile, composeFile, isRelative, type Service, serviceFields } from "./service";
 import { gapsIn, interpolate, parseEnv, type Variables } from "./variables";
 
-/** Reads a path on the workstation; undefined if it does not exist. Only a small text file has a `text`. */
+/** Reads a path on the workstation; undefined if it does not exist. Only a small text file has a `text`, and only a readable folder has `entries`. */
 export type ReadPath = (
   path: string,
-) => { readonly isFolder: boolean; readonly text?: string } | undefined;
+) =>
+  | { readonly isFolder: boolean; readonly text?: string; readonly entries?: readonly string[] }
+  | undefined;
 
 /** A Compose file with its variables interpolated, and with `extends` and the override file merged in. */
 export interface Project {
@@ -19,7 +22,7 @@ export interface Project {
   readonly file: ComposeFile;
   readonly variables: Variables;
   /** Notes for the user about the file in general. */
-  readonly notes: readonly string[];
+  readonly notes: readonly Note[];
   /** Takes paths as they are written in the Compose file. */
   readonly readPath: ReadPath;
   /** Formats an error message with its position in the file. */
@@ -61,9 +64,13 @@ export function loadProject(path: string, readPath: ReadPath, envFile?: string):
     file,
     variables,
     notes: [
-      ...(readPath(override) ? [`${basename(override)} is merged into it, as Compose does`] : []),
-      ...(gaps.size > 0 ? [`no value for ${[...gaps].join(", ")}: ${why}`] : []),
-      ...("include" in file ? ["without include: import each of these files by itself"] : []),
+      ...noteIf(
+        readPath(override),
+        `${basename(override)} is merged into it, as Compose does`,
+        false,
+      ),
+      ...noteIf(gaps.size > 0, `no value for ${shortList(gaps)}: ${why}`, true),
+      ...noteIf("include" in file, "without include: import each of these files by itself", true),
     ],
     readPath: (written) => {
       const place = beside(path, written);
@@ -72,6 +79,9 @@ export function loadProject(path: string, readPath: ReadPath, envFile?: string):
     fault: main.fault,
   };
 }
+
+const noteIf = (applies: unknown, text: string, breaks: boolean) =>
+  applies ? [{ text, breaks }] : [];
 
 const beside = (file: string, path: string) =>
   isRelative(path) ? join(dirname(file), path) : path;
@@ -132,10 +142,29 @@ function parseFile(file: string, text: string, fill: (text: string) => string): 
       if (key !== "key" && "value" in node && node.value !== null) node.value = fill(node.source!);
     },
   });
-  const result = composeFile.safeParse(document.toJS({ maxAliasCount: 10_000 }));
+  const data: unknown = document.toJS({ maxAliasCount: 10_000 });
+  if (isOldestFormat(data))
+    throw refusal([
+      at(
+        0,
+        "is in Compose's oldest format; put its services below a line `services:`, and indent them",
+      ),
+    ]);
+  const result = composeFile.safeParse(data);
   if (result.success) return { path: file, file: result.data, fault };
   throw refusal(
     result.error.issues.map(({ path }) => fault(path as Path, shapeReason(path as Path))),
+  );
+}
+
+/** Version 1 has its services at the top level. */
+function isOldestFormat(data: unknown): boolean {
+  return (
+    isMapping(data) &&
+    !("services" in data) &&
+    Object.entries(data).some(
+      ([key, it]) => !key.startsWith("x-") && isMapping(it) && ("image" in it || "build" in it),
+    )
   );
 }
 

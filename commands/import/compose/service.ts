@@ -114,15 +114,13 @@ const mount = z.preprocess(
     if (typeof value !== "string") return value;
     const [source, target, options = ""] = value.split(":");
     if (target === undefined) return { target: source };
-    const has = (pattern: RegExp) => String(options.split(",").some((it) => pattern.test(it)));
-    return { source, target, read_only: has(/^ro$/), relabel: has(/^z$/i) };
+    return { source, target, read_only: String(options.split(",").includes("ro")) };
   },
   z.object({
     type: text.optional(),
     source: path.optional(),
     target: text,
     read_only: flag.optional(),
-    relabel: flag.optional(),
     volume: z.object({ subpath: text }).partial().optional(),
     tmpfs: z.object({ size }).partial().optional(),
   }),
@@ -134,7 +132,11 @@ const orOnly = <Long extends z.ZodType>(field: string, long: Long) =>
 
 const grant = orOnly("source", z.object({ source: text, target: text.optional() }));
 const envFile = orOnly("path", z.object({ path, required: flag.optional() }));
-const limits = z.looseObject({ memory: size }).partial();
+/** Kubernetes counts in thousandths of a core. 0 means no limit. */
+const cores = text
+  .refine((it) => /^(\d+\.?\d*|\.\d+)?$/.test(it))
+  .transform((it) => (Number(it) ? Math.max(0.01, Number(Number(it).toFixed(3))) : undefined));
+const limits = z.looseObject({ memory: size, cpus: cores }).partial();
 
 /** The fields that the import reads. Each description is an example, shown in the error for an invalid value. */
 export const serviceFields = {
@@ -145,6 +147,8 @@ export const serviceFields = {
   profiles: texts.describe("[debug]"),
   container_name: text.describe("db"),
   hostname: text.describe("db"),
+  domainname: text.describe("example.org"),
+  sysctls: pairs.describe("{ net.ipv4.ip_forward: 1 }"),
   links: texts.describe("[db]"),
   depends_on: byName(z.object({ condition: text }).partial()).describe("[db]"),
   restart: text.describe("always"),
@@ -166,6 +170,7 @@ export const serviceFields = {
   tmpfs: texts.describe("[/tmp]"),
   shm_size: size.describe("128m"),
   mem_limit: size.describe("512m"),
+  cpus: cores.describe("1.5"),
   devices: z.array(mount).describe("[/dev/ttyUSB0]"),
   user: text.describe('"1000:1000"'),
   cap_add: texts.describe("[NET_ADMIN]"),

@@ -2,29 +2,16 @@
  * What a Compose file becomes. Every result has passed the inventory's validation. Not proved here: that the containers run.
  */
 import { describe, expect, test } from "vitest";
-import { stringify } from "yaml";
 import { interpolate, parseEnv, unset } from "../../../commands/import/compose/variables";
-import { convert } from "../../../commands/import/import-file";
-import { renderRelease, withRelease } from "../../../commands/import/render";
-import { stackDocument } from "../../support/stacks";
+import { withRelease } from "../../../commands/import/render";
+import { alone, imported, plain } from "../../support/compose";
 
-/** @param services lines below `services:` @param sections in place of those of the site pi */
-function imported(services: string, beside: Record<string, string> = {}, sections: object = {}) {
-  const files: Record<string, string> = {
-    "compose.yml": `services:\n  ${services.trim()}\n`,
-    ...beside,
-  };
-  const { plan, report } = convert(
-    { stack: "home", file: "compose.yml", old: { host: "old", folder: "/srv/shop" } },
-    { inventory: { file: "home.yaml", text: stringify({ ...stackDocument("pi"), ...sections }) } },
-    (path) => (path in files ? { isFolder: false, text: files[path]! } : undefined),
-  );
-  const release = renderRelease(plan) as Record<string, unknown>;
-  return { release, secrets: Object.fromEntries(plan.secrets), said: report.join("\n") };
-}
-const alone = (fields: string, beside = {}, sections = {}) =>
-  imported(`shop: { image: a:1, ${fields} }`, beside, sections);
 const [image, service] = ["a:1", "shop"];
+const atAddress = {
+  address: "192.168.1.250",
+  atAddress: [service],
+  externalTrafficPolicy: "Local",
+};
 
 // Expected values: docs.docker.com/reference/compose-file/interpolation and docs.docker.com/compose/env-file.
 test.each([
@@ -87,13 +74,14 @@ test.each<[string, object]>([
   ["ports: [8081:80]", { page: { name: "shop", service, port: 80 } }],
   [
     "ports: [{ target: 22, published: 2022 }, 127.0.0.1:5432:5432]",
-    { ports: [22, 5432], expose: [{ port: 2022, service, servicePort: 22 }] },
+    { ports: [22, 5432], healthcheck: "none", expose: [{ port: 2022, service, servicePort: 22 }] },
   ],
-  [
-    "ports: [700-701:700-701/udp]",
-    { ports: ["700/udp", "701/udp"], address: "192.168.1.250", atAddress: [service] },
-  ],
-  ["ports: [22:22]", { ports: [22], address: "192.168.1.250", atAddress: [service] }],
+  ["ports: [700-701:700-701/udp]", { ports: ["700/udp", "701/udp"], ...atAddress }],
+  ["ports: [22:22]", { ports: [22], ...atAddress }],
+  ["cpus: 1.5", { cpu: 1.5 }],
+  ["cpus: 0", {}],
+  ["deploy: { resources: { limits: { cpus: '0.001' } } }", { cpu: 0.01 }],
+  ["cpus: .33333", { cpu: 0.333 }],
   ["network_mode: host", { network: "host", host: "pi2" }],
   ["network_mode: host, expose: [1883]", { ports: [1883], expose: [{ port: 1883, service }] }],
   [
@@ -101,14 +89,14 @@ test.each<[string, object]>([
     { page: { name: "buy", service, port: 81 } },
   ],
 ])("%s is imported", (fields, config) =>
-  expect(alone(fields).release).toEqual({ image, ...config }),
+  expect(alone(fields).release).toEqual({ ...plain, ...config }),
 );
 
 test.each([
   ["nas:5000/a", "nas:5000/a:latest"],
   ["a:${TAG}", "a:latest"],
 ])("the image %s gets a tag", (written, image) =>
-  expect(imported(`shop: { image: "${written}" }`).release).toEqual({ image }),
+  expect(imported(`shop: { image: "${written}" }`).release).toEqual({ ...plain, image }),
 );
 
 test.each([
@@ -117,22 +105,20 @@ test.each([
   ["user: $WHO", "no value for WHO: .env is missing"],
   ["volumes: [./a.conf:/a.conf]", "without the file ./a.conf: "],
   ["ports: [67:67/udp]", "without 67/udp: DHCP"],
-])("%s is left out and named", (fields, line) =>
-  expect(alone(fields)).toEqual({
-    release: { image },
-    secrets: {},
-    said: expect.stringContaining(line),
-  }),
-);
+])("%s is left out and named", (fields, line) => {
+  const { release, said } = alone(fields);
+  expect(release).toEqual(plain);
+  expect(said).toContain(line);
+});
 
 test("services that cannot run are named, and the rest is imported", () => {
   const { release, said } = imported(`
   shop: { image: a:1 }
   tunnel: { build: . }
   fetcher: { image: a:1, network_mode: "service:tunnel" }
-  updater: { image: a:1, volumes: [/var/run/docker.sock:/var/run/docker.sock] }
+  updater: { image: containrrr/watchtower, volumes: [/var/run/docker.sock:/var/run/docker.sock] }
   debug: { image: a:1, profiles: [debug] }`);
-  expect(release).toEqual({ image });
+  expect(release).toEqual(plain);
   expect(said.match(/left out: .*/g)?.join()).toMatch(
     /`build:`.*network of tunnel.*docker\.sock.*profile is off/,
   );
@@ -148,7 +134,7 @@ test("anchors, an extended file and the override are merged", () => {
       "compose.override.yml": "services: { shop: { environment: [B=2] } }",
     },
   );
-  expect(release).toEqual({ image, command: ["b"], environment: { A: "1", B: "2" } });
+  expect(release).toEqual({ ...plain, command: ["b"], environment: { A: "1", B: "2" } });
 });
 
 test("containers find each other by their new names, at the ports that they name", () => {
@@ -158,11 +144,11 @@ test("containers find each other by their new names, at the ports that they name
   my_queue: { image: a:1, container_name: rabbit, expose: [15672] }`);
   expect(release["programs"]).toEqual({
     app: {
-      image,
+      ...plain,
       environment: { MQ_HOST: "my-queue", MQ: "amqp://my-queue:5672/x", MQ_USER: "rabbit" },
     },
-    side: { image, network: "my-queue" },
-    "my-queue": { image, ports: [15672, 5672] },
+    side: { ...plain, network: "my-queue" },
+    "my-queue": { ...plain, ports: [15672, 5672], healthcheck: "none" },
   });
 });
 
@@ -173,8 +159,8 @@ test("each volume has one line that copies it, before the containers start", () 
 volumes: { html: , kept: { external: true } }`);
   const html = { size: "10Gi", name: "shop-one-www" };
   expect(release["programs"]).toEqual({
-    one: { image, volumes: { "/config": "10Gi", "/www": html } },
-    two: { image, volumes: { "/config": "10Gi", "/html": { ...html, readOnly: true } } },
+    one: { ...plain, volumes: { "/config": "10Gi", "/www": html } },
+    two: { ...plain, volumes: { "/config": "10Gi", "/html": { ...html, readOnly: true } } },
   });
   expect(said.split("\n").slice(-4)).toEqual([
     "  npx croft import --data 'old:/srv/shop/my one' shop/one:/config --stack home",
@@ -188,26 +174,29 @@ describe("ingress routes", () => {
   const labels = (name: string, more = "") =>
     `labels: [traefik.http.routers.r.rule=Host(\`${name}.example.org\`), traefik.http.services.s.loadbalancer.server.port=80, ${more}]`;
 
-  test("the first service with Traefik labels gets the ingress route, and later ones a port", () => {
+  test("each service with Traefik labels gets an ingress route", () => {
     const { release } = imported(
       `a: { image: a:1, ${labels("buy")} }\n  b: { image: a:1, ${labels("pay")} }`,
     );
-    expect(release).toMatchObject({
-      page: { name: "buy", service: "a", port: 80 },
-      expose: [{ port: 8080, service: "b", servicePort: 80 }],
+    expect(release).toEqual({
+      page: [
+        { name: "buy", service: "a", port: 80 },
+        { name: "pay", service: "b", port: 80 },
+      ],
+      programs: { a: plain, b: plain },
     });
   });
 
   test("what was behind a login is not opened", () =>
     expect(alone(labels("buy", "traefik.http.routers.r.middlewares=sso@file")).release).toEqual({
-      image,
+      ...plain,
       ports: [80],
     }));
 
   test("a port on the home network does not become an ingress route on the internet", () => {
     const web = { domain: "example.org", certificates: "letsencrypt" };
     expect(alone("ports: [8000:8000]", {}, { web }).release).toEqual({
-      image,
+      ...plain,
       ports: [8000],
       expose: [{ port: 8000, service }],
     });
@@ -221,6 +210,13 @@ describe("secrets", () => {
     ["DB=mysql://me:hush@db/x", "mysql://me:$(secret:db-password)@db/x", { "db-password": "hush" }],
     ["OPTS=-Ddb.password=hush", "$(secret:opts)", { opts: "-Ddb.password=hush" }],
     ["API_KEY=$GONE", "$(secret:gone)", { gone: undefined }],
+    ["WEBHOOK_URL=https://a.example.org/", "https://a.example.org/", {}],
+    [
+      "WEBHOOK=https://a.example.org/x",
+      "$(secret:webhook)",
+      { webhook: "https://a.example.org/x" },
+    ],
+    ["TOKEN_URL=https://a.example.org/t", "https://a.example.org/t", {}],
     ["PASSWORD_FILE=/a/b", "/a/b", {}],
     ["RANDOM_ROOT_PASSWORD=yes", "yes", {}],
   ])("%s", (line, value, secrets) => {
@@ -243,7 +239,7 @@ describe("secrets", () => {
     const { release, said } = alone(
       "command: --requirepass hush, healthcheck: { test: redis-cli -a hush ping }",
     );
-    expect(release).toEqual({ image, replicas: 0 });
+    expect(release).toEqual({ ...plain, replicas: 0 });
     expect(said).not.toContain("hush");
   });
 
@@ -284,7 +280,20 @@ describe("bad input", () => {
     );
   });
 
+  test("a file in the oldest format is told where its services belong", () =>
+    expect(() => imported("", { "compose.yml": "web:\n  image: a:1\n" })).toThrow(
+      "compose.yml:1:1: is in Compose's oldest format; put its services below a line `services:`",
+    ));
+
+  test("a release cannot be named like an entry of web.pages", () => {
+    const web = { domain: "a.internal", certificates: "own", pages: { shop: "http://10.0.0.5" } };
+    expect(() => alone("", {}, { web })).toThrow(
+      "already has shop in `web.pages`; remove it there, or add --release",
+    );
+  });
+
   test.each([
+    ["a: { image: a:1, cpus: half }", "write it like `cpus: 1.5`"],
     ["", "there are no `services`"],
     ["a: { image: [ }", "is not valid YAML"],
     ["a: *none", "compose.yml:2:6: is not valid YAML"],

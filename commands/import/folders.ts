@@ -1,0 +1,78 @@
+import { posix } from "node:path";
+import { isWithin } from "../../components/releases/containers";
+import type { Site } from "../../inventory/site";
+import type { ReadPath } from "./compose/load";
+import { isRelative } from "./compose/service";
+
+/** One mount of a folder of the old machine. */
+export interface Use {
+  readonly source: string;
+  readonly target: string;
+  readonly readOnly: boolean;
+  /** The container's name. */
+  readonly program: string;
+}
+
+const library =
+  /(^|\/)(media|movies|films|tv(shows)?|shows|series|anime|videos|music|podcasts|(audio|e)?books|comics|photos|pictures|downloads|torrents|usenet)(\/|$)/i;
+
+/** A deep target, such as /usr/src/app/media, is the application's own storage. */
+const isLibrary = ({ source, target }: Use) =>
+  target.split("/").length < 4 && library.test(`${target}/${posix.basename(source)}`);
+
+/** Folders that applications only read, although Compose files seldom say `:ro`. */
+const onlyRead =
+  /(conf|initdb)\.d$|\/provisioning(\/|$)|^\/etc\/(prometheus|alertmanager|loki|promtail|telegraf|caddy|nginx\/templates)(\/|$)/;
+
+const maxFiles = 20;
+const maxBytes = 32 * 1024;
+
+const overlap = (one: string, other: string) => isWithin(one, other) || isWithin(other, one);
+
+/** Whether no container writes to a folder, or to one in or around it. */
+const isUnwritten = (source: string, uses: readonly Use[]) =>
+  uses.every((it) => !overlap(it.source, source) || it.readOnly || onlyRead.test(it.target));
+
+/** The container of another release that has a `path` in or around a folder. */
+export function userOf(folder: string, { releases }: Site) {
+  return releases
+    .flatMap(({ programs = [] }) => programs)
+    .find(({ volumes }) => volumes.some((it) => "path" in it && overlap(it.path, folder)));
+}
+
+/**
+ * Whether something outside the container fills or reads a folder, so that a copy in a volume would be cut off from it.
+ * Containers that share a folder beside the Compose file can share a volume instead.
+ */
+export function staysInPlace(source: string, uses: readonly Use[], site: Site): boolean {
+  if (source.startsWith("/var/lib/docker/")) return false;
+  const related = uses.filter((it) => overlap(it.source, source));
+  if (related.every(({ readOnly }) => readOnly)) return true;
+  const isShared = new Set(related.map(({ program }) => program)).size > 1;
+  if (isRelative(source) && !source.startsWith(".."))
+    return isShared && related.some((it) => it.source !== source);
+  return isShared || userOf(source, site) !== undefined || related.some(isLibrary);
+}
+
+/** The texts of a folder beside the Compose file, by path in it. Undefined unless it has only a few small settings. */
+export function settingsIn(
+  source: string,
+  uses: readonly Use[],
+  readPath: ReadPath,
+): Map<string, string> | undefined {
+  if (!isRelative(source) || !isUnwritten(source, uses)) return undefined;
+  const files = new Map<string, string>();
+  // An array is iterated to its end while it grows.
+  const paths = ["."];
+  for (const path of paths) {
+    const { entries, text } = readPath(posix.join(source, path)) ?? {};
+    if (entries) paths.push(...entries.map((name) => posix.join(path, name)));
+    else if (text === undefined) return undefined;
+    else files.set(path, text);
+    // The limit on paths ends a loop of symbolic links.
+    if (files.size > maxFiles || paths.length > 3 * maxFiles) return undefined;
+  }
+  const texts = [...files.values()].join("");
+  // A folder with only an empty .gitkeep is meant for data.
+  return texts !== "" && Buffer.byteLength(texts) <= maxBytes ? files : undefined;
+}

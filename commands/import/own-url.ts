@@ -1,0 +1,128 @@
+import type { Page } from "../../components/releases/page-schema";
+import type { Site } from "../../inventory/site";
+import type { Variables } from "./environment";
+import { imageName, type Member, slug } from "./members";
+import { publishedBy } from "./ports";
+import { routesOf } from "./routes";
+
+/* The variables that tell an application its own URL. Their names are only a convention, so they are reported, not changed. */
+
+export interface UrlArgs {
+  readonly release: string;
+  readonly members: readonly Member[];
+  readonly site: Site;
+  readonly variables: Variables;
+}
+
+/** What remains of such a name without the application's own prefix. */
+const ownName =
+  /^((app|base|root|site|public|external|server|web|frontend)-?)*(url|uri|domain(-name)?|origin|host|hostname|fqdn)$|^(server-?name|site)$/;
+/** The same, after any prefix. */
+const ownSuffix =
+  /(^|-)(app|base|root|site|public|external|frontend|nextauth|webhook)-?(url|uri|domain|origin)$|^(overwrite(host|cliurl)|(cmd|default)-domain)$|-proxy-name$/;
+const allowList = /(allowed|trusted|cors)-(hosts|hostnames|domains|origins?)$/;
+const proxyList =
+  /trusted-?(proxies|proxy(-ips|-cidrs)?|downstream-ip)$|proxy-trusted-ips$|real-ip-from$/;
+const otherSystem =
+  /(^|-)(db|database|smtp|e?mail(er)?|imap|ldap|oidc|oauth2?|openid|sso|saml|s3|aws|storage|api|ollama|openai|discord|slack)(-|$)/;
+
+/** The parts of "https://wiki.example.org:8443/x", or of a host name. Undefined for any other value. */
+function parseUrl(value: string) {
+  const [, scheme, host, port, rest = ""] =
+    /^(https?:\/\/)?([\w.-]*)(?::(\d*))?(\/\S*)?$/.exec(value) ?? [];
+  const isHost = scheme ? true : /^(localhost$|[\w-]+\.)/.test(host ?? "");
+  if (host === undefined || !isHost || host === "0.0.0.0") return undefined;
+  return { scheme, host, port: Number(port) || undefined, rest };
+}
+
+function unprefixed(variable: string, { name, service }: Member, release: string): string {
+  const own = slug(`${release} ${name} ${service.image!.split(/[:@]/)[0]}`).split("-");
+  const [first = "", ...rest] = slug(variable).split("-");
+  return own.includes(first) && rest.length > 0 ? rest.join("-") : slug(variable);
+}
+
+/** A member's variables as the inventory has them, so without secrets. Those that are left out are empty. */
+function shownVariables(member: Member, { written, environments }: Variables) {
+  return written
+    .get(member)!
+    .map(([name]) => [name, environments.get(member)![name] ?? ""] as const);
+}
+
+/** The URLs that a member's variables give as that of the application. */
+export function ownUrls(member: Member, { release, members, variables }: UrlArgs) {
+  return shownVariables(member, variables).flatMap(([variable, value]) => {
+    const [url, stem] = [parseUrl(value), unprefixed(variable, member, release)];
+    if (!url || members.some(({ name }) => name === url.host) || otherSystem.test(stem)) return [];
+    // A bare `HOST=localhost` is the address to listen on.
+    if (!url.scheme && !url.port && /^(localhost|127\.)/.test(url.host) && /host$/.test(stem))
+      return [];
+    const isNamesake =
+      /(url|host|domain)$/.test(stem) &&
+      publishedBy(member.service).length > 0 &&
+      url.host.startsWith(`${imageName(member.service)}.`);
+    return ownName.test(stem) || ownSuffix.test(stem) || isNamesake ? [{ variable, ...url }] : [];
+  });
+}
+
+/** Names each variable that has to change because the application is now behind the site's reverse proxy. */
+export function reportOwnUrls(pages: readonly Page[], args: UrlArgs): void {
+  const { release, members, site, variables } = args;
+  if (pages.length === 0) return;
+  const podNetwork = site.kubernetes?.podNetwork;
+  const backend = ({ service }: Page) => members.find(({ name }) => name === service)!;
+  const hostOf = ({ name }: Page) => `${name}.${site.web!.domain}`;
+  const oldHosts = (page: Page) =>
+    [...routesOf(backend(page).service), ...ownUrls(backend(page), args)]
+      .map(({ host }) => host)
+      .filter((host) => /\.[a-z]+$/i.test(host));
+  const hadPort = (page: Page, port: number | undefined) =>
+    publishedBy(backend(page).service).some(
+      (it) => port && it.published === port && it.target === page.port,
+    );
+  const stillOpen = members.flatMap(({ service }) =>
+    publishedBy(service).map((it) => it.published),
+  );
+  for (const member of members) {
+    const usual = pages.find((page) => backend(page).pod === member.pod);
+    const own = ownUrls(member, args).map(({ variable }) => variable);
+    for (const [variable, value] of shownVariables(member, variables)) {
+      const [url, stem] = [parseUrl(value), unprefixed(variable, member, release)];
+      const isInternal = members.some(({ name }) => name === url?.host);
+      const meant = pages.find(
+        (page) =>
+          url?.scheme &&
+          !isInternal &&
+          (oldHosts(page).includes(url.host) ||
+            (/^(localhost|[\d.]+)$/.test(url.host) && hadPort(page, url.port))),
+      );
+      const host = hostOf(meant ?? usual ?? pages[0]!);
+      const isSet = variable in variables.environments.get(member)!;
+      if (isSet && proxyList.test(slug(variable))) {
+        if (!/^(\*+|true|\d)$|0\.0\.0\.0\/0/i.test(value) && !value.includes(`${podNetwork}`))
+          member.warn(`${variable} must include ${podNetwork}, where the reverse proxy now runs`);
+      } else if (isSet && allowList.test(slug(variable))) {
+        const entry = /origin/i.test(variable) || value.includes("://") ? `https://${host}` : host;
+        if (value !== "*" && !value.includes(entry) && !otherSystem.test(stem))
+          member.warn(`${variable} must include ${entry}`);
+      } else if (value === "" && ownName.test(stem) && /(url|uri|origin)$/.test(stem))
+        member.warn(`${variable} must become https://${host}`);
+      else if (url && (meant || own.includes(variable))) {
+        const isCurrent = pages.some((page) => hostOf(page) === url.host);
+        const now = `${url.scheme ? "https://" : ""}${isCurrent ? url.host : host}${url.rest}`;
+        const isOtherPort =
+          url.port && stillOpen.includes(url.port) && !pages.some((it) => hadPort(it, url.port));
+        if (now !== value && !isOtherPort) member.warn(`${variable} must become ${now}`);
+      }
+    }
+    const image = member.service.image!;
+    // These two refuse requests through an unknown proxy or name, and have the setting in a volume.
+    if (usual && /home-?assistant/.test(image))
+      member.warn(
+        `in its configuration.yaml, \`http\` needs \`use_x_forwarded_for: true\` and \`trusted_proxies: [${podNetwork}]\``,
+      );
+    if (imageName(member.service) === "nextcloud")
+      member.warn(
+        `in its config.php, \`trusted_domains\` must include ${hostOf(usual ?? pages[0]!)}`,
+      );
+  }
+}
