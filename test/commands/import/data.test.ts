@@ -7,7 +7,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { type DataArgs, importData } from "../../../commands/import/data/data";
 import { parseSource, planTarget } from "../../../commands/import/data/plan";
-import { containerOf } from "../../../components/releases/containers";
+import { planContainers } from "../../../components/releases/containers";
 import type { Session } from "../../../provider/kind";
 import { HostSession } from "../../../provider/ssh/host-session";
 import { Pool } from "../../../provider/ssh/pool";
@@ -18,10 +18,10 @@ import { nodes, smallSite } from "../../support/site";
 import { has } from "../../support/prerequisites";
 
 const image = "mariadb:11.8";
-const programs = [
-  containerOf("app", { image, volumes: { "/config": "1Gi", "/all": { path: "/srv/croft" } } }),
-  containerOf("db", { image, volumes: { "/config": "1Gi", "/var/lib/mysql": "1Gi" } }),
-];
+const programs = planContainers({
+  app: { image, volumes: { "/config": "1Gi", "/all": { path: "/srv/croft" } } },
+  db: { image, volumes: { "/config": "1Gi", "/var/lib/mysql": "1Gi" } },
+});
 const releases = [
   { name: "wiki", namespace: "w", values: {}, pages: [], programs },
   ...smallSite().releases,

@@ -124,14 +124,14 @@ export const cases = faultCases("containers", [
     title: "a registry written as a URL",
     text: `${withFields("")}registries: { "https://ghcr.io/me": { username: me } }\n`,
     faults: [
-      'site.yaml:61:15 registries."https://ghcr.io/me": is not the host as images name it; write ghcr.io',
+      'site.yaml:61:15 registries."https://ghcr.io/me": is not the host as images name it; rename it to ghcr.io',
     ],
   },
   {
     title: "Docker Hub by the name of its endpoint",
     text: `${withFields("")}registries: { registry-1.docker.io: { username: me } }\n`,
     faults: [
-      'site.yaml:61:15 registries."registry-1.docker.io": is not the host as images name it; write docker.io',
+      'site.yaml:61:15 registries."registry-1.docker.io": is not the host as images name it; rename it to docker.io',
     ],
   },
 ]);

@@ -82,7 +82,7 @@ const elsewhere: readonly Step[] = [
 /** Advice for the fault's own place. The first that matches is done; what precedes ";" is the fault. */
 const here: readonly Step[] = [
   [/^is unknown; did you mean (\w+)\?/, (o, key) => o.rename(key)],
-  [/; rename it .* like (\S+)$/, (o, key) => o.rename(key)],
+  [/; rename it (?:.* like|to) (\S+)$/, (o, key) => o.rename(key)],
   [/; write (\{.*\})$/, (o, mapping) => o.type(mapping)],
   [/; did you mean (\S+)\?/, (o, value) => o.respell(String(parse(value)))],
   [/; write (\S+) wherever this name appears/, (o, name) => o.respell(name)],
