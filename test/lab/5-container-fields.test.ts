@@ -57,9 +57,8 @@ let site: LabSite;
 let registry: PrivateRegistry;
 beforeAll(async () => {
   declare({ releases: { app: { programs } } });
-  site = await LabSite.bare(stack);
+  site = await LabSite.raise(stack);
   registry = await PrivateRegistry.start(gateway);
-  await site.up();
 });
 afterAll(async () => {
   await registry?.stop();
