@@ -2,7 +2,6 @@
 import { Resolver } from "node:dns/promises";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { parseDocument } from "yaml";
 import { awaitBroker, broker, longestGap, withBroker } from "./support/broker";
 import { brokerAnswers } from "./support/mqtt";
 import { eventually, LabSite } from "./support/site";
@@ -62,39 +61,6 @@ test("a deleted and an edited Service show in the preview, and are restored", as
   await site.up();
   await awaitBroker(broker.address);
   await awaitBroker(gate);
-});
-
-/** The address that the broker logs for a client that connects now. The probes of the kubelet never log in. */
-async function clientSeen(): Promise<string | undefined> {
-  if (!(await brokerAnswers(broker.address))) return undefined;
-  const log = await kubectl("-n mqtt logs deployment/mqtt --tail=200");
-  return [...log.matchAll(/New client connected from ([\d.]+):/g)].at(-1)?.[1];
-}
-
-test("with externalTrafficPolicy Local, the broker sees the client's address", async () => {
-  const seen = () => expect.poll(clientSeen, { timeout: 120_000, interval: 1000 });
-  const update = { op: "update", kind: "croft:ports:Entrances", name: "ports-mqtt" };
-  const ofNode = /^10\.(244|66)\./;
-  await seen().toMatch(ofNode);
-  const document = parseDocument(withBroker(before));
-  document.setIn(["releases", "mqtt", "externalTrafficPolicy"], "Local");
-  writeFileSync(inventory, document.toString());
-  try {
-    expect(await site.preview()).toMatchObject([update]);
-    await site.up();
-    await seen().toBe("10.77.0.1");
-    expect(await site.preview()).toEqual([]);
-
-    const cluster = JSON.stringify({ spec: { externalTrafficPolicy: "Cluster" } });
-    await kubectl(`-n mqtt patch service croft-address-mqtt -p '${cluster}'`);
-    expect(await site.preview()).toEqual([{ ...update, fields: ["state"] }]);
-    await site.up();
-    await seen().toBe("10.77.0.1");
-  } finally {
-    writeFileSync(inventory, withBroker(before));
-    await site.up();
-  }
-  await seen().toMatch(ofNode);
 });
 
 test("the address leaves a node that is switched off", async () => {

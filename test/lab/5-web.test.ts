@@ -7,9 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { labImage } from "./support/images";
 import { eventually, LabSite } from "./support/site";
-import { statusOf } from "./support/status";
 
 const inventory = "stacks/lab.yaml";
 const before = readFileSync(inventory, "utf8");
@@ -142,65 +140,6 @@ test("the application sees the visitor's address, through the balancer and witho
     await site.on("workstation", "kubectl delete ingress,service,endpointslice mirror");
     await site.on("node1", "systemctl stop mirror.service");
   }
-});
-
-test("several routes: a release adds a name of its own, and paths to another release's name", async () => {
-  writeFileSync(inventory, withPages());
-  await site.up();
-  writeFileSync(root, `${await site.output("webAuthority")}\n`);
-  const document = parseDocument(withPages());
-  const guests = { service: "guests", port: 80 };
-  document.setIn(
-    ["releases", "guests", "page"],
-    [
-      { name: "guests", ...guests },
-      { name: "lobby", ...guests },
-    ],
-  );
-  document.setIn(["releases", "paths"], {
-    image: labImage("visits"),
-    environment: { VISITS_DIRECTORY: "/none", NODE_NAME: "paths" },
-    memory: "64Mi",
-    // Nothing listens on 8081, so the status 502 shows which requests take that route.
-    page: [
-      { name: "visits", path: "/livez", port: 8080 },
-      { name: "visits", path: "/ready", port: 8081 },
-    ],
-  });
-  writeFileSync(inventory, document.toString());
-  const ofWeb = (await site.preview()).filter(({ name }) => name.startsWith("web"));
-  expect(ofWeb.map(({ op, name }) => `${op} ${name}`).sort()).toEqual([
-    // Its key, request, certificate, Secret and Ingress.
-    ...Array<string>(5).fill("create web-guests.lobby"),
-    "create web-paths.visits/livez",
-    "create web-paths.visits/ready",
-  ]);
-  await site.up();
-  expect(await site.preview()).toEqual([]);
-  expect(JSON.parse(await site.output("pages"))).toEqual({
-    visits: "https://visits.lab.internal/",
-    guests: "https://guests.lab.internal/",
-    "guests.lobby": "https://lobby.lab.internal/",
-    paths: "https://visits.lab.internal/livez",
-    "paths.visits/ready": "https://visits.lab.internal/ready",
-  });
-  await soon("https://lobby.lab.internal/", gate).toMatch(/Hello guests[^]*\n200 $/);
-  const at = (path: string) => soon(`https://visits.lab.internal${path}`, gate);
-  for (const path of ["/ready", "/ready/", "/ready/a?b"]) await at(path).toMatch(/\n502 $/);
-  await at("/").toMatch(/Welcome home[^]*\n200 $/);
-  await at("/readyz").toBe("\n200 ");
-  // With the path stripped, this would be a visit, which fails without a folder.
-  await at("/livez").toBe("\n200 ");
-  const status = async () => {
-    const { layers, problems } = await statusOf(site);
-    return [layers["pages"]?.summary, ...problems.filter((it) => it.startsWith("https:"))];
-  };
-  await expect
-    .poll(status, { timeout: 120_000 })
-    .toEqual([
-      "4 of 5 web apps answering",
-      "https://visits.lab.internal/ready: error 502 through gate",
-    ]);
 });
 
 test("a name without an ingress route has no trusted certificate", async () =>

@@ -40,7 +40,7 @@ export interface Existing {
 export class LabSite {
   private constructor(
     readonly environment: NodeJS.ProcessEnv,
-    private readonly stack: string,
+    readonly stack: string,
   ) {}
 
   /** For the lab's own commands only, before there are hosts. */
