@@ -47,6 +47,8 @@ mesh:
 kubernetes:
   version: v1.36.8
   containerd: 2.3.8
+  # Releases do not wait for each other. Installing only a few at a time keeps the boards responsive.
+  parallelReleases: 4
   podNetwork: 10.244.0.0/16
   serviceNetwork: 10.96.0.0/16
   # For releases with an `address`, and Services of type LoadBalancer (MetalLB). The router must not hand them out.

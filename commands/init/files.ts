@@ -94,6 +94,8 @@ mesh:
 kubernetes:
   version: v${versions.kubernetes}
   containerd: ${containerd}
+  # Releases do not wait for each other, unless they say \`after\`. This many are installed at a time.
+  parallelReleases: ${parallelReleases(machines)}
 `,
     having("storage") > 0 &&
       `
@@ -112,6 +114,14 @@ monitoring:
   ]
     .filter((part) => part !== false)
     .join("");
+}
+
+/** Two for each worker that is probably a Raspberry Pi, four for each other. At most eight, since each is a Helm run on the workstation. */
+function parallelReleases(machines: readonly NewHost[]): number {
+  const shares = machines
+    .filter(({ roles }) => roles.includes("worker"))
+    .map(({ architecture }) => (architecture === "arm64" ? 2 : 4));
+  return Math.min(8, shares.reduce((sum: number, share) => sum + share, 0) || 2);
 }
 
 function renderHost(machine: NewHost, index: number, someAway: boolean): string {

@@ -20,6 +20,8 @@ export interface Kubernetes {
   readonly serviceAddresses?: readonly string[];
   /** @default absent: metrics-server is not installed */
   readonly metricsServer?: true;
+  /** How many releases are installed at a time. @default absent: each waits for the one before it */
+  readonly parallelReleases?: number;
   /** CoreDNS's configuration. @default "" kubeadm's own */
   readonly corefile: string;
 }
@@ -102,6 +104,17 @@ const schema = z
         "Whether to install metrics-server, which provides CPU and memory usage to `kubectl top` and autoscalers.",
       )
       .meta({ default: false, examples: [true] }),
+    parallelReleases: z
+      .int()
+      .min(1)
+      .max(100)
+      .optional()
+      .describe(
+        "Makes releases [independent of each other](applications.md#order-of-installation), and installs at most this " +
+          "many at a time. Write 2 for a Raspberry Pi, and up to 8 for several PCs. Without " +
+          "it, each release waits for the one before it.",
+      )
+      .meta({ examples: [4] }),
     corefile: corefile
       .optional()
       .describe(
@@ -123,6 +136,7 @@ export const kubernetesSection = section(
       ...(kubernetes.address && { address: kubernetes.address }),
       ...(kubernetes.serviceAddresses && { serviceAddresses: kubernetes.serviceAddresses }),
       ...(kubernetes.metricsServer && { metricsServer: true }),
+      ...(kubernetes.parallelReleases && { parallelReleases: kubernetes.parallelReleases }),
       corefile: kubernetes.corefile ?? "",
     },
 );

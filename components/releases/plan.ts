@@ -4,7 +4,7 @@ import { pullSecretOf, secretsRelease, stringsIn } from "./secrets";
 import type { Release } from "./schema";
 
 /** A release as Helm gets it. */
-export type ChartRelease = Omit<ReleasePlan, "after"> & Pick<Release, "published">;
+export type ChartRelease = Omit<ReleasePlan, "after"> & Pick<Release, "published" | "after">;
 
 /** Arguments of a Helm release, except where the cluster is. */
 export interface ReleasePlan {
@@ -16,8 +16,8 @@ export interface ReleasePlan {
   readonly secretsOf?: string;
   /** For Croft's own chart: the registries whose logins its image pull secret has. @default absent: it has none */
   readonly registries?: readonly string[];
-  /** Name of the release that must be installed before this one. @default absent for the first */
-  readonly after?: string;
+  /** Names of the releases that must be installed before this one. */
+  readonly after: readonly string[];
 }
 
 /**
@@ -32,13 +32,14 @@ export function withCharts(
   around: Surroundings,
 ): ChartRelease[] {
   return releases.flatMap((release): ChartRelease[] => {
-    const { name, namespace, chart, programs = [], secrets } = release;
+    const { name, namespace, chart, programs = [], secrets, after } = release;
     const usesPullSecret = stringsIn(release.values).includes(pullSecretOf(name));
     const registries = usesPullSecret ? around.registries : privateRegistries(programs, around);
     const own = {
       namespace,
       chart: ownChart,
       secretsOf: name,
+      ...(after && { after }),
       ...(registries.length > 0 && { registries }),
     };
     if (chart === undefined) return [{ ...own, name, values: renderContainers(programs, around) }];
@@ -46,14 +47,15 @@ export function withCharts(
     const values = renderSecret(name, Object.keys(secrets ?? {}));
     return [
       { ...own, name: secretsRelease(name), values },
-      { ...release, chart },
+      { ...release, chart, after: [secretsRelease(name)] },
     ];
   });
 }
 
 /**
- * The releases in the inventory's order, each after the one before: a later one may use what an earlier one installs
- * (custom resources, an ingress class), and charts do not declare that.
+ * The releases in the inventory's order, except that those named in an `after` move up before it. Unless they are installed
+ * in parallel, each also waits for the one before: it may use what that installs (custom resources, an ingress class), and
+ * charts do not declare that.
  *
  * @param digests hex SHA-256 of the project's own charts by release name. It becomes the value `global.chartDigest`, which
  *   no template reads, so that an edited chart shows as a difference in the preview
@@ -61,9 +63,10 @@ export function withCharts(
 export function planReleases(
   releases: readonly ChartRelease[],
   digests: Readonly<Record<string, string>>,
+  parallel: boolean,
 ): readonly ReleasePlan[] {
-  return releases.map((release, position) => {
-    const before = releases[position - 1];
+  return inOrder(releases).map((release, position, ordered) => {
+    const before = parallel ? undefined : ordered[position - 1];
     return {
       name: release.name,
       namespace: release.namespace,
@@ -71,9 +74,21 @@ export function planReleases(
       values: withChartDigest(release.values, digests[release.name]),
       ...(release.secretsOf && { secretsOf: release.secretsOf }),
       ...(release.registries && { registries: release.registries }),
-      ...(before === undefined ? {} : { after: before.name }),
+      after: before === undefined ? (release.after ?? []) : [before.name],
     };
   });
+}
+
+/** @param releases without a cycle */
+function inOrder(releases: readonly ChartRelease[]): ChartRelease[] {
+  const ordered = new Set<ChartRelease>();
+  const add = (release: ChartRelease) => {
+    if (ordered.has(release)) return;
+    releases.filter(({ name }) => release.after?.includes(name)).forEach(add);
+    ordered.add(release);
+  };
+  releases.forEach(add);
+  return [...ordered];
 }
 
 function withChartDigest(

@@ -6,23 +6,24 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { packageRoot } from "../../inventory/project";
 import type { Site } from "../../inventory/site";
-import { KubernetesApi } from "../kubernetes/live/api/api";
-import { credentialsOf } from "../kubernetes/live/api/kubeconfig";
-import { getFrom } from "./kinds/release-objects/record";
 import { ReleaseObjects } from "./kinds/release-objects/resource";
 import { surroundingsOf } from "./artifacts";
 import { chartDigest } from "./chart-digest";
 import { dataGuard } from "./data-guard";
 import { imageWarnings } from "./images";
+import { Installations } from "./installation";
 import {
   pullSecretValues,
+  registryPasswords,
   secretValuesOf,
   type StackSecret,
   valuesWithSecrets,
 } from "./secret-values";
 import { planReleases, withCharts } from "./plan";
 import { mentionsIn } from "./secrets";
-import { helmSecondsOf, SlowImages } from "./slow-images";
+import { helmSecondsOf } from "./slow-images";
+
+const helmType = "kubernetes:helm.sh/v3:Release";
 
 export interface ReleasesArgs {
   readonly provider: Provider;
@@ -35,17 +36,17 @@ export interface ReleasesArgs {
   readonly artifacts: ArtifactSources;
   /** Undefined only if no release has secrets. */
   readonly stackSecret: StackSecret | undefined;
-  /** What the first release needs: nodes that can run its pods, the storage they mount. */
+  /** What every release needs: nodes that can run its pods, the storage they mount. */
   readonly standsOn: readonly pulumi.Resource[];
 }
 
 /**
  * The site's Helm releases.
  *
- * Creates: the ReleaseData; for each release, in order, the ReleaseObjects, which restore what its last
+ * Creates: the ReleaseData; for each release the ReleaseObjects, which restore what its last
  * revision created, and the Helm release itself. A chart with secrets has another such pair before it, for their Secret.
  *
- * Delete uninstalls them, last one first, even if the whole site is destroyed: a release left running would write to
+ * Delete uninstalls them, each before those that it waited for, even if the whole site is destroyed: a release left running would write to
  * storage that is being removed, and its disruption budget would block the drain of every node.
  */
 export class Releases extends pulumi.ComponentResource {
@@ -64,7 +65,8 @@ export class Releases extends pulumi.ComponentResource {
         .filter(({ published }) => published === undefined)
         .map((release) => [release.name, chartDigest(release.chart)]),
     );
-    const plans = planReleases(releases, digests);
+    const limit = site.kubernetes?.parallelReleases;
+    const plans = planReleases(releases, digests, limit !== undefined);
     super(Releases.type, name, {}, opts);
 
     for (const text of imageWarnings(site, args.artifacts)) void pulumi.log.warn(text, this);
@@ -73,15 +75,20 @@ export class Releases extends pulumi.ComponentResource {
     const made = new Map<string, HelmRelease>();
     const secretValues = secretValuesOf(site, args.stackSecret);
     const guard = dataGuard(name, site, secretValues, this);
+    const installations = new Installations(limit ?? 1, args.kubeconfig, [
+      ...secretValues.values(),
+      ...registryPasswords(site, args.stackSecret),
+    ]);
     for (const plan of plans) {
+      const resourceName = `${name}-${plan.name}`;
       const timeout = helmSecondsOf(site.releases.find((one) => one.name === plan.name));
       const values = {
         ...valuesWithSecrets(plan, secretValues),
         ...pullSecretValues(site, plan, args.stackSecret),
       };
-      const before = plan.after === undefined ? undefined : made.get(plan.after);
+      const before = plan.after.map((one) => made.get(one)!);
       const objects = new ReleaseObjects(
-        `${name}-${plan.name}`,
+        resourceName,
         {
           cluster: args.clusterName,
           release: plan.name,
@@ -94,84 +101,47 @@ export class Releases extends pulumi.ComponentResource {
         },
         {
           parent: this,
-          // Without the release before, the cluster may lack custom resources that the chart uses. Without nodes and
+          // Without the releases before, the cluster may lack custom resources that the chart uses. Without nodes and
           // storage, the release would wait for pods that cannot start.
-          dependsOn:
-            before === undefined ? [...args.standsOn, ...(guard ? [guard] : [])] : [before],
+          dependsOn: before.length === 0 ? [...args.standsOn, ...(guard ? [guard] : [])] : before,
         },
       );
-      const retryOptions = retryOnSlowImages(
-        `${name}-${plan.name}`,
-        { namespace: plan.namespace, timeout },
-        args,
-        [objects],
-        (text) => pulumi.log.info(text, made.get(plan.name), undefined, true),
-      );
-      const helm = new HelmRelease(
-        `${name}-${plan.name}`,
-        {
-          name: plan.name,
-          namespace: plan.namespace,
-          createNamespace: true,
-          chart: plan.chart,
-          values,
-          // Helm's plugin only compares declared inputs with the last ones. This one changes
-          // if somebody else created a revision.
-          description: objects.description,
-          // Delete what a failed upgrade has created: nobody would own it.
-          cleanupOnFail: true,
-          maxHistory: 5,
-          timeout,
-          // A second attempt to install finds the name taken by the first. Helm reuses only the name of a failed release.
-          replace: true,
-        },
-        // Helm patches from one revision to the next. What was edited in between may make the patch invalid (two ports
-        // with one node port), and every later run would fail on it too.
-        // In another namespace, it could not have the node port that it still holds in the old one.
-        { parent: this, provider, deleteBeforeReplace: true, ...retryOptions },
+      const urn = pulumi.createUrn(resourceName, helmType, this);
+      const installation = {
+        resourceName,
+        urn,
+        release: plan.name,
+        namespace: plan.namespace,
+        timeout,
+      };
+      const inputs = {
+        name: plan.name,
+        namespace: plan.namespace,
+        createNamespace: true,
+        chart: plan.chart,
+        values,
+        // Helm's plugin only compares declared inputs with the last ones. This one changes
+        // if somebody else created a revision.
+        description: objects.description,
+        // Delete what a failed upgrade has created: nobody would own it.
+        cleanupOnFail: true,
+        maxHistory: 5,
+        timeout,
+        // A second attempt to install finds the name taken by the first. Helm reuses only the name of a failed release.
+        replace: true,
+      };
+      // Helm patches from one revision to the next. What was edited in between may make the patch invalid (two ports
+      // with one node port), and every later run would fail on it too.
+      // In another namespace, it could not have the node port that it still holds in the old one.
+      const options = { parent: this, provider, deleteBeforeReplace: true };
+      const helm = installations.add(
+        installation,
+        objects,
+        (more) => new HelmRelease(resourceName, inputs, { ...options, ...more }),
       );
       made.set(plan.name, helm);
     }
     this.made = made;
     this.registerOutputs({});
   }
-}
-
-/**
- * Resource options that make the engine retry Helm if it failed because of slow image pulls.
- * @param dependsOn what the release waits for
- */
-function retryOnSlowImages(
-  name: string,
-  { namespace, timeout }: { readonly namespace: string; readonly timeout: number },
-  { kubeconfig }: ReleasesArgs,
-  dependsOn: pulumi.Resource[],
-  progress: (text: string) => unknown,
-): pulumi.CustomResourceOptions {
-  // In a preview, the hook would start a callback server that is never used.
-  if (pulumi.runtime.isDryRun()) return { dependsOn };
-  const images = new SlowImages(namespace, timeout, progress);
-  const hook = new pulumi.ErrorHook(name, async ({ errors: [latest = ""] }) => {
-    if (!/timed out|deadline/.test(latest)) return false;
-    const text = await new Promise<string>((resolve) => pulumi.output(kubeconfig).apply(resolve));
-    const api = new KubernetesApi(credentialsOf(text));
-    // If the API does not answer, Helm's error is the one to show.
-    return images
-      .shouldRetry(getFrom(api))
-      .catch(() => false)
-      .finally(() => api.close());
-  });
-  // An older Pulumi has no such hooks, and the release must do without. Only the response to the hook's registration shows
-  // that, and the SDK keeps it private. The SDK reads the hooks once the dependencies have resolved.
-  const onError: pulumi.ErrorHook[] = [];
-  const { __registered: registered } = hook as unknown as { __registered: Promise<void> };
-  const answered = registered.then(
-    () => onError.push(hook),
-    () => undefined,
-  );
-  return {
-    // As a plain option, the list would be copied while it is still empty.
-    transformations: [({ props, opts }) => ({ props, opts: { ...opts, hooks: { onError } } })],
-    dependsOn: answered.then<pulumi.Resource[], never>(() => dependsOn),
-  };
 }

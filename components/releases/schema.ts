@@ -26,6 +26,8 @@ export interface Release extends Reach {
   readonly pages: readonly Page[];
   /** @default absent: none */
   readonly allow?: readonly Allowance[];
+  /** Names of the releases that must be ready before it is installed. @default absent: none */
+  readonly after?: readonly string[];
 }
 
 const defaults = { namespace: "default" } as const;
@@ -98,6 +100,14 @@ const release = z
     ...exposeFields,
     page: pageField,
     allow: allowField,
+    after: z
+      .array(dnsLabel)
+      .optional()
+      .describe(
+        "Releases that must be ready before this one is installed or upgraded, such as an operator whose custom " +
+          "resources it uses. They are uninstalled after it.",
+      )
+      .meta({ examples: [["mosquitto"]] }),
   })
   .describe(
     "A Helm release, defined by a `chart`, an `image`, or several containers in `programs`.",
@@ -106,8 +116,10 @@ const release = z
 export const releasesSection = section(
   named(release)
     .optional()
-    .describe("Helm releases, by name (at most 53 characters), in order of installation."),
-  /** In the order they are installed. */
+    .describe(
+      "Helm releases, by name (at most 53 characters). They are installed in this order, unless `kubernetes.parallelReleases` is set.",
+    ),
+  /** In the order in which they are written. */
   (releases = {}): readonly Release[] => Object.entries(releases).map(releaseOf),
 );
 
@@ -123,6 +135,7 @@ function releaseOf([name, release]: [string, ReleaseConfig]): Release {
     values: release.values ?? {},
     ...reachOf(release),
     ...(release.allow && { allow: release.allow }),
+    ...(release.after && { after: release.after }),
     pages: pagesOf(name, release.page),
   };
 }

@@ -101,3 +101,11 @@ export function pullSecretValues(
     ]);
   return { pullSecret: pullSecretOf(secretsOf), logins: Object.fromEntries(logins) };
 }
+
+/** For a site without `secretValueFaults`. */
+export function registryPasswords(
+  { registries = [] }: Site,
+  secret?: StackSecret,
+): pulumi.Output<string>[] {
+  return registries.map(({ host }) => secret!(passwordSetting(host))!);
+}

@@ -12,6 +12,7 @@ import { chartFile, isChartUrl } from "../../inventory/published-chart";
 import { isMapping, ownValue } from "../../inventory/source";
 import { command } from "../../inventory/suggest";
 import { containerFindings } from "./validate-containers";
+import { orderFindings } from "./validate-order";
 import { longestRelease, privateKey } from "./validate-secrets";
 
 function releasesFindings(draft: Draft, { chartAt }: ValidationContext): Finding[] {
@@ -20,6 +21,7 @@ function releasesFindings(draft: Draft, { chartAt }: ValidationContext): Finding
     ...entryNameFindings("releases", draft.inventory.releases, lengthReason),
     ...(releases.length === 0 ? [] : workerFindings(draft, "releases", "releases need a cluster")),
     ...containerFindings(draft),
+    ...orderFindings(draft),
     ...releases.flatMap(([name, release]) => {
       const path: Path = ["releases", name];
       return [

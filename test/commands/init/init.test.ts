@@ -66,6 +66,14 @@ describe("the inventory is valid for", () => {
     ]));
 });
 
+test.each([
+  [2, ["a=192.168.1.11,arm64"]],
+  [4, ["a=192.168.1.11"]],
+  [8, ["a=192.168.1.11", "b=192.168.1.12", "c=192.168.1.13"]],
+])("a new site installs %i releases at a time on %j", (limit, machines) =>
+  expect(siteFrom(...machines).kubernetes?.parallelReleases).toBe(limit),
+);
+
 // Broken by: raising a version for the lab alone, or changing only this project's settings.
 test("a new site has the lab's versions, and the settings of this project", () => {
   const { kubernetes, storage } = siteFrom(`a=192.168.1.11,worker,control-plane,storage,${disk}`);

@@ -10,6 +10,30 @@ export const cases = faultCases("releases", [
     ],
   },
   {
+    title: "after a release that does not exist, and after itself",
+    edits: [["releases:\n", "releases:\n  blog: { chart: charts/visits, after: [visit, blog] }\n"]],
+    faults: [
+      "site.yaml:60:41 releases.blog.after[0]: visit is not a release; did you mean visits?",
+      "site.yaml:60:48 releases.blog.after[1]: is this release itself; remove it",
+    ],
+  },
+  {
+    title: "releases that wait for each other",
+    edits: [
+      [
+        "releases:\n",
+        `releases:
+  a: { chart: charts/visits, after: [b, visits] }
+  b: { chart: charts/visits, after: [c, visits] }
+  c: { chart: charts/visits, after: [a] }
+`,
+      ],
+    ],
+    faults: [
+      "site.yaml:62:38 releases.c.after[0]: makes a cycle: c after a after b after c; remove one of these entries",
+    ],
+  },
+  {
     title: "a folder that is no chart",
     edits: [["chart: charts/visits", "chart: charts/folder"]],
     faults: [
@@ -119,7 +143,7 @@ export const cases = faultCases("releases", [
       ],
     ],
     faults: [
-      "site.yaml:66:3 releases.wiki: is empty; write its fields between { and } (namespace, chart, version, image, entrypoint, command, environment, files, ports, volumes, memory, cpu, hostname, sysctls, user, devices, capabilities, readOnlyRoot, tmpfs, healthcheck, stopTimeout, host, network, sidecar, runBefore, replicas, programs, secrets, values, expose, address, atAddress, externalTrafficPolicy, page, allow), or remove the line",
+      "site.yaml:66:3 releases.wiki: is empty; write its fields between { and } (namespace, chart, version, image, entrypoint, command, environment, files, ports, volumes, memory, cpu, hostname, sysctls, user, devices, capabilities, readOnlyRoot, tmpfs, healthcheck, stopTimeout, host, network, sidecar, runBefore, replicas, programs, secrets, values, expose, address, atAddress, externalTrafficPolicy, page, allow, after), or remove the line",
     ],
   },
   {

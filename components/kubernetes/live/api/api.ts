@@ -89,6 +89,13 @@ export class KubernetesApi {
     throw new RefusedError(status, reason, message);
   }
 
+  /** A response that is plain text, such as a container's log; undefined if the API has none. @throws SilentApiError */
+  async text(path: string): Promise<string | undefined> {
+    const request = { method: "GET", path, accept: "*/*" } as const;
+    const { status, body } = await this.slots.use(() => this.send(request));
+    return status === 200 ? body : undefined;
+  }
+
   close(): void {
     this.agent.destroy();
   }

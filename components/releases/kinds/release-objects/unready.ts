@@ -14,25 +14,33 @@ import { type Released, releasedObjects } from "./manifest";
  * Helm waits for them and reports only a timeout. What a terminated container printed is left out: it may hold anything.
  * @throws ManifestError, and whatever `get` does
  */
-export async function unreadyPods(
-  get: Get,
-  { manifest, name, namespace }: StoredRelease,
-): Promise<string[]> {
-  const lists = await Promise.all(
-    releasedObjects(manifest, name, namespace).flatMap((object) => {
-      const labels = labelsOfPods(object);
-      if (labels === "") return [];
-      const pods = `/api/v1/namespaces/${object.metadata.namespace ?? namespace}/pods`;
-      return [get(`${pods}?labelSelector=${encodeURIComponent(labels)}`, "application/json")];
-    }),
-  );
-  const found = lists.flatMap(
-    (list) => (list as { items?: readonly Pod[] } | undefined)?.items ?? [],
-  );
-  const sentences = found
+export async function unreadyPods(get: Get, stored: StoredRelease): Promise<string[]> {
+  const sentences = (await podsByWorkload(get, stored))
+    .flatMap(({ pods }) => pods)
     .filter((pod) => isUnready(pod) || hasFailed(pod))
     .map((pod) => `pod ${pod.metadata.name}: ${troubleOf(pod)}`);
   return [...new Set(sentences)].sort().slice(0, maxListedPods);
+}
+
+/**
+ * The pods of each workload of a release, and the path of their collection in the API.
+ * @throws ManifestError, and whatever `get` does
+ */
+export function podsByWorkload(
+  get: Get,
+  { manifest, name, namespace }: StoredRelease,
+): Promise<{ readonly path: string; readonly pods: readonly Pod[] }[]> {
+  const workloads = releasedObjects(manifest, name, namespace).filter(
+    (one) => labelsOfPods(one) !== "",
+  );
+  return Promise.all(
+    workloads.map(async (object) => {
+      const path = `/api/v1/namespaces/${object.metadata.namespace ?? namespace}/pods`;
+      const selector = encodeURIComponent(labelsOfPods(object));
+      const list = await get(`${path}?labelSelector=${selector}`, "application/json");
+      return { path, pods: (list as { items?: readonly Pod[] } | undefined)?.items ?? [] };
+    }),
+  );
 }
 
 /** Label selector of a workload's pods: "app=visits,part=web"; "" if it has none. */

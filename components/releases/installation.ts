@@ -1,0 +1,133 @@
+import { setTimeout as pause } from "node:timers/promises";
+import * as pulumi from "@pulumi/pulumi";
+import { Slots } from "../../provider/ssh/slots";
+import { KubernetesApi } from "../kubernetes/live/api/api";
+import { credentialsOf } from "../kubernetes/live/api/kubeconfig";
+import { type Crash, crashesOf, describeCrash } from "./crashes";
+import { getFrom } from "./kinds/release-objects/record";
+import { SlowImages } from "./slow-images";
+
+/** Most releases are ready, and all unchanged ones are done, before their pods are first read. */
+const intervalSeconds = 10;
+
+/** One Helm release of a run. */
+export interface Installation {
+  /** Of its resource. */
+  readonly resourceName: string;
+  readonly urn: pulumi.Output<string>;
+  readonly release: string;
+  readonly namespace: string;
+  /** Seconds that Helm waits in one attempt. */
+  readonly timeout: number;
+}
+
+/**
+ * What the program does while Helm runs: it limits how many releases are installed at a time, shows the logs of containers
+ * that crash, and has the engine retry after slow image pulls. None of this can be in a provider, since Helm's is not ours.
+ *
+ * The limit is not made of dependencies, because the engine skips whatever depends on a failed resource.
+ */
+export class Installations {
+  private readonly slots: Slots;
+
+  /** @param secrets what is masked in logs */
+  constructor(
+    limit: number,
+    private readonly kubeconfig: pulumi.Input<string>,
+    private readonly secrets: readonly pulumi.Output<string>[],
+  ) {
+    this.slots = new Slots(limit);
+  }
+
+  /**
+   * @param prerequisite what the release depends on
+   * @param create declares the release with these options
+   */
+  add<Helm extends pulumi.Resource>(
+    one: Installation,
+    prerequisite: pulumi.Resource,
+    create: (options: pulumi.CustomResourceOptions) => Helm,
+  ): Helm {
+    // A preview starts nothing, and the hook would start a callback server that is never used.
+    if (pulumi.runtime.isDryRun()) return create({ dependsOn: [prerequisite] });
+
+    // An older Pulumi has no such hooks, and the release must do without. Only the response to the hook's registration shows
+    // that, and the SDK keeps it private. The SDK reads the hooks once the dependencies have resolved.
+    const onError: pulumi.ErrorHook[] = [];
+    const hook = this.errorHook(one);
+    const { __registered: registered } = hook as unknown as { __registered: Promise<void> };
+    const answered = registered.then(
+      () => onError.push(hook),
+      () => undefined,
+    );
+    const turn = new Promise<pulumi.Resource[]>((start) => {
+      void Promise.all([answered, valueOf(prerequisite.urn)]).then(() =>
+        this.slots.use(() => {
+          start([prerequisite]);
+          // A release that crashes holds Helm until the timeout, but starts nothing more.
+          return new Promise<void>((free) => void this.watch(one, helm, free).finally(free));
+        }),
+      );
+    });
+    const helm = create({
+      // As a plain option, the list would be copied while it is still empty.
+      transformations: [({ props, opts }) => ({ props, opts: { ...opts, hooks: { onError } } })],
+      dependsOn: turn,
+    });
+    return helm;
+  }
+
+  /** Shows each new crash, until the engine is done with the release. */
+  private async watch(one: Installation, helm: pulumi.Resource, onCrash: () => void) {
+    // The engine answers with the URN whether the release was unchanged, installed, skipped or has failed.
+    const done = valueOf(helm.urn).then(() => true);
+    // If the run is cancelled, no answer comes, and the timer must not keep the program alive.
+    const interval = () => pause(intervalSeconds * 1000, false, { ref: false });
+    const shown = new Set<string>();
+    while (!(await Promise.race([done, interval()]))) {
+      for (const crash of await this.crashes(one)) {
+        onCrash();
+        if (shown.has(describeCrash(crash))) continue;
+        shown.add(describeCrash(crash));
+        // On a terminal, a resource has one line for its status.
+        for (const line of crash.lines.length === 0 ? ["(no output)"] : crash.lines)
+          progress(one, `${crash.container} exited with ${crash.exitCode}: ${line}`);
+      }
+    }
+  }
+
+  private errorHook(one: Installation): pulumi.ErrorHook {
+    const images = new SlowImages(one.namespace, one.timeout, (text) => progress(one, text));
+    return new pulumi.ErrorHook(one.resourceName, async ({ errors: [latest = ""] }) => {
+      if (!/timed out|deadline/.test(latest)) return false;
+      if (await this.ask((api) => images.shouldRetry(getFrom(api)), false)) return true;
+      for (const crash of await this.crashes(one))
+        await pulumi.log.error(describeCrash(crash), subjectOf(one));
+      return false;
+    });
+  }
+
+  private async crashes({ namespace, release }: Installation): Promise<Crash[]> {
+    const secrets = await valueOf(pulumi.all([...this.secrets]));
+    return this.ask((api) => crashesOf(api, namespace, release, secrets), []);
+  }
+
+  /** @param fallback the result if the API does not answer: Helm's error is then the one to show */
+  private async ask<T>(question: (api: KubernetesApi) => Promise<T>, fallback: T): Promise<T> {
+    const api = new KubernetesApi(credentialsOf(await valueOf(pulumi.output(this.kubeconfig))));
+    return question(api)
+      .catch(() => fallback)
+      .finally(() => api.close());
+  }
+}
+
+function valueOf<T>(output: pulumi.Output<T>): Promise<T> {
+  return new Promise((resolve) => output.apply(resolve));
+}
+
+/** Stands for the resource in a message. Given the resource itself, the SDK would hold all messages back until Helm has ended. */
+const subjectOf = ({ urn }: Installation) => ({ urn }) as pulumi.Resource;
+
+function progress(one: Installation, text: string): void {
+  void pulumi.log.info(text, subjectOf(one), undefined, true);
+}
