@@ -1,7 +1,6 @@
-import { Agent as HttpAgent } from "node:http";
-import { Agent as HttpsAgent } from "node:https";
 import { setTimeout as pause } from "node:timers/promises";
-import { type Answer, exchange } from "../../../components/kubernetes/live/api/exchange";
+import { Connections } from "../../../components/kubernetes/live/api/connections";
+import type { Answer } from "../../../components/kubernetes/live/api/exchange";
 import type { Credentials } from "./kubeconfig";
 
 /** The cluster did not answer, or is not ready. */
@@ -39,12 +38,10 @@ const NOT_NOW = new Set([502, 503, 504]);
 
 /** Requests to one cluster over keep-alive connections. */
 export class ClusterApi {
-  private readonly agent: HttpAgent | HttpsAgent;
+  private readonly connections: Connections;
 
   constructor(private readonly credentials: Credentials) {
-    this.agent = credentials.server.startsWith("https:")
-      ? new HttpsAgent({ keepAlive: true, ...credentials.tls })
-      : new HttpAgent({ keepAlive: true });
+    this.connections = new Connections(credentials.server, credentials.tls);
   }
 
   /**
@@ -90,7 +87,7 @@ export class ClusterApi {
   }
 
   close(): void {
-    this.agent.destroy();
+    this.connections.close();
   }
 
   private async send(method: string, path: string, accept: string, sent?: Body): Promise<Answer> {
@@ -99,9 +96,9 @@ export class ClusterApi {
       "content-type": sent.contentType,
       "content-length": Buffer.byteLength(sent.text),
     };
-    const options = { method, agent: this.agent, headers: { ...headers, accept, ...about } };
+    const options = { method, headers: { ...headers, accept, ...about } };
     const limit = method === "GET" ? READ_MILLISECONDS : WRITE_MILLISECONDS;
-    const attempt = () => exchange(`${server}${path}`, options, limit, sent?.text);
+    const attempt = () => this.connections.exchange(path, options, limit, sent?.text);
     try {
       return await attempt().catch((error: unknown) => {
         // A load balancer may close a kept connection just when it is used again.

@@ -1,6 +1,5 @@
-import { Agent } from "node:https";
-import { Slots } from "../../../../provider/ssh/slots";
-import { type Answer, exchange } from "./exchange";
+import { Connections } from "./connections";
+import type { Answer } from "./exchange";
 import type { Credentials } from "./kubeconfig";
 
 /** The API did not answer, or asked to try again later. */
@@ -36,8 +35,11 @@ export interface Request {
   readonly type?: string;
 }
 
-/** Limit for connections and for concurrent requests, so that a release of hundreds of objects does not flood the API. */
-const maxConcurrent = 8;
+/** The connections of all that are open, by server and credentials. A preview has one for each release. */
+const shared = new Map<
+  string,
+  { readonly connections: Connections; readonly users: Set<KubernetesApi> }
+>();
 
 /** Long enough for a Raspberry Pi that is busy. */
 const defaultMilliseconds = 10_000;
@@ -47,13 +49,13 @@ const retryLater = new Set([429, 502, 503, 504]);
 
 /**
  * Requests from the workstation to one API server, over keep-alive connections. Close it, or its connections stay open. The
- * first request that gets no response aborts all others, since each would only wait for its own timeout.
+ * first of its requests that gets no response aborts its others, since each would only wait for its own timeout.
  *
  * `@kubernetes/client-node` is not used, since every preview would wait for it to load.
  */
 export class KubernetesApi {
-  private readonly agent: Agent;
-  private readonly slots = new Slots(maxConcurrent);
+  private readonly key: string;
+  private readonly connections: Connections;
   private readonly silence = new AbortController();
 
   /**
@@ -67,12 +69,15 @@ export class KubernetesApi {
     name?: string,
     private readonly milliseconds = defaultMilliseconds,
   ) {
-    this.agent = new Agent({
-      keepAlive: true,
-      maxSockets: maxConcurrent,
-      ...credentials.tls,
-      ...(name === undefined ? {} : { servername: name }),
-    });
+    this.key = JSON.stringify([server, name, ...Object.values(credentials.tls).map(String)]);
+    const tls = { ...credentials.tls, ...(name === undefined ? {} : { servername: name }) };
+    const entry = shared.get(this.key) ?? {
+      connections: new Connections(server, tls),
+      users: new Set(),
+    };
+    shared.set(this.key, entry);
+    entry.users.add(this);
+    this.connections = entry.connections;
   }
 
   /**
@@ -80,7 +85,7 @@ export class KubernetesApi {
    * @throws SilentApiError, RefusedError
    */
   async request<T>(request: Request): Promise<T | undefined> {
-    const { status, body } = await this.slots.use(() => this.send(request));
+    const { status, body } = await this.send(request);
     if (status === 404) return undefined;
     if (retryLater.has(status)) throw this.silent(`HTTP ${status}`);
     const answer = parsed(body);
@@ -92,12 +97,16 @@ export class KubernetesApi {
   /** A response that is plain text, such as a container's log; undefined if the API has none. @throws SilentApiError */
   async text(path: string): Promise<string | undefined> {
     const request = { method: "GET", path, accept: "*/*" } as const;
-    const { status, body } = await this.slots.use(() => this.send(request));
+    const { status, body } = await this.send(request);
     return status === 200 ? body : undefined;
   }
 
   close(): void {
-    this.agent.destroy();
+    this.silent("closed");
+    const users = shared.get(this.key)?.users;
+    if (!users?.delete(this) || users.size > 0) return;
+    shared.delete(this.key);
+    this.connections.close();
   }
 
   private silent(reason: string): SilentApiError {
@@ -116,10 +125,10 @@ export class KubernetesApi {
     };
     const { signal } = this.silence;
     signal.throwIfAborted();
-    const options = { method, headers, agent: this.agent, signal };
+    const options = { method, headers, signal };
     const text = body === undefined ? undefined : JSON.stringify(body);
     try {
-      return await exchange(`${this.server}${path}`, options, this.milliseconds, text);
+      return await this.connections.exchange(path, options, this.milliseconds, text);
     } catch (error) {
       signal.throwIfAborted();
       throw this.silent((error as Error).message);

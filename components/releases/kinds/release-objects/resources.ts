@@ -43,10 +43,22 @@ export class Resources {
   }
 
   private ask(path: string): Promise<Discovered | undefined> {
-    const known = this.asked.get(path) ?? this.api.request<Discovered>({ method: "GET", path });
+    const known = this.asked.get(path) ?? discover(this.api, path);
     this.asked.set(path, known);
     return known;
   }
+}
+
+/** Discovery requests that are not answered yet, by URL. A preview surveys all releases at once. */
+const pending = new Map<string, Promise<Discovered | undefined>>();
+
+function discover(api: KubernetesApi, path: string): Promise<Discovered | undefined> {
+  const url = `${api.server}${path}`;
+  const request =
+    pending.get(url) ??
+    api.request<Discovered>({ method: "GET", path }).finally(() => pending.delete(url));
+  pending.set(url, request);
+  return request;
 }
 
 /** The object with a namespace if its kind has one, and without otherwise, whatever the chart says. */

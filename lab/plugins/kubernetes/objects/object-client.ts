@@ -22,6 +22,8 @@ interface Discovered {
 export class ObjectClient {
   /** Discovery results by API path. Fetched again for a missing kind: its CRD may have been created since. */
   private readonly known = new Map<string, readonly Discovered[]>();
+  /** Discovery requests that are not answered yet. A refresh reads all objects at once. */
+  private readonly pending = new Map<string, Promise<unknown>>();
 
   /** @param namespace of objects that name none */
   constructor(
@@ -62,8 +64,11 @@ export class ObjectClient {
     const find = () =>
       this.known.get(group)?.find((one) => one.kind === kind && !one.name.includes("/"));
     if (find() === undefined) {
-      const listed = (await this.api.request("GET", group)) as
-        { resources: Discovered[] } | undefined;
+      const request =
+        this.pending.get(group) ??
+        this.api.request("GET", group).finally(() => this.pending.delete(group));
+      this.pending.set(group, request);
+      const listed = (await request) as { resources: Discovered[] } | undefined;
       this.known.set(group, listed?.resources ?? []);
     }
     return find();
