@@ -1,5 +1,5 @@
 import { parseCommandLine, type CommandLine } from "../lab/command-line";
-import { applications } from "./applications";
+import { applications } from "./applications/main";
 import { backups } from "./backups";
 import { compare } from "./compare/main";
 import { preview } from "./floor/main";
@@ -25,7 +25,7 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
   ports: () => ports(),
   volumes: () => volumes(),
   mounts: () => mounts(),
-  applications: () => applications(),
+  applications: ({ positionals }) => applications(...positionals),
   monitoring: () => monitoring(),
   scale: ({ positionals }) => scale(...positionals),
 };
@@ -42,7 +42,7 @@ const usage = `npm run bench -- [NAME]: measures one thing and writes its part o
   ports                   failover of a release's address when its node is lost; on a lab that is up
   volumes                 from a claim to its volume, and writing to it; on a lab that is up
   mounts                  options of ceph-fuse: what they read, and what writing costs; on a lab that is up
-  applications            from an edited inventory to the web app of a new release from an image; on a lab that is up
+  applications [COUNT]    one new release from an image, and thirty; on a lab that is up. Another COUNT only prints the report
   monitoring              the monitoring host's daemons with many simulated hosts; needs no lab
   scale [HOSTS...]        previews of many simulated hosts
 `;

@@ -40,7 +40,7 @@ export async function preview(): Promise<void> {
   }
 }
 
-async function quietPreview(site: LabSite, folder: string): Promise<PreviewCost> {
+export async function quietPreview(site: LabSite, folder: string): Promise<PreviewCost> {
   const trace = join(folder, "trace.jsonl");
   rmSync(trace, { force: true });
   const { code, cost, stdout, stderr } = await timed(

@@ -1,0 +1,19 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { renderMany, renderOne } from "../../bench/applications/report";
+
+const edits = [1, 2, 3].map((page) => ({ page, up: page + 10 }));
+
+test("each job is compared with its own floor", () => {
+  const previews = [20, 30, 70].map((wall) => ({
+    croft: { wall, cpu: 9 },
+    floor: { wall: 10, cpu: 2 },
+  }));
+  const many = { count: 30, up: 300, apply: 200, resources: 449, previews, edits };
+  expect(renderMany("a machine", many).match(/(?<=\*\*)[\d.]+/g)).toEqual(["1.50", "3.00", "4.50"]);
+});
+
+test("a new measurement keeps the prose of the docs", () => {
+  const [, prose] = renderOne("a machine", edits).split("\n\n");
+  expect(readFileSync("docs/benchmarks.md", "utf8")).toContain(prose);
+});
