@@ -42,7 +42,7 @@ const usage = `npm run bench -- [NAME]: measures one thing and writes its part o
   ports                   failover of a release's address when its node is lost; on a lab that is up
   volumes                 from a claim to its volume, and writing to it; on a lab that is up
   mounts                  options of ceph-fuse: what they read, and what writing costs; on a lab that is up
-  applications [COUNT]    one new release from an image, and thirty; on a lab that is up. Another COUNT only prints the report
+  applications [COUNT]    one new release, thirty, and a database's commits; on a lab that is up. Another COUNT only prints the report
   monitoring              the monitoring host's daemons with many simulated hosts; needs no lab
   scale [HOSTS...]        previews of many simulated hosts
 `;

@@ -5,6 +5,7 @@ import { counter, pageOf, withReleases } from "../../test/lab/support/images";
 import { eventually, LabSite } from "../../test/lab/support/site";
 import { layFloor, quietPreview } from "../floor/main";
 import { machine, say, writePart } from "../page";
+import { measureCommits } from "./commits";
 import { applyPlainly, manifestsOf, removeLeftovers } from "./plain";
 import { type Change, type Many, renderMany, renderOne } from "./report";
 
@@ -16,7 +17,7 @@ const rounds = 3;
 type Declare = (releases: object) => void;
 
 /**
- * `npm run bench -- applications [COUNT]`: one new application, and then many. The lab must be up.
+ * `npm run bench -- applications [COUNT]`: one new application, then many, and the commits of a database. The lab must be up.
  * @param count with another than the usual, the run is a trial, and its report is only printed
  */
 export async function applications(count = String(usualCount)): Promise<void> {
@@ -33,7 +34,9 @@ export async function applications(count = String(usualCount)): Promise<void> {
     await publish("Applications", renderOne(machine(), await addOneByOne(site, declare)));
     await clear(site, declare);
     const many = await measureMany(site, declare, Number(count), folder);
-    await publish("Many applications", renderMany(machine(), many));
+    await clear(site, declare);
+    const commits = await measureCommits(site, declare);
+    await publish("Many applications", renderMany(machine(), many, commits));
   } finally {
     rmSync(folder, { recursive: true });
     writeFileSync(inventory, before);

@@ -1,5 +1,6 @@
 import { median, spread } from "../page";
 import type { Cost } from "../timed";
+import { commitCount, type Commits } from "./commits";
 
 /** Seconds from an edited inventory to the web app's response, and to the end of the run. */
 export interface Change {
@@ -45,12 +46,12 @@ function row(
   goal = "",
 ): string {
   const shown = (values: readonly number[]) =>
-    values.length === 1 ? values[0]!.toFixed(0) : spread(values);
+    values.length === 1 ? values[0]!.toFixed(0) : spread(values, 2);
   const ratio = (median(times) / median(floor)).toFixed(2);
   return `| ${job} | ${shown(times)} | ${floorName} | ${shown(floor)} | **${ratio}** | ${goal} |`;
 }
 
-export function renderMany(machine: string, many: Many): string {
+export function renderMany(machine: string, many: Many, commits: Commits): string {
   const { count, up, apply, resources, previews, edits } = many;
   const preview = (job: string, of: keyof Cost, goal?: string) =>
     row(
@@ -70,6 +71,8 @@ are ready. The previews ran alternately with those of [the floor](#an-unchanged-
 ${row(`\`pulumi up --skip-preview\` of ${count} new releases`, [up], "one `kubectl apply` of the same objects", [apply], "1.5")}
 ${preview(`unchanged preview of ${resources} resources`, "wall", "2.0")}
 ${preview("the same in CPU time on the workstation", "cpu")}
+${row(`${commitCount} single-row commits of MariaDB on a local volume`, commits.local, "a `path` on the node's disk", commits.disk, "1.1")}
+${row("the same on a shared volume", commits.shared, "the same", commits.disk)}
 
 One environment variable of one of these releases is then edited, ${edits.length} times.
 
