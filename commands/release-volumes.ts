@@ -8,7 +8,10 @@ import { leaseConstants, renewSeconds } from "../components/releases/live/lease"
 import { isWithin } from "../components/releases/containers";
 import type { Release } from "../components/releases/schema";
 import { type SharedFiles, sharedFilesOf } from "../components/shared-files";
-import { planVolumes } from "../components/volumes/plan";
+import { folderConstants } from "../components/volumes/live/folders";
+import { localFolder } from "../components/volumes/live/local-disk";
+import { workerOf } from "../components/volumes/local";
+import { volumesDirectory } from "../components/volumes/plan";
 import { type Host, isNode, type Site, withRole } from "../inventory/site";
 import { didYouMean } from "../inventory/suggest";
 import { accessOf, type HostAccess } from "../provider/access";
@@ -21,6 +24,7 @@ import type { SiteContext } from "./site";
 const script = shellScripts(__dirname, "../components/releases/live/hold.sh", {
   ...nodeConstants,
   ...leaseConstants,
+  ...folderConstants,
 });
 
 /** Where the data of a volume are. */
@@ -50,21 +54,30 @@ export function releaseNamed({ releases }: Site, name: string): Release {
 }
 
 /** The volumes that the inventory declares, so none for a chart. */
-export function volumesOf(site: Site, { namespace, programs = [] }: Release): ReleaseVolume[] {
+export function volumesOf(site: Site, release: Release): ReleaseVolume[] {
+  const { namespace, programs = [] } = release;
   return programs.flatMap(({ name: program, pod, volumes }) =>
     volumes.map((volume) => ({
       program,
       mountPath: volume.mountPath,
-      ...("claim" in volume
-        ? placeOfClaim(site, namespace, volume.claim)
-        : placeOfPath(site, volume.path, programs.find(({ name }) => name === pod)?.host)),
+      ...("path" in volume
+        ? placeOfPath(site, volume.path, programs.find(({ name }) => name === pod)?.host)
+        : "local" in volume
+          ? placeOfLocal(site, workerOf(site, release, { pod })!, namespace, volume.claim)
+          : placeOfClaim(site, namespace, volume.claim)),
     })),
   );
 }
 
-/** Only for a site with volumes. */
+/** @param host a name of the inventory */
+export function placeOfLocal(site: Site, host: string, namespace: string, claim: string): Place {
+  const folder = localFolder(`${namespace}/${claim}`);
+  return { host: site.hosts.find(({ name }) => name === host)!, folder, claim };
+}
+
+/** Of a volume that is not local. */
 export function placeOfClaim(site: Site, namespace: string, claim: string): Place {
-  const folder = `${planVolumes(site)!.directory}/${namespace}/${claim}/data`;
+  const folder = `${volumesDirectory(site)}/${namespace}/${claim}/data`;
   return { ...placeOfPath(site, folder, site.hosts.find(isNode)?.name), claim };
 }
 
@@ -84,6 +97,17 @@ function placeOn({ origin, mountPoint, hosts }: SharedFiles, folder: string): Pl
 /** The names of the release's PersistentVolumeClaims, read from the cluster, so this also works for a chart. */
 export async function claimsOf(release: Release, context: SiteContext): Promise<string[]> {
   return [...new Set(await inCluster("release_claims", release, context))].sort();
+}
+
+/** The names of the local volumes that its pods mount, each with its node, likewise from the cluster. */
+export async function localClaimsOf(release: Release, context: SiteContext) {
+  const lines = await inCluster("local_volumes", release, context);
+  return lines.map((line) => line.split(":") as [name: string, node: string]);
+}
+
+/** The variable `offline_nodes` of hold.sh. */
+export function offlineNodes({ hosts }: Site): string {
+  return hosts.flatMap(({ name, state }) => (state === "offline" ? name : [])).join(" ");
 }
 
 /**
@@ -153,7 +177,12 @@ export async function awaitReady(
 async function inCluster(step: string, { name, namespace }: Release, context: SiteContext) {
   const access = await controlPlane(context);
   if (access === undefined) return [];
-  const vars = { release: name, namespace, holder: "command" };
+  const vars = {
+    release: name,
+    namespace,
+    holder: "command",
+    offline_nodes: offlineNodes(context.site),
+  };
   const options = { timeoutSeconds: stopScriptSeconds };
   return rows((await context.session.run(access, { text: script(step), vars }, options)).stdout);
 }

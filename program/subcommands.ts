@@ -57,6 +57,10 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     summary: "list backups, and restore from them",
     load: async () => (await import("../commands/restore/command.js")).restoreCommand,
   },
+  move: {
+    summary: "move volumes to another node, or between local and shared storage",
+    load: async () => (await import("../commands/move/command.js")).moveCommand,
+  },
   patch: {
     summary: "install the distribution's updates, and reboot one host after another",
     load: async () => (await import("../commands/patch/command.js")).patchCommand,

@@ -4,7 +4,8 @@ import { proxyHosts } from "../../components/loadbalancer/plan";
 import { exposedPorts } from "../../components/ports/exposed-ports";
 import { planStorage } from "../../components/storage/plan";
 import { counted, listNames } from "../../components/units";
-import { hasVolumes, volumesDirectory } from "../../components/volumes/plan";
+import { localVolumes } from "../../components/volumes/local";
+import { planVolumes, usesProvisioner, volumesDirectory } from "../../components/volumes/plan";
 import { webAppHosts } from "../../components/web/plan";
 import { type Site, withRole } from "../../inventory/site";
 import { table } from "../table";
@@ -60,7 +61,12 @@ function describeLayers(site: Site): Record<string, string | undefined> {
       storage &&
       `${storage.version} on ${counted(disks, "disk")}, replication ${planStorage(site)?.copies}, CephFS at ${storage.filesystem.mountPoint}`,
     NFS: nfs && `${nfs.host}:${nfs.directory} at ${nfs.mountPoint}`,
-    volumes: hasVolumes(site) ? `in ${volumesDirectory(site)}` : undefined,
+    volumes:
+      usesProvisioner(site) && planVolumes(site) ? `in ${volumesDirectory(site)}` : undefined,
+    "local volumes":
+      localVolumes(site)
+        .map(({ claim, host }) => `${claim} on ${host}`)
+        .join(", ") || undefined,
     ingress: web && `Traefik for ${webAppHosts(site).join(", ") || web.domain}`,
     monitoring:
       monitoring &&

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { resolve } from "node:path";
 import { UsageError } from "../command-line";
+import { configFileOf, withPassphrase } from "../pulumi";
 import type { CommandContext } from "../run";
 
 /**
@@ -12,22 +12,20 @@ import type { CommandContext } from "../run";
 export async function storeSecrets(
   stack: string,
   secrets: readonly (readonly [string, string])[],
-  { project, env: given, askSecretly }: CommandContext,
+  context: CommandContext,
 ): Promise<void> {
-  const env = { ...given };
-  const file = resolve(project, env["PULUMI_OPTION_CONFIG_FILE"] ?? `Pulumi.${stack}.yaml`);
+  if (secrets.length === 0) return;
+  const file = configFileOf(stack, context);
   const before = existsSync(file) ? readFileSync(file, "utf8") : undefined;
-  const hasPassphrase = "PULUMI_CONFIG_PASSPHRASE" in env || "PULUMI_CONFIG_PASSPHRASE_FILE" in env;
   // Pulumi cannot prompt, because its stdin carries the value, which keeps that out of the process list.
-  if (secrets.length > 0 && before?.includes("encryptionsalt:") && !hasPassphrase && askSecretly)
-    env["PULUMI_CONFIG_PASSPHRASE"] = await askSecretly(`Passphrase of the stack ${stack}: `);
+  const env = await withPassphrase(stack, context);
   for (const [name, value] of secrets) {
     const args = ["config", "set", "--secret", `croft:${name}`, "--stack", stack];
     const { status, stderr, error } = spawnSync(
       "pulumi",
       [...args, "--config-file", file, "--non-interactive"],
       {
-        cwd: project,
+        cwd: context.project,
         env,
         // Pulumi strips one trailing newline, which must not be the value's own.
         input: `${value}\n`,

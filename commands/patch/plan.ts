@@ -1,5 +1,5 @@
 import { isPresent, quorumsOf } from "../../components/health/duties";
-import { interruptionsOf } from "../../components/health/duties";
+import { interruptionsOf, releasesPausedBy } from "../../components/health/duties";
 import { type Host, isNode, type Site, withRole } from "../../inventory/site";
 import type { Survey } from "./survey";
 
@@ -9,6 +9,8 @@ export interface Turn extends Survey {
   readonly drains: boolean;
   /** What is unavailable while it reboots, in sentences. */
   readonly interruptions: readonly string[];
+  /** The releases whose pods cannot leave it, and so pause from the drain on. */
+  readonly paused: Site["releases"];
 }
 
 export interface PatchPlan {
@@ -31,6 +33,7 @@ export function planPatch(site: Site, surveys: readonly Survey[]): PatchPlan {
       ...one,
       drains: drains(site, one.host),
       interruptions: interruptionsOf(site, one.host),
+      paused: releasesPausedBy(site, one.host),
     }))
     .sort((one, other) => rank(one) - rank(other));
   return { turns, refused: due.flatMap(({ host }) => refusalOf(site, host) ?? []) };

@@ -1,3 +1,4 @@
+import { describePause } from "../../components/health/duties";
 import { isDue, type Turn } from "./plan";
 import type { Survey } from "./survey";
 
@@ -17,9 +18,12 @@ export function renderTurns(turns: readonly Turn[]): string[] {
     const first = turns.find((other) => listOf(other).join() === listOf(turn).join())!;
     const isRepeated = first !== turn && turn.updates.length > 1;
     const when = turn.restart.length > 0 ? "while it restarts" : "if it restarts";
+    const pause = turn.drains && describePause(turn.paused);
     const details = [
       ...(isRepeated ? [`the same as ${first.host.name}`] : listOf(turn)),
-      ...turn.interruptions.map((text) => `! ${when}, ${text}`),
+      ...turn.interruptions.map(
+        (text) => `! ${text === pause ? "while it is drained" : when}, ${text}`,
+      ),
     ];
     return [`${n + 1}. ${headOf(turn)}`, ...details.map((line) => `     ${line}`)];
   });

@@ -31,7 +31,7 @@ export async function takeTurn(turn: Turn, context: TurnContext): Promise<void> 
   await steps.begin(host, degraded);
   if (turn.drains) {
     say("draining");
-    await drain(host, degraded, context);
+    await drain(turn, degraded, context);
   }
   if (host.disks.length > 0) await steps.holdData(host, true);
   let reasons = turn.restart;
@@ -72,7 +72,8 @@ export async function finishTurn(
   say(`${host.name}: back at work`);
 }
 
-async function drain(host: Host, degraded: readonly string[], context: TurnContext): Promise<void> {
+async function drain(turn: Turn, degraded: readonly string[], context: TurnContext): Promise<void> {
+  const { host, paused } = turn;
   const { steps } = context;
   try {
     await steps.changeNode(host, "drain");
@@ -84,8 +85,10 @@ async function drain(host: Host, degraded: readonly string[], context: TurnConte
       cause: error,
     });
   }
+  // The other pods of a paused release may need the one that cannot move, and waiting for them would only prolong the pause.
+  const isPaused = (text: string) => paused.some((one) => text.startsWith(`pod ${one.namespace}/`));
   const isMoving = ({ severity, text }: HealthProblem) =>
-    severity === "starting" && !degraded.includes(text);
+    severity === "starting" && !degraded.includes(text) && !isPaused(text);
   await waitOut(isMoving, MOVE_SECONDS, context);
 }
 

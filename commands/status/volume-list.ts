@@ -2,9 +2,11 @@ import { releaseSeries } from "../../components/backups/live/places";
 import { planReleaseBackups } from "../../components/backups/plan";
 import { isWithin } from "../../components/releases/containers";
 import type { Release } from "../../components/releases/schema";
+import { localFolder } from "../../components/volumes/live/local-disk";
 import { volumesDirectory } from "../../components/volumes/plan";
 import type { Host, Site } from "../../inventory/site";
 import { rows, words } from "../../provider/text";
+import { declaredLocations } from "../locations";
 import { placeOfClaim, volumesOf } from "../release-volumes";
 import { size } from "../../components/units";
 import { clusterObjects } from "../../components/health/cluster-objects";
@@ -15,6 +17,10 @@ export interface Volume {
   /** "NAMESPACE/NAME" of a claim, or the folder of a `path`. */
   readonly name: string;
   readonly isClaim: boolean;
+  /** The node that has it. @default absent: it is not a local volume */
+  readonly host?: string;
+  /** Whether it is an unused copy of a volume that the inventory declares in another place. */
+  readonly elsewhere?: boolean;
   /** Undefined if it is unused, or if the inventory does not show whose it is. */
   readonly release: Release | undefined;
   readonly used: boolean;
@@ -83,7 +89,36 @@ export function listVolumes(survey: Survey): Volume[] {
     const bytes = parseSizes(sizes).get(folder);
     return { name: `${host.name}:${folder}`, isClaim: false, release, used: true, covered, bytes };
   });
-  return [...listClaims(survey), ...paths];
+  return [...listClaims(survey), ...listLocal(survey), ...paths];
+}
+
+function listLocal(survey: Survey): Volume[] {
+  const { site } = survey;
+  const declared = site.releases.flatMap((release) =>
+    [...declaredLocations(site, release)].map(([claim, location]) => ({
+      release,
+      claim,
+      location,
+    })),
+  );
+  const notes = releaseBackupFacts(survey) ?? {};
+  return askedFor(survey, "local").flatMap(({ host: { name: host }, facts }) =>
+    rows(facts["claims"]).map((row): Volume => {
+      const [name = ""] = words(row);
+      const its = declared.find(({ claim }) => claim === name);
+      const release = its?.location === host ? its.release : undefined;
+      const noted = parseSizeNote(release && notes[`sizes:${releaseSeries}${release.name}`]);
+      const isBackedUp = site.backups?.releases?.some((one) => one.name === release?.name);
+      return {
+        ...{ name, isClaim: true, host, release, used: release !== undefined },
+        elsewhere: its !== undefined && release === undefined,
+        covered: isBackedUp === true || isInFolders(site, localFolder(name)),
+        bytes:
+          parseSizes(facts["sizes"]).get(localFolder(name)) ??
+          noted.find(({ part }) => part === name)?.bytes,
+      };
+    }),
+  );
 }
 
 function listClaims(survey: Survey): Volume[] {

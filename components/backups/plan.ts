@@ -4,8 +4,8 @@ import type { ComponentFault } from "../refuse";
 import type { Allowance } from "../releases/allowances";
 import { writablePaths } from "../releases/host-folders";
 import { sharedFilesOf } from "../shared-files";
-import { planVolumes } from "../volumes/plan";
-import { alias, home } from "./live/places";
+import { volumesDirectory } from "../volumes/plan";
+import { alias, folderAt, home } from "./live/places";
 import type { Backups, OwnFolder, ReleaseBackup, Target } from "./schema";
 
 /** The backups of one host. */
@@ -73,7 +73,7 @@ export function stateBackupPlan(plans: readonly HostBackupPlan[]): HostBackupPla
 export interface ReleaseBackupsPlan {
   /** The plan of the host that backs them up, into its own repository. */
   readonly by: HostBackupPlan;
-  /** The directory that holds all volumes. */
+  /** The directory that holds all volumes but the local ones. */
   readonly directory: string;
   readonly releases: readonly ReleaseBackupPlan[];
 }
@@ -94,6 +94,17 @@ export function releaseBackupHosts(site: Site): HostBackupPlan[] {
     .sort((a, b) => rank(a) - rank(b));
 }
 
+/**
+ * Another way to read the repository of a host that is not on: through a backup server, which has it as a folder.
+ * @returns undefined if there is none, as with an external server, whose key only that host has
+ */
+export function throughServer(site: Site, plan: HostBackupPlan): HostBackupPlan | undefined {
+  const { to } = site.backups!;
+  const server = "folder" in to ? firstPresent(backupServers(site, to)) : undefined;
+  if (server?.state !== "present") return undefined;
+  return { ...plan, host: server, repository: folderAt(plan.repository) };
+}
+
 /** @returns undefined if `backups` names no release */
 export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
   const named = site.backups?.releases ?? [];
@@ -101,7 +112,7 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
   const all = releaseBackupHosts(site);
   return {
     by: all.find(({ host }) => host.state === "present") ?? all[0]!,
-    directory: planVolumes(site)!.directory,
+    directory: volumesDirectory(site),
     releases: named.map(({ name, before }) => {
       const release = site.releases.find((one) => one.name === name)!;
       const { namespace, programs = [], allow = [] } = release;

@@ -3,6 +3,7 @@
 . ../releases/live/hold.sh
 . ./live/claims.sh
 . ./live/sizes.sh
+. ./local.sh
 . ./safe-stop.sh
 
 # `back_up_releases [RELEASE | --resume]`
@@ -10,7 +11,7 @@ back_up_releases() {
   holder=backup notes=$BACKUP_HOME/held
   case ${1-} in
     "") every_release ;;
-    --resume) take_turn; resume_noted drop_lease ;;
+    --resume) take_turn; resume_noted drop_lease; remove_copies ;;
     *) release=$1; as_declared back_up_release ;;
   esac
 }
@@ -76,7 +77,7 @@ keep_lease() {
     while { sleep "$RENEW_SECONDS" & wait $!; } && kill -0 $$; do renew_lease || :; done
   ) </dev/null >/dev/null 2>&1 9>&- &
   renewer=$! watcher=
-  trap 'code=$?; kill $renewer $watcher 2>/dev/null || :; wait $renewer || :; drop_lease || :; exit $code' EXIT
+  trap 'code=$?; kill $renewer $watcher 2>/dev/null || :; wait $renewer || :; drop_lease || :; remove_copies || :; exit $code' EXIT
 }
 
 # Copies what has changed lately while the release is stopped, as the archive "${draft}still".
@@ -93,6 +94,7 @@ copy_stopped() {
     advice="Raise \`stopTimeout\` of $killed (in a chart, terminationGracePeriodSeconds). $ALLOW_FORCED_STOP$release."
   fi
   await_unused
+  fetch_volumes stopped
   # Borg skips a file whose ctime it knows, and a second write to a mapped page sets none. This does.
   find $folders -type f -newerct "@$recently" -exec touch -ac {} +
   copy_volumes "${draft}still" 30
@@ -128,22 +130,22 @@ back_up_release() {
   # A host that was off makes up for its night while it boots.
   await 300 "the cluster" api_ready
   resume_noted
-  claims=$(release_claims)
-  claims=$(printf '%s\n' "$claims" | sort -u)
-  [ -n "$claims" ] || give_up "it has no volume in the cluster"
-  enter_claims
+  enter_volumes
   keep_lease
+  start_readers
+  fetch_volumes running
   folders=$(printf '%s/data\n' $claims)
   # Before a dump fills the empty volume.
   risk=$(why_not_to_stop)
   problem=${risk:+it was copied without being stopped, since a stop could erase data: $risk}
   advice="See \"A volume at the wrong path\" in docs/data-safety.md. $ALLOW_WRITES_OUTSIDE$release."
   # The files are worth having without a dump, too.
-  failed=
+  failed='' dumps=$#
   while [ $# -gt 0 ]; do
     why=$(run_before "$1" "$2") || failed="\`before\` has failed in $1: $why"
     shift 2
   done
+  [ "$dumps" = 0 ] || fetch_volumes running
 
   # Borg forgets a file that twenty backups with the same cache have not seen.
   export BORG_FILES_CACHE_SUFFIX="$release"

@@ -3,7 +3,14 @@ import { nodeConstants } from "../kubernetes/live/shell";
 import { stopScriptSeconds } from "../kubernetes/live/pods/stopping";
 import { allowAdvice } from "../releases/allowances";
 import { leaseConstants } from "../releases/live/lease";
-import { backupConstants, backupScriptPath, releasesScriptPath, resumeUnit } from "./live/places";
+import { folderConstants, foldersScript } from "../volumes/live/folders";
+import {
+  backupConstants,
+  backupScriptPath,
+  longestBackupSeconds,
+  releasesScriptPath,
+  resumeUnit,
+} from "./live/places";
 import type { ReleaseBackupsPlan } from "./plan";
 import { backupScript } from "./render";
 import type { Backups } from "./schema";
@@ -24,16 +31,17 @@ export function renderReleaseFiles(
   };
 }
 
-/** Spec of the pod that looks for misplaced data on a node, without its node, image and command. */
-const inspector = {
+/** Spec of the pods that look for misplaced data on a node, and that read its local volumes. The script fills in the names. */
+const nodePod = {
+  nodeName: "@NODE@",
   automountServiceAccountToken: false,
   hostNetwork: true,
   tolerations: [{ operator: "Exists" }],
   volumes: [{ name: "host", hostPath: { path: "/" } }],
   containers: [
     {
-      name: "croft-backup-inspector",
-      resources: { requests: { memory: "16Mi" }, limits: { memory: "128Mi" } },
+      name: "@POD@",
+      resources: { requests: { memory: "16Mi" }, limits: { memory: "512Mi" } },
       volumeMounts: [{ name: "host", mountPath: "/host", readOnly: true }],
     },
   ],
@@ -44,6 +52,7 @@ function renderScript({ by, directory, releases }: ReleaseBackupsPlan, keep: Bac
     ...nodeConstants,
     ...backupConstants,
     ...leaseConstants,
+    ...folderConstants,
     STOP_SCRIPT_SECONDS: stopScriptSeconds,
     // The script appends the release's name.
     ALLOW_FORCED_STOP: allowAdvice("", "forced-stop"),
@@ -52,10 +61,18 @@ function renderScript({ by, directory, releases }: ReleaseBackupsPlan, keep: Bac
       __dirname,
       "../releases/live/misplaced.sh",
     )("folders=$1; find_misplaced 2>/dev/null"),
-    INSPECTOR_SPEC: JSON.stringify(inspector).slice(1, -1),
+    NODE_POD: JSON.stringify({ spec: nodePod }),
+    MEASURE_COPY: foldersScript('copy_mebibytes "$1"'),
+    READER_SECONDS: longestBackupSeconds,
   });
   const names = releases.map(({ name }) => name).join(" ");
-  const vars = { repository: by.repository, directory, releases: names, ...keep };
+  const vars = {
+    repository: by.repository,
+    own_node: by.host.name,
+    directory,
+    releases: names,
+    ...keep,
+  };
   return [
     ...Object.entries(vars).map(([name, value]) => `${name}=${quote(String(value))}`),
     "as_declared() {",

@@ -1,6 +1,7 @@
 # What the backup of a release checks around stopping it: that the stop erases no data, and that it kills no container.
 
 . ../releases/live/hold.sh
+. ./live/node-pod.sh
 
 is_allowed() { case " $allow " in *" $1 "*) ;; *) return 1 ;; esac; }
 
@@ -34,12 +35,11 @@ inspector_has_ended() {
 
 # `inspect_node NODE` prints what `find_misplaced` finds there. A backup has no SSH access to other nodes, so a pod runs it.
 inspect_node() {
-  image=$(bounded -n kube-flannel get daemonset kube-flannel -o 'jsonpath={.spec.template.spec.containers[0].image}') &&
-    kubectl -n kube-system delete pod croft-backup-inspector --ignore-not-found --now >/dev/null &&
-    bounded -n kube-system run croft-backup-inspector --image "$image" --restart Never --override-type strategic \
-      --overrides "{\"spec\":{\"nodeName\":\"$1\",$INSPECTOR_SPEC}}" \
-      --command -- chroot /host /bin/sh -c "$FIND_MISPLACED" inspect "$directory/$namespace${paths:+
-$paths}" >/dev/null &&
+  kubectl -n kube-system delete pod croft-backup-inspector --ignore-not-found --now >/dev/null &&
+    run_on_node croft-backup-inspector "$1" --command -- chroot /host /bin/sh -c "$FIND_MISPLACED" inspect \
+      "$directory/$namespace
+$LOCAL_DIRECTORY/$namespace${paths:+
+$paths}" &&
     await 180 "the pod kube-system/croft-backup-inspector" inspector_has_ended &&
     [ "$phase" = Succeeded ] &&
     bounded -n kube-system logs croft-backup-inspector || return

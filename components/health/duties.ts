@@ -4,6 +4,8 @@ import { proxyHosts } from "../loadbalancer/plan";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import { sharedFilesOf } from "../shared-files";
 import { planStorage } from "../storage/plan";
+import { listNames } from "../units";
+import { localVolumes } from "../volumes/local";
 
 export const isPresent = ({ state }: Host): boolean => state === "present";
 
@@ -37,6 +39,16 @@ export function quorumsOf(site: Site, host: Host) {
   ].filter(({ members }) => isAmong(host, members));
 }
 
+/** The releases that cannot run without a host, because it has a local volume of theirs. */
+export function releasesPausedBy(site: Site, { name }: Host): Site["releases"] {
+  return [...new Set(localVolumes(site).flatMap((one) => (one.host === name ? one.release : [])))];
+}
+
+export const describePause = (releases: Site["releases"]): string =>
+  releases.length === 1
+    ? `${listNames(releases)} pauses: its local volume is on this host`
+    : `${listNames(releases)} pause: their local volumes are on this host`;
+
 /** What is unavailable while a host is down, even on a healthy site, because no other host does the same job. */
 export function interruptionsOf(site: Site, host: Host): string[] {
   const isOnly = (hosts: readonly Host[]) =>
@@ -51,8 +63,10 @@ export function interruptionsOf(site: Site, host: Host): string[] {
     const failsOver = isAmong(host, virtualIpHostsOf(site)) && !isOnly(virtualIpHostsOf(site));
     return !failsOver && `web apps are unavailable to clients that connect to ${host.address}`;
   };
+  const paused = releasesPausedBy(site, host);
   return [
     webApps(),
+    paused.length > 0 && describePause(paused),
     isAmong(host, controlPlanes) &&
       controlPlanes.length < 3 &&
       "the Kubernetes API is unavailable: there are fewer than three control planes",

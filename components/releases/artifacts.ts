@@ -8,6 +8,8 @@ import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import type { ComponentFault } from "../refuse";
 import { sharedFilesOf } from "../shared-files";
+import { workerOf } from "../volumes/local";
+import type { Container } from "./containers";
 import { awaitedFolders } from "./host-folders";
 import { digestOf, onlyArchitecture } from "./images";
 import type { Surroundings } from "./render-values";
@@ -31,6 +33,8 @@ export function chartFaults({ releases }: Site, { lock }: ArtifactSources): Comp
 
 /** For a site with a worker, and without `imageFaults`. */
 export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundings {
+  const releaseOf = (container: Container) =>
+    site.releases.find((one) => one.programs?.includes(container))!;
   return {
     hosts: site.hosts,
     shared: sharedFilesOf(site),
@@ -40,11 +44,8 @@ export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundin
     imageHealthcheckOf: ({ image }) => lockedImage(sources, image)[0]?.healthcheck ?? [],
     architectureOf: (members) => onlyArchitecture(site, sources, members),
     registries: (site.registries ?? []).map(({ host }) => host),
-    awaitedBy: (container) =>
-      awaitedFolders(
-        site,
-        site.releases.find((one) => one.programs?.includes(container))!,
-        container,
-      ),
+    awaitedBy: (container) => awaitedFolders(site, releaseOf(container), container),
+    namespaceOf: (container) => releaseOf(container).namespace,
+    workerOf: (container) => workerOf(site, releaseOf(container), container),
   };
 }

@@ -98,6 +98,7 @@ const volume = z.union(
     z.strictObject({
       size: text(sizeReason).optional(),
       name: dnsLabel.optional(),
+      local: z.boolean().optional(),
       path: absolutePath.optional(),
       readOnly: z.boolean().optional(),
     }),
@@ -161,8 +162,9 @@ export const containerFields = {
     .optional()
     .describe(
       "Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: " +
-        "html }` is a named volume that the release's containers can share. `{ path: /srv/home/films }` mounts a " +
-        "folder of the shared filesystem or of the container's `host`. Both mappings accept `readOnly: true`.",
+        "html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk " +
+        "of the container's `host`, which suits databases. `{ path: /srv/home/films }` mounts a folder of the shared " +
+        "filesystem or of the container's `host`. Both mappings accept `readOnly: true`.",
     )
     .meta({ examples: [{ "/config": "10Gi" }] }),
   memory: memory

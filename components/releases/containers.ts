@@ -14,9 +14,11 @@ export interface ContainerPort {
   readonly protocol: "TCP" | "UDP";
 }
 
-/** A claim of the default class, or a folder of the host. */
+/** A claim of the default class, its counterpart on the node's own disk, or a folder of the host. */
 export type ContainerVolume = { readonly mountPath: string; readonly readOnly: boolean } & (
-  { readonly claim: string; readonly size: string } | { readonly path: string }
+  | { readonly claim: string; readonly size: string }
+  | { readonly claim: string; readonly size: string; readonly local: true }
+  | { readonly path: string }
 );
 
 /** A container of a release from images. */
@@ -110,7 +112,11 @@ function containerOf(
       const volume = typeof written === "string" ? { size: written } : written;
       const source =
         volume.path === undefined
-          ? { claim: volume.name ?? claimName(name, mountPath), size: volume.size! }
+          ? {
+              claim: volume.name ?? claimName(name, mountPath),
+              size: volume.size!,
+              ...(volume.local && { local: true }),
+            }
           : { path: volume.path };
       return { mountPath, readOnly: volume.readOnly ?? false, ...source };
     }),

@@ -1,10 +1,13 @@
+import type { Site } from "../../inventory/site";
 import { sortedEntries } from "../../inventory/sorted-entries";
+import { type Location, sharedStorage } from "../volumes/live/folders";
+import { workerOf } from "../volumes/local";
 import { allowAdvice } from "./allowances";
 import { fullName, mentionsIn } from "./secrets";
 import type { Release } from "./schema";
 
-/** A claim as "NAMESPACE/NAME", or a writable folder of a host. */
-export type Source = { readonly claim: string } | { readonly path: string };
+/** A claim as "NAMESPACE/NAME", with the `host` that has it if it is local; or a writable folder of a host. */
+export type Source = { readonly claim: string; readonly host?: string } | { readonly path: string };
 
 /**
  * What each container keeps its data in, by "RELEASE/CONTAINER" and by mount path. The containers of a chart are unknown, so it
@@ -25,8 +28,8 @@ export interface DataUser {
 }
 
 /** All containers of releases from images, and the charts that have secrets. */
-export function planDataUsers(releases: readonly Release[]): DataUser[] {
-  return releases.flatMap((release): DataUser[] => {
+export function planDataUsers(site: Site): DataUser[] {
+  return site.releases.flatMap((release): DataUser[] => {
     const { name, namespace, programs, values } = release;
     const named = (names: string[]) => [...new Set(names.map((one) => fullName(name, one)))].sort();
     if (programs === undefined) {
@@ -39,8 +42,9 @@ export function planDataUsers(releases: readonly Release[]): DataUser[] {
       release,
       volumes: Object.fromEntries(
         container.volumes.flatMap((volume): [string, Source][] => {
+          const local = "local" in volume && { host: workerOf(site, release, container)! };
           if ("claim" in volume)
-            return [[volume.mountPath, { claim: `${namespace}/${volume.claim}` }]];
+            return [[volume.mountPath, { claim: `${namespace}/${volume.claim}`, ...local }]];
           return volume.readOnly ? [] : [[volume.mountPath, { path: volume.path }]];
         }),
       ),
@@ -55,12 +59,21 @@ export interface ClaimMount {
   readonly release: string;
   readonly mountPath: string;
   readonly claim: string;
+  readonly location: Location;
 }
 
 export function claimMounts(volumes: DataVolumes): ClaimMount[] {
   return sortedEntries(volumes).flatMap(([key, mounts]) =>
     sortedEntries(mounts).flatMap(([mountPath, source]) =>
-      "claim" in source ? { key, release: releaseOf(key), mountPath, claim: source.claim } : [],
+      "claim" in source
+        ? {
+            key,
+            release: releaseOf(key),
+            mountPath,
+            claim: source.claim,
+            location: source.host ?? sharedStorage,
+          }
+        : [],
     ),
   );
 }
@@ -112,12 +125,13 @@ export function describeLeft({ from, to }: LeftVolume, size = "1Gi"): string {
   const moved = to.claim.startsWith(`${namespace}/`)
     ? ""
     : `\`namespace: ${namespace}\` for ${to.release} and `;
+  const local = to.location === sharedStorage ? "" : ", local: true";
   // Helm refuses a claim that another release still owns.
   const first =
     to.release === from.release ? "" : `run \`pulumi up\` without either release first, and then `;
   return (
     `${to.key} would start on the empty volume ${to.claim}, and leave the data of ${from.key} in ${from.claim}. To keep using ` +
-    `them, ${first}write ${moved}\`${to.mountPath}: { size: ${size}, name: ${name} }\`. To start empty on purpose, ${abandon}`
+    `them, ${first}write ${moved}\`${to.mountPath}: { size: ${size}, name: ${name}${local} }\`. To start empty on purpose, ${abandon}`
   );
 }
 

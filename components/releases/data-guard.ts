@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type Site, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { sha256 } from "../../provider/text";
+import { localVolumes } from "../volumes/local";
 import { volumeHosts, volumesDirectory } from "../volumes/plan";
 import { allows } from "./allowances";
 import { planDataUsers } from "./data-changes";
@@ -19,7 +20,7 @@ export function dataGuard(
   secretValues: ReadonlyMap<string, pulumi.Output<string>>,
   parent: pulumi.Resource,
 ): ReleaseData | undefined {
-  const users = planDataUsers(site.releases);
+  const users = planDataUsers(site);
   if (users.length === 0) return undefined;
   const watched = users.filter(
     ({ release, volumes, secrets }) =>
@@ -32,6 +33,7 @@ export function dataGuard(
       .flatMap(({ volumes }) => volumes)
       .flatMap((one) => ("claim" in one ? [[`${namespace}/${one.claim}`, one.size] as const] : [])),
   );
+  const workers = withRole(site, "worker");
   return new ReleaseData(
     name,
     {
@@ -44,7 +46,9 @@ export function dataGuard(
       directory: volumesDirectory(site),
       volumeHosts: volumeHosts(site).map(accessOf),
       awaited: planAwaitedFolders(site),
-      workers: withRole(site, "worker").map(accessOf),
+      workers: workers.map(accessOf),
+      ...(localVolumes(site).length > 0 && { localHosts: workers.map((one) => one.name) }),
+      stack: pulumi.getStack(),
     },
     { parent },
   );

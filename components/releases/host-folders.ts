@@ -1,5 +1,7 @@
 import type { Site } from "../../inventory/site";
 import { sharedFilesOf } from "../shared-files";
+import { localFolder } from "../volumes/live/local-disk";
+import { workerOf } from "../volumes/local";
 import { volumesDirectory } from "../volumes/plan";
 import { allows } from "./allowances";
 import { isWithin, type Container } from "./containers";
@@ -14,6 +16,7 @@ export function awaitedFolders(site: Site, release: Release, { volumes }: Contai
   if (allows(release, "unmounted-paths")) return [];
   const shared = sharedFilesOf(site);
   const folders = volumes.flatMap((volume) => {
+    if ("local" in volume) return [localFolder(`${release.namespace}/${volume.claim}`)];
     if ("claim" in volume) return site.storage === undefined ? [volumesDirectory(site)] : [];
     return shared.some(({ mountPoint }) => isWithin(volume.path, mountPoint)) ? [] : [volume.path];
   });
@@ -40,13 +43,6 @@ export function planAwaitedFolders(site: Site): AwaitedFolder[] {
       return folders.map((folder) => ({ release: release.name, host, folder }));
     }),
   );
-}
-
-/** The name of the one worker that a container can run on; undefined if there are several. */
-export function workerOf(site: Site, { programs = [] }: Release, { pod }: Container) {
-  const workers = site.hosts.filter(({ roles }) => roles.includes("worker"));
-  const only = workers.length === 1 ? workers[0]!.name : undefined;
-  return programs.find(({ name }) => name === pod)?.host ?? only;
 }
 
 /** The `path` volumes that a release's containers can write to, each once. */

@@ -1,5 +1,6 @@
 import { sortedEntries } from "../../inventory/sorted-entries";
 import type { SharedFiles } from "../shared-files";
+import { localFolder } from "../volumes/live/local-disk";
 import { type Container, type ContainerVolume, isWithin, shortHash } from "./containers";
 import { filled, literally, type Surroundings, type Values } from "./render-values";
 
@@ -24,8 +25,15 @@ export const volumeName = (source: Values) => `volume-${shortHash(JSON.stringify
 export const renderMount = ({ source, ...mount }: Mount) =>
   filled({ name: volumeName(source), ...mount });
 
-/** A host path has no type: it may be a file, and containerd creates a missing folder only when the container starts. */
-function sourceOf(volume: ContainerVolume): Values {
+/**
+ * A `path` has no type: it may be a file, and containerd creates a missing folder only when the container starts. The type of a
+ * local volume keeps its pod from starting on a node that does not have the data.
+ */
+function sourceOf(volume: ContainerVolume, container: Container, around: Surroundings): Values {
+  if ("local" in volume) {
+    const path = localFolder(`${around.namespaceOf(container)}/${volume.claim}`);
+    return { hostPath: { path, type: "Directory" } };
+  }
   return "claim" in volume
     ? { persistentVolumeClaim: { claimName: volume.claim } }
     : { hostPath: { path: volume.path } };
@@ -35,13 +43,11 @@ function sharing(volume: ContainerVolume, { shared }: Surroundings): SharedFiles
   return shared.find(({ mountPoint }) => "path" in volume && isWithin(volume.path, mountPoint));
 }
 
-export function mountsOf(
-  { name, volumes, files, tmpfs, devices }: Container,
-  around: Surroundings,
-): Mount[] {
+export function mountsOf(container: Container, around: Surroundings): Mount[] {
+  const { name, volumes, files, tmpfs, devices } = container;
   return [
     ...volumes.map((volume) => ({
-      source: sourceOf(volume),
+      source: sourceOf(volume, container, around),
       mountPath: volume.mountPath,
       readOnly: volume.readOnly,
       ...(sharing(volume, around) && following),
@@ -96,7 +102,8 @@ export function preparationOf(members: readonly Container[], around: Surrounding
   const mounts = new Map<string, Mount>();
   const args: string[] = [];
   let cephfs: string | undefined;
-  for (const { user, volumes } of members) {
+  for (const member of members) {
+    const { user, volumes } = member;
     for (const volume of volumes) {
       const owner = user && !volume.readOnly ? `${user.uid}:${user.gid}` : undefined;
       const shared = sharing(volume, around);
@@ -109,7 +116,7 @@ export function preparationOf(members: readonly Container[], around: Surrounding
         });
         args.push(owner ?? "-", literally(volume.path));
       } else if (owner !== undefined) {
-        const source = sourceOf(volume);
+        const source = sourceOf(volume, member, around);
         const mountPath = `/${volumeName(source)}`;
         mounts.set(mountPath, { source, mountPath, ...(shared && following) });
         args.push(owner, mountPath);

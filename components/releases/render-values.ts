@@ -19,6 +19,10 @@ export interface Surroundings {
   readonly registries: readonly string[];
   /** Folders of its node that must be mounted before it starts, if /etc/fstab lists their filesystems. */
   readonly awaitedBy: (container: Container) => readonly string[];
+  /** Its release's namespace. */
+  readonly namespaceOf: (container: Container) => string;
+  /** The one worker that it can run on; undefined if there are several. */
+  readonly workerOf: (container: Container) => string | undefined;
 }
 
 /** A part of the values of charts/programs. */

@@ -22,7 +22,9 @@ export function renderContainers(containers: readonly Container[], around: Surro
   return filled({
     pods: Object.fromEntries(leaders.map((one) => [one.name, renderPod(one, containers, around)])),
     claims: Object.fromEntries(
-      volumes.flatMap((one) => ("claim" in one ? [[one.claim, one.size]] : [])),
+      volumes.flatMap((one) =>
+        "claim" in one && !("local" in one) ? [[one.claim, one.size]] : [],
+      ),
     ),
     texts: Object.fromEntries(containers.flatMap((one) => Object.entries(textsOf(one)))),
   });
@@ -35,8 +37,11 @@ export function renderSecret(release: string, names: readonly string[]): Values 
 }
 
 function renderPod(leader: Container, all: readonly Container[], around: Surroundings): Values {
-  const { replicas, host, hostNetwork } = leader;
+  const { replicas, hostNetwork } = leader;
   const members = all.filter(({ pod }) => pod === leader.name);
+  // Backups and commands read the node of a local volume from its pod's node selector.
+  const hasLocal = members.some(({ volumes }) => volumes.some((one) => "local" in one));
+  const host = hasLocal ? around.workerOf(leader) : leader.host;
   const others = writtenClaims(all.filter((container) => !members.includes(container)));
   const taints = around.hosts.find(({ name }) => name === host)?.taints ?? [];
   const preparation = preparationOf(members, around);

@@ -112,11 +112,17 @@ function hostFindings(
       ),
     ])
     .filter((place) => place !== undefined && !mayBeShared(draft, place));
+  const hasLocalVolume = podMembers(container, all).some(({ config: { volumes = {} } }) =>
+    Object.values(volumes).some((volume) => typeof volume === "object" && volume.local === true),
+  );
+  const why = hasLocalVolume
+    ? "a local volume is on the disk of one worker"
+    : local && `${local} is not the same on every worker`;
   return found(
     path,
     workers.length > 1 &&
-      local !== undefined &&
-      `is missing, and ${local} is not the same on every worker; write a line like \`host: ${workers[0]}\``,
+      why &&
+      `is missing, and ${why}; write a line like \`host: ${workers[0]}\``,
   );
 }
 

@@ -3,6 +3,7 @@ import { type Finding, type Path, pathText } from "../../inventory/fault";
 import { absolutePath } from "../../inventory/schema/texts";
 import { type DraftContainer, found } from "./drafts";
 import { claimName, isWithin } from "./containers";
+import { podMembers } from "./validate-pods";
 
 /** Helm keeps a release in one Secret of at most 1 MiB, with each file twice, and encoded. */
 const maxKibibytes = 200;
@@ -14,6 +15,9 @@ interface Claim {
   /** Whether the inventory gives that name. */
   readonly named: boolean;
   readonly size: string;
+  readonly local: boolean;
+  /** The `host` of the container's pod. */
+  readonly host: string | undefined;
 }
 
 /** Faults of the containers' `volumes` and `files`. */
@@ -30,13 +34,15 @@ export function mountFindings(
       if (volume.path !== undefined) {
         const reason = "is for a volume that Croft creates, not for a `path`; remove this";
         findings.push(
-          ...["size", "name"].flatMap((field) =>
+          ...["size", "name", "local"].flatMap((field) =>
             found([...path, field], field in volume && reason),
           ),
         );
       } else if (volume.size !== undefined) {
         const { size, name = claimName(container.name, mountPath) } = volume;
-        const claim = { container, path, name, named: "name" in volume, size };
+        const [host] = podMembers(container, containers).flatMap(({ config }) => config.host ?? []);
+        const local = "local" in volume && volume.local === true;
+        const claim = { container, path, name, named: "name" in volume, size, local, host };
         findings.push(...claims.flatMap((other) => clash(claim, other)).slice(0, 1));
         claims.push(claim);
       } else if (!isRefused([...path, "size"]) && !isRefused([...path, "path"]))
@@ -51,12 +57,7 @@ function clash(claim: Claim, other: Claim): Finding[] {
   const { name, path, container } = claim;
   // The same name written twice means one volume. In two namespaces, it would silently become two.
   const meant = claim.named && other.named;
-  if (meant && container.release === other.container.release)
-    return found(
-      [...path, "size"],
-      claim.size !== other.size &&
-        `${name} has another size in ${pathText(other.container.path)}; write ${other.size}`,
-    );
+  if (meant && container.release === other.container.release) return disagreements(claim, other);
   if (meant)
     return found(
       [...path, "name"],
@@ -67,6 +68,26 @@ function clash(claim: Claim, other: Claim): Finding[] {
     container.namespace === other.container.namespace &&
       `would be the volume ${name}, as ${pathText(other.path)} is; write { size: ${claim.size}, name: ${name.slice(0, 61)}-2 }`,
   );
+}
+
+/** Between two mounts of one volume. */
+function disagreements({ name, path, size, local, host }: Claim, other: Claim): Finding[] {
+  const there = pathText(other.container.path);
+  const hosts = new Set([host, other.host].filter((one) => one !== undefined));
+  return [
+    ...found(
+      [...path, "size"],
+      size !== other.size && `${name} has another size in ${there}; write ${other.size}`,
+    ),
+    ...found(
+      path,
+      local !== other.local
+        ? `${name} is ${other.local ? "" : "not "}local in ${there}; write \`local: true\` in both or in neither`
+        : local &&
+            hosts.size > 1 &&
+            `${name} is on the disk of ${other.host} in ${there}, but this container runs on ${host}; write the same \`host\` for both`,
+    ),
+  ];
 }
 
 function placeFindings({ path, config }: DraftContainer): Finding[] {

@@ -1,7 +1,19 @@
-import { isNode } from "../../inventory/site";
-import type { PreparationOf } from "../layer";
+import { type Host, isNode, type Site } from "../../inventory/site";
+import type { Preparation, PreparationOf } from "../layer";
 import { sharedFilesOf } from "../shared-files";
-import { hasVolumes } from "./plan";
+import { claimsVolumes, hasVolumes } from "./plan";
+
+export const prepareVolumes: PreparationOf = (site, host) => ({
+  ...copying(site, host),
+  ...mountPointGuard(site, host),
+});
+
+/** Moves and the backups of local volumes need rsync. The first move comes before the `pulumi up` that could install it. */
+function copying(site: Site, host: Host): Preparation {
+  const [shared] = sharedFilesOf(site);
+  const hasFolders = isNode(host) || shared?.origin?.host === host || shared?.hosts.includes(host);
+  return hasFolders && site.releases.some(claimsVolumes) ? { packages: ["rsync"] } : {};
+}
 
 /**
  * After a boot, pods may start before the shared filesystem is mounted. The kubelet would then create a volume's folder below
@@ -10,8 +22,8 @@ import { hasVolumes } from "./plan";
  *
  * @see tmpfiles.d(5), type h; chattr(1), attribute i
  */
-export const prepareVolumes: PreparationOf = (site, host) => {
+function mountPointGuard(site: Site, host: Host): Preparation {
   const [shared] = sharedFilesOf(site);
   if (!hasVolumes(site) || shared === undefined || shared.onDemand || !isNode(host)) return {};
   return { files: { "/etc/tmpfiles.d/croft-volumes.conf": `h ${shared.mountPoint} - - - - +i\n` } };
-};
+}

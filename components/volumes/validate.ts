@@ -25,10 +25,14 @@ function volumesFindings(draft: Draft): Finding[] {
   const reason =
     `volumes on ${nodes.length} nodes need a shared filesystem, but there is no \`storage\` or \`nfs\` section; ` +
     `add one like \`${sharingLine(first.name)}\`, which keeps the volumes that ${first.name} has`;
-  return [{ path, reason }];
+  // These two lists also apply to local volumes. VolumesPlace refuses the run if a chart still has a claim.
+  const fields = Object.keys(inventory.volumes ?? {});
+  const onlyLists = fields.length > 0 && !fields.includes("class");
+  const needing = "volumes" in inventory && !onlyLists ? path : claimPaths(draft)[0];
+  return needing === undefined ? [] : [{ path: needing, reason }];
 }
 
-/** The volumes with a size in releases from images. */
+/** The volumes with a size in releases from images, except local ones. */
 function claimPaths({ inventory }: Draft): Path[] {
   return Object.entries(inventory.releases ?? {}).flatMap(([name, release]) => {
     const containers = Object.entries(release?.programs ?? {});
@@ -37,7 +41,10 @@ function claimPaths({ inventory }: Draft): Path[] {
       ...containers.map(([container, config]) => ({ at: [name, "programs", container], config })),
     ].flatMap(({ at, config }) =>
       Object.entries(config?.volumes ?? {})
-        .filter(([, volume]) => typeof volume === "string" || volume?.size !== undefined)
+        .filter(
+          ([, volume]) =>
+            typeof volume === "string" || (volume?.size !== undefined && !volume.local),
+        )
         .map(([folder]) => ["releases", ...at, "volumes", folder]),
     );
   });

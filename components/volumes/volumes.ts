@@ -13,8 +13,16 @@ import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import { isNode, type Site, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { GivenUpNode } from "./kinds/given-up-node/resource";
+import { LocalVolumes } from "./kinds/local-volumes/resource";
 import { VolumesPlace } from "./kinds/volumes-place/resource";
-import { planVolumes } from "./plan";
+import { localSource } from "./live/own-disk";
+import {
+  planLocalVolumes,
+  planVolumes,
+  usesProvisioner,
+  volumesDirectory,
+  type VolumesPlan,
+} from "./plan";
 import {
   clusterRules,
   ownRules,
@@ -37,11 +45,11 @@ export interface VolumesArgs {
 }
 
 /**
- * Dynamically provisioned volumes, as folders of the shared filesystem, or of the only node's disk.
+ * Dynamically provisioned volumes, as folders of the shared filesystem, or of the only node's disk; and local volumes.
  *
  * Creates: upstream's local-path-provisioner with its namespace, RBAC objects and configuration; the
  * StorageClass that is the cluster's default; a Job that erases the data of the claims listed in `erase`; a GivenUpNode
- * for each node that is declared offline; the VolumesPlace.
+ * for each node that is declared offline; the VolumesPlace; the LocalVolumes.
  *
  * Delete keeps the volumes that exist, and their data.
  */
@@ -51,20 +59,39 @@ export class Volumes extends pulumi.ComponentResource {
   readonly ready: readonly pulumi.Resource[];
 
   constructor(name: string, args: VolumesArgs, opts?: pulumi.ComponentResourceOptions) {
-    const { site, artifacts } = args;
-    const plan = planVolumes(site);
-    if (plan === undefined) throw new Error("a site without volumes");
+    const { site } = args;
     super(Volumes.type, name, {}, opts);
+    const plan = planVolumes(site);
+    const members = withRole(site, "control-plane").map(accessOf);
+    const nodes = site.hosts.filter(isNode).map(accessOf);
+    const [source, directory] = [plan?.source ?? localSource, volumesDirectory(site)];
+    // It depends on nothing: a run without a preview must fail before a node has joined or a mount hides the data.
+    const place = new VolumesPlace(name, { nodes, members, source, directory }, { parent: this });
+    const onNodes = { parent: this, dependsOn: [...args.standsOn] };
+    for (const { name: node } of site.hosts.filter((h) => isNode(h) && h.state === "offline"))
+      new GivenUpNode(`${name}-${node}`, { members, node }, onNodes);
+    const local = planLocalVolumes(site);
+    this.ready = [
+      ...(plan === undefined ? [place] : this.provisioning(name, args, plan, place)),
+      ...(local === undefined ? [] : [new LocalVolumes(name, local, onNodes)]),
+    ];
+    this.registerOutputs({});
+  }
+
+  /** @returns what claims need */
+  private provisioning(
+    name: string,
+    args: VolumesArgs,
+    plan: VolumesPlan,
+    place: pulumi.Resource,
+  ): pulumi.Resource[] {
+    const { site, artifacts } = args;
     // A registry's digest is the same for all architectures.
     const { architecture } = withRole(site, "control-plane")[0]!;
     const image = foundArtifact(artifacts, "local-path-provisioner", architecture);
 
-    const { source, directory } = plan;
-    if (plan.node !== undefined) void pulumi.log.info(renderNotice(plan.node, directory), this);
-    const members = withRole(site, "control-plane").map(accessOf);
-    const nodes = site.hosts.filter(isNode).map(accessOf);
-    // It depends on nothing: a run without a preview must fail before a node has joined or a mount hides the data.
-    const place = new VolumesPlace(name, { nodes, members, source, directory }, { parent: this });
+    if (plan.node !== undefined && usesProvisioner(site))
+      void pulumi.log.info(renderNotice(plan.node, plan.directory), this);
 
     const within = { parent: this, provider: args.provider };
     const metadata = { name: provisioner };
@@ -111,13 +138,6 @@ export class Volumes extends pulumi.ComponentResource {
         // Once the configuration is in place, the teardown script erases the volumes that are released later.
         { ...within, dependsOn: [configuration] },
       );
-    for (const { name: node } of site.hosts.filter((h) => isNode(h) && h.state === "offline"))
-      new GivenUpNode(
-        `${name}-${node}`,
-        { members, node },
-        { parent: this, dependsOn: [...args.standsOn] },
-      );
-    this.ready = [deployment, new StorageClass(name, renderClass(plan), within)];
-    this.registerOutputs({});
+    return [deployment, new StorageClass(name, renderClass(plan), within)];
   }
 }

@@ -25,6 +25,7 @@ const prerequisites = {
   dpkg: ["dpkg", () => existsSync("/usr/bin/dpkg")],
   zstd: ["zstd", () => succeeds("zstd", "--version")],
   borg: ["borgbackup", () => succeeds("borg", "-V")],
+  rsync: ["rsync", () => succeeds("rsync", "--version")],
   registry: ["docker-registry", () => succeeds("docker-registry", "--version")],
   nft: ["root and nftables", () => succeeds("unshare", "--net", "/usr/sbin/nft", "list", "chains")],
   namespaces: [

@@ -1,4 +1,4 @@
-# The two ends of a copy. Each calls its own folder $folder.
+# The checks at the two ends of a copy. Each calls its own folder $folder.
 
 refuse() { echo "$*" >&2; exit 1; }
 
@@ -34,34 +34,4 @@ inspect_target() {
   while [ ! -d "$folder" ]; do folder=$(dirname "$folder"); done
   fact free "$(df -k --output=avail "$folder" | tail -n 1)"
   [ "$(stat -Lc %d "$folder")" != "$(stat -Lc %d /var/lib)" ] || fact system yes
-}
-
-send_files() { cd "$folder" && exec rsync --server --sender "$flags" --numeric-ids . ./; }
-
-# Copies $source of this host, or without one what `send_files` sends to stdin. Reports go to stderr.
-receive_files() {
-  # Numeric user IDs belong to the image, whatever the hosts call them. A database can change a file twice in a second
-  # without changing its size, so times are compared to the nanosecond.
-  set -- "$@" --archive --hard-links --sparse --numeric-ids --modify-window=-1 --delete-before --no-human-readable
-  exec 3<&0 4>&1 >&2
-  # Replaces ssh: prints the command that the workstation must start on the old machine, then relays the bytes. rsync waits
-  # for it, so it has to exit when the old machine's side does.
-  relay='echo "$*" >&4; exec 5<&0; cat <&5 >&4 & exec cat <&3'
-  [ -n "$source" ] || exec rsync "$@" --blocking-io --rsh "sh -c '$relay'" old:./ "$folder/"
-  rsync "$@" "$source/" "$folder/" &
-  copier=$!
-  # Kill the copy if the connection drops: it must not continue under a release that has been started again.
-  { cat && kill "$copier"; } <&3 >/dev/null 2>&1 4>&- &
-  trap 'kill $! 2>/dev/null' EXIT
-  wait "$copier"
-}
-
-list_changes() { receive_files --dry-run --out-format='%i %l %n'; }
-
-copy_changes() {
-  umask 022
-  mkdir -p "$folder" || exit
-  # The mode that the provisioner would set. It adopts the folder if the claim is created later.
-  [ -z "$claim" ] || chmod 0700 "${folder%/*}" || exit
-  receive_files --info=progress2
 }

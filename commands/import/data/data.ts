@@ -5,10 +5,12 @@ import { accessOf } from "../../../provider/access";
 import { Pool } from "../../../provider/ssh/pool";
 import { TIMEOUT_SECONDS } from "../../archives";
 import { UsageError } from "../../command-line";
+import { declaredLocations, requireWritable } from "../../locations";
 import { type Place, whileLeased, whileStopped } from "../../release-volumes";
+import { mirror, type Route, rsync } from "../../rsync";
 import { agreed, type CommandContext, type Dialogue } from "../../run";
 import type { SiteContext } from "../../site";
-import { dataScript, inspectSource, type Route, rsync } from "./copy";
+import { dataScript, inspectSource, sendFrom } from "./copy";
 import { Losses, parseSource, planTarget, renderSize, type Source } from "./plan";
 
 /** The parsed command line. */
@@ -22,8 +24,6 @@ export interface DataArgs {
   readonly yes: boolean;
 }
 
-const PROGRESS_MILLISECONDS = 5000;
-
 /**
  * Mirrors a folder of the old machine into a release's volume. All validation happens before the release is stopped.
  * @returns whether the volume now has the data
@@ -36,6 +36,10 @@ export async function importData(
   const { site, env, say } = context;
   const source = parseSource(from);
   const { release, place } = planTarget(site, to);
+  if (place.claim !== undefined) {
+    const claim = `${release.namespace}/${place.claim}`;
+    await requireWritable(declaredLocations(site, release).get(claim)!, claim, context);
+  }
   const old = await inspectSource(source, env);
   const target = await inspectTarget(place, source, context);
   const local = old.identity === target.identity;
@@ -47,7 +51,8 @@ export async function importData(
   if (local && (isWithin(target.source, target.folder) || isWithin(target.folder, target.source)))
     throw new UsageError(`one of ${from} and ${where} is inside the other; name another folder`);
 
-  const route = { source, place, local, pool: new Pool(env), env };
+  const send = (flags: string) => sendFrom(source, env, flags);
+  const route = { from: local ? source.folder : send, to: place, pool: new Pool(env) };
   try {
     const losses = new Losses();
     if (target.exists) await rsync(route, "list_changes", (line) => losses.take(line));
@@ -100,16 +105,6 @@ async function inspectTarget(place: Place, source: Source, { session }: SiteCont
 }
 
 async function copy(route: Route, { say }: Dialogue): Promise<void> {
-  let [bytes, files, shown] = [0, 0, 0];
-  await rsync(route, "copy_changes", (line) => {
-    const [, done, percent, count] = /^ *(\d+) +(\d+)% (?:.*xfr#(\d+))?/.exec(line) ?? [];
-    if (done === undefined) return false;
-    [bytes, files] = [Number(done), Number(count ?? files)];
-    if (bytes > 0 && Date.now() - shown >= PROGRESS_MILLISECONDS) {
-      shown = Date.now();
-      say(`  ${renderSize(bytes)}, ${percent} %`);
-    }
-    return true;
-  });
+  const { bytes, files } = await mirror(route, say);
   say(`Copied ${files} ${files === 1 ? "file" : "files"} of ${renderSize(bytes)}.`);
 }

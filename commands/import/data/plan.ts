@@ -1,6 +1,7 @@
 import { posix } from "node:path";
 import { isWithin } from "../../../components/releases/containers";
 import type { Release } from "../../../components/releases/schema";
+import { localFolder } from "../../../components/volumes/live/local-disk";
 import { hasVolumes } from "../../../components/volumes/plan";
 import type { Site } from "../../../inventory/site";
 import { didYouMean } from "../../../inventory/suggest";
@@ -55,7 +56,8 @@ export function planTarget(site: Site, arg: string): { release: Release; place: 
       `several containers have a volume at ${path}; write ${choices.join(" or ")}`,
     );
   }
-  if (hasVolumes(site) && isWithin(placeOfClaim(site, "*", "*").folder, place.folder))
+  const ofAll = [localFolder("*/*"), placeOfClaim(site, "*", "*").folder];
+  if (hasVolumes(site) && ofAll.some((folder) => isWithin(folder, place.folder)))
     throw new UsageError(
       `${arg} is ${place.folder}, where a copy would erase the volumes of all releases; give it a folder of its own as \`path\``,
     );

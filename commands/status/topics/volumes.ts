@@ -2,8 +2,16 @@ import { planReleaseBackups } from "../../../components/backups/plan";
 import { allowAdvice, allows } from "../../../components/releases/allowances";
 import { planAwaitedFolders, writablePaths } from "../../../components/releases/host-folders";
 import { unmountedProbe, unmountedProblems } from "../../../components/releases/live/unmounted";
-import { hasVolumes, volumeHosts, volumesDirectory } from "../../../components/volumes/plan";
+import { describeMissing, localDirectory } from "../../../components/volumes/live/local-disk";
+import { localVolumes } from "../../../components/volumes/local";
+import {
+  hasVolumes,
+  planVolumes,
+  volumeHosts,
+  volumesDirectory,
+} from "../../../components/volumes/plan";
 import type { Host, Site } from "../../../inventory/site";
+import { command } from "../../../inventory/suggest";
 import { rows } from "../../../provider/text";
 import { counted } from "../../../components/units";
 import { releaseOfContainer } from "../../../components/health/cluster-objects";
@@ -17,7 +25,7 @@ const MISPLACED = statusScript("report_misplaced");
 
 /** The host that lists the claims: the one with the notes of the releases' backups, which saves measuring their volumes. */
 function listingHost(site: Site): Host | undefined {
-  const present = hasVolumes(site)
+  const present = planVolumes(site)
     ? volumeHosts(site).filter(({ state }) => state === "present")
     : [];
   return present.find((host) => host === planReleaseBackups(site)?.by.host) ?? present[0];
@@ -32,12 +40,19 @@ export const volumes: Topic = {
     const directory = volumesDirectory(site);
     const releases = (site.backups?.releases ?? []).map(({ name }) => name).join(" ");
     const paths = pathVolumes(site).filter((one) => one.host === host && !one.covered);
-    const all = [...(hasVolumes(site) ? [directory] : []), ...site.releases.flatMap(writablePaths)];
+    const all = [
+      ...(hasVolumes(site) ? [directory, localDirectory] : []),
+      ...site.releases.flatMap(writablePaths),
+    ];
     const awaited = awaitedOn(site, host);
     return {
       ...(host === listingHost(site) && {
         claims: { text: CLAIMS, vars: { directory, releases } },
       }),
+      ...(hasVolumes(site) &&
+        host.roles.includes("worker") && {
+          local: { text: CLAIMS, vars: { directory: localDirectory, releases: "" } },
+        }),
       ...(paths.length > 0 && {
         paths: { text: PATHS, vars: { folders: paths.map(({ folder }) => folder).join("\n") } },
       }),
@@ -53,7 +68,7 @@ export const volumes: Topic = {
     const { site, answered } = survey;
     const all = listVolumes(survey);
     const used = all.filter((one) => one.used);
-    const isListed = hasVolumes(site)
+    const isListed = planVolumes(site)
       ? askedFor(survey, "claims").some(({ answer }) => answer)
       : answered.length > 0;
     const covered = used.filter((one) => one.covered).length;
@@ -65,15 +80,25 @@ export const volumes: Topic = {
         ...askedFor(survey, "unmounted").flatMap(({ host, answer }) =>
           unmountedProblems(awaitedOn(site, host), answer?.stdout),
         ),
+        ...missingData(survey),
         ...misplacedData(survey),
       ],
       notes: [
         ...used.flatMap((one) => uncovered(one, site)),
-        ...all.filter((one) => !one.used).map(unused),
+        ...all.filter((one) => !one.used).map((one) => unused(one, survey)),
       ],
     };
   },
 };
+
+function missingData(survey: Survey): Problem[] {
+  return askedFor(survey, "local").flatMap(({ host: { name }, answer, facts }) =>
+    localVolumes(survey.site)
+      .filter(({ host }) => answer !== undefined && host === name)
+      .filter(({ claim }) => !rows(facts["claims"]).includes(`${claim} used`))
+      .map(({ claim }) => ({ subject: `volume ${claim}`, ...describeMissing(claim, name) })),
+  );
+}
 
 function misplacedData(survey: Survey): Problem[] {
   const found = askedFor(survey, "misplaced").flatMap(({ facts }) => rows(facts["misplaced"]));
@@ -108,7 +133,15 @@ function uncovered({ name, isClaim, release, covered, bytes }: Volume, site: Sit
   ];
 }
 
-function unused({ name, bytes }: Volume): Problem {
+function unused({ name, bytes, host, elsewhere }: Volume, { stack }: Survey): Problem {
+  if (host !== undefined)
+    return {
+      subject: `volume ${name}`,
+      problem: `${host} has a local copy that nothing uses (${describeSize(bytes)})`,
+      advice: elsewhere
+        ? `The inventory declares it elsewhere. \`${command("move", `--stack ${stack}`)}\` moves these data there, or sets them aside if they are stale.`
+        : `A local volume with \`name: ${name.split("/")[1]}\` in that namespace gets its data back; \`volumes.erase\` deletes them.`,
+    };
   return {
     subject: `volume ${name}`,
     problem: `nothing uses it any more (${describeSize(bytes)})`,

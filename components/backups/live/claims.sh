@@ -2,6 +2,8 @@
 # $directory/$namespace/CLAIM/data.
 
 . ../../kubernetes/live/node/node.sh
+. ../../releases/live/hold.sh
+. ../../volumes/live/folders.sh
 . ../../../provider/waiting.sh
 . ./borg.sh
 
@@ -12,6 +14,7 @@ take_turn() {
   on_node
   administer
   use_borg
+  mkdir -p "$BACKUP_HOME"
   exec 9>"$RELEASES_LOCK"
   flock 9
 }
@@ -27,12 +30,15 @@ enter_claims() {
 # Whether no pod has any of the claims. Otherwise, `$user` is one that does.
 claims_unused() {
   user="an unknown one, since the cluster does not answer"
-  mounts=$(bounded -n "$namespace" get pods --field-selector status.phase!=Failed,status.phase!=Succeeded -o go-template='
+  mounts=$(bounded -n "$namespace" get pods --field-selector "$(live_pods)" -o go-template='
     {{- range $pod := .items}}{{range .spec.volumes}}{{with .persistentVolumeClaim}}
       {{- .claimName}} {{$pod.metadata.name}}{{"\n"}}
+    {{- end}}{{with .hostPath}}
+      {{- .path}} {{$pod.metadata.name}}{{"\n"}}
     {{- end}}{{end}}{{end}}') || return
   for claim in $claims; do
-    user=$(printf '%s\n' "$mounts" | awk -v claim="$claim" '$1 == claim { print $2; exit }')
+    user=$(printf '%s\n' "$mounts" |
+      awk -v claim="$claim" -v path="$LOCAL_DIRECTORY/$namespace/$claim/data" '$1 == claim || $1 == path { print $2; exit }')
     [ -z "$user" ] || return 1
   done
 }

@@ -15,15 +15,20 @@ workloads() {
   printf '%s\n' "$listed" | sed -n "s/^$release //p"
 }
 
+# The field selector of the pods that can write. An evicted pod stays in the list, and so does one on any of $offline_nodes.
+live_pods() {
+  printf %s status.phase!=Failed,status.phase!=Succeeded
+  for one in ${offline_nodes-}; do printf %s ",spec.nodeName!=$one"; done
+}
+
 # `set_replicas WORKLOAD REPLICAS NOTE`: both in one request, so that no kill leaves a stopped workload without its note.
 set_replicas() {
   kubectl -n "$namespace" patch "$1" --type merge </dev/null >/dev/null \
     -p "{\"metadata\":{\"annotations\":{\"croft.internal/held\":$3}},\"spec\":{\"replicas\":$2}}"
 }
 
-# An evicted pod stays in the list, and writes no more.
 pods_ended() {
-  pods=$(kubectl -n "$namespace" get pods -l "${1#,}" --field-selector status.phase!=Failed,status.phase!=Succeeded -o name) &&
+  pods=$(kubectl -n "$namespace" get pods -l "${1#,}" --field-selector "$(live_pods)" -o name) &&
     [ -z "$pods" ]
 }
 
@@ -75,6 +80,19 @@ release_claims() {
   for selector in $(printf '%s\n' "$found" | sed -n 's/^StatefulSet[^,]*,\([^ ]*\),.*/\1/p'); do
     kubectl -n "$namespace" get pvc -l "$selector" -o go-template='{{range .items}}{{.metadata.name}}{{"\n"}}{{end}}'
   done
+}
+
+# Prints "NAME:NODE" for each local volume that its Deployments mount.
+local_volumes() {
+  on_node
+  administer
+  listed=$(kubectl -n "$namespace" get deployments -o go-template='
+    {{- range .items}}{{$pod := .spec.template.spec}}{{with $notes := .metadata.annotations}}{{with $nodes := $pod.nodeSelector}}
+      {{- range $pod.volumes}}{{with .hostPath}}{{if .type}}
+        {{- index $notes "meta.helm.sh/release-name"}} {{.path}} {{index $nodes "kubernetes.io/hostname"}}{{"\n"}}
+      {{- end}}{{end}}{{end}}
+    {{- end}}{{end}}{{end}}')
+  printf '%s\n' "$listed" | sed -n "s|^$release $LOCAL_DIRECTORY/$namespace/\([^/]*\)/data |\1:|p" | sort -u
 }
 
 # Tells `pulumi up` for a while that $holder is at work on the release. A holder that has died renews nothing.

@@ -1,18 +1,12 @@
-import { join } from "node:path";
-import { packageRoot } from "../../../inventory/project";
 import type { Script } from "../../../provider/kind";
-import { shellFile } from "../../../provider/shell-file";
 import { rows } from "../../../provider/text";
+import { mountCheck } from "../../volumes/live/mount-check";
 import { allowAdvice } from "../allowances";
 import type { AwaitedFolder } from "../host-folders";
 
-/** The pods' own script, so that Croft reports exactly what they wait for. A path has no line break. */
-const text = `set -f; IFS='\n'; set -- $folders; unset IFS
-${shellFile(join(packageRoot(), "charts", "programs"), "wait-for-mounts.sh")}`;
-
 /** Checks on a host which of these folders are on a filesystem that is not mounted. */
 export function unmountedProbe(awaited: readonly AwaitedFolder[]): Script {
-  return { text, vars: { folders: [...new Set(awaited.map(({ folder }) => folder))].join("\n") } };
+  return mountCheck(awaited.map(({ folder }) => folder));
 }
 
 /** @param stdout of that probe */

@@ -181,3 +181,19 @@ test.each([
 ])("%j is refused", (line, text) =>
   expect(async () => world(without("node2")).run(line)).rejects.toThrow(text),
 );
+
+test("a release with a local volume is announced, and its pods are not waited for after the drain", async () => {
+  const plex = {
+    image: "plex:1",
+    host: "node2",
+    volumes: { "/config": { size: "1Gi", local: true } },
+  };
+  const releases = { plex: { ...plex, namespace: "home" } };
+  const { log, said, run } = world(siteOf({ ...stackDocument("lab"), releases }));
+  const isDrained = () => log.includes("drain node2") && !log.includes("admit node2");
+  await run(["node2", "--yes"], { problems: async () => (isDrained() ? [pod] : []) });
+  expect(said).toContain(
+    "     ! while it is drained, plex pauses: its local volume is on this host",
+  );
+  expect([log, said.filter((line) => line.includes("waiting"))]).toEqual([turnOf("node2"), []]);
+});

@@ -19,6 +19,11 @@ import { has } from "../../support/prerequisites";
 /** One Deployment with two claims. Like a database, it writes when it stops. */
 const kubectl = `cd "$host"; read -r replicas note <workload
 case $* in
+  *" exec "*chroot*) while [ "$1" != /host ]; do shift; done; shift
+    for word; do shift; case $word in "$host"/croft-local/*) word=$host/node2/\${word#*croft-local/} ;; esac; set -- "$@" "$word"; done
+    exec "$@" ;;
+  *" get pod croft-backup-reader-node2 "*) printf Running ;;
+  *nodeSelector*) cat locals 2>/dev/null || : ;;
   *" exec "*) while [ "$1" != -- ]; do shift; done; shift; cd volumes/web/db/data; exec "$@" ;;
   *" apply "*) cat >lease ;;
   *" delete lease "*) rm -f lease ;;
@@ -34,6 +39,7 @@ case $* in
   *deployments,statefulsets*) echo "page Deployment/db $replicas ,app=db,\${note:+ $note}" ;;
   *" patch "*)
     echo "$*" | sed 's/.*held":"*\\([^"}]*\\).*replicas":\\([0-9]*\\).*/\\2 \\1/; s/ null//' >workload
+    [ "$replicas" = 0 ] || [ ! -f stop.hook ] || . ./stop.hook
     [ "$replicas" = 0 ] || echo closed >>volumes/web/db/data/table ;;
   *" pvc "*) cat claims ;;
   *containerStatuses*) [ "$replicas" = 0 ] || echo "db db-1" ;;
@@ -249,6 +255,55 @@ describe.runIf(has("borg"))("with Borg", { timeout: 240_000 }, () => {
     await backUp();
     expect(await sh("borg list --short node1")).toMatch(/^release@page@2019Z@kept\n/);
   });
+
+  /** With a local volume on the host that makes the backups, and one on another node. */
+  async function withLocalVolumes() {
+    const all = await prepared();
+    await all.sh(`mkdir -p croft-local/web/near/data node2/web/far/data
+      echo near >croft-local/web/near/data/table; echo old >node2/web/far/data/table
+      printf 'page %s %s\n' $PWD/croft-local/web/near/data node1 $PWD/croft-local/web/far/data node2 >locals`);
+    return all;
+  }
+
+  // Broken by: trusting the size and time of a file that was written through a mapped page.
+  test.runIf(has("rsync"))(
+    "local volumes are in the same archive, as they were at the stop",
+    async () => {
+      const { sh, backUp } = await withLocalVolumes();
+      await sh(
+        "cat >stop.hook",
+        "f=node2/web/far/data/table; touch -r $f time; echo new >$f; touch -r time $f",
+      );
+      await backUp();
+      expect(
+        await sh(
+          "mkdir out; cd out; borg extract ../node1::$(borg list --short ../node1); grep -r . | sort",
+        ),
+      ).toBe(
+        "db/data/table:closed\ndb/data/table:row\nfar/data/table:new\nfiles/data/a b/photo:photo\nnear/data/table:near\n",
+      );
+      expect(await sh("ls -A croft-local; cat croft-local/web/near/data/table")).toBe(
+        "web\nnear\n",
+      );
+    },
+  );
+
+  test.runIf(has("rsync"))(
+    "a local volume that cannot be copied fails the backup before the stop",
+    async () => {
+      const { host, sh, backUp } = await withLocalVolumes();
+      await sh(
+        "head -c 3M /dev/urandom >node2/web/far/data/large; cat >df.hook",
+        "printf 'head\\ndisk 9 9 2\\n'; exit",
+      );
+      await expect(backUp()).rejects.toThrow(
+        /a copy of far from node2 needs \d MiB .* can spare 2 MiB/,
+      );
+      await sh("rm -r df.hook node2/web/far/data");
+      await expect(backUp()).rejects.toThrow("its volume far cannot be copied from node2: rsync: ");
+      expect([host.text("units"), await sh("ls -A croft-local")]).toEqual([undefined, "web\n"]);
+    },
+  );
 
   test("a release that does not become ready is no success", async () => {
     const { sh, context, lines } = await prepared();

@@ -111,6 +111,7 @@ export const healthy: Answers = {
   backup: answer({ since: ago(30 * DAY), newest: ago(8 * 3600) }),
   "dead mounts": answer({ lost: "" }),
   claims: answer({ claims: "", sizes: "" }),
+  local: answer({}),
   arp: answer({ own: "", replies: "" }),
   misplaced: answer({ misplaced: "" }),
   Prometheus: answer({ body: "ready" }),

@@ -208,3 +208,35 @@ describe("ARP", () => {
     expect(withReplies(foreign, "", ["node2"])).toEqual([]);
   });
 });
+
+describe("a local volume", () => {
+  const wiki = { host: "node1", volumes: { "/data": { size: "1Gi", local: true } } };
+  const copy = answer({
+    claims: "wiki/wiki-data used",
+    sizes: `${2 * MIB}\t/srv/croft-local/wiki/wiki-data/data\n`,
+  });
+  const all = { ...healthy, claims: answer({ claims: "" }), unmounted: answer({}) };
+
+  test("is listed from its node, and needs a backup like any other", () => {
+    const found = (backups?: object) =>
+      report({ all, node1: { local: copy } }, siteWith(wiki, backups));
+    expect(found().layers["volumes"]).toEqual({
+      state: "ok",
+      summary: "1 volume in use, 1 covered by backups",
+    });
+    expect(found({ folders: ["/etc"] }).notes.map(({ problem }) => problem)).toEqual([
+      "no backup covers it (2.0 MiB)",
+    ]);
+  });
+
+  test("is reported if its node lacks it, and so is a copy on another", () => {
+    const { attention, notes } = report(
+      { all, node1: { local: answer({}) }, node2: { local: copy } },
+      siteWith(wiki),
+    );
+    expect([...attention, ...notes].map(({ problem }) => problem)).toEqual([
+      "node1 has no folder /srv/croft-local/wiki/wiki-data/data, so its pod waits",
+      "node2 has a local copy that nothing uses (2.0 MiB)",
+    ]);
+  });
+});

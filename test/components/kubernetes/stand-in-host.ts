@@ -93,6 +93,7 @@ export class StandInHost implements Session {
         .replaceAll("/var/lib/croft/backups", `${this.folder}/backups`)
         .replaceAll("/etc/sysctl.d", `${this.folder}/sysctl`)
         .replaceAll("/etc/modules-load.d", `${this.folder}/modules`)
+        .replaceAll("/srv/croft-local", `${this.folder}/croft-local`)
         .replaceAll("/run/lock", this.folder)
         .replaceAll("/run/croft-", `${this.folder}/croft-`)
         .replaceAll("/etc/default", `${this.folder}/default`)

@@ -48,6 +48,40 @@ export const cases = faultCases("volumes", [
     faults: [`site.yaml:9:49 releases.wiki.volumes./data: ${unshared}`],
   },
   {
+    title: "a local volume and its lists on two nodes without shared files",
+    text: `${cluster("roles: [worker]")}volumes: { erase: [old/data] }
+releases:
+  wiki: { image: example.org/wiki:1, host: new, volumes: { /data: { size: 1Gi, local: true } } }
+`,
+    faults: [],
+  },
+  {
+    title: "a local volume without a host, and a local path",
+    text: `${cluster("roles: [worker]")}releases:
+  wiki: { image: example.org/wiki:1, volumes: { /data: { size: 1Gi, local: true } } }
+  films: { image: example.org/films:1, host: new, volumes: { /data: { path: /mnt, local: true } } }
+`,
+    faults: [
+      "site.yaml:9:3 releases.wiki.host: is missing, and a local volume is on the disk of one worker; write a line like `host: new`",
+      "site.yaml:10:83 releases.films.volumes./data.local: is for a volume that Croft creates, not for a `path`; remove this",
+    ],
+  },
+  {
+    title: "one local volume on two hosts, and as a shared one",
+    text: `${cluster("roles: [worker]")}nfs: { host: one, directory: /srv/croft, mountPoint: /srv/croft }
+releases:
+  wiki:
+    programs:
+      a: { image: example.org/wiki:1, host: one, volumes: { /a: { size: 1Gi, name: html, local: true } } }
+      b: { image: example.org/wiki:1, host: new, volumes: { /b: { size: 1Gi, name: html, local: true } } }
+      c: { image: example.org/wiki:1, host: one, volumes: { /c: { size: 1Gi, name: html } } }
+`,
+    faults: [
+      "site.yaml:13:61 releases.wiki.programs.b.volumes./b: html is on the disk of one in releases.wiki.programs.a, but this container runs on new; write the same `host` for both",
+      "site.yaml:14:61 releases.wiki.programs.c.volumes./c: html is local in releases.wiki.programs.a; write `local: true` in both or in neither",
+    ],
+  },
+  {
     title: "volumes on a NAS that a worker does not mount",
     text: `${cluster("roles: [worker], facing: internet")}volumes: {}
 neighbours: { nas: { address: 192.168.1.5 } }

@@ -259,6 +259,13 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     directory: "where it looks for data",
     volumeHosts: access,
     workers: access,
+    localHosts: edited,
+    stack: "only for the advice of a refusal",
+  },
+  "croft:volumes:LocalVolumes": {
+    hosts: "a missing folder is a warning, since an empty one is no repair; 5-local-volumes has it",
+    erased: "the lab's site erases nothing; local-volumes.test.ts has a folder that is back",
+    workers: access,
   },
   "croft:backups:HostBackup": {
     access,

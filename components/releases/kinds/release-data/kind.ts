@@ -1,8 +1,9 @@
-import type { Kind, Reader } from "../../../../provider/kind";
+import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers } from "../../../../provider/silence";
-import { rows } from "../../../../provider/text";
+import { findFolders, type Folders, sharedStorage } from "../../../volumes/live/folders";
+import { localDirectory } from "../../../volumes/live/local-disk";
 import {
+  type ClaimMount,
   claimMounts,
   describeLeft,
   describeSecretChange,
@@ -10,9 +11,10 @@ import {
   secretChanges,
 } from "../../data-changes";
 import { unmountedProbe, unmountedProblems } from "../../live/unmounted";
+import { arrivalFault, arrivals, departureFaults } from "../../relocations";
 import type { ReleaseDataInputs } from "./resource";
 
-const FILLED = shellScripts(__dirname, "kind.sh")("read_filled");
+const REMOVE_MARKS = shellScripts(__dirname, "kind.sh")("remove_marks");
 
 export const kind: Kind<ReleaseDataInputs> = {
   type: "croft:releases:ReleaseData",
@@ -20,6 +22,8 @@ export const kind: Kind<ReleaseDataInputs> = {
     volumes: "update",
     secrets: "update",
     awaited: "update",
+    localHosts: "update",
+    stack: "silent",
     sizes: "silent",
     abandoned: "silent",
     directory: "silent",
@@ -37,56 +41,78 @@ export const kind: Kind<ReleaseDataInputs> = {
   }),
 
   async refuse(reader, declared, live) {
-    if (live === undefined) return [];
-    const left = leftVolumes(live.volumes, declared.volumes).filter(
+    const before = live?.volumes ?? {};
+    const left = leftVolumes(before, declared.volumes).filter(
       ({ from }) => !declared.abandoned.includes(from.claim),
     );
-    if (left.length === 0) return [];
-    const filled = await filledClaims(reader, declared, live);
+    const arriving = arrivals(before, declared.volumes);
+    const workers = declared.workers.map(({ host }) => host);
+    const leaving = (live?.localHosts ?? []).filter((host) => !workers.includes(host));
+    if (left.length + arriving.length + leaving.length === 0) return [];
+    const folders = await foldersOf(reader, declared, live);
+    const circumstances = { ...declared, folders, workers };
     // If the new claim already has data, the release is returning to an earlier volume.
-    return left
-      .filter(({ from, to }) => filled.includes(from.claim) && !(to && filled.includes(to.claim)))
-      .map((one) => describeLeft(one, one.to && declared.sizes[one.to.claim]));
+    const stranded = left.filter(
+      ({ from, to }) => (hasFiles(folders, from) ?? true) && !(to && hasFiles(folders, to)),
+    );
+    const misled = arriving.flatMap((one) => {
+      const fault = arrivalFault(one, circumstances);
+      return fault === undefined ? [] : { claim: one.claim, fault };
+    });
+    const reported = [...stranded.map(({ from }) => from), ...misled].map(({ claim }) => claim);
+    return [
+      ...stranded.map((one) => describeLeft(one, one.to && declared.sizes[one.to.claim])),
+      ...misled.map(({ fault }) => fault),
+      ...departureFaults(leaving, reported, circumstances),
+    ];
   },
 
   async warn(reader, declared, live) {
     const unmounted = await unmountedWarnings(reader, declared);
     const changes = live === undefined ? [] : secretChanges(live, declared);
     if (live === undefined || changes.length === 0) return unmounted;
-    const filled = await filledClaims(reader, declared, live);
+    const folders = await foldersOf(reader, declared, live);
     const withData = changes.flatMap((change) => {
-      const sources = change.sources.filter((one) => "path" in one || filled.includes(one.claim));
+      const sources = change.sources.filter(
+        (one) =>
+          "path" in one ||
+          (hasFiles(folders, { ...one, location: one.host ?? sharedStorage }) ?? true),
+      );
       return sources.length === 0 ? [] : describeSecretChange({ ...change, sources });
     });
     return [...unmounted, ...withData];
   },
 
   create: () => Promise.resolve(),
-  update: () => Promise.resolve(),
+  update: (session, olds, news) => removeMarks(session, news, olds),
   delete: () => Promise.resolve(),
 };
 
-/** The former and the declared claims that have data. If no host can check, the former ones are assumed to have data. */
-async function filledClaims(
-  reader: Reader,
-  { directory, volumeHosts, volumes }: ReleaseDataInputs,
-  live: ReleaseDataInputs,
-): Promise<string[]> {
-  const [former = [], declared = []] = [live.volumes, volumes].map((some) =>
-    claimMounts(some).map(({ claim }) => claim),
-  );
-  const vars = { directory, claims: [...new Set([...former, ...declared])].join("\n") };
-  const answers = await firstThenOthers(
-    volumeHosts.filter(({ offline }) => offline !== true),
-    (host) =>
-      reader.probe(host, { text: FILLED, vars }).then(
-        ({ facts }) => facts["filled"],
-        () => undefined,
-      ),
-    (answer) => answer !== undefined,
-  );
-  const answer = answers.find((one) => one !== undefined);
-  return answer === undefined ? former : rows(answer);
+/** Of the former and the declared claims. It also asks the workers that leave in this run. */
+function foldersOf(reader: Reader, declared: ReleaseDataInputs, live = declared): Promise<Folders> {
+  const claims = [live, declared].flatMap(({ volumes }) => claimMounts(volumes));
+  const workers = new Map([...live.workers, ...declared.workers].map((one) => [one.host, one]));
+  return findFolders(reader, { ...declared, workers: [...workers.values()] }, [
+    ...new Set(claims.map(({ claim }) => claim)),
+  ]);
+}
+
+/** Undefined if no host can check. The claim of a chart stands for all of its namespace. */
+function hasFiles(folders: Folders, { claim, location }: Pick<ClaimMount, "claim" | "location">) {
+  const there = folders.get(location);
+  const matches = (name: string) => name === claim || name.replace(/\/.*/, "/*") === claim;
+  return there && [...there].some(([name, { content }]) => matches(name) && content === "files");
+}
+
+async function removeMarks(session: Session, news: ReleaseDataInputs, olds: ReleaseDataInputs) {
+  for (const { claim, from, to } of arrivals(olds.volumes, news.volumes)) {
+    if (from === undefined && to === sharedStorage) continue;
+    const isShared = to === sharedStorage;
+    const hosts = isShared ? news.volumeHosts : news.workers.filter(({ host }) => host === to);
+    const access = hosts.find(({ offline }) => offline !== true);
+    const vars = { directory: isShared ? news.directory : localDirectory, claims: claim };
+    if (access !== undefined) await session.run(access, { text: REMOVE_MARKS, vars });
+  }
 }
 
 /** A host that does not answer is reported by its own resources. */

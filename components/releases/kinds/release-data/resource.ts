@@ -11,16 +11,20 @@ export interface ReleaseDataInputs {
   readonly sizes: Readonly<Record<string, string>>;
   /** Claims whose data may be left behind. */
   readonly abandoned: readonly string[];
-  /** The directory of all claims, and the hosts that have it. */
+  /** The directory of all claims but the local ones, and the hosts that have it. */
   readonly directory: string;
   readonly volumeHosts: readonly HostAccess[];
   /** Folders that pods wait for, and the workers to check them on. */
   readonly awaited: readonly AwaitedFolder[];
   readonly workers: readonly HostAccess[];
+  /** The workers' names, so that it is a change when one leaves. @default absent: the site has no local volume */
+  readonly localHosts?: readonly string[];
+  /** The stack's name, for advice. */
+  readonly stack: string;
 }
 
 /**
  * Remembers which volumes and secrets the releases' containers have. It refuses a change that would leave a volume's data behind,
- * and warns of a changed secret and of a disk that is not mounted. It changes nothing on any host.
+ * and warns of a changed secret and of a disk that is not mounted. It changes no data on any host.
  */
 export class ReleaseData extends kindResource<ReleaseDataInputs>("croft:releases:ReleaseData") {}

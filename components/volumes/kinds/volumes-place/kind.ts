@@ -4,7 +4,7 @@ import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers } from "../../../../provider/silence";
 import { rows } from "../../../../provider/text";
 import { nodeConstants } from "../../../kubernetes/live/shell";
-import { ownFolder, ownSource, sharingLine } from "../../live/own-disk";
+import { localSource, ownFolder, ownSource, sharingLine } from "../../live/own-disk";
 import { provisionerName } from "../../../kubernetes/provisioner-name";
 import type { VolumesPlaceInputs } from "./resource";
 
@@ -77,7 +77,7 @@ export const kind: Kind<VolumesPlaceInputs> = {
   create: () => Promise.resolve(),
 
   async update(session, olds, { source }) {
-    if (olds.source !== source)
+    if (olds.source !== source && olds.source !== localSource)
       session.progress(
         `volumes that were created on ${olds.source} stay there; to use them, ${move}`,
         "warning",

@@ -1,0 +1,200 @@
+import type { Release } from "../../components/releases/schema";
+import { counted, size } from "../../components/units";
+import {
+  folderConstants,
+  type Location,
+  sharedStorage,
+} from "../../components/volumes/live/folders";
+import { accessOf } from "../../provider/access";
+import { shellScripts } from "../../provider/shell-file";
+import { Pool } from "../../provider/ssh/pool";
+import { TIMEOUT_SECONDS } from "../archives";
+import { UsageError } from "../command-line";
+import {
+  currentLocations,
+  declaredLocations,
+  placeAt,
+  refreshShared,
+  requireWritable,
+  surveyFolders,
+} from "../locations";
+import { whileLeased, whileStopped } from "../release-volumes";
+import { mirror, routeBetween } from "../rsync";
+import { agreed, type CommandContext } from "../run";
+import type { SiteContext } from "../site";
+import type { Engine } from "./engine";
+import { isSettled, type Move, planMove, type Volume } from "./plan";
+
+export interface MoveArgs {
+  readonly stack: string;
+  readonly yes: boolean;
+}
+
+type Context = Pick<CommandContext, "env"> & SiteContext;
+type Copy = Move & { readonly from: Location };
+
+const script = shellScripts(__dirname, "move.sh", folderConstants);
+
+/** Moves the data of all volumes to where the inventory declares them. @throws UsageError before anything has changed */
+export async function move(
+  { stack, yes }: MoveArgs,
+  context: Context,
+  engine: Engine,
+): Promise<boolean> {
+  const { say } = context;
+  const { moves, leftShared } = await findMoves(stack, context);
+  if (moves.length === 0) {
+    await removeBarriers(leftShared, context);
+    say("All volumes are where the inventory declares them. To move one, first edit it there:");
+    say("  to its node's disk   { size: 10Gi, local: true }, and a `host` for its container");
+    say("  to another node      another `host`");
+    say("  to shared storage    no `local`");
+    return true;
+  }
+  const copies = moves.filter((one): one is Copy => one.from !== undefined);
+  const releases = [...new Set(moves.filter((one) => one.restarts).map((one) => one.release))];
+  const names = releases.map(({ name }) => name);
+  await requireRoom(copies, context);
+  if (names.length > 0) say(await engine.preview(names));
+  for (const line of moves.flatMap(describeMove)) say(line);
+  if (names.length > 0)
+    say(`${names.join(", ")} will be stopped for a moment, and updated as above.`);
+  if (!yes && !(await agreed(context, "move them"))) return false;
+
+  const pool = new Pool(context.env);
+  try {
+    for (const copy of copies) {
+      say(`Copying ${copy.claim} while ${copy.release.name} runs.`);
+      await step("begin_copy", copy, copy.to, context);
+      await copyData(copy, pool, context);
+    }
+    await forAll(whileStopped, releases, context, async () => {
+      await forAll(whileLeased, releases, context, () => finish(moves, copies, pool, context));
+      if (names.length === 0) return;
+      say(`Running \`pulumi up\` for ${names.join(", ")}.`);
+      await engine.apply(names);
+    });
+  } finally {
+    await pool.close();
+  }
+  await removeBarriers(leftShared, context);
+  say("Done. Run `pulumi up` for whatever else the inventory changes.");
+  return true;
+}
+
+/** `leftShared` are the local volumes that have a folder on shared storage too. */
+async function findMoves(stack: string, context: Context) {
+  const { site } = context;
+  const volumes = site.releases.flatMap((release) =>
+    [...declaredLocations(site, release)].map(([claim, to]): Volume => ({ release, claim, to })),
+  );
+  const folders = await surveyFolders(
+    volumes.map(({ claim }) => claim),
+    context,
+  );
+  const open = volumes.filter((volume) => !isSettled(volume, folders));
+  const moves: Move[] = [];
+  for (const release of new Set(open.map((one) => one.release))) {
+    const current = await currentLocations(release, context);
+    for (const volume of open.filter((one) => one.release === release))
+      moves.push(...[planMove(volume, current.get(volume.claim), folders, stack) ?? []].flat());
+  }
+  const leftShared = open.filter(
+    ({ claim, to }) => to !== sharedStorage && folders.get(sharedStorage)?.has(claim),
+  );
+  return { moves, leftShared };
+}
+
+function describeMove({ claim, from, to, aside }: Move): string[] {
+  const stale = aside.filter((location) => location !== from);
+  return [
+    from === undefined
+      ? `${claim} has its data on ${to}.`
+      : `${claim} moves from ${from} to ${to}.`,
+    ...stale.map((location) => `  What ${location} has of it is stale, and is set aside.`),
+  ];
+}
+
+/** Runs a function of move.sh for the folder of a volume at one location. @returns its facts */
+async function step(name: string, { claim }: Volume, location: Location, context: Context) {
+  const { host, parent, mountPoint = "" } = placeAt(context.site, location, claim);
+  const barrier = location === sharedStorage ? "yes" : "";
+  const vars = { folder: parent, mount_point: mountPoint, barrier };
+  const options = { timeoutSeconds: TIMEOUT_SECONDS };
+  const { facts } = await context.session.run(
+    accessOf(host),
+    { text: script(name), vars },
+    options,
+  );
+  if (facts["kept"] !== undefined)
+    context.say(`  The former data stay in ${host.name}:${facts["kept"]} until you remove them.`);
+  return facts;
+}
+
+async function requireRoom(copies: readonly Copy[], context: Context): Promise<void> {
+  const taken = new Map<Location, number>();
+  for (const copy of copies) {
+    const { claim, from, to } = copy;
+    await requireWritable(to, claim, context);
+    const { needed } = await step("measure_source", copy, from, context);
+    const { room } = await step("measure_destination", copy, to, context);
+    const total = (taken.get(to) ?? 0) + Number(needed);
+    taken.set(to, total);
+    if (total > Number(room))
+      throw new UsageError(
+        `${to} can spare ${room} MiB, but needs ${total} MiB with ${claim}; make room there, or choose another place`,
+      );
+  }
+}
+
+/** @returns whether no file has vanished meanwhile */
+async function copyData({ claim, from, to }: Copy, pool: Pool, { site, say }: Context) {
+  const { host, parent } = placeAt(site, to, claim);
+  const route = routeBetween(
+    placeAt(site, from, claim),
+    { host, folder: `${parent}/incoming` },
+    pool,
+  );
+  const { files, bytes, complete } = await mirror(route, say);
+  say(`  Copied ${counted(files, "file")} of ${size(bytes)}.`);
+  return complete;
+}
+
+/** The source keeps its `data` until the destination has all of them, so an interruption never leaves a volume without. */
+async function finish(
+  moves: readonly Move[],
+  copies: readonly Copy[],
+  pool: Pool,
+  context: Context,
+): Promise<void> {
+  for (const copy of copies) {
+    context.say(`Copying the rest of ${copy.claim}.`);
+    await step("prepare_last_copy", copy, copy.to, context);
+    if (!(await copyData(copy, pool, context)))
+      throw new Error(`something still writes to ${copy.claim}; stop that, and run this again`);
+  }
+  for (const one of moves) {
+    if (one.from !== undefined) await step("accept_copy", one, one.to, context);
+    for (const location of one.aside) await step("set_aside", one, location, context);
+  }
+  const shared = moves.filter(({ to, aside }) => [to, ...aside].includes(sharedStorage));
+  await refreshShared(
+    shared.map(({ claim }) => claim),
+    context,
+  );
+}
+
+async function removeBarriers(volumes: readonly Volume[], context: Context): Promise<void> {
+  for (const volume of volumes) await step("remove_barrier", volume, sharedStorage, context);
+}
+
+/** Does the work inside `whileStopped` or `whileLeased` of each release. */
+function forAll(
+  around: (release: Release, context: SiteContext, work: () => Promise<void>) => Promise<void>,
+  [first, ...others]: readonly Release[],
+  context: SiteContext,
+  work: () => Promise<void>,
+): Promise<void> {
+  if (first === undefined) return work();
+  return around(first, context, () => forAll(around, others, context, work));
+}

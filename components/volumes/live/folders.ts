@@ -1,0 +1,100 @@
+import type { HostAccess } from "../../../provider/access";
+import type { Reader, Script } from "../../../provider/kind";
+import { shellScripts } from "../../../provider/shell-file";
+import { firstThenOthers } from "../../../provider/silence";
+import { rows, words } from "../../../provider/text";
+import { leastFreeGibibytes } from "../../kubernetes/render-kubeadm";
+import { localDirectory } from "./local-disk";
+
+/** Constants of folders.sh, and of the scripts that copy volumes. */
+export const folderConstants = {
+  LOCAL_DIRECTORY: localDirectory,
+  RESERVED_MEBIBYTES: leastFreeGibibytes * 1024,
+  // Numeric user IDs belong to the image, whatever the hosts call them. A database can change a file twice in a second without
+  // changing its size, so times are compared to the nanosecond.
+  RSYNC_OPTIONS: "--archive --hard-links --sparse --numeric-ids --modify-window=-1 --delete-before",
+};
+
+/** The functions of folders.sh. */
+export const foldersScript = shellScripts(__dirname, "folders.sh", folderConstants);
+
+/** Where a volume is: the name of the node that has it on its own disk, or `sharedStorage`. */
+export type Location = string;
+
+/** No host has this name. */
+export const sharedStorage: Location = "shared storage";
+
+/** What one location has of a volume. */
+export interface Folder {
+  /** Of its `data`; "none" if there is no such directory, as after a move. */
+  readonly content: "files" | "empty" | "none";
+  /** Whether a restore has filled it in place of a lost one, and no `pulumi up` has followed yet. */
+  readonly restored: boolean;
+}
+
+/** By location and "NAMESPACE/NAME". A location is absent if its directory could not be read. */
+export type Folders = ReadonlyMap<Location, ReadonlyMap<string, Folder>>;
+
+/** Where to look. */
+export interface Locations {
+  /** The directory of the shared volumes, and the hosts that have it. */
+  readonly directory: string;
+  readonly volumeHosts: readonly HostAccess[];
+  /** Hosts that may have local volumes. */
+  readonly workers: readonly HostAccess[];
+}
+
+/** @param claims as "NAMESPACE/NAME", or patterns */
+export function foldersProbe(directory: string, claims: readonly string[]): Script {
+  return { text: foldersScript("read_folders"), vars: { directory, claims: claims.join(" ") } };
+}
+
+/** @param fact of that probe */
+export function parseFolders(fact: string | undefined): Map<string, Folder> {
+  return new Map(
+    rows(fact)
+      .map(words)
+      .map(([claim = "", content, restored]) => [
+        claim,
+        { content: content as Folder["content"], restored: restored !== undefined },
+      ]),
+  );
+}
+
+/** Finds the folders of these claims on shared storage, and those of all local volumes. */
+export async function findFolders(
+  reader: Reader,
+  { directory, volumeHosts, workers }: Locations,
+  claims: readonly string[],
+): Promise<Folders> {
+  const online = (hosts: readonly HostAccess[]) => hosts.filter(({ offline }) => offline !== true);
+  const ask = (host: HostAccess, script: Script) =>
+    reader.probe(host, script).then(
+      ({ facts }) => facts["folders"],
+      () => undefined,
+    );
+  const shared = firstThenOthers(
+    online(volumeHosts),
+    (host) => ask(host, foldersProbe(directory, claims)),
+    (fact) => fact !== undefined,
+  ).then((facts) => [sharedStorage, facts.find((fact) => fact !== undefined)] as const);
+  const local = online(workers).map(
+    async (host) => [host.host, await ask(host, foldersProbe(localDirectory, ["*/*"]))] as const,
+  );
+  const all = await Promise.all([shared, ...local]);
+  return new Map(
+    all.flatMap(([location, fact]) => (fact === undefined ? [] : [[location, parseFolders(fact)]])),
+  );
+}
+
+/** The locations that have files of a claim. */
+export function locationsWithFiles(folders: Folders, claim: string): Location[] {
+  return [...folders].flatMap(([location, its]) =>
+    its.get(claim)?.content === "files" ? location : [],
+  );
+}
+
+/** Whether a location has a claim's `data`, with or without files. */
+export function hasData(folders: Folders, location: Location, claim: string): boolean {
+  return (folders.get(location)?.get(claim)?.content ?? "none") !== "none";
+}

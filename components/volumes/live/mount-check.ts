@@ -1,0 +1,29 @@
+import { join } from "node:path";
+import { packageRoot } from "../../../inventory/project";
+import type { HostAccess } from "../../../provider/access";
+import type { Reader, Script } from "../../../provider/kind";
+import { shellFile } from "../../../provider/shell-file";
+import { rows } from "../../../provider/text";
+import { localFolder } from "./local-disk";
+
+/** The pods' own script, so that Croft reports exactly what they wait for. A path has no line break. */
+const text = `set -f; IFS='\n'; set -- $folders; unset IFS
+${shellFile(join(packageRoot(), "charts", "programs"), "wait-for-mounts.sh")}`;
+
+/** Prints "MOUNT_POINT<tab>FOLDER" for those of these folders that are on a filesystem of /etc/fstab which is not mounted. */
+export function mountCheck(folders: readonly string[]): Script {
+  return { text, vars: { folders: [...new Set(folders)].join("\n") } };
+}
+
+/** Why these local volumes cannot be written on a host: they would land beneath a mount point. */
+export async function unmountedFaults(
+  reader: Reader,
+  access: HostAccess,
+  claims: readonly string[],
+): Promise<string[]> {
+  const { stdout } = await reader.probe(access, mountCheck(claims.map(localFolder)));
+  return rows(stdout).map((row) => {
+    const [mountPoint, folder] = row.split("\t");
+    return `${folder} belongs on ${mountPoint}, which ${access.host} has not mounted; run \`mount ${mountPoint}\` there`;
+  });
+}

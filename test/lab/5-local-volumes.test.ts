@@ -1,0 +1,188 @@
+/**
+ * A MariaDB on a local volume, on two nodes without a shared filesystem. The test creates this twin, and removes it. Each test
+ * continues where the one before has ended. 5-local-and-shared has local volumes beside shared ones.
+ */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { stringify } from "yaml";
+import { twinNetwork } from "../../lab/twin/plan";
+import { guestbook } from "./support/applications";
+import { eventually, LabSite } from "./support/site";
+
+const stack = "pair";
+const addressOf = (last: number) => twinNetwork(stack).gateway.replace(/\d+$/, String(last));
+const claim = "book/db-var-lib-mysql";
+const folder = `/srv/croft-local/${claim}`;
+const long = { timeout: 2_400_000 };
+
+/** `one` makes the backups. @param two further fields of that host, or false for a site without it */
+function declare(host: string, two: object | false = {}, more: object = {}): void {
+  const volumes = { "/var/lib/mysql": { size: "1Gi", local: true } };
+  const { guestbook: app, db } = guestbook.programs;
+  const hosts = {
+    one: {
+      class: "box",
+      roles: ["control-plane", "worker"],
+      address: addressOf(11),
+      mesh: "10.66.0.11",
+    },
+    ...(two && {
+      two: { class: "box", roles: ["worker"], address: addressOf(12), mesh: "10.66.0.12", ...two },
+    }),
+  };
+  const programs = { guestbook: { ...app, host: "one" }, db: { ...db, volumes, host } };
+  const inventory = {
+    site: stack,
+    classes: { box: { architecture: "amd64" } },
+    hosts,
+    mesh: { kind: "wireguard", network: "10.66.0.0/24" },
+    kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
+    backups: { to: "one:/srv/backups", folders: ["/etc/ssh"], releases: { book: {} } },
+    releases: { book: { ...guestbook, programs } },
+  };
+  LabSite.declare(stack, stringify({ ...inventory, ...more }));
+}
+
+let site: LabSite;
+beforeAll(async () => {
+  declare("two");
+  site = await LabSite.bare(stack);
+}, long.timeout);
+afterAll(() => LabSite.remove(stack));
+
+const croftLine = (...args: readonly string[]) => [
+  "dist/program/croft.js",
+  ...args,
+  "--stack",
+  stack,
+];
+
+async function croft(...args: readonly string[]) {
+  const { code, stdout, stderr } = await site.run("node", croftLine(...args), 1500);
+  return { code, said: stdout + stderr };
+}
+
+async function must(...args: readonly string[]): Promise<string> {
+  const { code, said } = await croft(...args);
+  expect(code, said).toBe(0);
+  return said;
+}
+
+const kubectl = (args: string) =>
+  site.on("one", `kubectl --kubeconfig /etc/kubernetes/admin.conf -n book ${args}`);
+
+/** The guestbook's rows, after adding this one. */
+async function rows(line?: string): Promise<string[]> {
+  const address = await kubectl("get service guestbook -o jsonpath={.spec.clusterIP}");
+  const curl = (more: string) =>
+    site.on("one", `curl -sf --noproxy '*' --max-time 30 ${more} http://${address}:8080/`);
+  const first = await curl("--retry 90 --retry-delay 2 --retry-all-errors");
+  return (line === undefined ? first : await curl(`--data-binary '${line}'`))
+    .split("\n")
+    .slice(1, -1);
+}
+
+async function refusal(): Promise<string> {
+  const { code, stdout, stderr } = await site.run("pulumi", ["preview", "--non-interactive"]);
+  expect(code, stdout).not.toBe(0);
+  return stdout + stderr;
+}
+
+const nodeOfDatabase = () =>
+  kubectl("get pods -l app.kubernetes.io/name=db -o jsonpath={..spec.nodeName}");
+
+test(
+  "the database has its files on its node's disk, and the next preview is empty",
+  long,
+  async () => {
+    await site.up();
+    expect(await rows("first")).toEqual(["first"]);
+    expect(await site.on("two", `stat -c %a ${folder}; ls -d ${folder}/data/guestbook`)).toBe(
+      `700\n${folder}/data/guestbook\n`,
+    );
+    expect(await site.preview()).toEqual([]);
+  },
+);
+
+test("another node backs it up and restores it, and keeps no copy", long, async () => {
+  expect(await must("backup", "--release", "book")).toMatch(/book is backed up/);
+  expect(await rows("after the backup")).toHaveLength(2);
+  expect(await must("restore", "--release", "book", "--yes")).toContain("book: restored");
+  expect(await rows()).toEqual(["first"]);
+  expect(await site.on("one", "ls -A /srv/croft-local")).toBe("");
+  expect(await kubectl("-n kube-system get pods -l croft.internal/backup-reader -o name")).toBe("");
+  expect((await croft("status")).said).toContain("1 volume in use, 1 covered by backups");
+});
+
+test("neither another host nor the removal of its host leaves the data behind", long, async () => {
+  declare("one");
+  expect(await refusal()).toContain(
+    `book would look for ${claim} on one, but its data are on two. To move them, leave this edit in place and run ` +
+      "`npx croft move --stack pair`",
+  );
+  expect((await croft("restore", "--release", "book", "--yes")).said).toContain("is still on two");
+  declare("one", false);
+  expect(await refusal()).toContain("but its data are on two. Keep two as a worker.");
+  declare("two");
+});
+
+test("a move that is killed during the stop ends when it is run again", long, async () => {
+  const expected = await rows("before the move");
+  declare("one");
+  const killed = spawn("node", croftLine("move", "--yes"), { env: site.environment });
+  let said = "";
+  for (const stream of [killed.stdout, killed.stderr])
+    stream.on("data", (text: Buffer) => {
+      said += String(text);
+      if (said.includes("Copying the rest")) killed.kill("SIGKILL");
+    });
+  expect((await once(killed, "exit"))[1], said).toBe("SIGKILL");
+
+  expect(await must("move", "--yes")).toContain(`${claim} moves from two to one.`);
+  expect([await rows(), await nodeOfDatabase()]).toEqual([expected, "one"]);
+  expect(await site.on("two", `ls ${folder} | grep -v before-restore`)).toMatch(
+    /^before-move-\S+\n$/,
+  );
+  expect(await site.preview()).toEqual([]);
+});
+
+test(
+  "the node that makes the backups reads its own volume, whose backup fits another node",
+  long,
+  async () => {
+    const expected = await rows("on one");
+    await must("backup", "--release", "book");
+    declare("two");
+    await must("move", "--yes");
+    expect([await rows("on two"), await nodeOfDatabase()]).toEqual([
+      [...expected, "on two"],
+      "two",
+    ]);
+    await must("restore", "--release", "book", "--yes");
+    expect(await rows()).toEqual(expected);
+  },
+);
+
+test("after the loss of its host, the last backup restores to another", long, async () => {
+  const expected = await rows("in the last backup");
+  await must("backup", "--release", "book");
+  await rows("lost with the host");
+  await site.lab("fault", "crash", "two");
+  await eventually("the loss of two", 300, async () =>
+    (await kubectl("get node two")).includes("NotReady") ? true : undefined,
+  );
+  declare("one", { state: "offline" });
+  expect(await refusal()).toContain("run `npx croft restore --release book --stack pair` first");
+  expect(await must("restore", "--release", "book", "--yes")).toContain("Run `pulumi up` now");
+  await site.up();
+  expect([await rows(), await nodeOfDatabase()]).toEqual([expected, "one"]);
+  expect(await site.on("one", `ls ${folder} | grep -v ^before-`)).toBe("data\n");
+});
+
+test("`erase` removes a local volume that is no longer declared", long, async () => {
+  const backups = { to: "one:/srv/backups", folders: ["/etc/ssh"] };
+  declare("one", { state: "offline" }, { releases: {}, backups, volumes: { erase: [claim] } });
+  await site.up();
+  expect(await site.on("one", "ls -A /srv/croft-local/book")).toBe("");
+});
