@@ -6,6 +6,7 @@ import { hostNetwork } from "../../components/releases/containers";
 import type { Reach } from "../../components/releases/expose-schema";
 import type { Page } from "../../components/releases/page-schema";
 import { withRole } from "../../inventory/site";
+import { keepLocal } from "./databases";
 import { aliasesOf, reportDockerNames, textsOf } from "./docker-names";
 import { variablesOf } from "./environment";
 import { userOf } from "./folders";
@@ -93,6 +94,8 @@ export function planImport(args: ImportArgs): ImportPlan {
     reportContainer(member, config);
     reportSqlite(member, config, all);
   }
+  for (const member of members)
+    keepLocal(member, programs[member.name]!, programs[member.pod]!, args.site);
   const shown = (member: Member) => textsOf(programs[member.name]!);
   const written = [...variables.written.values()].flat();
   const texts = (member: Member) =>

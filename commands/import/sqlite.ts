@@ -21,6 +21,6 @@ export function reportSqlite(
   const claims = Object.entries(volumes).filter(([, it]) => typeof it === "string" || it.size);
   if (hasSqlite && claims.length > 0)
     note(
-      `its SQLite database is now on NFS, which many applications do not support; for a local disk, write a \`path\` and a \`host\` for ${claims.map(([path]) => path).join(" or ")}`,
+      `its SQLite database is now on NFS, which many applications do not support; for a local disk, write \`local: true\` and a \`host\` for ${claims.map(([path]) => path).join(" or ")}`,
     );
 }

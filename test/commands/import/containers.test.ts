@@ -104,6 +104,24 @@ describe("folders", () => {
       alone("volumes: [./etc:/in:ro]", { "etc/a": "a ".repeat(20_000) }).release["volumes"],
     ).toEqual({ "/in": { path: "/srv/shop/etc", readOnly: true } }));
 
+  test("a database gets a local volume on a site with several nodes, and the report says so", () => {
+    const file = "shop: { image: postgres:17, volumes: [./a:/var/lib/postgresql/data] }";
+    const { release, different } = imported(file);
+    expect(release).toMatchObject({
+      host: "pi2",
+      volumes: { "/var/lib/postgresql/data": { size: "10Gi", local: true } },
+    });
+    expect(different).toContainEqual(
+      expect.stringMatching(/^shop: keeps \/var\/lib\/postgresql\/data on the disk of pi2 /),
+    );
+    const pi1 = { ...stackDocument("pi").hosts["pi1"], class: "all" };
+    const classes = { all: { architecture: "arm64", roles: ["control-plane", "worker"] } };
+    const single = { classes, hosts: { pi1 }, nfs: undefined, monitoring: undefined };
+    expect(imported(file, {}, single).release["volumes"]).toEqual({
+      "/var/lib/postgresql/data": "10Gi",
+    });
+  });
+
   test("SQLite is reported only if its volume is on NFS", () => {
     const file = "shop: { image: louislam/uptime-kuma:2, volumes: [./a:/data] }";
     const onNfs = expect.stringMatching(/^shop: its SQLite database is now on NFS.* for \/data$/);
