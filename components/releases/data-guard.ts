@@ -47,7 +47,7 @@ export function dataGuard(
       volumeHosts: volumeHosts(site).map(accessOf),
       awaited: planAwaitedFolders(site),
       workers: workers.map(accessOf),
-      ...(localVolumes(site).length > 0 && { localHosts: workers.map((one) => one.name) }),
+      localHosts: localVolumes(site).length > 0 ? workers.map((one) => one.name) : [],
       stack: pulumi.getStack(),
     },
     { parent },

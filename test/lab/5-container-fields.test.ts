@@ -124,7 +124,9 @@ test("a private image is pulled with the stack's login, which appears in no outp
 
   declare({
     registries: { [host]: { username: login.username } },
-    releases: { own: { image, ports: [8080], environment: { VISITS_DIRECTORY: "/" } } },
+    releases: {
+      own: { image, ports: [8080], environment: { VISITS_DIRECTORY: "/", NODE_NAME: "own" } },
+    },
   });
   const key = `croft:registryPassword.${host.replace(":", "_")}`;
   await site.run("pulumi", ["config", "set", "--secret", key, login.password]);

@@ -74,6 +74,8 @@ async function refusalOf(nfs: object): Promise<string> {
 
 test("the application has its URL and its port, and writes to its database", long, async () => {
   await site.up();
+  // Writes the kubeconfig.
+  await site.lab("env");
   await expectServed("Guestbook\n");
   expect(await curl("--data-binary", "We were here", exposed)).toBe(written);
 });

@@ -17,8 +17,8 @@ export interface ReleaseDataInputs {
   /** Folders that pods wait for, and the workers to check them on. */
   readonly awaited: readonly AwaitedFolder[];
   readonly workers: readonly HostAccess[];
-  /** The workers' names, so that it is a change when one leaves. @default absent: the site has no local volume */
-  readonly localHosts?: readonly string[];
+  /** The workers' names, so that it is a change when one leaves. Empty if the site has no local volume. */
+  readonly localHosts: readonly string[];
   /** The stack's name, for advice. */
   readonly stack: string;
 }
