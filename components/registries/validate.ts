@@ -7,7 +7,8 @@ function hostReason(written: string): string | undefined {
     .toLowerCase()
     .replace(/^\w+:\/\/|\/.*/g, "")
     .replace(/^(index|registry-1|hub)\.docker\.(io|com)$/, "docker.io");
-  if (!isRegistry(bare)) return "is not the host of a registry; rename it to one like ghcr.io or nas:5000";
+  if (!isRegistry(bare))
+    return "is not the host of a registry; rename it to one like ghcr.io or nas:5000";
   return bare === written ? undefined : `is not the host as images name it; rename it to ${bare}`;
 }
 

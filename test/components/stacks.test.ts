@@ -5,6 +5,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { accessesIn } from "../../provider/address-book";
+import { loadKinds } from "../../provider/kinds/registry";
 import { ancestors, canonical, difference } from "../support/graph";
 import type { Recorded } from "../support/record";
 import {
@@ -25,6 +26,15 @@ const ours = (resources: readonly Recorded[]) =>
 test.each(inventories)("the graph of %s has no cycles", async (name) => {
   const resources = await graphOf(stackDocument(name));
   expect(ancestors(resources).size).toBe(resources.length);
+});
+
+// Broken by: an optional input. The provider refuses a resource that lacks one, and the mocks do not.
+test.each(inventories)("each resource of %s has exactly the inputs of its kind", async (name) => {
+  const kinds = await loadKinds();
+  for (const { type, inputs } of await graphOf(stackDocument(name))) {
+    const kind = kinds.get(type);
+    if (kind) expect(Object.keys(inputs).sort(), type).toEqual(Object.keys(kind.onChange).sort());
+  }
 });
 
 // Broken by: an undefined output, about which the engine warns in every run.
