@@ -53,9 +53,9 @@ test("a cluster whose tag cephadm has replaced by a digest gets it back without 
   const containers = () => Promise.all(nodes.map((node) => site.on(node, daemons)));
   const first = await containers();
   await ceph("config rm mgr mgr/cephadm/use_repo_digest");
-  await expect
-    .poll(() => ceph("config get mon container_image"), { timeout: 180_000, interval: 5000 })
-    .toContain("@sha256:");
+  // cephadm converts the tag in its loop, which sleeps for ten minutes unless a refresh wakes it.
+  const image = () => ceph("orch ps --refresh").then(() => ceph("config get mon container_image"));
+  await expect.poll(image, { timeout: 180_000, interval: 5000 }).toContain("@sha256:");
   const steps = await site.up();
   expect(steps.map(({ op, kind }) => `${op} ${kind}`)).toEqual([
     "update croft:storage:CephCluster",
