@@ -52,11 +52,18 @@ test("a cluster whose tag cephadm has replaced by a digest gets it back without 
   const daemons = "podman ps --quiet --filter 'name=^ceph-.*-(mon|mgr|osd|mds)-' | sort";
   const containers = () => Promise.all(nodes.map((node) => site.on(node, daemons)));
   const first = await containers();
-  await ceph("config rm mgr mgr/cephadm/use_repo_digest");
+  await ceph("config set mgr mgr/cephadm/use_repo_digest true");
   // cephadm converts the tag in its loop, which sleeps for ten minutes unless a refresh wakes it.
   const image = () => ceph("orch ps --refresh").then(() => ceph("config get mon container_image"));
-  await expect.poll(image, { timeout: 180_000, interval: 5000 }).toContain("@sha256:");
+  const converted = await eventually(
+    "a digest",
+    60,
+    async () => /@sha256:/.exec(await image())?.[0],
+  )
+    // The tests that follow need the setting back in any case.
+    .catch(() => undefined);
   const steps = await site.up();
+  expect(converted).toBe("@sha256:");
   expect(steps.map(({ op, kind }) => `${op} ${kind}`)).toEqual([
     "update croft:storage:CephCluster",
   ]);
