@@ -16,8 +16,8 @@ interface Claim {
   readonly named: boolean;
   readonly size: string;
   readonly local: boolean;
-  /** The `host` of the container's pod. */
-  readonly host: string | undefined;
+  /** The container of its pod that has a `host`. */
+  readonly placed: DraftContainer | undefined;
 }
 
 /** Faults of the containers' `volumes` and `files`. */
@@ -40,9 +40,9 @@ export function mountFindings(
         );
       } else if (volume.size !== undefined) {
         const { size, name = claimName(container.name, mountPath) } = volume;
-        const [host] = podMembers(container, containers).flatMap(({ config }) => config.host ?? []);
+        const placed = podMembers(container, containers).find(({ config }) => config.host);
         const local = "local" in volume && volume.local === true;
-        const claim = { container, path, name, named: "name" in volume, size, local, host };
+        const claim = { container, path, name, named: "name" in volume, size, local, placed };
         findings.push(...claims.flatMap((other) => clash(claim, other)).slice(0, 1));
         claims.push(claim);
       } else if (!isRefused([...path, "size"]) && !isRefused([...path, "path"]))
@@ -71,21 +71,29 @@ function clash(claim: Claim, other: Claim): Finding[] {
 }
 
 /** Between two mounts of one volume. */
-function disagreements({ name, path, size, local, host }: Claim, other: Claim): Finding[] {
+function disagreements({ name, path, size, local, placed }: Claim, other: Claim): Finding[] {
   const there = pathText(other.container.path);
-  const hosts = new Set([host, other.host].filter((one) => one !== undefined));
+  const [host, otherHost] = [placed, other.placed].map((one) => one?.config.host);
   return [
     ...found(
       [...path, "size"],
       size !== other.size && `${name} has another size in ${there}; write ${other.size}`,
     ),
     ...found(
-      path,
-      local !== other.local
-        ? `${name} is ${other.local ? "" : "not "}local in ${there}; write \`local: true\` in both or in neither`
-        : local &&
-            hosts.size > 1 &&
-            `${name} is on the disk of ${other.host} in ${there}, but this container runs on ${host}; write the same \`host\` for both`,
+      [...path, "local"],
+      local !== other.local &&
+        (local
+          ? `${name} is not local in ${there}; remove this`
+          : `${name} is local in ${there}; write a line like \`local: true\``),
+    ),
+    ...found(
+      [...(placed?.path ?? path), "host"],
+      local &&
+        other.local &&
+        host &&
+        otherHost &&
+        host !== otherHost &&
+        `the local volume ${name} is on the disk of ${otherHost} in ${there}; write a line like \`host: ${otherHost}\``,
     ),
   ];
 }

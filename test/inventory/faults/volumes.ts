@@ -67,18 +67,18 @@ releases:
     ],
   },
   {
-    title: "one local volume on two hosts, and as a shared one",
+    title: "one local volume on two hosts, and another as a shared one",
     text: `${cluster("roles: [worker]")}nfs: { host: one, directory: /srv/croft, mountPoint: /srv/croft }
 releases:
   wiki:
     programs:
-      a: { image: example.org/wiki:1, host: one, volumes: { /a: { size: 1Gi, name: html, local: true } } }
+      a: { image: example.org/wiki:1, host: one, volumes: { /a: { size: 1Gi, name: html, local: true }, /l: { size: 1Gi, name: logs, local: true } } }
       b: { image: example.org/wiki:1, host: new, volumes: { /b: { size: 1Gi, name: html, local: true } } }
-      c: { image: example.org/wiki:1, host: one, volumes: { /c: { size: 1Gi, name: html } } }
+      c: { image: example.org/wiki:1, host: one, volumes: { /c: { size: 1Gi, name: logs } } }
 `,
     faults: [
-      "site.yaml:13:61 releases.wiki.programs.b.volumes./b: html is on the disk of one in releases.wiki.programs.a, but this container runs on new; write the same `host` for both",
-      "site.yaml:14:61 releases.wiki.programs.c.volumes./c: html is local in releases.wiki.programs.a; write `local: true` in both or in neither",
+      "site.yaml:13:39 releases.wiki.programs.b.host: the local volume html is on the disk of one in releases.wiki.programs.a; write a line like `host: one`",
+      "site.yaml:14:61 releases.wiki.programs.c.volumes./c.local: logs is local in releases.wiki.programs.a; write a line like `local: true`",
     ],
   },
   {
