@@ -15,6 +15,8 @@ const allowed = {
   components: site,
   // It has the host keys of a new site confirmed.
   "commands/init": [...site, "commands/*$", "commands/trust"],
+  // It writes the previous versions into the inventory and the lock file.
+  "commands/rollback": [...site, "commands/*$", "commands/update/write-versions"],
   "commands/*": [...site, "commands/*$"],
   "program/croft": ["program", "commands/run"],
   "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],

@@ -11,6 +11,7 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from "yaml";
+import { type Path, pathText } from "./fault";
 
 /** An inventory's text with one host's key written into it. */
 export function withHostKey(text: string, host: string, hostKey: string): string {
@@ -75,6 +76,24 @@ function expected(text: string, host: string, field: string, written: string): u
   const data = parse(text) as { hosts: Record<string, Record<string, unknown>> };
   data.hosts[host] = { ...data.hosts[host], [field]: parse(written) as unknown };
   return data;
+}
+
+/**
+ * An inventory's text with another string in place of the one at a path. Its quotes and everything around it stay.
+ * @throws Error when the value is written in a way that cannot be edited safely
+ */
+export function withString(text: string, path: Path, value: string): string {
+  const document = parseDocument(text);
+  const node = document.getIn(path, true);
+  if (isScalar(node) && typeof node.value === "string" && node.range) {
+    const [start, end] = node.range;
+    // The last occurrence, since the header of a block scalar may have a comment.
+    const at = start + text.slice(start, end).lastIndexOf(node.value);
+    const edited = text.slice(0, at) + value + text.slice(at + node.value.length);
+    node.value = value;
+    if (isDeepStrictEqual(dataOf(edited), document.toJS())) return edited;
+  }
+  throw new Error(`${pathText(path)} cannot be edited safely; write there by hand: ${value}`);
 }
 
 /** Replaces the file atomically: a truncated inventory could be a valid one with fewer hosts. */

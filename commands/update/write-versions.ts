@@ -1,0 +1,109 @@
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { parseDocument } from "yaml";
+import { type LockRow, parseLock, renderLock, rowKey } from "../../artifacts/lock";
+import { layers } from "../../components/layers";
+import { rewrite, withString } from "../../inventory/edit";
+import { type Path, pathText } from "../../inventory/fault";
+import { type ImageReference, parseImage } from "../../inventory/image-reference";
+import { type SiteFiles, textsOf } from "../../inventory/load";
+import { projectFolder } from "../../inventory/project";
+import type { PublishedChart } from "../../inventory/published-chart";
+import { examine } from "../../inventory/read";
+import type { SourceText } from "../../inventory/source";
+import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
+
+/** What a release is to run. */
+export type NewVersion =
+  | {
+      readonly release: string;
+      /** Its name in `programs`; for a release with a single `image`, the release's name. */
+      readonly container: string;
+      /** With `sha256`, the digest is written into the inventory too, where it concerns no other user of the tag. */
+      readonly image: ImageReference;
+    }
+  | { readonly release: string; readonly chart: PublishedChart };
+
+/**
+ * Writes versions into the inventory, or into the overlay for a value that comes from there, and rows into the site's lock
+ * file. Comments and formatting stay. It asks no registry, and does not touch the charts' files.
+ *
+ * Nothing is written unless all of it can be. Each file is replaced atomically, and the lock file comes first and keeps the
+ * rows of the previous versions. So an interruption leaves a valid site, and the same call completes the change.
+ *
+ * @param rows replace all rows with the same name and version, for every release and stack that shares the lock file
+ * @returns the files that changed, as the user names them
+ * @throws Error if the inventory lacks such a container or chart, or it or the lock file has faults
+ */
+export function writeVersions(
+  files: SiteFiles,
+  versions: readonly NewVersion[],
+  rows: readonly LockRow[],
+): string[] {
+  const project = files.project ?? projectFolder(process.cwd());
+  const { inventory, overlay } = textsOf(files);
+  const before = overlay ? [inventory, overlay] : [inventory];
+  const after = versions.reduce(withVersion, before);
+  const { lock } = siteWithoutHostKeys(
+    examine(layers, { inventory: after[0]!, ...(after[1] && { overlay: after[1] }) }),
+  ).artifacts;
+  const isLockChanged = rows.length > 0 && writeRows(project, lock, rows);
+  const changed = after.filter(({ text }, index) => text !== before[index]!.text);
+  for (const { file, text } of changed) rewrite(resolve(project, file), () => text);
+  return [...changed.map(({ file }) => file), ...(isLockChanged ? [lock] : [])];
+}
+
+function withVersion(texts: SourceText[], version: NewVersion): SourceText[] {
+  const release = ["releases", version.release];
+  if ("chart" in version) {
+    const withUrl = edited(texts, [...release, "chart"], () => version.chart.url);
+    return edited(withUrl, [...release, "version"], () => version.chart.version);
+  }
+  const isSingle =
+    version.container === version.release && holderOf(texts, [...release, "image"]) !== undefined;
+  const path = [...release, ...(isSingle ? [] : ["programs", version.container]), "image"];
+  return edited(texts, path, (old) => spelled(version.image, old));
+}
+
+/** The text whose value counts: an overlay comes last, and replaces the inventory's. */
+function holderOf(texts: readonly SourceText[], path: Path): SourceText | undefined {
+  return [...texts].reverse().find(({ text }) => parseDocument(text).hasIn(path));
+}
+
+function edited(texts: SourceText[], path: Path, change: (old: string) => string): SourceText[] {
+  const holder = holderOf(texts, path);
+  if (holder === undefined)
+    throw new Error(`${texts[0]!.file} has no ${pathText(path)}; write there: ${change("")}`);
+  const value = change(String(parseDocument(holder.text).getIn(path)));
+  return texts.map((one) =>
+    one === holder ? { ...one, text: withString(one.text, path, value) } : one,
+  );
+}
+
+/** Keeps a short name such as "mariadb". */
+function spelled({ repository, tag, sha256 }: ImageReference, old: string): string {
+  const isSame = parseImage(old)?.repository === repository;
+  const name = isSame ? old.replace(/@.*/, "").replace(/:[^:]*$/, "") : repository;
+  return `${name}:${tag}${sha256 === undefined ? "" : `@sha256:${sha256}`}`;
+}
+
+/** @returns whether the file changed */
+function writeRows(project: string, lock: string, rows: readonly LockRow[]): boolean {
+  const file = resolve(project, lock);
+  const old = existsSync(file) ? readFileSync(file, "utf8") : undefined;
+  const { rows: known, faults } = parseLock(old ?? renderLock([]));
+  if (faults.length > 0)
+    throw new Error(faults.map(({ path, reason }) => `${lock} ${path}: ${reason}`).join("\n"));
+  const isReplaced = (row: LockRow) =>
+    rows.some(({ name, version }) => name === row.name && version === row.version);
+  // Two containers may have the same image.
+  const unique = new Map(rows.map((row) => [rowKey(row), row]));
+  const text = renderLock([...known.filter((row) => !isReplaced(row)), ...unique.values()]);
+  if (text === renderLock(known)) return false;
+  if (old === undefined) {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(`${file}.new`, text);
+    renameSync(`${file}.new`, file);
+  } else rewrite(file, () => text);
+  return true;
+}
