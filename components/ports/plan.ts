@@ -49,13 +49,14 @@ function policyOf(site: Site, { externalTrafficPolicy }: Site["releases"][number
 
 /**
  * A hash that changes whenever the release's own Services may have. Existing sites have it in their state, so what is hashed
- * must keep its form: a single route is `page`, and two fields of containers that no Service depends on are left out.
+ * must keep its form: a single route is `page`, and newer fields that no Service depends on are left out.
  */
 export function fingerprintOf(
   { pages, ...release }: Site["releases"][number],
   chartDigest: string | undefined,
 ): string {
-  const page = pages.length > 1 ? pages : pages[0];
+  const routes = pages.map((it) => ({ ...it, from: undefined, login: undefined }));
+  const page = routes.length > 1 ? routes : routes[0];
   const programs = release.programs?.map((it) => ({
     ...it,
     sysctls: undefined,

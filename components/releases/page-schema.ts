@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { Path } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { entriesAt, oneOrList } from "../../inventory/schema/one-or-list";
-import { dnsLabel, port, text } from "../../inventory/schema/texts";
+import { dnsLabel, oneOf, port, text } from "../../inventory/schema/texts";
 
 /** An ingress route of a release: a label below the site's web domain, and the Service behind it. */
 export interface Page {
@@ -11,6 +11,24 @@ export interface Page {
   readonly path?: string;
   readonly service: string;
   readonly port: number;
+  /** As written; ask `isPublicWebApp`. @default absent: `web.from` */
+  readonly from?: Audience;
+}
+
+export const audiences = ["home", "internet"] as const;
+
+/** Who may visit a web app: the home network and the mesh, or everybody. */
+export type Audience = (typeof audiences)[number];
+
+/**
+ * Whether Traefik admits clients from the internet to a release's web app, with or without a login.
+ * @param web the site's `web` section
+ */
+export function isPublicWebApp(
+  web: { readonly from?: Audience | undefined } | undefined,
+  page: { readonly from?: Audience | undefined },
+): boolean {
+  return (page.from ?? web?.from) !== "home";
 }
 
 /** Whether a value is valid as the `path` of a route. Kubernetes refuses the segments "." and "..". */
@@ -48,6 +66,13 @@ const page = z.strictObject({
     )
     .meta({ examples: ["wiki"] }),
   port: port.describe("Port of the backend Service or container.").meta({ examples: [80] }),
+  from: oneOf(audiences)
+    .optional()
+    .describe(
+      "Who may visit the web app. `home`: only the home network and the mesh. `internet`: everybody. The default is " +
+        "`web.from`.",
+    )
+    .meta({ examples: ["internet"] }),
 });
 
 export const pageField = oneOrList(page)
@@ -59,10 +84,11 @@ export const pageField = oneOrList(page)
 
 /** The routes of a release with their defaults, in the order in which they are written. */
 export function pagesOf(release: string, written: z.infer<typeof pageField> = []): Page[] {
-  return [written].flat().map(({ path = "/", ...page }) => ({
+  return [written].flat().map(({ path = "/", from, ...page }) => ({
     ...page,
     service: page.service ?? release,
     ...(path !== "/" && { path }),
+    ...(from && { from }),
   }));
 }
 

@@ -12,6 +12,7 @@ import {
 } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { suggest } from "../../inventory/suggest";
+import { type Audience, audiences } from "../releases/page-schema";
 import { dnsProviders, providersManual } from "./dns-providers";
 
 export interface Web {
@@ -21,6 +22,8 @@ export interface Web {
   readonly acme?: Acme;
   /** In name order. @default absent: none */
   readonly pages?: readonly OutsideWebApp[];
+  /** Who may visit the web apps of releases that do not say it themselves. @default absent: everybody */
+  readonly from?: Audience;
 }
 
 /** The ingress route of a web app that runs outside the cluster. */
@@ -30,7 +33,7 @@ export interface OutsideWebApp {
   /** URL of the backend: "http://192.168.1.5:5000". */
   readonly url: string;
   /** Who may visit it. */
-  readonly from: "home" | "internet";
+  readonly from: Audience;
 }
 
 /** A certificate authority that supports ACME. */
@@ -150,6 +153,13 @@ const schema = z
       })
       .optional()
       .describe("An ACME certificate authority to use instead of Let's Encrypt."),
+    from: oneOf(audiences)
+      .optional()
+      .describe(
+        "Who may visit the web apps of releases, unless a `page` has its own `from`. `home`: only the home network and " +
+          "the mesh. `internet`: everybody. It does not apply to `pages`.",
+      )
+      .meta({ default: "internet", examples: ["home"] }),
     pages: named(backend)
       .optional()
       .describe(
@@ -180,7 +190,7 @@ export const webSection = section(schema.optional(), (web): Web | undefined => {
       const from = web.fromInternet?.includes(name) ? "internet" : "home";
       return { name, url: new URL(url).origin, from };
     });
-  const names = { domain, ...(pages.length > 0 && { pages }) };
+  const names = { domain, ...(pages.length > 0 && { pages }), ...(web.from && { from: web.from }) };
   if (web.certificates === "own") return names;
   // Let's Encrypt needs no address, but Debian's lego does not start without one.
   const { email = `hostmaster@${domain}`, acme: { server, authority } = defaults } = web;
