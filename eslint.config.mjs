@@ -20,6 +20,7 @@ const allowed = {
   "commands/*": [...site, "commands/*$"],
   "program/croft": ["program", "commands/run"],
   "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],
+  "program/start": ["program", "provider/grpc/plain-structs"],
   program: [],
   index: [...site, "program"],
   lab: [...site, "commands/command-line", "program/late"],

@@ -1,11 +1,18 @@
-type Prepare = NonNullable<typeof Error.prepareStackTrace>;
-
 /**
- * Formats stack traces, except for errors without a message. The SDK creates one for every promise that it tracks and
- * formats its stack at once, through source maps, in case the promise leaks. That is a third of the time a program
- * takes to declare its resources. Errors that are meant to be read have a message.
+ * Runs a function without capturing stack traces. The SDK captures and formats one for every promise that it tracks, in
+ * case the promise leaks. That is a third of the time a program takes to declare its resources.
  */
-export function skippingSilent(format: Prepare): Prepare {
-  return (error, frames) =>
-    error.message === "" ? error.name : (format(error, frames) as unknown);
+export function withoutStacks<Args extends unknown[], Result>(
+  run: (...args: Args) => Result,
+): (...args: Args) => Result {
+  return (...args) => {
+    const { stackTraceLimit } = Error;
+    // With a limit that is no number, V8 does not call the formatter either.
+    Object.assign(Error, { stackTraceLimit: undefined });
+    try {
+      return run(...args);
+    } finally {
+      Error.stackTraceLimit = stackTraceLimit;
+    }
+  };
 }

@@ -4,8 +4,9 @@
  */
 import { createRequire } from "node:module";
 import { setFlagsFromString } from "node:v8";
+import { usePlainStructs } from "../provider/grpc/plain-structs";
 import { loadLate } from "./late";
-import { skippingSilent } from "./stacks";
+import { withoutStacks } from "./stacks";
 
 // The program ends before V8's optimising compiler has earned its cost.
 setFlagsFromString("--no-opt");
@@ -24,10 +25,14 @@ for (const unused of [
 loadLate("zod/v4/locales", __filename);
 
 // These stacks are needed to find a leaking promise.
-const { prepareStackTrace } = Error;
-if (prepareStackTrace !== undefined && !process.env["PULUMI_DEBUG_PROMISE_LEAKS"]) {
-  Error.prepareStackTrace = skippingSilent(prepareStackTrace);
+if (!process.env["PULUMI_DEBUG_PROMISE_LEAKS"]) {
+  const tracking = createRequire(sdk)("./runtime/debuggable") as {
+    debuggablePromise: () => unknown;
+  };
+  tracking.debuggablePromise = withoutStacks(tracking.debuggablePromise);
 }
+
+usePlainStructs();
 
 // The SDK sends the engine a debug message for every step of every resource, with outputs in plain text, including
 // keys, and the engine's event log keeps them.

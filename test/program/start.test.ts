@@ -1,7 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { skippingSilent } from "../../program/stacks";
 
 /** Output of a fresh process that starts as the program does. Vitest itself uses another loader. */
 function program(text: string): unknown {
@@ -42,8 +41,9 @@ test("the Automation API still loads", () => {
   expect(program(text)).toBe("LocalWorkspace");
 });
 
-const format = skippingSilent((error) => `formatted: ${error.message}`);
-test("an error with a message has its stack", () =>
-  expect(format(new Error("no disk"), [])).toBe("formatted: no disk"));
-test("an error without a message has no stack", () =>
-  expect(format(new Error(), [])).toBe("Error"));
+test("the SDK tracks a promise without its stack, and other errors keep theirs", () => {
+  const text = `const promise = Promise.resolve();
+    await require("@pulumi/pulumi/runtime/debuggable").debuggablePromise(promise, "");
+    return ["_debugId" in promise, typeof promise._debugStackTrace, new Error("no disk").stack.includes(" at ")]`;
+  expect(program(text)).toEqual([true, "undefined", true]);
+});

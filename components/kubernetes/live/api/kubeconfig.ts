@@ -31,12 +31,16 @@ export interface Choice {
   readonly cluster?: string | undefined;
 }
 
+/** A preview asks for the same kubeconfig once for each release. */
+let last: { readonly text: string; readonly config: Entry } | undefined;
+
 /**
  * @throws Error naming the entry that is missing
  * @see kubernetes.io, kubeconfig (v1)
  */
 export function activeCluster(text: string, choice: Choice = {}): ActiveCluster {
-  const config = (parse(text) ?? {}) as Entry;
+  if (last?.text !== text) last = { text, config: (parse(text) ?? {}) as Entry };
+  const { config } = last;
   const find = (list: string, kind: string, name: unknown): Entry => {
     const entries = (config[list] ?? []) as readonly Entry[];
     const entry = entries.find((one) => one["name"] === name)?.[kind];
