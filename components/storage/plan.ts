@@ -63,6 +63,7 @@ export function planStorage(site: Site): StoragePlan | undefined {
     flags: hosts.filter(({ state }) => state === "stopped").map(({ name }) => `noout ${name}`),
     config: {
       ...(copies === 1 ? singleCopy : {}),
+      ...(hosts.length > 1 ? failover : {}),
       // A dead OSD blocks its data until it counts as down. By default two other hosts have to report it, and with fewer than
       // three hosts that takes 15 minutes.
       ...(hosts.length < 3 ? { "mon/mon_osd_min_down_reporters": "1" } : {}),
@@ -91,6 +92,20 @@ export function planStorage(site: Site): StoragePlan | undefined {
 const singleCopy = {
   "global/mon_allow_pool_size_one": "true",
   "global/mon_warn_on_pool_no_redundancy": "false",
+};
+
+/**
+ * Shortens the time for which a lost host blocks files. The timeouts that evict a client which is merely slow
+ * (`session_timeout`, `session_autoclose`), or replace such a daemon, keep their defaults.
+ */
+const failover = {
+  // By default, daemons and clients stay with a dead monitor for 30 to 40 seconds. Changing monitors costs them nothing.
+  "global/mon_client_ping_interval": "3.000000",
+  "global/mon_client_ping_timeout": "8.000000",
+  // A new metadata server waits this long for the lost host's mount, by default 45 seconds, and evicts all that are late.
+  // It cannot be much shorter. The kernel's driver ignores the options above and needs up to 40 seconds to leave a dead
+  // monitor, while the wait can begin after 27: an election, and then 15 seconds without the old server's beacon.
+  "mds/mds_reconnect_timeout": "20.000000",
 };
 
 const mebibyte = 2 ** 20;
