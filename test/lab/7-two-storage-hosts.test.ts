@@ -80,6 +80,36 @@ test(
   },
 );
 
+/** The ids of the clients that have the filesystem mounted. One that is evicted comes back with another. */
+async function sessions(): Promise<number[]> {
+  const listed = (await ceph("a8", "tell mds.home:0 session ls")) as { id: number }[];
+  return listed.map(({ id }) => id).sort();
+}
+
+// Broken by: timeouts so short that they evict a busy Raspberry Pi, which loses what it has not written yet.
+test("a slow host keeps its mount, also while the metadata server changes", long, async () => {
+  const before = await sessions();
+  expect(before).toHaveLength(2);
+  const writing = await startWriting(site, "i7", "slow");
+  const continues = async () => {
+    const count = await writing.count();
+    await expect.poll(writing.count, patiently).toBeGreaterThan(count + 3);
+  };
+  const signal = (name: string) => `kill -${name} $(cat /run/ceph-fuse.pid)`;
+  await site.on("i7", "pidof ceph-fuse >/run/ceph-fuse.pid");
+  await site.on("i7", `${signal("STOP")}; sleep 40; ${signal("CONT")}`);
+  await continues();
+
+  await site.lab("fault", "slow", "400", "i7");
+  await site.on("a8", "cephadm shell -- ceph mds fail home:0");
+  await site.on("i7", `${signal("STOP")}; sleep 10; ${signal("CONT")}`);
+  await continues();
+  await site.lab("fault", "slow", "0", "i7");
+  await writing.stop();
+  await writing.checkOn("a8");
+  expect(await sessions()).toEqual(before);
+});
+
 test(
   "files are written without any one of the three, and the server never leads",
   long,
@@ -115,10 +145,10 @@ test(
       "Two storage hosts",
       `Measured by \`npx vitest run --project lab test/lab/7-two-storage-hosts\` on ${machine()}.
 
-The towers a8 and i7 have the disks, and edge has the third monitor, with 12 ms each way. Each loses its power once, without a
-shutdown, and starts again, while a tower writes files of 64 KiB one after another.
+The hosts a8 and i7 have the disks, and edge has the third monitor, with a latency of 12 ms each way. Each host loses power once,
+without a shutdown, and starts again. Meanwhile a storage host writes files of 64 KiB one after another.
 
-| without | files written, all of them intact | files stood still for |
+| lost host | files written, all of them intact | file access blocked for |
 | --- | --- | --- |
 ${rows.join("\n")}
 `,

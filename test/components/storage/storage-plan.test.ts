@@ -91,6 +91,13 @@ test("with fewer than three storage hosts, one is enough to report a dead one", 
   expect([1, 2, 3].map(reporters)).toEqual(["1", "1", undefined]);
 });
 
+// Broken by: a shorter wait, which ends before the kernel's driver has left a dead monitor, and evicts healthy hosts.
+test("a new metadata server waits 20 seconds for mounts, where there is a second one", () => {
+  const timeout = (hosts: number) =>
+    planStorage(siteOf(hosts))?.config["mds/mds_reconnect_timeout"];
+  expect([1, 2, 3].map(timeout)).toEqual([undefined, "20.000000", "20.000000"]);
+});
+
 test("every node of the cluster mounts the filesystem; without a cluster, the storage hosts do", () => {
   expect(planStorage(siteOf(1))?.mounts.map((h) => h.name)).toEqual(["node1", "node2"]);
   const bare = siteOf(2);
