@@ -57,15 +57,35 @@ interface IndexEntry {
 }
 
 /** @see helm.sh, "The Chart Repository Guide", section "The index file" */
+async function listingOf(url: string, registries: Registries) {
+  const split = url.lastIndexOf("/") + 1;
+  const [repository, name] = [url.slice(0, split), url.slice(split)];
+  const text = (await registries.file(`${repository}index.yaml`)).toString();
+  try {
+    const index = parse(text) as Index | null;
+    return { repository, name, published: index?.entries?.[name] ?? [] };
+  } catch {
+    throw new Error(`${repository}index.yaml is not YAML; check the chart's URL`);
+  }
+}
+
+/** All versions in which a chart is published. @throws Error if there is no such chart */
+export async function chartVersions(url: string, registries: Registries): Promise<string[]> {
+  if (url.startsWith("oci:"))
+    return (await registries.tags(url.slice("oci://".length))).map((tag) =>
+      tag.replaceAll("_", "+"),
+    );
+  const { repository, name, published } = await listingOf(url, registries);
+  if (published.length === 0)
+    throw new Error(`${repository}index.yaml lists no ${name}; check the chart's URL`);
+  return published.map(({ version }) => String(version));
+}
+
 async function fromRepository(
   { url, version }: PublishedChart,
   registries: Registries,
 ): Promise<Buffer> {
-  const split = url.lastIndexOf("/") + 1;
-  const [repository, name] = [url.slice(0, split), url.slice(split)];
-  const text = (await registries.file(`${repository}index.yaml`)).toString();
-  const index = parse(text) as Index | null;
-  const published = index?.entries?.[name] ?? [];
+  const { repository, name, published } = await listingOf(url, registries);
   const entry = published.find((one) => one.version === version);
   if (entry?.urls[0] === undefined) {
     const newest = published[0] ? `; the first that it lists is ${published[0].version}` : "";

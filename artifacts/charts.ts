@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import {
   chartFile,
@@ -73,7 +73,9 @@ export async function keepCharts(
       if (locked !== undefined && locked.sha256 !== sha256)
         throw new Error(`its SHA-256 is ${sha256}, but ${locked.sha256} is locked`);
       mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, bytes);
+      // A truncated file would be locked by the next run.
+      writeFileSync(`${file}.new`, bytes);
+      renameSync(`${file}.new`, file);
       rows.set(key, locked ?? { ...row, sha256 });
     } catch (error) {
       missed.push(`${key}: ${(error as Error).message}`);

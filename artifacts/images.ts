@@ -7,7 +7,7 @@ import type { ArtifactSources } from "./resolve";
 import { withCause } from "./upstream";
 
 /** The name and version of an image's rows. An image with its digest in the inventory may have rows, and needs none. */
-function rowOf({ repository: name, tag, sha256 }: ImageReference) {
+export function rowOf({ repository: name, tag, sha256 }: ImageReference) {
   const version = sha256 === undefined ? tag : `${tag}@sha256:${sha256}`;
   return { name, version, source: `${name}:${version}` };
 }
@@ -23,6 +23,20 @@ export function lockedImage(sources: ArtifactSources, image: ImageReference): Lo
     sources.lock,
     sources.catalogue.find(({ source }) => source === own.source) ?? own,
   );
+}
+
+/** A mirror's rows name another source, or a digest for each architecture. */
+const isFromMirror = (locked: readonly LockRow[], source: string) =>
+  locked.some((one) => one.source !== source || one.sha256 !== locked[0]!.sha256);
+
+/**
+ * The digest that an image's tag had in its registry when it was pinned. Undefined if it is not locked, or if its rows are a
+ * mirror's or those of one of Croft's own images.
+ */
+export function pinnedDigest(sources: ArtifactSources, image: ImageReference): string | undefined {
+  const row = rowOf(image);
+  const locked = rowsLike(sources.lock, row);
+  return image.sha256 ?? (isFromMirror(locked, row.source) ? undefined : locked[0]?.sha256);
 }
 
 /**
@@ -44,11 +58,7 @@ export async function lockImages(
     if (seen.has(row.source)) continue;
     seen.add(row.source);
     const locked = rowsLike(known, row);
-    // A mirror's rows name another source, or a digest for each architecture.
-    const isSettled = locked.some(
-      (one) => one.volumes || one.source !== row.source || one.sha256 !== locked[0]!.sha256,
-    );
-    if (isSettled) {
+    if (locked.some(({ volumes }) => volumes) || isFromMirror(locked, row.source)) {
       rows.push(...locked);
       continue;
     }

@@ -1,5 +1,4 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { setDefaultAutoSelectFamilyAttemptTimeout } from "node:net";
 import { dirname, join, relative } from "node:path";
 import { projectFolder } from "../inventory/project";
 import { command } from "../inventory/suggest";
@@ -13,7 +12,7 @@ import { parseLock, renderLock, rowKey } from "./lock";
 import { loginsOfStacks } from "./logins";
 import { Registries, registryAt, splitReference } from "./registry";
 import { chartsOfStacks, isUsedBy, statedByStacks, versionsOf, wantedRows } from "./stated";
-import { Upstream } from "./upstream";
+import { patientUpstream } from "./upstream";
 
 const usage = `${command("lock", "[FILE.yaml]")}
 
@@ -38,17 +37,10 @@ async function main(named?: string): Promise<number> {
     for (const { path, reason } of faults) process.stderr.write(`${file} ${path}: ${reason}\n`);
     return 1;
   }
-  // Node gives each address of a host 250 ms, which a distant or slow connection exceeds.
-  setDefaultAutoSelectFamilyAttemptTimeout(2000);
-  const upstream = new Upstream(15);
+  const upstream = patientUpstream();
   const registries = new Registries(loginsOfStacks(project));
-  const reach = async (url: string) => {
-    const failure = await upstream.failureOf(url);
-    if (failure !== undefined)
-      throw new Error(`${new URL(url).host} cannot be reached: ${failure}`);
-  };
   const fetchHash = async (row: ArtifactRow) => {
-    await reach(row.kind === "image" ? registryAt(splitReference(row.source).host) : row.source);
+    await upstream.reach(row.kind === "image" ? registryAt(splitReference(row.source).host) : row.source);
     return learnHash(row, upstream, registries);
   };
   const sites = statedByStacks(project);
@@ -58,7 +50,7 @@ async function main(named?: string): Promise<number> {
     known,
     sites.flatMap((site) => versionsOf(site).images ?? []),
     async (repository, reference) => {
-      await reach(registryAt(repository.split("/")[0]!));
+      await upstream.reach(registryAt(repository.split("/")[0]!));
       process.stderr.write(`reading ${repository}\n`);
       return readImage(registries, repository, reference);
     },

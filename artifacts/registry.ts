@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { z } from "zod";
 import { passwordSetting } from "../components/registries/schema";
 
 /** The part of `fetch` that is used, so that a test can replace the registry. */
@@ -53,6 +54,18 @@ const manifestTypes = [
   "application/vnd.docker.distribution.manifest.v2+json",
 ].join(", ");
 
+/** The most that Amazon ECR and distribution 3.1 accept. Other registries may send fewer, or ignore it. */
+const tagsPerPage = 1000;
+
+const tagList = z.object({ tags: z.array(z.string()).nullable() });
+
+/** The URL of the next page, from a Link header. @see RFC 8288 */
+function nextPage(response: Response, asked: string): string | undefined {
+  const [, link] = /<([^>]*)>[^<]*;\s*rel="?next\b/.exec(response.headers.get("link") ?? "") ?? [];
+  // After a redirect, it is relative to the URL that answered.
+  return link === undefined ? undefined : new URL(link, response.url || asked).href;
+}
+
 /** Bytes, and their SHA-256 as 64 hexadecimal digits. */
 export interface Content {
   readonly bytes: Buffer;
@@ -103,6 +116,40 @@ export class Registries {
     if (reference.startsWith("sha256:") && reference !== `sha256:${sha256}`)
       throw new Error(`the registry's content for ${repository}@${reference} has another digest`);
     return { bytes, sha256 };
+  }
+
+  /**
+   * All tags of a repository, in no particular order.
+   * @param repository with its host
+   * @throws Error if any page cannot be read
+   * @see OCI distribution specification, "Listing Tags"
+   */
+  async tags(repository: string): Promise<string[]> {
+    const [host = "", ...name] = repository.split("/");
+    const first = new URL(`${registryAt(host)}/v2/${name.join("/")}/tags/list?n=${tagsPerPage}`);
+    const all = new Set<string>();
+    const asked = new Set<string>();
+    let url: string | undefined = first.href;
+    while (url !== undefined) {
+      if (asked.has(url)) throw new Error(`${host} repeats a page of the tags of ${repository}`);
+      asked.add(url);
+      // A page elsewhere gets neither the registry's token nor its login.
+      const { origin, host: other } = new URL(url);
+      const response: Response = await (origin === first.origin
+        ? this.request(host, repository, url, {})
+        : this.request(other, other, url, {}));
+      if (!response.ok) throw new Error(await this.refusal(host, repository, response));
+      const page = tagList.safeParse(await response.json().catch(() => undefined)).data;
+      if (page === undefined) throw new Error(`${host} sends no list of tags for ${repository}`);
+      const before = all.size;
+      for (const tag of page.tags ?? []) all.add(tag);
+      // The Link header is optional: without it, a full page means that there may be more.
+      const isFull = all.size - before === tagsPerPage;
+      url =
+        nextPage(response, url) ??
+        (isFull ? `${first.href}&last=${encodeURIComponent(page.tags!.at(-1)!)}` : undefined);
+    }
+    return [...all];
   }
 
   /** A file of a chart repository. Like Helm, it gives the login only to the host that it is for. */

@@ -1,4 +1,5 @@
 import { createWriteStream } from "node:fs";
+import { setDefaultAutoSelectFamilyAttemptTimeout } from "node:net";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 
@@ -38,6 +39,13 @@ export class Upstream {
     return (await this.failureOf(url)) === undefined;
   }
 
+  /** @throws Error if the URL's site does not answer */
+  async reach(url: string): Promise<void> {
+    const failure = await this.failureOf(url);
+    if (failure !== undefined)
+      throw new Error(`${new URL(url).host} cannot be reached: ${failure}`);
+  }
+
   /** Why the URL's site does not answer; undefined if it does. */
   failureOf(url: string): Promise<string | undefined> {
     const { origin } = new URL(url);
@@ -72,4 +80,11 @@ export class Upstream {
       throw new Error(`fetching ${url}: HTTP ${response.status}`);
     await pipeline(Readable.fromWeb(response.body), createWriteStream(file));
   }
+}
+
+/** For commands that have no fallback, and therefore wait for a slow site. */
+export function patientUpstream(): Upstream {
+  // Node gives each address of a host 250 ms, which a distant or slow connection exceeds.
+  setDefaultAutoSelectFamilyAttemptTimeout(2000);
+  return new Upstream(15);
 }

@@ -9,8 +9,9 @@ export interface ImageReference {
 
 const part = "[a-z0-9]+(?:(?:\\.|__?|-+)[a-z0-9]+)*";
 const registry = "localhost|[a-z0-9-]+(?:\\.[a-z0-9-]+)+|[a-z0-9.-]+:\\d+";
+const tagPattern = "\\w[\\w.-]{0,127}";
 const pattern = new RegExp(
-  `^(?:(${registry})/)?(${part}(?:/${part})*):(\\w[\\w.-]{0,127})(?:@sha256:([0-9a-f]{64}))?$`,
+  `^(?:(${registry})/)?(${part}(?:/${part})*):(${tagPattern})(?:@sha256:([0-9a-f]{64}))?$`,
 );
 
 /** Expands a short name as Docker does. Undefined if the string is not an image reference with a tag. */
@@ -19,6 +20,10 @@ export function parseImage(text: string): ImageReference | undefined {
   if (name === undefined || tag === undefined) return undefined;
   const library = host === "docker.io" && !name.includes("/") ? "library/" : "";
   return { repository: `${host}/${library}${name}`, tag, ...(sha256 && { sha256 }) };
+}
+
+export function isTag(text: string): boolean {
+  return new RegExp(`^${tagPattern}$`).test(text);
 }
 
 /** "docker.io/library/mariadb:11.8" */

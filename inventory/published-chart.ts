@@ -6,6 +6,8 @@ export interface PublishedChart {
   readonly version: string;
 }
 
+export const chartVersionPattern = /^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/;
+
 /** The chart's name in lock files, and its place on a mirror: the URL without its scheme. */
 export function chartName({ url }: Pick<PublishedChart, "url">): string {
   return url.replace(/^\w+:\/\//, "");

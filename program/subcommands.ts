@@ -41,6 +41,14 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     summary: "lock the hashes of everything that hosts download",
     start: () => import("../artifacts/lock-main.js"),
   },
+  outdated: {
+    summary: "list newer versions of images, charts, Kubernetes, containerd and Ceph",
+    load: async () => (await import("../commands/outdated/command.js")).outdatedCommand,
+  },
+  update: {
+    summary: "write newer versions of a release into the inventory and the lock file",
+    load: async () => (await import("../commands/update/command.js")).updateCommand,
+  },
   status: {
     summary: "check the site's health, and list what needs your attention",
     load: async () => (await import("../commands/status/command.js")).statusCommand,

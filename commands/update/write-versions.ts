@@ -87,6 +87,15 @@ function spelled({ repository, tag, sha256 }: ImageReference, old: string): stri
   return `${name}:${tag}${sha256 === undefined ? "" : `@sha256:${sha256}`}`;
 }
 
+/** The rows of a lock file after `writeVersions`. */
+export function withRows(known: readonly LockRow[], rows: readonly LockRow[]): LockRow[] {
+  const isReplaced = (row: LockRow) =>
+    rows.some(({ name, version }) => name === row.name && version === row.version);
+  // Two containers may have the same image.
+  const unique = new Map(rows.map((row) => [rowKey(row), row]));
+  return [...known.filter((row) => !isReplaced(row)), ...unique.values()];
+}
+
 /** @returns whether the file changed */
 function writeRows(project: string, lock: string, rows: readonly LockRow[]): boolean {
   const file = resolve(project, lock);
@@ -94,11 +103,7 @@ function writeRows(project: string, lock: string, rows: readonly LockRow[]): boo
   const { rows: known, faults } = parseLock(old ?? renderLock([]));
   if (faults.length > 0)
     throw new Error(faults.map(({ path, reason }) => `${lock} ${path}: ${reason}`).join("\n"));
-  const isReplaced = (row: LockRow) =>
-    rows.some(({ name, version }) => name === row.name && version === row.version);
-  // Two containers may have the same image.
-  const unique = new Map(rows.map((row) => [rowKey(row), row]));
-  const text = renderLock([...known.filter((row) => !isReplaced(row)), ...unique.values()]);
+  const text = renderLock(withRows(known, rows));
   if (text === renderLock(known)) return false;
   if (old === undefined) {
     mkdirSync(dirname(file), { recursive: true });

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { chartFile, isChartUrl, type PublishedChart } from "../../inventory/published-chart";
+import { chartFile, chartVersionPattern, isChartUrl, type PublishedChart } from "../../inventory/published-chart";
 import { dnsLabel, named, relativePath, text, version } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { didYouMean } from "../../inventory/suggest";
@@ -69,7 +69,7 @@ const release = z
           "unknown values.",
       )
       .meta({ examples: ["charts/visits", "oci://registry.example.org/charts/wiki"] }),
-    version: version(/^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/, "1.2.3")
+    version: version(chartVersionPattern, "1.2.3")
       .optional()
       .describe(
         "Version of a published chart. `npx croft lock` downloads the chart and pins its hash.",

@@ -1,0 +1,56 @@
+import { loginsOfStacks } from "../../artifacts/logins";
+import { Published } from "../../artifacts/published";
+import { command } from "../../inventory/suggest";
+import { parseStackLine } from "../command-line";
+import { loadVersions, partsNamed, partsOf, showProgress } from "../release-versions";
+import type { Command, CommandContext } from "../run";
+import { filesOf } from "../site";
+import { renderReport, type Report } from "./render";
+import { platformOf, survey } from "./survey";
+
+const usage = `${command("outdated", "[RELEASE[/CONTAINER]...] --stack STACK [--json]")}
+
+Lists newer versions of the inventory's images and published charts, and of Kubernetes, containerd and Ceph. With names, it
+checks only those releases. It compares only tags of the same shape, and notices when a tag like \`latest\` has moved. It
+changes nothing, and contacts no host of the site.
+
+  --json  one line of JSON, which includes what is up to date
+
+If a registry cannot be asked, the other results are still listed, and the exit status is 1. Otherwise it is 0, also if there
+are newer versions. \`${command("update")}\` writes those of a release into the inventory.`;
+
+interface OutdatedArgs {
+  readonly stack: string;
+  readonly names: readonly string[];
+  readonly json: boolean;
+}
+
+function parseOutdated(line: readonly string[]): OutdatedArgs {
+  const { stack, values, positionals } = parseStackLine(line, { json: { type: "boolean" } });
+  return { stack, names: positionals, json: values.json === true };
+}
+
+async function outdated(args: OutdatedArgs, context: CommandContext): Promise<boolean> {
+  process.chdir(context.project);
+  const { site, sources } = loadVersions(filesOf(args.stack, context));
+  const isWholeSite = args.names.length === 0;
+  const subjects = isWholeSite
+    ? [...site.releases.flatMap(partsOf), ...platformOf(site)]
+    : partsNamed(site, args.names);
+  const published = new Published(loginsOfStacks(context.project));
+  const report: Report = {
+    versions: await survey(subjects, sources, published, showProgress),
+    ownCharts: site.releases
+      .filter((release) => isWholeSite && partsOf(release).length === 0)
+      .map(({ name }) => name),
+  };
+  context.say(args.json ? JSON.stringify(report) : renderReport(report));
+  return report.versions.every(({ error }) => error === undefined);
+}
+
+export const outdatedCommand: Command<OutdatedArgs> = {
+  usage,
+  unattended: true,
+  parse: parseOutdated,
+  work: outdated,
+};

@@ -1,0 +1,141 @@
+import { loginsOfStacks } from "../../artifacts/logins";
+import { Published } from "../../artifacts/published";
+import { inventoriesOf, statedIn, versionsOf } from "../../artifacts/stated";
+import { withCause } from "../../artifacts/upstream";
+import { type ImageReference, isTag } from "../../inventory/image-reference";
+import { shown } from "../../inventory/one-line";
+import { inventoryOf } from "../../inventory/project";
+import { chartVersionPattern } from "../../inventory/published-chart";
+import type { Site } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
+import { parseStackLine, UsageError } from "../command-line";
+import {
+  loadVersions,
+  partsNamed,
+  partsOf,
+  type ReleasePart,
+  shortName,
+  showProgress,
+} from "../release-versions";
+import type { Command, CommandContext } from "../run";
+import { filesOf } from "../site";
+import { type Choice, choose, type Wish } from "./choose";
+import { consequencesOf } from "./consequences";
+import { lockChoice, type Locked } from "./lock-choice";
+import { writeVersions } from "./write-versions";
+
+const usage = `${command("update", "RELEASE[/CONTAINER]... --stack STACK [--major | --to VERSION]")}
+
+Writes the newest versions of the releases' images or published charts into the inventory, and locks them. It stays within the
+major version, and keeps the inventory's comments. It contacts no host of the site: \`pulumi up\` applies the change.
+
+  --major       go on to the next major version, or to the new image of a tag like \`latest\`; never for PostgreSQL
+  --to VERSION  take exactly this tag or chart version
+
+If one version cannot be found or locked, the inventory and the lock file stay as they are.`;
+
+interface UpdateArgs extends Wish {
+  readonly names: readonly string[];
+}
+
+function parseUpdate(line: readonly string[]): UpdateArgs {
+  const { stack, values, positionals } = parseStackLine(line, {
+    major: { type: "boolean" },
+    to: { type: "string" },
+  });
+  const { major = false, to } = values;
+  if (positionals.length === 0)
+    throw new UsageError(
+      `name a release; \`${command("outdated", `--stack ${stack}`)}\` lists those with newer versions`,
+    );
+  if (major && to !== undefined)
+    throw new UsageError("--to takes any version, so leave out --major");
+  return { stack, names: positionals, major, ...(to !== undefined && { to }) };
+}
+
+/** @throws UsageError */
+function validateTo(parts: readonly ReleasePart[], to: string): void {
+  const { kind, source, current } = parts[0]!;
+  if (parts.some((part) => part.source !== source)) {
+    const names = parts.map(({ name }) => name).join(", ");
+    throw new UsageError(`--to is the version of one image or chart; name only one of ${names}`);
+  }
+  if (!(kind === "image" ? isTag(to) : chartVersionPattern.test(to)))
+    throw new UsageError(
+      `--to ${shown(to)} is not ${kind === "image" ? "a tag" : "a chart's version"}; write one like ${current}`,
+    );
+}
+
+function otherImagesOf(
+  project: string,
+  stack: string,
+  site: Site,
+  parts: readonly ReleasePart[],
+): ImageReference[] {
+  const here = site.releases
+    .flatMap(partsOf)
+    .filter(({ name }) => !parts.some((part) => part.name === name))
+    .flatMap((part) => (part.kind === "image" ? [part.image] : []));
+  const elsewhere = inventoriesOf(project)
+    .filter((other) => inventoryOf(project, other.stack) !== inventoryOf(project, stack))
+    .flatMap(({ inventory }) => versionsOf(statedIn(inventory)).images ?? []);
+  return [...here, ...elsewhere];
+}
+
+function describeChoice({ part, version }: Choice): string {
+  const present = `${part.name}: ${shortName(part)} ${part.current}`;
+  if (version === undefined) return `${present} stays`;
+  return `${present} -> ${version === part.current ? "a new image with this tag" : version}`;
+}
+
+async function update(args: UpdateArgs, context: CommandContext): Promise<boolean> {
+  const { project, say } = context;
+  process.chdir(project);
+  const files = filesOf(args.stack, context);
+  const { site, sources } = loadVersions(files);
+  const parts = partsNamed(site, args.names);
+  if (args.to !== undefined) validateTo(parts, args.to);
+  const published = new Published(loginsOfStacks(project));
+  const otherImages = otherImagesOf(project, args.stack, site, parts);
+  const locking = { project, sources, registries: published.registries, otherImages };
+
+  const changes: Locked[] = [];
+  const errors: string[] = [];
+  for (const part of parts)
+    try {
+      showProgress(`asking about ${part.source}`);
+      const choice = await choose(part, args, sources, published);
+      const locked =
+        choice.version === undefined ? undefined : await lockChoice(part, choice.version, locking);
+      if (locked !== undefined) changes.push(locked);
+      say(describeChoice(choice));
+      for (const note of [...(locked?.notes ?? []), ...choice.notes]) say(`  ${note}`);
+    } catch (error) {
+      errors.push(`${part.name}: ${withCause(error as Error)}`);
+    }
+
+  const { faults, warnings } = consequencesOf(site, sources, changes);
+  if (errors.length + faults.length > 0)
+    throw new UsageError(["Nothing was changed:", ...errors, ...faults].join("\n  "));
+  const written = writeVersions(
+    files,
+    changes.map(({ version }) => version),
+    changes.flatMap(({ rows }) => rows),
+  );
+  if (written.length === 0) {
+    say("Nothing was changed.");
+    return true;
+  }
+  for (const warning of warnings) say(`warning: ${warning}`);
+  if (site.artifacts.mirror !== undefined && changes.some(({ version }) => "image" in version))
+    say(`Hosts pull from ${site.artifacts.mirror.registry}, so it must serve the new images.`);
+  say(`Wrote ${written.join(" and ")}. \`pulumi up --stack ${args.stack}\` applies the change.`);
+  return true;
+}
+
+export const updateCommand: Command<UpdateArgs> = {
+  usage,
+  unattended: true,
+  parse: parseUpdate,
+  work: update,
+};

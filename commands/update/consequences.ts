@@ -1,0 +1,49 @@
+import type { ArtifactSources } from "../../artifacts/resolve";
+import { imageFaults, imageWarnings } from "../../components/releases/images";
+import { taggedImage } from "../../inventory/image-reference";
+import type { Site } from "../../inventory/site";
+import type { Locked } from "./lock-choice";
+import { withRows } from "./write-versions";
+
+/** What the preview would newly refuse or warn of after an update. Pure. */
+export function consequencesOf(
+  site: Site,
+  sources: ArtifactSources,
+  changes: readonly Locked[],
+): { faults: string[]; warnings: string[] } {
+  const images = changes.flatMap(({ version }) => ("image" in version ? [version] : []));
+  const newImage = (release: string, container: string) =>
+    images.find((one) => one.release === release && one.container === container)?.image;
+  const releases = site.releases.map((release) => ({
+    ...release,
+    ...(release.programs && {
+      programs: release.programs.map((one) => ({
+        ...one,
+        image: newImage(release.name, one.name) ?? one.image,
+      })),
+    }),
+  }));
+  const lock = withRows(
+    sources.lock,
+    changes.flatMap(({ rows }) => rows),
+  );
+  const added = (find: (site: Site, sources: ArtifactSources) => string[]) => {
+    const before = find(site, sources);
+    return find({ ...site, releases }, { ...sources, lock }).filter((it) => !before.includes(it));
+  };
+  // A worker or cron container shares its data with the application.
+  const leftBehind = site.releases.flatMap(({ name: release, programs = [] }) =>
+    programs.flatMap(({ name, image }) => {
+      const twin = programs.find(
+        (one) => newImage(release, one.name) && taggedImage(one.image) === taggedImage(image),
+      );
+      return twin === undefined || newImage(release, name)
+        ? []
+        : [`${release}/${name} had the same image as ${release}/${twin.name}, and stays at ${image.tag}`];
+    }),
+  );
+  return {
+    faults: added((...args) => imageFaults(...args).map(({ path, reason }) => `${path}: ${reason}`)),
+    warnings: [...leftBehind, ...added(imageWarnings)],
+  };
+}
