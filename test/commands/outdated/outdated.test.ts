@@ -7,10 +7,11 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { stringify } from "yaml";
+import { Registries } from "../../../artifacts/registry";
 import { projectRoot } from "../../../lab/paths";
 import { freePorts } from "../../support/free-ports";
 import { has } from "../../support/prerequisites";
-import { PrivateRegistry } from "../../support/private-registry";
+import { login, PrivateRegistry } from "../../support/private-registry";
 import { imageRow, serve, VersionsProject } from "../../support/versions-project";
 
 describe.runIf(has("registry"))("with a registry", () => {
@@ -79,6 +80,12 @@ describe.runIf(has("registry"))("with a registry", () => {
       ok: true,
       lines: ["No newer versions were found."],
     });
+  });
+
+  test("the tags of a private repository are listed with its login", async () => {
+    await registry.pushImage("own/tool", "1.1", { architecture: "amd64" });
+    const registries = new Registries(async () => login);
+    expect(await registries.tags(`${registry.host}/own/tool`)).toEqual(["1.1"]);
   });
 
   /** Version 2.8 sends all tags at once. This passes everything on to it, and cuts its list into pages of two. */
