@@ -40,7 +40,9 @@ async function main(named?: string): Promise<number> {
   const upstream = patientUpstream();
   const registries = new Registries(loginsOfStacks(project));
   const fetchHash = async (row: ArtifactRow) => {
-    await upstream.reach(row.kind === "image" ? registryAt(splitReference(row.source).host) : row.source);
+    await upstream.reach(
+      row.kind === "image" ? registryAt(splitReference(row.source).host) : row.source,
+    );
     return learnHash(row, upstream, registries);
   };
   const sites = statedByStacks(project);

@@ -39,11 +39,15 @@ export function consequencesOf(
       );
       return twin === undefined || newImage(release, name)
         ? []
-        : [`${release}/${name} had the same image as ${release}/${twin.name}, and stays at ${image.tag}`];
+        : [
+            `${release}/${name} had the same image as ${release}/${twin.name}, and stays at ${image.tag}`,
+          ];
     }),
   );
   return {
-    faults: added((...args) => imageFaults(...args).map(({ path, reason }) => `${path}: ${reason}`)),
+    faults: added((...args) =>
+      imageFaults(...args).map(({ path, reason }) => `${path}: ${reason}`),
+    ),
     warnings: [...leftBehind, ...added(imageWarnings)],
   };
 }

@@ -25,7 +25,9 @@ export interface Locking {
 
 /** Reads what the lock file needs for a new version, and downloads a chart into the project. @throws Error */
 export function lockChoice(part: ReleasePart, version: string, locking: Locking): Promise<Locked> {
-  return part.kind === "image" ? lockImage(part, version, locking) : lockChart(part, version, locking);
+  return part.kind === "image"
+    ? lockImage(part, version, locking)
+    : lockChart(part, version, locking);
 }
 
 async function lockImage(
@@ -51,7 +53,9 @@ async function lockImage(
     rows: facts.map((one) => ({ ...rowOf(image), ...one })),
     notes:
       wouldMoveOthers && old.sha256 === undefined
-        ? ["its digest is written into the inventory, so that other containers with this tag keep their image"]
+        ? [
+            "its digest is written into the inventory, so that other containers with this tag keep their image",
+          ]
         : [],
   };
 }

@@ -1,5 +1,10 @@
 import { z } from "zod";
-import { chartFile, chartVersionPattern, isChartUrl, type PublishedChart } from "../../inventory/published-chart";
+import {
+  chartFile,
+  chartVersionPattern,
+  isChartUrl,
+  type PublishedChart,
+} from "../../inventory/published-chart";
 import { dnsLabel, named, relativePath, text, version } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { didYouMean } from "../../inventory/suggest";

@@ -52,7 +52,9 @@ test("the order of a registry's list changes nothing", () => {
   fc.assert(
     fc.property(tag, fc.array(tag), (current, tags) => {
       const reversed = [...tags].reverse();
-      expect(offers("app", current, tags.join(" "))).toBe(offers("app", current, reversed.join(" ")));
+      expect(offers("app", current, tags.join(" "))).toBe(
+        offers("app", current, reversed.join(" ")),
+      );
     }),
   );
 });

@@ -16,7 +16,9 @@ import { stackDocument } from "./stacks";
 
 /** The lab's hosts, all amd64, with Kubernetes v1.36.2, the default containerd and Ceph 19.2.3. */
 function siteWithoutReleases(): object {
-  const { artifacts: _artifacts, releases: _releases, ...lab } = stackDocument("lab");
+  const lab = stackDocument("lab");
+  delete lab["artifacts"];
+  delete lab["releases"];
   return {
     ...lab,
     kubernetes: { version: "v1.36.2" },

@@ -93,11 +93,13 @@ describe.runIf(has("registry"))("with a registry", () => {
     serve(({ url, headers: { authorization = "" } }, response) => {
       const { pathname, searchParams } = new URL(url!, "http://pager.invalid");
       const last = searchParams.get("last") ?? "";
-      if (last === refusedPage) return void response.writeHead(429, { "retry-after": "3600" }).end();
+      if (last === refusedPage)
+        return void response.writeHead(429, { "retry-after": "3600" }).end();
       void fetch(`http://${registry.host}${pathname}`, { headers: { authorization } }).then(
         async (answer) => {
           const challenge = { "www-authenticate": answer.headers.get("www-authenticate") ?? "" };
-          if (!answer.ok || pathname === "/") return response.writeHead(answer.status, challenge).end();
+          if (!answer.ok || pathname === "/")
+            return response.writeHead(answer.status, challenge).end();
           const { tags } = (await answer.json()) as { tags: string[] };
           const rest = tags.sort().filter((tag) => tag > last);
           if (rest.length > 2)
@@ -108,8 +110,12 @@ describe.runIf(has("registry"))("with a registry", () => {
     });
 
   test("it follows the pages of a tag list, with the registry's token", async () => {
-    const project = new VersionsProject(`\n  blog: { image: "${await pager()}/public/wordpress:6.8.1" }\n`);
-    expect((await project.outdated("blog")).lines).toEqual(["blog  wordpress  6.8.1  -> 6.8.3, 6.9.0"]);
+    const project = new VersionsProject(
+      `\n  blog: { image: "${await pager()}/public/wordpress:6.8.1" }\n`,
+    );
+    expect((await project.outdated("blog")).lines).toEqual([
+      "blog  wordpress  6.8.1  -> 6.8.3, 6.9.0",
+    ]);
   });
 
   // Broken by: reporting the first page's 6.8.2 as the newest version.
@@ -186,7 +192,9 @@ test("a chart repository is read from its index, also without a lock file", asyn
   const versions = ["1.10.0", "1.11.0-rc.1", "1.2.3", "1.12.0+/../x"];
   const entries = { wiki: versions.map((version) => ({ version, urls: [] })) };
   const host = await serve(({ url }, response) =>
-    response.end(url === "/stable/index.yaml" ? stringify({ apiVersion: "v1", entries }) : "a: b: c"),
+    response.end(
+      url === "/stable/index.yaml" ? stringify({ apiVersion: "v1", entries }) : "a: b: c",
+    ),
   );
   const project = new VersionsProject(`
   wiki: { chart: "http://${host}/stable/wiki", version: 1.2.3 }
@@ -220,14 +228,20 @@ describe("the platform", () => {
         tags: ["v20.2.4", "v21.1.0"],
       }),
     };
-    vi.stubGlobal("fetch", async (url: string) => answers[url] ?? new Response("", { status: 404 }));
+    vi.stubGlobal(
+      "fetch",
+      async (url: string) => answers[url] ?? new Response("", { status: 404 }),
+    );
   }
   const release = (tag_name: string, prerelease = false) => ({ tag_name, prerelease });
   const visits = "\n  visits: { chart: charts/visits }\n";
 
   test("Kubernetes, containerd and Ceph are listed by their fields", async () => {
     simulate(
-      Response.json([release("v2.4.0", true), ...["api/v2.9.0", "v2.3.8", "v2.2.6"].map((it) => release(it))]),
+      Response.json([
+        release("v2.4.0", true),
+        ...["api/v2.9.0", "v2.3.8", "v2.2.6"].map((it) => release(it)),
+      ]),
     );
     expect(await new VersionsProject(visits).outdated()).toEqual({
       ok: true,

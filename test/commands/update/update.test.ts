@@ -21,7 +21,10 @@ describe.runIf(has("registry"))("with a registry", () => {
   beforeAll(async () => {
     registry = await PrivateRegistry.start();
     at = `${registry.host}/public`;
-    const tags = { app: "6.8.1 6.8.3 6.9.0 7.0.0 7.1.0 8.0.0 latest", postgres: "17.5 17.7 latest" };
+    const tags = {
+      app: "6.8.1 6.8.3 6.9.0 7.0.0 7.1.0 8.0.0 latest",
+      postgres: "17.5 17.7 latest",
+    };
     for (const [name, list] of Object.entries(tags))
       for (const tag of list.split(" "))
         digests[`${name}:${tag}`] = await registry.pushImage(`public/${name}`, tag, {
@@ -110,7 +113,9 @@ describe.runIf(has("registry"))("with a registry", () => {
       "  latest has a new image, which may need a dump and restore: `npx croft update db --stack home --to latest`",
       "Nothing was changed.",
     ]);
-    expect((await project.update("app", "db", "--major")).lines.at(-1)).toBe(wrote("artifacts/lock.yaml"));
+    expect((await project.update("app", "db", "--major")).lines.at(-1)).toBe(
+      wrote("artifacts/lock.yaml"),
+    );
     expect(project.rows).toEqual([row("app", "latest"), rows[1]]);
     await project.update("db", "--to", "latest");
     expect(project.rows).toEqual([row("app", "latest"), row("postgres", "latest")]);
@@ -191,7 +196,10 @@ describe.runIf(has("registry"))("with a registry", () => {
 `);
     const { files } = project;
     for (const [line, error] of [
-      ["wiki/app --to 6.8.4", `wiki/app: ${at}/app:6.8.4 does not exist; check its name and version`],
+      [
+        "wiki/app --to 6.8.4",
+        `wiki/app: ${at}/app:6.8.4 does not exist; check its name and version`,
+      ],
       ["chat --to 9.9.9", `chat: ${at}/chat:9.9.9 does not exist; check its name and version`],
       ["wiki down", `down: ${down} cannot be reached: fetch failed: connect ECONNREFUSED ${down}`],
       ["wiki limited", `limited: ${limited} limits the rate of requests; try again later`],
@@ -209,7 +217,11 @@ describe.runIf(has("registry"))("with a registry", () => {
 
 test("a repository's chart is locked only if it has the index's digest", async () => {
   const digest = sha256Of(Buffer.from("/wiki-1.3.0.tgz"));
-  const wiki = ["2.0.0", "1.3.0"].map((version) => ({ version, digest, urls: [`wiki-${version}.tgz`] }));
+  const wiki = ["2.0.0", "1.3.0"].map((version) => ({
+    version,
+    digest,
+    urls: [`wiki-${version}.tgz`],
+  }));
   const host = await serve(({ url }, response) =>
     response.end(url === "/index.yaml" ? stringify({ apiVersion: "v1", entries: { wiki } }) : url),
   );

@@ -7,7 +7,10 @@ import { imageRow, VersionsProject } from "../../support/versions-project";
 const repository = "docker.io/library/mariadb";
 const db: NewVersion = { release: "db", container: "db", image: { repository, tag: "11.8" } };
 const row = imageRow(repository, "11.8", "1".repeat(64));
-const filesOf = ({ folder }: VersionsProject) => ({ project: folder, inventory: "stacks/home.yaml" });
+const filesOf = ({ folder }: VersionsProject) => ({
+  project: folder,
+  inventory: "stacks/home.yaml",
+});
 
 test.each([
   "\n  db:\n    image: mariadb:TAG # not mariadb:11.4\n",
@@ -17,7 +20,10 @@ test.each([
   "\n  db:\n    programs:\n      db: { image: mariadb:TAG }\n      copy: { image: mariadb:11.4 }\n",
 ])("only the tag changes in %j", (text) => {
   const project = new VersionsProject(text.replace("TAG", "11.4"));
-  expect(writeVersions(filesOf(project), [db], [row])).toEqual(["stacks/home.yaml", "artifacts/lock.yaml"]);
+  expect(writeVersions(filesOf(project), [db], [row])).toEqual([
+    "stacks/home.yaml",
+    "artifacts/lock.yaml",
+  ]);
   expect([project.releases, project.rows]).toEqual([text.replace("TAG", "11.8"), [row]]);
   expect(writeVersions(filesOf(project), [db], [row])).toEqual([]);
 });
@@ -33,7 +39,8 @@ test("a file that begins with a byte order mark keeps it", () => {
 test("a value from the overlay is written there, and rows go into the overlay's lock file", () => {
   const releases = "\n  db: { image: mariadb:11.4 }\n";
   const project = new VersionsProject(releases);
-  const overlay = "artifacts: { lock: other/lock.yaml }\nreleases: { db: { image: mariadb:11.5 } }\n";
+  const overlay =
+    "artifacts: { lock: other/lock.yaml }\nreleases: { db: { image: mariadb:11.5 } }\n";
   project.write("overlay.yaml", overlay);
   expect(writeVersions({ ...filesOf(project), overlay: "overlay.yaml" }, [db], [row])).toEqual([
     "overlay.yaml",
@@ -47,7 +54,10 @@ test("a value from the overlay is written there, and rows go into the overlay's 
 // Broken by: replacing by architecture, which would leave the old digest for arm64.
 test("rows replace all those of their version", () => {
   const stale = imageRow(repository, "11.8", "2".repeat(64));
-  const project = new VersionsProject("\n  db: { image: mariadb:11.8 }\n", [stale, { ...stale, architecture: "arm64" }]);
+  const project = new VersionsProject("\n  db: { image: mariadb:11.8 }\n", [
+    stale,
+    { ...stale, architecture: "arm64" },
+  ]);
   writeVersions(filesOf(project), [], [row]);
   expect(project.rows).toEqual([row]);
 });
@@ -59,8 +69,14 @@ test("another repository replaces the short name", () => {
 });
 
 test.each([
-  ["\n  other: { image: mariadb:11.4 }\n", `stacks/home.yaml has no releases.db.programs.db.image; write there: ${repository}:11.8`],
-  ['\n  db: { image: "maria\\x64b:11.4" }\n', "releases.db.image cannot be edited safely; write there by hand: mariadb:11.8"],
+  [
+    "\n  other: { image: mariadb:11.4 }\n",
+    `stacks/home.yaml has no releases.db.programs.db.image; write there: ${repository}:11.8`,
+  ],
+  [
+    '\n  db: { image: "maria\\x64b:11.4" }\n',
+    "releases.db.image cannot be edited safely; write there by hand: mariadb:11.8",
+  ],
 ])("nothing is written if the image cannot be: %j", (releases, message) => {
   const project = new VersionsProject(releases);
   const { files } = project;
@@ -72,7 +88,9 @@ test.each([
 test("the inventory stays if the lock file cannot be written, and the same call continues", () => {
   const project = new VersionsProject("\n  db: { image: mariadb:11.4 }\n");
   project.write("artifacts/lock.yaml", "artifacts: 7\n");
-  expect(() => writeVersions(filesOf(project), [db], [row])).toThrow("artifacts/lock.yaml lock.artifacts: must be a list");
+  expect(() => writeVersions(filesOf(project), [db], [row])).toThrow(
+    "artifacts/lock.yaml lock.artifacts: must be a list",
+  );
   expect(project.releases).toBe("\n  db: { image: mariadb:11.4 }\n");
   rmSync(join(project.folder, "artifacts/lock.yaml"));
   writeVersions(filesOf(project), [db], [row]);
