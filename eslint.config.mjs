@@ -54,7 +54,7 @@ const layers = [
     "backups",
     "scripts",
   ],
-  ...["health", "power", "schema", "layers", "validate-lock", "datacentre"],
+  ...["health", "power", "schema", "layers", "exposure", "validate-lock", "datacentre"],
 ];
 
 /** Imports against that order that are intended, as paths below components/. */
@@ -64,7 +64,7 @@ const laterLayers = {
   "host/managed-host": ["layers", "power/switching"],
   "host/kinds/machine/kind": ["power/stopped-host"],
   // Load balancers and DNS servers come before the cluster, but their configuration lists what runs on it.
-  "loadbalancer/plan": ["ports/exposed-ports", "storage/objects"],
+  "loadbalancer/plan": ["ports/exposed-ports", "storage/objects", "web/access"],
   "dns/plan": ["web/plan"],
   // It is a process of its own, which reads the inventory as strictly as the Pulumi program does.
   "scripts/main": ["layers"],

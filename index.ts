@@ -4,6 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { loadArtifacts } from "./artifacts/load";
 import { outOfSupport } from "./artifacts/support";
 import { Datacentre } from "./components/datacentre";
+import { forwardingAdvice } from "./components/exposure";
 import { layers } from "./components/layers";
 import { loadSite } from "./inventory/load";
 import { refuseEarlyEnd } from "./program/early-end";
@@ -20,6 +21,7 @@ const site = loadSite(layers, files, (line) => void pulumi.log.warn(line));
 
 const startedAt = new Date().toISOString();
 for (const text of outOfSupport(site, startedAt.slice(0, 10))) void pulumi.log.warn(text);
+for (const text of forwardingAdvice(site)) void pulumi.log.info(text);
 
 const backupPassphrase = config.getSecret("backupPassphrase");
 const grafanaPassword = config.getSecret("grafanaPassword");

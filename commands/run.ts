@@ -84,12 +84,13 @@ class Terminal {
       this.lines.close();
       // Turns the terminal's echo off, and has no output for its own.
       const hidden = createInterface({ input: process.stdin, terminal: true });
-      process.stdout.write(question);
+      // The standard output may be redirected to a file.
+      process.stderr.write(question);
       try {
         return await hidden.question("");
       } finally {
         hidden.close();
-        process.stdout.write("\n");
+        process.stderr.write("\n");
         this.lines = openLines();
       }
     },

@@ -5,6 +5,7 @@ import { ServiceAddresses } from "./service-addresses/service-addresses";
 import { Backups } from "./backups/backups";
 import { passphraseFaults } from "./backups/plan";
 import { NameServers } from "./dns/name-servers";
+import { type Exposure, planExposure } from "./exposure";
 import { ManagedHost } from "./host/managed-host";
 import type { PowerPasswords } from "./power/switching";
 import { apiProvider } from "./kubernetes/api-provider";
@@ -12,6 +13,8 @@ import { KubernetesCluster } from "./kubernetes/kubernetes-cluster";
 import { LoadBalancer } from "./loadbalancer/load-balancer";
 import { VirtualIp } from "./loadbalancer/virtual-ip";
 import { webAppUrl, proxyHosts } from "./loadbalancer/plan";
+import { DynamicDnsClient, dynamicDnsFaults } from "./mesh/dynamic-dns";
+import { dynamicDnsSetting } from "./mesh/endpoint-schema";
 import type { TincFiles } from "./mesh/live/tinc-facts";
 import { Mesh } from "./mesh/mesh";
 import { Monitoring } from "./monitoring/monitoring";
@@ -30,6 +33,7 @@ import { MetricsServer } from "./metrics-server/metrics-server";
 import { lockFaults } from "./validate-lock";
 import { hasVolumes } from "./volumes/plan";
 import { Volumes } from "./volumes/volumes";
+import { userPasswordFaults } from "./web/login";
 import { dnsVariableFaults } from "./web/plan";
 import { Web } from "./web/web";
 
@@ -42,7 +46,7 @@ export interface DatacentreArgs {
   readonly grafanaPassword?: pulumi.Output<string>;
   /** Variables of `web.dnsProvider`, by name; secret. @default {}: a site with one is refused */
   readonly dnsVariables?: Readonly<Record<string, pulumi.Output<string>>>;
-  /** Where the secrets of releases come from. @default absent: a site with any is refused */
+  /** Where the secrets of releases, logins and dynamic DNS come from. @default absent: a site with any is refused */
   readonly stackSecret?: StackSecret;
   /** Passwords of the power devices; secret. @default {} */
   readonly powerPasswords?: PowerPasswords;
@@ -58,6 +62,10 @@ export interface DatacentreOutputs {
   readonly roamingTinc?: Readonly<Record<string, pulumi.Output<TincFiles>>>;
   /** ceph.conf and keyring of each roaming member that may mount the CephFS, by name and by path under /etc/ceph/; secret. */
   readonly roamingCeph?: Readonly<Record<string, pulumi.Output<ClientFiles>>>;
+  /** The DNS servers and the search domain of each roaming member that may be away, by name. */
+  readonly roamingDns?: Readonly<Record<string, readonly string[]>>;
+  /** Everything that the site opens to the internet. */
+  readonly exposure?: Exposure;
   /** Addresses of the DNS servers, by host, for the router to hand out. */
   readonly dns?: Readonly<Record<string, string>>;
   /** URL of the S3 endpoint. */
@@ -81,7 +89,7 @@ export interface DatacentreOutputs {
 /**
  * A whole site, from the bottom up. docs/architecture.md describes the layers.
  *
- * Creates: a ManagedHost per host; the Mesh; a LoadBalancer per balancer; the VirtualIp; the NameServers; the
+ * Creates: a ManagedHost per host; the Mesh; the DynamicDnsClient; a LoadBalancer per balancer; the VirtualIp; the NameServers; the
  * KubernetesCluster; the CephStorage; the NfsShare; the cluster's provider; the Volumes; the Addresses; the Releases; the
  * Ports; the Web; the MetricsServer; the Monitoring; the Backups; the Scripts.
  */
@@ -92,10 +100,13 @@ export class Datacentre extends pulumi.ComponentResource {
 
   constructor(name: string, args: DatacentreArgs, opts?: pulumi.ComponentResourceOptions) {
     const { site, artifacts, dnsVariables = {}, stackSecret } = args;
+    const dynamicDnsPassword = site.mesh.endpoint?.dynamicDns && stackSecret?.(dynamicDnsSetting);
     // Validate all layers before the first resource is created: a run that fails halfway has already changed hosts.
     refuse(`${Datacentre.type} "${name}"`, [
       ...lockFaults(site, artifacts),
       ...secretValueFaults(site, stackSecret),
+      ...dynamicDnsFaults(site, dynamicDnsPassword !== undefined),
+      ...userPasswordFaults(site, stackSecret),
       ...dnsVariableFaults(site, Object.keys(dnsVariables)),
       ...passphraseFaults(site, args.backupPassphrase !== undefined),
       ...grafanaFaults(site, args.grafanaPassword !== undefined),
@@ -109,6 +120,8 @@ export class Datacentre extends pulumi.ComponentResource {
       hosts[host.name] = new ManagedHost(host.name, { site, host, passwords }, within);
 
     const mesh = new Mesh("mesh", { site, hosts }, within);
+    if (dynamicDnsPassword !== undefined)
+      new DynamicDnsClient("dynamic-dns", { site, hosts, password: dynamicDnsPassword }, within);
 
     const balancers: LoadBalancer[] = [];
     for (const { name: host } of proxyHosts(site)) {
@@ -173,7 +186,7 @@ export class Datacentre extends pulumi.ComponentResource {
     let web: Web | undefined;
     if (provider && site.web !== undefined) {
       const made = releases?.made ?? new Map();
-      const args = { site, hosts, artifacts, provider, releases: made, dnsVariables };
+      const args = { site, hosts, artifacts, provider, releases: made, dnsVariables, stackSecret };
       web = new Web("web", args, within);
     }
 
@@ -214,10 +227,13 @@ export class Datacentre extends pulumi.ComponentResource {
     const roamingCeph = storage?.roaming ?? {};
     const objects = objectsUrl(site);
     const page = webAppUrl(site);
+    const exposure = planExposure(site);
     this.outputs = {
       roaming: mesh.roaming,
       ...(Object.keys(mesh.roamingTinc).length === 0 ? {} : { roamingTinc: mesh.roamingTinc }),
       ...(Object.keys(roamingCeph).length === 0 ? {} : { roamingCeph }),
+      ...(dns && Object.keys(dns.roaming).length > 0 && { roamingDns: dns.roaming }),
+      ...(Object.keys(exposure).length > 0 && { exposure }),
       ...(dns && { dns: dns.addresses }),
       ...(objects === undefined ? {} : { objects }),
       ...(storage?.objects && { objectUsers: storage.objects.users }),

@@ -28,6 +28,8 @@ const stackSecrets = {
   "croft:RELEASE.NAME": "The value of a release's [`given` secret](applications.md#secrets).",
   "croft:registryPassword.HOST":
     "Password or access token of a [private registry](applications.md#private-registries).",
+  "croft:webPassword.USER": "Password of one of [`web.users`](access.md#a-login).",
+  dynamicDnsPassword: "Password or token for [dynamic DNS](access.md#dynamic-dns).",
   grafanaPassword: "Password of the user `admin` in [Grafana](monitoring.md).",
   "lego:VARIABLE":
     "A credential of the [DNS provider](web.md#wildcard-certificates-with-dns-01) for ACME's DNS-01 challenge.",

@@ -53,6 +53,10 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     summary: "check the site's health, and list what needs your attention",
     load: async () => (await import("../commands/status/command.js")).statusCommand,
   },
+  peer: {
+    summary: "print the WireGuard configuration of a laptop or a phone, or write its other files",
+    load: async () => (await import("../commands/peer/command.js")).peerCommand,
+  },
   picture: {
     summary: "draw a site from its inventory",
     load: async () => (await import("../commands/picture/command.js")).pictureCommand,

@@ -109,6 +109,7 @@ dns: {}
 web:
   domain: optiplex.internal
   certificates: own
+  from: home
   pages:
     grafana: http://10.67.0.12:3000
 

@@ -75,6 +75,7 @@ dns: {}
 web:
   domain: pi.internal
   certificates: own
+  from: home
   pages:
     grafana: http://10.66.0.24:3000
 

@@ -101,11 +101,12 @@ storage:
 volumes:
   class: shared
 
-# Public web apps: their names resolve to the server's address. Once the domain is yours, write
-# `certificates: letsencrypt`.
+# Web apps are for the home and the laptop, unless their `page` says `from: internet`. The names of those must resolve to the
+# server's address. Once the domain is yours, write `certificates: letsencrypt`.
 web:
   domain: towers.example.org
   certificates: own
+  from: home
 
 # The towers serve DNS for the site at home. Have the router's DHCP hand out their addresses.
 dns: {}
@@ -119,7 +120,7 @@ backups:
 # A chart of your own repository is `chart: https://charts.example.org/wiki`, with its `version`.
 releases:
   # At https://films.towers.example.org, and for televisions at port 8096 of its address. Its first visitor becomes its
-  # administrator, so open it as soon as it is up.
+  # administrator, so open it before you add `from: internet` to its `page`.
   films:
     image: docker.io/jellyfin/jellyfin:10.11.5
     page: { name: films, port: 8096 }

@@ -38,6 +38,11 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
     `${args.inventory} now has the release ${release}, with ${Object.keys(programs).join(", ")}.`,
     ...indented([
       ...routes,
+      ...(routes.length > 0
+        ? [
+            "Only the home network and the mesh are admitted, until you write `from: internet` in a `page`.",
+          ]
+        : []),
       ...(set.length > 0 ? [`Stored as secrets of the stack: ${shortList(set)}.`] : []),
       ...(unneeded.length > 0 ? [`Not imported: ${shortList(unneeded)}.`] : []),
     ]),

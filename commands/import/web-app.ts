@@ -37,6 +37,9 @@ export function planPages(args: PagesArgs): Page[] {
   return isLabelled ? labelledPages(args) : guessedPages(args);
 }
 
+/** An import publishes nothing: the application may make its first visitor the administrator. */
+const atHome = ({ web }: Site) => (web?.from === "home" ? {} : ({ from: "home" } as const));
+
 function labelledPages({ members, site }: PagesArgs): Page[] {
   const pages: Page[] = [];
   const names = new Map<string, string>();
@@ -47,14 +50,20 @@ function labelledPages({ members, site }: PagesArgs): Page[] {
       const known = names.get(host);
       const isTaken = pages.some((it) => it.name === known && it.path === path);
       const name = known && !isTaken ? known : freeName(wanted, site, pages);
-      const page = { name, ...(path && { path }), service: program, port: portOf(route, service) };
+      const page = {
+        name,
+        ...(path && { path }),
+        service: program,
+        port: portOf(route, service),
+        ...atHome(site),
+      };
       const without = (why: string) =>
         warn(`without its ingress route ${host || name}${path ?? ""}: ${why}`);
       if (route.port === undefined) note(`its labels name no port, so ${page.port} is a guess`);
       if (path && !isRoutePath(path)) without("a `path` must be a plain prefix, like /api");
       else if (guarded)
         without(
-          `its proxy may have asked for a login, and an ingress route does not; if it needs none, add \`${onOneLine(page)}\` to \`page\``,
+          `its proxy may have asked for a login, so add \`${onOneLine({ ...page, login: {} })}\` to \`page\`, without the \`login\` if it needs none`,
         );
       else if (site.web === undefined) without("the site has no `web` section");
       else {
@@ -73,7 +82,7 @@ function labelledPages({ members, site }: PagesArgs): Page[] {
 function guessedPages(args: PagesArgs): Page[] {
   const { release, site } = args;
   if (site.web === undefined) return [];
-  const { acme, domain } = site.web;
+  const { domain } = site.web;
   const pages: Page[] = [];
   for (const [index, { member, port }] of candidatesOf(args).entries()) {
     const label = ownUrls(member, args)
@@ -82,13 +91,7 @@ function guessedPages(args: PagesArgs): Page[] {
     const isServed = pages.some(({ name, service }) => service === member.name || name === label);
     if (index > 0 && (!label || isServed)) continue;
     const name = freeName(label || release, site, pages);
-    const page = { name, service: member.name, port: port.target };
-    if ((acme && !acme.dns) || site.hosts.some(({ facing }) => facing === "internet")) {
-      member.note(
-        `has no ingress route, since this site's web apps are reachable from the internet; for one, write \`page: ${onOneLine(page)}\``,
-      );
-      return [];
-    }
+    const page = { name, service: member.name, port: port.target, ...atHome(site) };
     if (port.local)
       member.note(
         `port ${port.published ?? port.target} was open only on the machine itself; the ingress route opens it to other machines`,

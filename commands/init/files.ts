@@ -97,6 +97,14 @@ kubernetes:
   # Releases do not wait for each other, unless they say \`after\`. This many are installed at a time.
   parallelReleases: ${parallelReleases(machines)}
 `,
+    having("worker") > 0 &&
+      `
+# HTTPS for each release that has a \`page\`. Only the home network and the mesh may visit, unless it says \`from: internet\`.
+web:
+  domain: ${site}.internal
+  certificates: own
+  from: home
+`,
     having("storage") > 0 &&
       `
 # Ceph, with one filesystem that every node of the cluster mounts.

@@ -9,7 +9,8 @@ const MARKS = { ok: "ok", attention: "!!", unknown: "?", absent: "-" };
 const DISKS = 2;
 
 /** The screen, with times in the workstation's zone. */
-export function renderReport({ site, time, attention, notes, hosts, layers }: Report): string {
+export function renderReport(report: Report): string {
+  const { site, time, attention, notes, hosts, layers } = report;
   const needs = merged(attention);
   const verdict =
     needs.length === 0 ? "nothing needs you" : `${counted(needs.length, "thing")} to see to`;
@@ -26,6 +27,7 @@ export function renderReport({ site, time, attention, notes, hosts, layers }: Re
     ...table(
       Object.entries(layers).map(([name, { state, summary }]) => [name, MARKS[state], summary]),
     ),
+    ...exposureLines(report),
     ...(notes.length > 0 ? [""] : []),
     ...notes.flatMap(({ subject, problem, advice }) => [
       `-- ${subject}: ${problem}`,
@@ -34,6 +36,17 @@ export function renderReport({ site, time, attention, notes, hosts, layers }: Re
   ];
   // Text from logs and alerts must not send control characters to the terminal.
   return lines.map((line) => line.replace(/\p{Cc}+/gu, " ")).join("\n");
+}
+
+function exposureLines({ exposure }: Report): string[] {
+  const rows = Object.entries(exposure).map(([where, { purpose, login, forwardTo }]) => [
+    where,
+    login ? "yes" : "no",
+    forwardTo ? `${purpose}, forwarded to ${forwardTo}` : purpose,
+  ]);
+  return rows.length === 0
+    ? []
+    : ["", ...table([["open to the internet", "login", "for"], ...rows])];
 }
 
 /** What several subjects have is said once. */

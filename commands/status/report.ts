@@ -1,3 +1,4 @@
+import { type Exposure, planExposure } from "../../components/exposure";
 import { healthTopics } from "../../components/health/check";
 import {
   appliesTo,
@@ -52,6 +53,8 @@ export interface Report {
   readonly notes: readonly Attention[];
   readonly hosts: readonly HostStatus[];
   readonly layers: Readonly<Record<string, LayerStatus>>;
+  /** What the inventory opens to the internet. */
+  readonly exposure: Exposure;
 }
 
 /** All that a host is asked. */
@@ -82,6 +85,7 @@ export function reportOf(survey: Survey): Report {
     layers: Object.fromEntries(
       layers.map(({ name, state, summary }) => [name, { state, summary }]),
     ),
+    exposure: planExposure(site),
   };
 }
 

@@ -4,8 +4,9 @@ import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
-import { planDns } from "./plan";
+import { planDns, planPeerDns } from "./plan";
 import { dnsPaths, renderDnsFiles, renderDnsUnit } from "./render";
+import { peerDnsPaths, peerDnsUnit, renderPeerDnsFiles } from "./render-peers";
 
 export interface NameServersArgs {
   /** A site with a `dns` section. */
@@ -18,7 +19,8 @@ export interface NameServersArgs {
 /**
  * The site's DNS servers. Package and configuration are installed by ManagedHost.
  *
- * Creates: a service on each of their hosts, one after another.
+ * Creates: a service on each of their hosts, one after another; and a second one on each, if the site has peers that may
+ * be away.
  *
  * Delete stops them.
  */
@@ -26,6 +28,8 @@ export class NameServers extends pulumi.ComponentResource {
   static readonly type = "croft:dns:NameServers";
   /** The addresses for the router to hand out by DHCP, by host. */
   readonly addresses: Readonly<Record<string, string>>;
+  /** The DNS servers and the search domain of each peer that may be away, by name. */
+  readonly roaming: Readonly<Record<string, readonly string[]>> = {};
   /** What clients that query through the mesh depend on. */
   readonly ready: readonly pulumi.Resource[];
 
@@ -55,6 +59,27 @@ export class NameServers extends pulumi.ComponentResource {
           { parent: this, dependsOn: [...ready, ...services.slice(-1)] },
         ),
       );
+    }
+    const forPeers = planPeerDns(args.site);
+    if (forPeers !== undefined) {
+      let before: Service[] = [];
+      for (const server of plan.servers) {
+        const { access, ready } = args.hosts[server.name]!;
+        const files = renderPeerDnsFiles(forPeers, server);
+        const restartOn = {
+          configuration: sha256(files[peerDnsPaths.configuration]!),
+          rules: sha256(files[peerDnsPaths.rules]!),
+        };
+        const unit = { unit: "croft-dns-peers.service", unitText: peerDnsUnit };
+        before = [
+          new Service(
+            `${name}-${server.name}.peers`,
+            { access, ...unit, restartOn, files: peerDnsPaths },
+            { parent: this, dependsOn: [...ready, ...before] },
+          ),
+        ];
+      }
+      this.roaming = Object.fromEntries(forPeers.peers.map((it) => [it.name, forPeers.resolver]));
     }
     this.addresses = Object.fromEntries(plan.servers.map((it) => [it.name, it.address]));
     this.ready = [...services, ...args.mesh.between(Object.keys(this.addresses))];

@@ -1,5 +1,5 @@
 import { parseAddress } from "../../inventory/network";
-import { type Host, type Site, withRole } from "../../inventory/site";
+import { type Host, type RoamingPeer, type Site, withRole } from "../../inventory/site";
 import { webAppHosts, planWeb } from "../web/plan";
 import { homeAddress, ownDomain, serversAmong } from "./servers";
 
@@ -51,18 +51,46 @@ export function planDns(site: Site): DnsPlan | undefined {
 function webRecords(site: Site): DnsRecord[] {
   const web = planWeb(site);
   if (web === undefined) return [];
-  const workers = withRole(site, "worker").filter(({ taints }) =>
-    taints.every((taint) => taint.endsWith(":PreferNoSchedule")),
-  );
-  // Traefik runs on these and serves web apps too, so visitors at home need no detour through a balancer on the internet.
-  const near = [withRole(site, "load-balancer"), workers]
-    .map(runningAtHome)
-    .find(({ length }) => length > 0);
+  const near = webHostsAtHome(site).map((host) => homeAddress(host)!);
   const isVirtualIp = web.front === site.kubernetes?.address;
-  const addresses = isVirtualIp || near === undefined ? [web.front] : near;
+  const addresses = isVirtualIp || near.length === 0 ? [web.front] : near;
   return webAppHosts(site).map((name) => ({ name, addresses }));
 }
 
-function runningAtHome(hosts: readonly Host[]): string[] {
-  return hosts.filter(({ state }) => state === "present").flatMap((it) => homeAddress(it) ?? []);
+/** Traefik runs on the workers and serves web apps too, so visitors need no detour through a balancer on the internet. */
+function webHostsAtHome(site: Site): Host[] {
+  const workers = withRole(site, "worker").filter(({ taints }) =>
+    taints.every((taint) => taint.endsWith(":PreferNoSchedule")),
+  );
+  const running = [withRole(site, "load-balancer"), workers].map((hosts) =>
+    hosts.filter((host) => host.state === "present" && homeAddress(host) !== undefined),
+  );
+  return running.find(({ length }) => length > 0) ?? [];
+}
+
+/** What the servers tell peers that may be away. Those may be in a network with the same addresses as the home. */
+export interface PeerDnsPlan {
+  readonly peers: readonly RoamingPeer[];
+  /** Hosts and web apps, with mesh addresses. */
+  readonly records: readonly DnsRecord[];
+  /** The peers' DNS servers, followed by their search domain. */
+  readonly resolver: readonly string[];
+}
+
+/** @returns undefined for a site without a `dns` section, or without such peers */
+export function planPeerDns(site: Site): PeerDnsPlan | undefined {
+  const peers = site.peers.filter(({ behind }) => behind === undefined);
+  if (site.dns === undefined || peers.length === 0) return undefined;
+  const domain = ownDomain(site.name, site.domain);
+  const inMesh = (hosts: readonly Host[]) => hosts.map(({ meshAddress }) => meshAddress);
+  const proxies = [webHostsAtHome(site), withRole(site, "load-balancer"), withRole(site, "worker")];
+  const addresses = inMesh(proxies.find(({ length }) => length > 0) ?? []);
+  return {
+    peers,
+    records: [
+      ...site.hosts.map((host) => ({ name: `${host.name}.${domain}`, addresses: inMesh([host]) })),
+      ...webAppHosts(site).map((name) => ({ name, addresses })),
+    ],
+    resolver: [...inMesh(serversAmong(site.hosts, site.dns.hosts)), domain],
+  };
 }

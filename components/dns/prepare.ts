@@ -1,10 +1,19 @@
 import type { PreparationOf } from "../layer";
-import { planDns } from "./plan";
+import { planDns, planPeerDns } from "./plan";
 import { renderDnsFiles } from "./render";
+import { renderPeerDnsFiles } from "./render-peers";
 
 export const prepareDns: PreparationOf = (site, host) => {
   const plan = planDns(site);
   const server = plan?.servers.find(({ name }) => name === host.name);
-  // The package "dnsmasq" would start a server on all addresses, and make it the host's resolver.
-  return plan && server ? { packages: ["dnsmasq-base"], files: renderDnsFiles(plan, server) } : {};
+  if (plan === undefined || server === undefined) return {};
+  const forPeers = planPeerDns(site);
+  return {
+    // The package "dnsmasq" would start a server on all addresses, and make it the host's resolver.
+    packages: ["dnsmasq-base", ...(forPeers ? ["nftables"] : [])],
+    files: {
+      ...renderDnsFiles(plan, server),
+      ...(forPeers && renderPeerDnsFiles(forPeers, server)),
+    },
+  };
 };

@@ -1,5 +1,5 @@
 import { shellFile } from "../../provider/shell-file";
-import type { DnsPlan, DnsServer } from "./plan";
+import type { DnsPlan, DnsRecord, DnsServer } from "./plan";
 
 export const dnsPaths = {
   configuration: "/etc/croft/dns/dnsmasq.conf",
@@ -30,17 +30,21 @@ export function renderDnsmasq({ upstream, records }: DnsPlan, server: DnsServer)
     ...upstream.map((address) => `server=${address}`),
     "cache-size=10000",
     "local-ttl=60",
-    ...records.flatMap(({ name, addresses }) => [
-      "",
-      ...addresses.map((address) => `host-record=${name},${address}`),
-      // Otherwise a query for its IPv6 address is forwarded upstream: it finds the public one, or hangs while the
-      // internet connection is down.
-      `local=/${name}/`,
-      // Names below it are not the site's.
-      `server=/*.${name}/#`,
-    ]),
+    ...records.flatMap(recordLines),
     "",
   ].join("\n");
+}
+
+export function recordLines({ name, addresses }: DnsRecord): string[] {
+  return [
+    "",
+    ...addresses.map((address) => `host-record=${name},${address}`),
+    // Otherwise a query for its IPv6 address is forwarded upstream: it finds the public one, or hangs while the
+    // internet connection is down.
+    `local=/${name}/`,
+    // Names below it are not the site's.
+    `server=/*.${name}/#`,
+  ];
 }
 
 /** The unit restarts without limit: after a power cut, the router may be the last to come up. */

@@ -3,6 +3,9 @@ import { isPrivate, isPublic, parseAddress } from "../../inventory/network";
 import type { Site } from "../../inventory/site";
 import type { Forwarding } from "./forwarding";
 
+/** The port of the DNS server for peers, on the mesh address. */
+export const peersPort = 5354;
+
 /** A host of a site or of a draft. */
 type Candidate = Pick<DraftHost, "name" | "roles" | "facing" | "address" | "ssh">;
 

@@ -6,7 +6,7 @@ import { shown } from "../../inventory/one-line";
 import { didYouMean } from "../../inventory/suggest";
 import { entriesAt } from "../../inventory/schema/one-or-list";
 import { forwardedTo, forwardingLines } from "./forwarding";
-import { homeAddress, ownDomain, serversAmong } from "./servers";
+import { homeAddress, ownDomain, peersPort, serversAmong } from "./servers";
 
 function serversOf({ inventory: { dns }, hosts }: Draft): DraftHost[] {
   return dns === undefined ? [] : serversAmong(hosts, dns.hosts);
@@ -24,7 +24,10 @@ function domainsOf({ inventory: { site, domain, dns, web }, isRefused }: Draft) 
 
 function listeners(draft: Draft, host: DraftHost): Listener[] {
   if (!serversOf(draft).some(({ name }) => name === host.name)) return [];
-  return (["tcp", "udp"] as const).map((protocol) => ({ port: 53, protocol, who: "dns" }));
+  const peers = Object.values(draft.inventory.peers ?? {});
+  return [53, ...(peers.some((peer) => peer?.behind === undefined) ? [peersPort] : [])].flatMap(
+    (port) => (["tcp", "udp"] as const).map((protocol) => ({ port, protocol, who: "dns" })),
+  );
 }
 
 function chosenFindings({ inventory, hosts, isRefused }: Draft): Finding[] {

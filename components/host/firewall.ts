@@ -5,7 +5,7 @@ import type { Preparation } from "../layer";
 const podInterfaces = ["cni0", "flannel.1", "flannel-v6.1"];
 
 /** Ports that DHCP replies arrive at, for IPv4 and IPv6. */
-const dhcp = [68, 546];
+export const dhcpPorts = [68, 546];
 
 /** What a host accepts from outside the mesh. */
 export interface FirewallPlan {
@@ -35,7 +35,7 @@ export function planFirewall(
     inside: ["lo", ...layers.flatMap((it) => it.trustedInterfaces ?? []), ...podInterfaces],
     networks: [site.mesh.network, podNetwork, serviceNetwork].filter((it) => it !== undefined),
     tcp: sorted([host.port, ...layers.flatMap((it) => it.tcpPorts ?? [])]),
-    udp: sorted([...dhcp, ...layers.flatMap((it) => it.udpPorts ?? [])]),
+    udp: sorted([...dhcpPorts, ...layers.flatMap((it) => it.udpPorts ?? [])]),
   };
 }
 

@@ -4,6 +4,7 @@ import { bracketed } from "../../provider/text";
 import { nearest } from "../api-endpoint";
 import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "../ports/exposed-ports";
 import { gatewayHosts, objectsPort } from "../storage/objects";
+import { homeNetworks, usesFromHome } from "../web/access";
 
 /** A port that the balancers listen on, and the servers behind it. */
 export interface Listener {
@@ -17,6 +18,11 @@ export interface Listener {
   readonly traffic: "api" | "http" | "tls" | "tcp" | "ingress" | "objects";
   /** Address of a server that is this very host and port. @default absent: there is none */
   readonly itself?: string;
+  /**
+   * On a host that faces the internet: client addresses that Traefik would take for the home's, and the mesh address, at
+   * which they are. @default absent: every client's address is passed on
+   */
+  readonly foreign?: { readonly networks: readonly string[]; readonly exceptAt: string };
   /** In name order. */
   readonly servers: readonly BackendServer[];
 }
@@ -72,12 +78,22 @@ export function planListeners(
           },
         ];
   const workers = withRole(site, "worker");
+  const foreign = balancer.facing === "internet" &&
+    usesFromHome(site) && {
+      foreign: { networks: homeNetworks(site), exceptAt: balancer.meshAddress },
+    };
   const ingress: Listener[] =
     site.web === undefined
       ? []
       : [
           { name: "web", port: 80, traffic: "http", servers: behind(workers, 80) },
-          { name: "web.tls", port: 443, traffic: "ingress", servers: behind(workers, 443) },
+          {
+            name: "web.tls",
+            port: 443,
+            traffic: "ingress",
+            servers: behind(workers, 443),
+            ...foreign,
+          },
         ];
   const gateways = gatewayHosts(site);
   const objects: Listener[] =

@@ -60,7 +60,7 @@ defaults
 `;
 
 function renderListener(listener: Listener): string {
-  const { name, port, itself } = listener;
+  const { name, port, itself, foreign } = listener;
   return [
     `frontend ${name}`,
     ...(listener.traffic === "http" ? ["    mode http"] : []),
@@ -70,6 +70,7 @@ function renderListener(listener: Listener): string {
     ".endif",
     // kube-proxy takes these connections first. While it has no rule for them, haproxy would connect to itself in a loop.
     ...(itself === undefined ? [] : [`    tcp-request connection reject if { dst ${itself} }`]),
+    ...(foreign === undefined ? [] : [renderForeign(foreign)]),
     ...(listener.traffic === "tcp" ? ["    option clitcpka"] : []),
     `    default_backend ${name}`,
     "",
@@ -78,6 +79,14 @@ function renderListener(listener: Listener): string {
     `    # servers of ${name}`,
     "",
   ].join("\n");
+}
+
+/**
+ * The provider's network has private addresses too, so such clients are passed on with IPv4's dummy address (RFC 7600). The
+ * firewall lets only members of the mesh connect to the mesh address.
+ */
+function renderForeign({ networks, exceptAt }: NonNullable<Listener["foreign"]>): string {
+  return `    tcp-request connection set-src ipv4(192.0.0.8) if { src ${networks.join(" ")} } !{ dst ${exceptAt} }`;
 }
 
 /** A server is taken out after 2 failed checks, some 4 seconds, and put back after 2 successful ones. */

@@ -1,5 +1,6 @@
 import { type Host, isNode, type RoamingPeer, type Site } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
+import { endpointHostOf, hostsBehindEndpoint } from "./endpoint";
 import { meshInterfaces } from "./live/names";
 import type { Carrier } from "./schema";
 
@@ -39,7 +40,7 @@ export interface KnownPeer {
   readonly connectTo: string;
   /** 0 disables them. */
   readonly keepaliveSeconds: number;
-  /** Neither can connect to the other, so the relay forwards their traffic. */
+  /** Neither can connect to the other, so the relay or the endpoint's host forwards their traffic. */
   readonly relayed: boolean;
   /**
    * WireGuard's allowed IPs for the peer, sorted: its own, and those of members that it relays to. Empty if `relayed`: the two
@@ -116,7 +117,9 @@ export function planMesh(site: Site): MeshPlan {
  */
 export function relayOf(site: Site): Host | undefined {
   const relays = relaysOf(site);
-  return relays.find(({ state }) => state === "present") ?? relays[0];
+  const present = relays.filter(({ state }) => state === "present");
+  // Peers could not connect to another host of that home.
+  return present.find((host) => host === endpointHostOf(site)) ?? present[0] ?? relays[0];
 }
 
 /**
@@ -135,18 +138,30 @@ export function relaysOf({ mesh, hosts, peers }: Site): readonly Host[] {
 interface Placed {
   readonly member: MeshMember;
   readonly behind: string | undefined;
+  /** On the host that the router forwards to: the router's public name. */
+  readonly endpoint?: string;
+  /** On the other hosts behind that router: the name of that host. */
+  readonly through?: string;
 }
 
 interface PlacedHost extends Placed {
   readonly state: Host["state"];
 }
 
-function placedHost({ mesh, kubernetes }: Site, host: Host): PlacedHost {
+function placedHost(site: Site, host: Host): PlacedHost {
+  const { mesh, kubernetes } = site;
   const { name, meshAddress, address, behind, state } = host;
   const member = memberOf(mesh, name, meshAddress, address);
   const services = kubernetes?.serviceNetwork ?? "";
   const routed = isNode(host) && services.includes(":") ? { services } : {};
-  return { member: { ...member, ...routed }, behind, state };
+  const forwardedTo = endpointHostOf(site);
+  return {
+    member: { ...member, ...routed },
+    behind,
+    state,
+    ...(host === forwardedTo && { endpoint: mesh.endpoint!.address }),
+    ...(hostsBehindEndpoint(site).includes(host) && { through: forwardedTo!.name }),
+  };
 }
 
 function placedPeer({ mesh }: Site, { name, meshAddress, behind }: RoamingPeer): Placed {
@@ -167,24 +182,40 @@ function memberOf(
 /** What a member knows about all the others. @param relay name of the relay */
 function knownPeers(own: Placed, all: readonly Placed[], relay: string | undefined): KnownPeer[] {
   const others = all.filter((other) => other !== own);
-  const apart = new Set(relay === undefined ? [] : others.filter((other) => isApart(own, other)));
-  const routesApart = [...apart].map(({ member }) => member.route);
-  // Without a relay, a roaming member tries all hosts: it may be at home.
-  const triesAll = isRoaming(own) && relay === undefined;
+  const forwarders = new Map(others.map((other) => [other, forwarderOf(own, other, relay)]));
   return others.map((other) => {
     const { member: peer } = other;
-    const connectTo = canConnect(own, other) || triesAll ? peer.reachableAt : "";
-    const relayed = apart.has(other);
-    const routes = relayed ? [] : [peer.route];
+    const relayed = forwarders.get(other) !== undefined;
+    const connectTo = relayed ? "" : addressFor(own, other, relay);
+    const beyond = others.filter((it) => forwarders.get(it) === peer.name);
     return {
       peer,
       connectTo,
       // Only the side that connects can keep the path through its router open.
       keepaliveSeconds: connectTo === "" ? 0 : keepaliveSeconds,
       relayed,
-      routes: [...routes, ...(peer.name === relay ? routesApart : [])].sort(),
+      routes: [...(relayed ? [] : [other]), ...beyond].map(({ member }) => member.route).sort(),
     };
   });
+}
+
+/** Name of the host that forwards the traffic between two members; undefined if none does. */
+function forwarderOf(one: Placed, other: Placed, relay: string | undefined): string | undefined {
+  const host = mayBeAway(one) ? other : mayBeAway(other) ? one : undefined;
+  if (host?.endpoint !== undefined) return undefined;
+  return host?.through ?? (isApart(one, other) ? relay : undefined);
+}
+
+/** Where a member connects to another, or "" if it waits. */
+function addressFor(own: Placed, other: Placed, relay: string | undefined): string {
+  if (mayBeAway(own) && other.endpoint !== undefined) return other.endpoint;
+  // Without a relay, a roaming member tries all hosts: it may be at home.
+  const triesAll = isRoaming(own) && relay === undefined;
+  return canConnect(own, other) || triesAll ? other.member.reachableAt : "";
+}
+
+function mayBeAway(placed: Placed): boolean {
+  return isRoaming(placed) && placed.behind === undefined;
 }
 
 function isRoaming({ member }: Placed): boolean {

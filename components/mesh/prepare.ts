@@ -1,5 +1,6 @@
 import { forwardingOf } from "../host/forwarding";
 import type { PreparationOf } from "../layer";
+import { endpointHostOf, hostsBehindEndpoint } from "./endpoint";
 import { meshInterfaces, tincNetwork } from "./live/names";
 import { interfaceOf, relaysOf } from "./plan";
 import type { Carrier } from "./schema";
@@ -16,11 +17,17 @@ const undisturbed = {
 };
 
 export const prepareMesh: PreparationOf = (site, host) => {
-  const mayRelay = relaysOf(site).some(({ name }) => name === host.name);
-  const { carriers, port, tincPort } = site.mesh;
+  const { carriers, port, tincPort, endpoint } = site.mesh;
+  const hasEndpoint = endpointHostOf(site)?.name === host.name;
+  const mayRelay =
+    relaysOf(site).some(({ name }) => name === host.name) ||
+    (hasEndpoint && carriers.includes("wireguard") && hostsBehindEndpoint(site).length > 0);
   const tinc = carriers.includes("tinc") ? [tincPort] : [];
   return {
-    packages: carriers.flatMap((carrier) => packagesOf[carrier]),
+    packages: [
+      ...carriers.flatMap((carrier) => packagesOf[carrier]),
+      ...(hasEndpoint && endpoint?.dynamicDns ? ["ca-certificates", "inadyn"] : []),
+    ],
     trustedInterfaces: carriers.map(interfaceOf),
     tcpPorts: tinc,
     udpPorts: [...tinc, ...(carriers.includes("wireguard") ? [port] : [])],

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { canonicalNetwork } from "../../inventory/network";
 import { network, port, oneOf } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
+import { type Endpoint, endpointFields, endpointOf } from "./endpoint-schema";
 
 /** The VPN that carries the mesh's packets between hosts. */
 export type Carrier = (typeof carriers)[number];
@@ -17,6 +18,8 @@ export interface Mesh {
   readonly tincPort: number;
   /** MTU of the physical links in bytes; the mesh's and the pods' follow from it. @default 1500 */
   readonly linkMtu: number;
+  /** @default absent: peers connect to the hosts' own addresses */
+  readonly endpoint?: Endpoint;
 }
 
 export const defaults = {
@@ -69,6 +72,7 @@ const schema = z
         "MTU of the physical links, in bytes. It determines the MTU of the mesh and the pods; below 1410, pods would get less than IPv6's minimum of 1280.",
       )
       .meta({ default: defaults.linkMtu }),
+    ...endpointFields,
   })
   .describe("The encrypted network between all hosts and peers.");
 
@@ -80,6 +84,7 @@ export const meshSection = section(
     port: mesh.port ?? defaults.port,
     tincPort: mesh.tincPort ?? defaults.tincPort,
     linkMtu: mesh.linkMtu ?? defaults.linkMtu,
+    ...(mesh.endpoint && { endpoint: endpointOf(mesh)! }),
   }),
 );
 

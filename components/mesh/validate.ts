@@ -5,10 +5,11 @@ import type {
 } from "../../inventory/validate/contract";
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
-import { isPrivate } from "../../inventory/network";
+import { isPrivate, networkOf } from "../../inventory/network";
 import { shown } from "../../inventory/one-line";
 import { didYouMean } from "../../inventory/suggest";
 import { type Carrier, defaults } from "./schema";
+import { endpointFindings } from "./validate-endpoint";
 
 function meshNetworks({ inventory }: Draft): OwnNetwork[] {
   const written = inventory.mesh?.network;
@@ -28,6 +29,7 @@ function meshFindings(draft: Draft, context: ValidationContext): Finding[] {
       ({ path }) => !unrelayed.some((fault) => fault.path[1] === path[1]),
     ),
     ...peerFindings(draft),
+    ...endpointFindings(draft),
   ];
 }
 
@@ -84,10 +86,14 @@ function privateWarnings(
   const open = hosts.filter(
     ({ name, behind }) => behind === undefined && !isRefused(["hosts", name, "behind"]),
   );
-  if (kind === undefined || open.length === hosts.length) return [];
   const unreached = open.filter(
     ({ name, address = "" }) => isPrivate(address) && !isOverlaid(["hosts", name, "address"]),
   );
+  // Without any `behind`, several private networks beside a rented server suggest several homes.
+  const isScattered =
+    open.some(({ facing, address = "" }) => facing === "internet" && !isPrivate(address)) &&
+    new Set(unreached.map(({ address }) => networkOf(`${address}/24`))).size > 1;
+  if (kind === undefined || (open.length === hosts.length && !isScattered)) return [];
   const relay = open.find((host) => !unreached.includes(host)) ?? unreached[0];
   const router = hosts.find(({ behind }) => behind !== undefined)?.behind ?? "home";
   // tinc routes through any host that both reach.
@@ -115,7 +121,8 @@ function unrelayedFindings({ hosts, inventory, isRefused }: Draft): Finding[] {
   const outside = open.find(
     ({ facing, address = "" }) => facing === "internet" && !isPrivate(address),
   );
-  const { kind = "tinc" } = inventory.mesh ?? {};
+  const { kind = "tinc", endpoint } = inventory.mesh ?? {};
+  if (endpoint !== undefined || isRefused(["mesh", "endpoint"])) return [];
   if (kind === "tinc" || roaming === undefined || outside === undefined) return [];
   return open
     .filter(({ address = "", jump }) => isPrivate(address) && jump === undefined)

@@ -5,7 +5,7 @@ import { inMesh, ports } from "../metrics-ports";
 import { exposedPorts, entryHostsOf } from "../ports/exposed-ports";
 import type { ComponentFault } from "../refuse";
 import { planStorage } from "../storage/plan";
-import { webAppRoutes } from "../web/plan";
+import { probePathOf, webAppRoutes } from "../web/plan";
 
 /** A scrape job: targets of one kind, which Prometheus scrapes in the same way. */
 export interface Job {
@@ -84,10 +84,10 @@ export function planProbes(site: Site): readonly Probe[] {
   }));
   const balancers = withRole(site, "load-balancer");
   const proxies = balancers.length > 0 ? balancers : withRole(site, "worker");
-  const apps = webAppRoutes(site).flatMap(({ host: hostname, path }) =>
-    httpProbes(`${hostname}${path ?? ""}`, proxies, (proxy) => ({
-      target: `https://${inMesh(proxy, 443)}${path ?? "/"}`,
-      hostname,
+  const apps = webAppRoutes(site).flatMap((route) =>
+    httpProbes(`${route.host}${route.path ?? ""}`, proxies, (proxy) => ({
+      target: `https://${inMesh(proxy, 443)}${probePathOf(route)}`,
+      hostname: route.host,
     })),
   );
   const plain = site.releases

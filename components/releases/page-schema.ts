@@ -13,6 +13,14 @@ export interface Page {
   readonly port: number;
   /** As written; ask `isPublicWebApp`. @default absent: `web.from` */
   readonly from?: Audience;
+  /** @default absent: it has none */
+  readonly login?: Login;
+}
+
+/** The site's login, in front of a web app. */
+export interface Login {
+  /** Paths that need no login, like "/api", each with those below it. @default absent: none */
+  readonly except?: readonly string[];
 }
 
 export const audiences = ["home", "internet"] as const;
@@ -44,6 +52,25 @@ const routePath = text((value) => {
     : `${shown(value)} is not a path prefix; write one like /api, with letters, digits and . _ ~ @ + : - between the slashes`;
 });
 
+export const loginField = z
+  .strictObject({
+    except: z
+      .array(routePath)
+      .optional()
+      .describe(
+        "Paths that need no login, each with those below it, such as the API that a phone app uses.",
+      )
+      .meta({ examples: [["/api"]] }),
+  })
+  .describe(
+    "Asks for a [login](access.md#a-login) in front of the web app, with `web.users` or `web.forwardAuth`. `{}` is " +
+      "enough to enable it.",
+  )
+  .meta({ examples: [{}] });
+
+export const loginOf = ({ except = [] }: z.infer<typeof loginField>): Login =>
+  except.length > 0 ? { except } : {};
+
 const page = z.strictObject({
   name: dnsLabel
     .describe(
@@ -73,6 +100,7 @@ const page = z.strictObject({
         "`web.from`.",
     )
     .meta({ examples: ["internet"] }),
+  login: loginField.optional(),
 });
 
 export const pageField = oneOrList(page)
@@ -84,15 +112,23 @@ export const pageField = oneOrList(page)
 
 /** The routes of a release with their defaults, in the order in which they are written. */
 export function pagesOf(release: string, written: z.infer<typeof pageField> = []): Page[] {
-  return [written].flat().map(({ path = "/", from, ...page }) => ({
+  return [written].flat().map(({ path = "/", from, login, ...page }) => ({
     ...page,
     service: page.service ?? release,
     ...(path !== "/" && { path }),
     ...(from && { from }),
+    ...(login && { login: loginOf(login) }),
   }));
 }
 
-type Entry = { readonly [Field in keyof Page]?: Page[Field] | undefined };
+/** A `login` as it is written, without what the schema refused. */
+export interface DraftLogin {
+  readonly except?: readonly (string | undefined)[] | undefined;
+}
+
+type Entry = { readonly [Field in Exclude<keyof Page, "login">]?: Page[Field] | undefined } & {
+  readonly login?: DraftLogin | undefined;
+};
 
 /** An entry of `page` as it is written, without what the schema refused. */
 export interface DraftPage extends Entry {

@@ -1,13 +1,14 @@
 import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
 import { pathText } from "../../inventory/fault";
-import { networkOf, parseAddress } from "../../inventory/network";
 import { type Role, type Site, withRole } from "../../inventory/site";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import type { ComponentFault } from "../refuse";
-import type { Page } from "../releases/page-schema";
+import { type Audience, isPublicWebApp, type Login, type Page } from "../releases/page-schema";
 import type { Release } from "../releases/schema";
+import { homeNetworks, usesFromHome } from "./access";
+import type { Authentication } from "./access-schema";
 import { logins, providersManual } from "./dns-providers";
-import type { Acme, OutsideWebApp } from "./schema";
+import type { Acme, OutsideWebApp, Web } from "./schema";
 
 /** What is needed to issue the certificate of a host name. */
 export interface CertifiedApp {
@@ -32,13 +33,16 @@ export interface WebAppPlan {
   readonly path?: string;
   readonly service: string;
   readonly port: number;
+  readonly from: Audience;
+  /** @default absent: it has none */
+  readonly login?: Login;
   /** Its place in the inventory: "releases.wiki.page". */
   readonly at: string;
 }
 
-/** The web apps outside the cluster, from `web.pages`. */
+/** What is outside the Ingresses, so that Traefik reads it from files: the routes of `web.pages`, and all middlewares. */
 export interface OutsidePlan {
-  /** In name order, each with its fully qualified name: "files.home.internal". */
+  /** In name order, each with its fully qualified name: "files.home.internal". May be empty. */
   readonly pages: readonly (OutsideWebApp & { readonly host: string })[];
   /** Networks whose clients are not from the internet. */
   readonly home: readonly string[];
@@ -56,8 +60,10 @@ export interface WebPlan {
   readonly pages: readonly WebAppPlan[];
   /** One for each host name of `pages`. */
   readonly certified: readonly CertifiedApp[];
-  /** @default absent: there are none */
+  /** @default absent: Traefik reads no files */
   readonly outside?: OutsidePlan;
+  /** @default absent: no web app has a login */
+  readonly authentication?: Authentication;
   /** The ACME CA that issues the certificates, and where its challenges come in. @default absent: the site's own CA */
   readonly acme?: Acme & {
     /** Mesh address of the first balancer, or of the first worker on a site without balancers. */
@@ -77,17 +83,20 @@ export function planWeb(site: Site): WebPlan | undefined {
   const virtualHosts = virtualIpHosts(site.hosts);
   const usesVirtualIp =
     virtualHosts.length > 0 && virtualHosts.every(({ roles }) => roles.includes(role));
+  const { authentication } = web;
+  const readsFiles = (web.pages ?? authentication) !== undefined || usesFromHome(site);
   return {
     front: (usesVirtualIp ? address : undefined) ?? entryHost.address,
     balancers: balancers.map(({ meshAddress }) => meshAddress),
-    pages: site.releases.flatMap((release) => routesOf(release, web.domain)),
+    pages: site.releases.flatMap((release) => routesOf(release, web)),
     certified: certifiedApps(site.releases, web.domain),
-    ...(web.pages && {
+    ...(readsFiles && {
       outside: {
-        pages: web.pages.map((page) => ({ ...page, host: `${page.name}.${web.domain}` })),
+        pages: (web.pages ?? []).map((page) => ({ ...page, host: `${page.name}.${web.domain}` })),
         home: homeNetworks(site),
       },
     }),
+    ...(authentication && { authentication }),
     ...(web.acme && { acme: { ...web.acme, through: entryHost.meshAddress } }),
   };
 }
@@ -102,16 +111,18 @@ function hostId({ name, pages }: Release, page: Page): string {
 
 const fullId = (release: string, { name, path = "" }: Page) => `${release}.${name}${path}`;
 
-function routesOf(release: Release, domain: string): WebAppPlan[] {
+function routesOf(release: Release, web: Web): WebAppPlan[] {
   const { name, namespace, pages } = release;
   return pages.map((page, index) => ({
     id: page.path === undefined ? hostId(release, page) : fullId(name, page),
     release: name,
     namespace,
-    host: `${page.name}.${domain}`,
+    host: `${page.name}.${web.domain}`,
     ...(page.path !== undefined && { path: page.path }),
     service: page.service,
     port: page.port,
+    from: isPublicWebApp(web, page) ? "internet" : "home",
+    ...(page.login && { login: page.login }),
     at: pathText(["releases", name, "page", ...(pages.length > 1 ? [index] : [])]),
   }));
 }
@@ -134,8 +145,9 @@ function certifiedApps(releases: readonly Release[], domain: string): CertifiedA
     }));
 }
 
-/** Where a web app is served, and for one outside the cluster, the `url` of its server. */
-export type Route = Pick<WebAppPlan, "host" | "path"> & Partial<Pick<OutsideWebApp, "url">>;
+/** Where a web app is served and to whom, and for one outside the cluster, the `url` of its server. */
+export type Route = Pick<WebAppPlan, "host" | "path" | "from" | "login"> &
+  Partial<Pick<OutsideWebApp, "url">>;
 
 /** All ingress routes, including those to web apps outside the cluster. */
 export function webAppRoutes(site: Site): Route[] {
@@ -148,7 +160,11 @@ export function webAppHosts(site: Site): string[] {
   return [...new Set(webAppRoutes(site).map(({ host }) => host))];
 }
 
-export const urlOf = ({ host, path = "/" }: Route): string => `https://${host}${path}`;
+export const urlOf = ({ host, path = "/" }: Pick<Route, "host" | "path">): string =>
+  `https://${host}${path}`;
+
+/** The path at which a web app is probed. Behind a login, only an exempt one leads to the application. */
+export const probePathOf = ({ path = "/", login }: Route): string => login?.except?.[0] ?? path;
 
 /** The stack output `pages`. A release's first route has the release's name, and the others names like "wiki.docs/api". */
 export function webAppUrls({ releases, web }: Site): Record<string, string> {
@@ -160,17 +176,6 @@ export function webAppUrls({ releases, web }: Site): Record<string, string> {
     ),
     ...(web?.pages ?? []).map(({ name }) => [name, url({ name })] as const),
   ]);
-}
-
-/** @see RFC 1918, RFC 4193 */
-const privateNetworks = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"];
-
-function homeNetworks({ hosts, mesh }: Site): string[] {
-  // With IPv6, a home has public addresses.
-  const links = hosts
-    .filter(({ facing, address }) => facing === "home" && parseAddress(address)?.kind() === "ipv6")
-    .map(({ address }) => networkOf(`${address}/64`)!);
-  return [...new Set([...privateNetworks, mesh.network, ...links])];
 }
 
 /** @param known names of the variables that the stack's configuration has for lego */

@@ -1,32 +1,46 @@
 import { stringify } from "yaml";
+import type { Authentication } from "./access-schema";
 import type { OutsidePlan } from "./plan";
 import { outsideRoutes, traefik } from "./render";
+import { exemptPattern, middlewaresOf } from "./render-access";
+
+type App = OutsidePlan["pages"][number];
 
 /**
- * The ConfigMap with Traefik's routes to web apps outside the cluster. An Ingress can neither restrict client addresses
- * nor skip the verification of a backend's certificate.
+ * The ConfigMap with the middleware `home`, and with Traefik's routes to web apps outside the cluster. An Ingress can neither
+ * define a middleware nor skip the verification of a backend's certificate.
  * @see doc.traefik.io, "Routing Configuration", "File"
  */
-export function renderOutside({ pages, home }: OutsidePlan) {
-  const each = (entry: (app: OutsidePlan["pages"][number]) => object) =>
-    Object.fromEntries(pages.map((app) => [app.name, entry(app)]));
+export function renderOutside({ pages, home }: OutsidePlan, authentication?: Authentication) {
+  const serviceOf = ({ name, url }: App) =>
+    [name, { loadBalancer: { servers: [{ url }], serversTransport: "device" } }] as const;
+  // Traefik refuses a file with an empty section.
+  const ifAny = <Section>(section: Section) => (pages.length > 0 ? section : undefined);
   const http = {
-    routers: each(({ name, host, from }) => ({
-      // Only on this entry point does Traefik get the client's address, and not that of the balancer in between.
-      entryPoints: ["https"],
-      rule: `Host(\`${host}\`)`,
-      service: name,
-      ...(from === "home" && { middlewares: ["home"] }),
-    })),
-    services: each(({ url }) => ({
-      loadBalancer: { servers: [{ url }], serversTransport: "device" },
-    })),
+    routers: ifAny(Object.fromEntries(pages.flatMap((app) => routersOf(app, authentication)))),
+    services: ifAny(Object.fromEntries(pages.map(serviceOf))),
     middlewares: { home: { ipAllowList: { sourceRange: home } } },
     // No public CA issues certificates for private addresses.
-    serversTransports: { device: { insecureSkipVerify: true } },
+    serversTransports: ifAny({ device: { insecureSkipVerify: true } }),
   };
   return {
     metadata: { name: outsideRoutes.name, namespace: traefik },
     data: { "pages.yaml": stringify({ http }) },
   };
+}
+
+/** By name. That of the exempt paths has the longer rule, so it ranks higher. */
+function routersOf(app: App, authentication: Authentication | undefined): [string, object][] {
+  const { name, host, login } = app;
+  const router = (condition: string, middlewares: readonly string[]) => ({
+    // Only on this entry point does Traefik get the client's address, and not that of the balancer in between.
+    entryPoints: ["https"],
+    rule: `Host(\`${host}\`)${condition}`,
+    service: name,
+    ...(middlewares.length > 0 && { middlewares }),
+  });
+  const own: [string, object] = [name, router("", middlewaresOf(app, authentication))];
+  if (login?.except === undefined) return [own];
+  const condition = ` && PathRegexp(\`${exemptPattern(login.except)}\`)`;
+  return [own, [`${name}_exempt`, router(condition, middlewaresOf(app, authentication, true))]];
 }

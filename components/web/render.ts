@@ -1,6 +1,8 @@
 import { parseAddress } from "../../inventory/network";
 import { shortHash } from "../releases/containers";
-import type { CertifiedApp, WebAppPlan, WebPlan } from "./plan";
+import type { Authentication } from "./access-schema";
+import type { CertifiedApp, Route, WebAppPlan, WebPlan } from "./plan";
+import { exemptPattern, middlewaresOf } from "./render-access";
 
 /** Name of Traefik's objects, and the class of the Ingresses that it serves. */
 export const traefik = "croft-web";
@@ -9,8 +11,11 @@ const labels = { "app.kubernetes.io/name": traefik };
 /** Ports inside its pods, where it runs as an unprivileged user. */
 const ports = { http: 8000, https: 8443, health: 8080 };
 
-/** The ConfigMap with the routes to web apps outside the cluster, and where the pods mount it. */
+/** The ConfigMap with what Traefik reads from files, and where the pods mount it. */
 export const outsideRoutes = { name: "outside", mountPath: "/outside" };
+
+/** The Secret with the login's middlewares, which is mounted in the same folder. */
+export const loginFile = "login";
 
 /**
  * Traefik on every worker, at the worker's own ports 80 and 443.
@@ -18,7 +23,12 @@ export const outsideRoutes = { name: "outside", mountPath: "/outside" };
  * @param image full reference, with its digest
  * @see doc.traefik.io, "Install Configuration", "CLI"
  */
-export function renderTraefik({ front, balancers, acme, outside }: WebPlan, image: string) {
+export function renderTraefik(plan: WebPlan, image: string) {
+  const { front, balancers, acme, outside, authentication } = plan;
+  const configMap = { name: outsideRoutes.name };
+  const files = authentication
+    ? { projected: { sources: [{ configMap }, { secret: { name: loginFile } }] } }
+    : { configMap };
   return {
     // Pulumi would wait for the pod of a node that is off. The Ingresses wait for a working Traefik instead.
     metadata: {
@@ -39,9 +49,7 @@ export function renderTraefik({ front, balancers, acme, outside }: WebPlan, imag
             runAsGroup: 65532,
             seccompProfile: { type: "RuntimeDefault" },
           },
-          ...(outside && {
-            volumes: [{ name: outsideRoutes.name, configMap: { name: outsideRoutes.name } }],
-          }),
+          ...(outside && { volumes: [{ name: outsideRoutes.name, ...files }] }),
           containers: [
             {
               name: "traefik",
@@ -135,24 +143,47 @@ export function certificateName({ id }: CertifiedApp): string {
 /** The prefix of the annotations that configure the routers of an Ingress. */
 export const routerAnnotation = "traefik.ingress.kubernetes.io/router";
 
+/** By default, a router's priority is the length of its rule. This is that of the rule for a route's prefix. */
+export const priorityOf = ({ host, path = "" }: Route): number =>
+  `Host("${host}") && PathPrefix("${path}/")`.length;
+
+const backendOf = ({ service, port }: WebAppPlan) => ({
+  service: { name: service, port: { number: port } },
+});
+
+/** Traefik disables a router whose middleware it lacks, so a web app is never served without. */
+function routerAnnotations(middlewares: readonly string[], priority: number) {
+  return {
+    [`${routerAnnotation}.priority`]: String(priority),
+    // Over plain HTTP, the path /.well-known would take the ACME challenges, and every client has a balancer's address.
+    [`${routerAnnotation}.entrypoints`]: "https",
+    ...(middlewares.length > 0 && {
+      [`${routerAnnotation}.middlewares`]: middlewares.map((name) => `${name}@file`).join(","),
+    }),
+  };
+}
+
 /**
  * @param secretName where its certificate is; undefined if another Ingress names it, since Traefik then finds it by the
  * host name
  */
-export function renderIngress(app: WebAppPlan, secretName: string | undefined) {
-  const { namespace, host, path, service, port } = app;
-  const backend = { service: { name: service, port: { number: port } } };
+export function renderIngress(
+  app: WebAppPlan,
+  secretName: string | undefined,
+  authentication?: Authentication,
+) {
+  const { namespace, host, path } = app;
+  const backend = backendOf(app);
   // Traefik compares a prefix by characters, so "/api" would match /apis too.
   const paths = [
     ...(path === undefined ? [] : [{ path, pathType: "Exact", backend }]),
     { path: `${path ?? ""}/`, pathType: "Prefix", backend },
   ];
-  const annotations = path !== undefined && {
-    // By default, the priority is the length of the rule, and the rule for the exact path is shorter than that for "/".
-    [`${routerAnnotation}.priority`]: String(`Host("${host}") && PathPrefix("${path}/")`.length),
-    // Otherwise the path /.well-known would take the ACME challenges, which arrive over plain HTTP.
-    [`${routerAnnotation}.entrypoints`]: "https",
-  };
+  const middlewares = middlewaresOf(app, authentication);
+  // The rule for the exact path is shorter than that for "/", so it cannot have the default priority.
+  const annotations =
+    (path !== undefined || middlewares.length > 0) &&
+    routerAnnotations(middlewares, priorityOf(app));
   return {
     metadata: { name: ingressName(app), namespace, ...(annotations && { annotations }) },
     spec: {
@@ -160,6 +191,25 @@ export function renderIngress(app: WebAppPlan, secretName: string | undefined) {
       rules: [{ host, http: { paths } }],
       tls: [{ hosts: [host], ...(secretName && { secretName }) }],
     },
+  };
+}
+
+/**
+ * The Ingress for the paths of a web app that need no login. It ranks just above the app's own, and below every route with
+ * a longer path.
+ */
+export function renderExemptIngress(app: WebAppPlan, authentication: Authentication | undefined) {
+  const { namespace, host, login } = app;
+  const annotations = {
+    ...routerAnnotations(middlewaresOf(app, authentication, true), priorityOf(app) + 1),
+    [`${routerAnnotation}.pathmatcher`]: "PathRegexp",
+  };
+  // Kubernetes demands a slash at the beginning, which is here repeated zero times.
+  const path = `/{0}${exemptPattern(login!.except!)}`;
+  const paths = [{ path, pathType: "ImplementationSpecific", backend: backendOf(app) }];
+  return {
+    metadata: { name: `${ingressName(app)}-exempt`, namespace, annotations },
+    spec: { ingressClassName: traefik, rules: [{ host, http: { paths } }] },
   };
 }
 

@@ -12,7 +12,8 @@ import {
 } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { suggest } from "../../inventory/suggest";
-import { type Audience, audiences } from "../releases/page-schema";
+import { type Audience, type Login, loginOf } from "../releases/page-schema";
+import { accessFields, type Authentication, authenticationOf } from "./access-schema";
 import { dnsProviders, providersManual } from "./dns-providers";
 
 export interface Web {
@@ -24,6 +25,8 @@ export interface Web {
   readonly pages?: readonly OutsideWebApp[];
   /** Who may visit the web apps of releases that do not say it themselves. @default absent: everybody */
   readonly from?: Audience;
+  /** @default absent: no web app has a login */
+  readonly authentication?: Authentication;
 }
 
 /** The ingress route of a web app that runs outside the cluster. */
@@ -34,6 +37,8 @@ export interface OutsideWebApp {
   readonly url: string;
   /** Who may visit it. */
   readonly from: Audience;
+  /** @default absent: it has none */
+  readonly login?: Login;
 }
 
 /** A certificate authority that supports ACME. */
@@ -153,13 +158,6 @@ const schema = z
       })
       .optional()
       .describe("An ACME certificate authority to use instead of Let's Encrypt."),
-    from: oneOf(audiences)
-      .optional()
-      .describe(
-        "Who may visit the web apps of releases, unless a `page` has its own `from`. `home`: only the home network and " +
-          "the mesh. `internet`: everybody. It does not apply to `pages`.",
-      )
-      .meta({ default: "internet", examples: ["home"] }),
     pages: named(backend)
       .optional()
       .describe(
@@ -175,6 +173,7 @@ const schema = z
           "and the mesh.",
       )
       .meta({ examples: [["files"]] }),
+    ...accessFields,
   })
   .describe(
     "HTTPS reverse proxy (Traefik) for the releases that have a `page`, and for web apps outside the cluster. It " +
@@ -184,13 +183,21 @@ const schema = z
 export const webSection = section(schema.optional(), (web): Web | undefined => {
   if (web === undefined) return undefined;
   const domain = canonical(web.domain);
+  const logins = new Map(Object.entries(web.logins ?? {}));
   const pages = Object.entries(web.pages ?? {})
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([name, url]): OutsideWebApp => {
       const from = web.fromInternet?.includes(name) ? "internet" : "home";
-      return { name, url: new URL(url).origin, from };
+      const login = logins.get(name);
+      return { name, url: new URL(url).origin, from, ...(login && { login: loginOf(login) }) };
     });
-  const names = { domain, ...(pages.length > 0 && { pages }), ...(web.from && { from: web.from }) };
+  const authentication = authenticationOf(web);
+  const names = {
+    domain,
+    ...(pages.length > 0 && { pages }),
+    ...(web.from && { from: web.from }),
+    ...(authentication && { authentication }),
+  };
   if (web.certificates === "own") return names;
   // Let's Encrypt needs no address, but Debian's lego does not start without one.
   const { email = `hostmaster@${domain}`, acme: { server, authority } = defaults } = web;

@@ -44,7 +44,7 @@ function internetFindings({ inventory: { web }, isRefused }: Draft): Finding[] {
   return (web?.fromInternet ?? []).flatMap((name, index) => {
     if (name === undefined || names.includes(name) || isRefused(["web", "pages", name])) return [];
     const meant = suggest(name, names);
-    const reason = `${name} is not in web.pages, and the web apps of releases are public anyway; ${meant ? `did you mean ${meant}?` : "remove this"}`;
+    const reason = `${name} is not in web.pages, and a release has its \`from\` in its \`page\`; ${meant ? `did you mean ${meant}?` : "remove this"}`;
     return [{ path: ["web", "fromInternet", index], reason }];
   });
 }

@@ -3,6 +3,7 @@ import { workerFindings } from "../../inventory/validate/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import { type Finding, pathText } from "../../inventory/fault";
 import { draftPages } from "../releases/page-schema";
+import { accessFindings } from "./validate-access";
 import { outsideFindings } from "./validate-outside";
 
 /** Traefik on the workers, and the balancers in front of it. */
@@ -83,6 +84,7 @@ function webFindings(draft: Draft): Finding[] {
     ...certificateFindings(draft),
     ...resolverFindings(draft),
     ...outsideFindings(draft),
+    ...accessFindings(draft),
     ...sectionFindings(draft),
     ...duplicateFindings(draft),
   ];

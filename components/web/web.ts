@@ -14,13 +14,16 @@ import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import { type Site, withRole } from "../../inventory/site";
 import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
+import type { StackSecret } from "../releases/secret-values";
 import { AcmeCertificates } from "./acme-certificates";
 import { PageAuthority } from "./certificate-authority";
+import { loginSecret } from "./login";
 import { type CertifiedApp, planWeb, serviceFaults, webAppUrls } from "./plan";
 import {
   certificateName,
   outsideApps,
   ingressName,
+  renderExemptIngress,
   renderIngress,
   renderKeyring,
   renderTraefik,
@@ -42,14 +45,17 @@ export interface WebArgs {
   readonly releases: ReadonlyMap<string, Release>;
   /** The DNS provider's variables, by name; secret. Must have passed `dnsVariableFaults`. */
   readonly dnsVariables: Readonly<Record<string, pulumi.Input<string>>>;
+  /** Where the passwords of `web.users` come from. Must have passed `userPasswordFaults`. */
+  readonly stackSecret?: StackSecret | undefined;
 }
 
 /**
  * Hostnames and HTTPS for releases, and for web apps outside the cluster.
  *
  * Creates: Traefik on every worker, with its RBAC objects and its IngressClass; the site's CA with a certificate and a
- * Secret for each host name, or else the AcmeCertificates; an Ingress for each entry of a release's `page`; a ConfigMap
- * with the routes to the other web apps; an Ingress for their certificates, or for the wildcard.
+ * Secret for each host name, or else the AcmeCertificates; an Ingress for each entry of a release's `page`, and a second one
+ * if paths are exempt from its login; a ConfigMap with the routes to the other web apps and the home's networks; a Secret
+ * with the login; an Ingress for the other web apps' certificates, or for the wildcard.
  *
  * Delete removes the ingress routes and keeps the releases.
  */
@@ -89,15 +95,19 @@ export class Web extends pulumi.ComponentResource {
       { metadata, spec: { controller: "traefik.io/ingress-controller" } },
       within,
     );
-    const routes = plan.outside
-      ? [new ConfigMap(name, renderOutside(plan.outside), { ...within, dependsOn: [namespace] })]
-      : [];
+    const { authentication } = plan;
+    const inNamespace = { ...within, dependsOn: [namespace] };
+    const files = [
+      plan.outside && new ConfigMap(name, renderOutside(plan.outside, authentication), inNamespace),
+      authentication &&
+        new Secret(`${name}.login`, loginSecret(site, args.stackSecret), inNamespace),
+    ].filter((file) => file !== undefined);
     // A registry's digest is the same for all architectures.
     const { architecture } = withRole(site, "worker")[0]!;
     const { url, sha256 } = foundArtifact(args.artifacts, "traefik", architecture);
     const daemons = new DaemonSet(name, renderTraefik(plan, `${url}@sha256:${sha256}`), {
       ...within,
-      dependsOn: [account, binding, ingressClass, ...routes],
+      dependsOn: [account, binding, ingressClass, ...files],
     });
 
     const { acme, pages, certified } = plan;
@@ -158,9 +168,14 @@ export class Web extends pulumi.ComponentResource {
       });
       new Ingress(
         `${name}-${app.id}`,
-        renderIngress(app, own && !wildcard ? secretOf(own) : undefined),
+        renderIngress(app, own && !wildcard ? secretOf(own) : undefined, authentication),
         { ...within, dependsOn: after },
       );
+      if (app.login?.except)
+        new Ingress(`${name}-${app.id} exempt`, renderExemptIngress(app, authentication), {
+          ...within,
+          dependsOn: after,
+        });
     }
 
     this.authority = authority?.certificate;

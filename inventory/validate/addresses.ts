@@ -6,6 +6,7 @@ import {
   contains,
   isLoopback,
   isOwn,
+  isPrivate,
   lastAddress,
   parseAddress,
   parseNetwork,
@@ -34,7 +35,7 @@ function lanFindings({ hosts, inventory }: Draft, isOverlaid: (path: Path) => bo
     const first = firstAt(sshTargets, [canonical(ssh), port, jump], name);
     if (first !== undefined)
       return finding(
-        `${ssh} port ${port} is already used by hosts.${first}; write this host's own address`,
+        `${ssh} port ${port} is already used by hosts.${first}${sshAdvice(host, first, hosts)}`,
       );
     const other = firstAt(meshEndpoints, [canonical(address), behind], name);
     if (other === undefined) return [];
@@ -43,6 +44,24 @@ function lanFindings({ hosts, inventory }: Draft, isOverlaid: (path: Path) => bo
         "local address, and a `jump` if SSH cannot reach that directly",
     );
   });
+}
+
+/** Behind two routers, both hosts may rightly have the address, and only SSH needs another way. */
+function sshAdvice(
+  { name, address = "", behind, ssh, jump }: DraftHost,
+  first: string,
+  all: readonly DraftHost[],
+) {
+  const isElsewhere =
+    isPrivate(address) && behind !== all.find((other) => other.name === first)!.behind;
+  if (!isElsewhere || (ssh ?? jump) !== undefined) return "; write this host's own address";
+  const others = all.filter((other) => ![name, first].includes(other.name) && !other.jump);
+  const neighbour = others.find((other) => other.behind === behind);
+  const direct =
+    "write a line like `ssh: cabin.example.org`, with an address that the workstation reaches";
+  return neighbour
+    ? `, so SSH would reach only one of them; write \`jump: ${neighbour.name}\` if SSH reaches that host, or ${direct}`
+    : `, so SSH would reach only one of them, and no other host behind this router could be its \`jump\`; ${direct}`;
 }
 
 /** The first user of an address. If there is none yet, `name` becomes the first. */

@@ -1,5 +1,6 @@
 import { parse, stringify } from "yaml";
 import { secretSettings } from "../../components/releases/secrets";
+import { userPasswordSetting } from "../../components/web/access-schema";
 import type { Release } from "../../components/releases/schema";
 
 interface StackConfig {
@@ -20,7 +21,7 @@ const secrets = {
  * @param project text of Pulumi.<stack>.yaml, absent if the stack has none
  * @param own current text of the lab's file
  * @param inventory the one to use, relative to the project
- * @param declared its text; the secrets of its releases get fixed lab values
+ * @param declared its text; the secrets of its releases and users get fixed lab values
  */
 export function renderConfig(
   project: string | undefined,
@@ -33,7 +34,7 @@ export function renderConfig(
   const clear = Object.entries(theirs?.config ?? {}).filter(([, value]) => !isEncrypted(value));
   const config = {
     ...secrets,
-    ...secretsOfReleases(declared),
+    ...declaredSecrets(declared),
     ...ours?.config,
     ...Object.fromEntries(clear),
     "croft:inventory": inventory,
@@ -43,15 +44,20 @@ export function renderConfig(
 }
 
 /** The same in every lab, so that a recreated lab can still use its data. The inventory may have faults. */
-function secretsOfReleases(inventory: string): Record<string, string> {
-  const { releases } = (parse(inventory) ?? {}) as {
+function declaredSecrets(inventory: string): Record<string, string> {
+  const { releases, web } = (parse(inventory) ?? {}) as {
+    web?: { users?: unknown } | null;
     releases?: Record<string, Pick<Release, "secrets"> | null> | null;
   };
   const settings = secretSettings(
     Object.entries(releases ?? {}).map(([name, release]) => ({ ...release, name })),
   );
+  const users = Array.isArray(web?.users) ? web.users.map(String) : [];
   return Object.fromEntries(
-    [...settings.values()].map((setting) => [`croft:${setting}`, `lab-${setting}`]),
+    [...settings.values(), ...users.map(userPasswordSetting)].map((setting) => [
+      `croft:${setting}`,
+      `lab-${setting}`,
+    ]),
   );
 }
 

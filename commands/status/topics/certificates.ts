@@ -69,7 +69,7 @@ function ofNodes(survey: Survey): Certificate[] {
 function ofWebApps(survey: Survey): Certificate[] {
   const acme = survey.site.web?.acme;
   return webAppRoutes(survey.site).flatMap((route) =>
-    responsesTo(survey, urlOf(route)).flatMap((response) => {
+    responsesTo(survey, route).flatMap((response) => {
       const time = (name: string) => Date.parse(response[name] ?? "") / 1000;
       const end = time("expire date");
       if (Number.isNaN(end)) return [];

@@ -1,6 +1,6 @@
 import { inMesh } from "../../metrics-ports";
 import { exposedPorts, entryHostsOf } from "../../ports/exposed-ports";
-import { urlOf, webAppRoutes } from "../../web/plan";
+import { probePathOf, type Route, urlOf, webAppRoutes } from "../../web/plan";
 import { type Host, type Site, withRole } from "../../../inventory/site";
 import { bracketed, rows } from "../../../provider/text";
 import {
@@ -31,6 +31,16 @@ interface WebApp {
   readonly url: (entry: Host) => string;
   /** The URL of a server outside the cluster. @default absent: in the cluster */
   readonly upstream?: string | undefined;
+  /** Whether a status may come from a middleware, before the application was asked. @default absent: none does */
+  readonly isRefusal?: (code: number) => boolean;
+}
+
+const probeUrlOf = (route: Route) => urlOf({ ...route, path: probePathOf(route) });
+
+/** A service for forward authentication refuses with any status, such as a redirect to its own page. */
+function refusalsOf({ from, login }: Route) {
+  const asksForLogin = login !== undefined && login.except === undefined;
+  return (code: number) => (asksForLogin && code >= 300) || (from === "home" && code === 403);
 }
 
 function webAppsOf(site: Site): WebApp[] {
@@ -38,8 +48,9 @@ function webAppsOf(site: Site): WebApp[] {
   const named = webAppRoutes(site).map((route): WebApp => ({
     name: urlOf(route),
     entries: balancers.length > 0 ? balancers : withRole(site, "worker"),
-    url: () => urlOf(route),
+    url: () => probeUrlOf(route),
     upstream: route.url,
+    isRefusal: refusalsOf(route),
   }));
   const plain = site.releases
     .flatMap((release) => exposedPorts(release.name, release))
@@ -60,7 +71,8 @@ function responseOf(fact: string | undefined): Response {
 }
 
 /** One from each host that was asked for any web app. */
-export function responsesTo(survey: Survey, url: string): Response[] {
+export function responsesTo(survey: Survey, route: Route): Response[] {
+  const url = probeUrlOf(route);
   return askedFor(survey, QUESTION).map(({ facts }) => responseOf(facts[url]));
 }
 
@@ -69,7 +81,7 @@ const wasSent = (response: Response) => Number(response["bytes sent"]) > 0;
 /** @param proxyWorks whether the host could send any of its requests */
 function stateOf(response: Response, proxyWorks: boolean): "up" | "down" | "unknown" {
   const code = Number(response["code"]);
-  // A login, or an application that has nothing at its path, is an answer.
+  // An application's own login, or one that has nothing at its path, is an answer.
   if (code > 0) return code < 500 ? "up" : "down";
   if (response["exit"] === undefined) return "unknown";
   if (response["exit"] !== TIMED_OUT) return "down";
@@ -101,13 +113,20 @@ export const webApps: Topic = {
         .filter(({ host }) => app.entries.includes(host))
         .map(({ host, facts, proxyWorks }) => {
           const response = responseOf(facts[app.url(host)]);
-          return { host, code: Number(response["code"]), state: stateOf(response, proxyWorks) };
+          const [code, state] = [Number(response["code"]), stateOf(response, proxyWorks)];
+          return { host, code, state: state === "up" && app.isRefusal?.(code) ? "refused" : state };
         });
       return { ...app, probes, failed: probes.filter(({ state }) => state === "down") };
     });
     const served = all.filter(({ probes }) => probes.some(({ state }) => state === "up"));
     const late = all.filter(({ probes }) => probes.every(({ state }) => state === "unknown"));
-    const rest = late.length > 0 ? `, ${late.length} not checked in time` : "";
+    const refused = all.filter(
+      (app) => !served.includes(app) && app.probes.some(({ state }) => state === "refused"),
+    );
+    const rest = [
+      refused.length > 0 ? `, ${refused.length} not checked without access` : "",
+      late.length > 0 ? `, ${late.length} not checked in time` : "",
+    ].join("");
     return {
       summary: `${served.length} of ${counted(all.length, "web app")} answering${rest}`,
       incomplete: late.length > 0,

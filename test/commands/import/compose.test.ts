@@ -195,11 +195,9 @@ describe("ingress routes", () => {
 
   test("a port on the home network does not become an ingress route on the internet", () => {
     const web = { domain: "example.org", certificates: "letsencrypt" };
-    expect(alone("ports: [8000:8000]", {}, { web }).release).toEqual({
-      ...plain,
-      ports: [8000],
-      expose: [{ port: 8000, service }],
-    });
+    const page = { name: "shop", service, port: 8000, from: "home" };
+    expect(alone("ports: [8000:8000]", {}, { web }).release).toEqual({ ...plain, page });
+    expect(alone(labels("shop"), {}, { web }).release["page"]).toEqual({ ...page, port: 80 });
   });
 });
 

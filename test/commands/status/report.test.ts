@@ -168,6 +168,31 @@ test.each<[string, Answers]>([
   ["a silenced alert", { Alertmanager: alert("TooHot", "suppressed") }],
 ])("nobody is needed for %s", (_, all) => expect(problems(report({ all }))).toEqual([]));
 
+test.each([
+  [{}, "401", "0 of 1 web app answering, 1 not checked without access", 0],
+  [{}, "302", "0 of 1 web app answering, 1 not checked without access", 0],
+  [undefined, "403", "0 of 1 web app answering, 1 not checked without access", 0],
+  [{}, "500", "0 of 1 web app answering", 1],
+  [{ except: ["/api"] }, "401", "1 of 1 web app answering", 0],
+  [{ except: ["/api"] }, "503", "0 of 1 web app answering", 1],
+])("a private web app with the login %j and the status %s: %s", (login, code, summary, count) => {
+  const pages = fullSite.web!.pages!.map((it) => ({ ...it, ...(login && { login }) }));
+  const facts = {
+    [WEB_APP + (login && "except" in login ? "api" : "")]: page(80, { code }).facts[WEB_APP]!,
+  };
+  const site = { ...fullSite, web: { ...fullSite.web!, pages } };
+  const { layers, attention } = report({ all: { "web apps": answer(facts) } }, site);
+  expect([layers["pages"]!.summary, attention.length]).toEqual([summary, count]);
+});
+
+test("the screen lists what is open to the internet", () => {
+  const site = { ...fullSite, mesh: { ...fullSite.mesh, endpoint: { address: "a.example.org" } } };
+  expect(renderReport(report({}, site)).split("\n").slice(-2)).toEqual([
+    "open to the internet     login  for",
+    "a.example.org:51820/udp  yes    WireGuard, forwarded to gate (10.77.0.10)",
+  ]);
+});
+
 test("a certificate by ACME needs a person only once its renewal is overdue", () => {
   const site: Site = { ...fullSite, web: { ...fullSite.web!, acme: { server: "", email: "" } } };
   expect(

@@ -102,7 +102,7 @@ describe.runIf(has("sshd"))("a survey", { timeout: 60_000 }, () => {
     const survey = await requested(["wiki"], (_, to) =>
       to.writeHead(503, { "set-cookie": "a" }).end(),
     );
-    const [response = {}] = responsesTo(survey, "https://wiki.home.internal/");
+    const [response = {}] = responsesTo(survey, { host: "wiki.home.internal", from: "home" });
     expect(Object.keys(response).sort()).toEqual([
       "bytes sent",
       "code",

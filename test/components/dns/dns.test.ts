@@ -118,7 +118,10 @@ test("`dns` changes two hosts, one after another, and then CoreDNS", async () =>
   const [first, second] = ["croft:host:Service dns-gate", "croft:host:Service dns-node1"];
   const cluster = "croft:kubernetes:Cluster kubernetes";
   const { added, changed } = difference(before.resources, resources);
-  expect(added).toEqual(["croft:dns:NameServers dns", first, second]);
+  expect(added).toEqual([
+    "croft:dns:NameServers dns",
+    ...[first, second].flatMap((it) => [it, `${it}.peers`]),
+  ]);
   expect(changed).toEqual({
     "croft:host:Files gate": ["files"],
     "croft:host:Files node1": ["files"],

@@ -30,6 +30,7 @@ const page = {
   host: "read.home.internal",
   service: "wiki-http",
   port: 8081,
+  from: "internet" as const,
 };
 const withoutBalancers: Site = { ...site, hosts: site.hosts.slice(2) };
 

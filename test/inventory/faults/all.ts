@@ -1,3 +1,4 @@
+import { cases as access } from "./access";
 import { cases as addresses } from "./addresses";
 import { cases as artifacts } from "./artifacts";
 import { cases as backups } from "./backups";
@@ -62,6 +63,7 @@ export const subjects = [
   volumes,
   web,
   wildcardAndOutside,
+  access,
   monitoring,
   power,
   backups,

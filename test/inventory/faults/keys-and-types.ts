@@ -164,7 +164,7 @@ export const cases = faultCases("keys and types", [
     faults: [
       'site.yaml:1:1 site: "Home" may have only a-z, digits and inner hyphens; write home wherever this name appears',
       "site.yaml:26:5 hosts.den.address: 192.168.1.11 port 22 is already used by hosts.nas; write this host's own address",
-      "site.yaml:43:3 mesh.mtu: is unknown here; remove it (known here: kind, linkMtu, network, port, prefer, tincPort)",
+      "site.yaml:43:3 mesh.mtu: is unknown here; remove it (known here: dynamicDns, endpoint, endpointHost, kind, linkMtu, network, port, prefer, tincPort)",
       "site.yaml:47:3 kubernetes.version: v1.36 is invalid; write all three numbers, as in v1.36.8",
       "site.yaml:66:7 releases.visits.values.greeting: is empty; write a value, or remove the line",
     ],

@@ -1,7 +1,7 @@
 import type { Edit } from "../support/base";
 import { faultCases } from "../support/cases";
 
-const web = "\nweb: { domain: home.internal, certificates: own }\nreleases:\n";
+const web = "\nweb: { domain: home.internal, certificates: own, from: home }\nreleases:\n";
 const encrypted = "certificates: letsencrypt, email: me@example.org";
 const pages = [
   ["\nreleases:\n", web],

@@ -2,7 +2,7 @@ import { faultCases } from "../support/cases";
 
 const withWeb = (fields: string) =>
   [
-    ["\nreleases:\n", `\nweb: { ${fields} }\nreleases:\n`],
+    ["\nreleases:\n", `\nweb: { ${fields}, from: home }\nreleases:\n`],
     ["expose: { port: 80, nodePort: 30080 }", "page: { name: count, service: visits, port: 80 }"],
     ["expose: { port: 443, nodePort: 30443 }", "page: { name: read, service: wiki, port: 80 }"],
   ] as const;
@@ -109,8 +109,8 @@ export const cases = faultCases("wildcard and outside", [
       "domain: example.org, certificates: own, pages: { files: 'http://192.168.1.5' }, fromInternet: [fils, read]",
     ),
     faults: [
-      "site.yaml:59:103 web.fromInternet[0]: fils is not in web.pages, and the web apps of releases are public anyway; did you mean files?",
-      "site.yaml:59:109 web.fromInternet[1]: read is not in web.pages, and the web apps of releases are public anyway; remove this",
+      "site.yaml:59:103 web.fromInternet[0]: fils is not in web.pages, and a release has its `from` in its `page`; did you mean files?",
+      "site.yaml:59:109 web.fromInternet[1]: read is not in web.pages, and a release has its `from` in its `page`; remove this",
     ],
   },
 ]);

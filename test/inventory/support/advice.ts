@@ -18,6 +18,7 @@ const elsewhere: readonly Step[] = [
   ],
   [/write (`roles: .*?`) .* and in (\S+)/, (o, line, at) => o.copyLines(line, at.split("."))],
   [/^add (`.*`) to (\S+\.secrets)/, (o, line, at) => o.copyLines(line, at.split("."))],
+  [/^add (`.*`) to `(web|mesh)`/, (o, line, section) => o.copyLines(line, [section])],
   [/^add the role (\w+) to the class/, (o, role) => o.document.addIn([...o.around, "roles"], role)],
   [
     /^remove the role (\S+)/,

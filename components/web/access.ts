@@ -1,0 +1,50 @@
+import type { DraftHost } from "../../inventory/draft";
+import { isPrivate, isPublic, networkOf, parseAddress } from "../../inventory/network";
+import type { Site } from "../../inventory/site";
+import { isPublicWebApp } from "../releases/page-schema";
+
+/** @see RFC 1918, RFC 4193 */
+const privateNetworks = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"];
+
+/** Networks whose clients are not from the internet. */
+export function homeNetworks({ hosts, mesh }: Site): string[] {
+  // With IPv6, a home has public addresses.
+  const links = hosts
+    .filter(({ facing, address }) => facing === "home" && parseAddress(address)?.kind() === "ipv6")
+    .map(({ address }) => networkOf(`${address}/64`)!);
+  return [...new Set([...privateNetworks, mesh.network, ...links])];
+}
+
+/** Whether `from: home` applies to any web app of a release, or to those that will be added. */
+export function usesFromHome({ web, releases }: Site): boolean {
+  return [{}, ...releases.flatMap(({ pages }) => pages)].some((page) => !isPublicWebApp(web, page));
+}
+
+/** What a site or a draft says about its connection to the internet. */
+interface Connection {
+  readonly hosts: readonly Pick<DraftHost, "roles" | "facing" | "address" | "ssh">[];
+  /** `mesh.endpoint` */
+  readonly endpoint: string | undefined;
+  /** Whether its certificates need HTTP-01 challenges, or `web.fromInternet` lists a web app. */
+  readonly expectsVisitors: boolean;
+}
+
+export const isRentedBalancer = ({ roles, facing }: Connection["hosts"][number]): boolean =>
+  facing === "internet" && roles.includes("load-balancer");
+
+/** Whether requests from the internet may arrive at Traefik, as far as the inventory shows. Croft cannot see the router. */
+export function hasWayIn({ hosts, endpoint, expectsVisitors }: Connection): boolean {
+  const hasPublicAddress = hosts.some(
+    ({ facing, address = "", ssh = "" }) =>
+      facing === "home" && (isPublic(address) || (!parseAddress(address) && isPrivate(ssh))),
+  );
+  return (
+    hosts.some(isRentedBalancer) || endpoint !== undefined || hasPublicAddress || expectsVisitors
+  );
+}
+
+export function connectionOf({ hosts, mesh, web }: Site): Connection {
+  const { acme, pages = [] } = web ?? {};
+  const expectsVisitors = (!!acme && !acme.dns) || pages.some(({ from }) => from === "internet");
+  return { hosts, endpoint: mesh.endpoint?.address, expectsVisitors };
+}
