@@ -17,6 +17,9 @@ const allowed = {
   "commands/init": [...site, "commands/*$", "commands/trust"],
   // It writes the previous versions into the inventory and the lock file.
   "commands/rollback": [...site, "commands/*$", "commands/update/write-versions"],
+  // They restore a release's volumes, and one of them writes its versions.
+  "commands/rollback": [...site, "commands/*$", "commands/restore", "commands/update"],
+  "commands/drill": [...site, "commands/*$", "commands/restore"],
   "commands/*": [...site, "commands/*$"],
   "program/croft": ["program", "commands/run"],
   "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],
@@ -71,6 +74,7 @@ const laterLayers = {
   // These steps start a backup first, or wait for one that is running.
   "kubernetes/live/membership/leaving": ["backups/live/places"],
   "kubernetes/live/upgrade/upgrading": ["backups/live/places"],
+  "releases/live/upgrade/begin": ["backups/live/places", "backups/live/archive-comment"],
   "storage/kinds/ceph-remount/kind": ["backups/live/places"],
 };
 

@@ -1,3 +1,4 @@
+import { parseComment } from "../components/backups/live/archive-comment";
 import {
   backupConstants,
   longestBackupSeconds,
@@ -6,6 +7,7 @@ import {
   stateSeries,
 } from "../components/backups/live/places";
 import type { HostBackupPlan } from "../components/backups/plan";
+import type { Versions } from "../components/releases/versions";
 import { accessOf } from "../provider/access";
 import { shellScripts } from "../provider/shell-file";
 import { UsageError } from "./command-line";
@@ -42,10 +44,19 @@ export const TIMEOUT_SECONDS = longestBackupSeconds;
 
 /** Describes a backup in one or two lines, for the user who is about to restore it. */
 export async function describeArchive(
+  plan: HostBackupPlan,
+  archive: Archive,
+  context: SiteContext,
+): Promise<string[]> {
+  return (await inspectArchive(plan, archive, context)).description;
+}
+
+/** That description, and the versions that a release ran; none if the backup is older than such records. */
+export async function inspectArchive(
   { host, repository }: HostBackupPlan,
   archive: Archive,
   { session }: SiteContext,
-): Promise<string[]> {
+): Promise<{ description: string[]; versions: Versions }> {
   const script = {
     text: archiveScript("describe_archive"),
     vars: { repository, archive: archive.name },
@@ -54,10 +65,12 @@ export async function describeArchive(
     timeoutSeconds: TIMEOUT_SECONDS,
   });
   const { stats, comment } = (JSON.parse(stdout) as ArchiveInfo).archives[0];
-  return [
+  const { problem, versions } = parseComment(comment);
+  const description = [
     `The backup has ${counted(stats.nfiles, "file")} with ${size(stats.original_size)}.`,
-    ...(comment ? [`It is not clean: ${comment}.`] : []),
+    ...(problem ? [`It is not clean: ${problem}.`] : []),
   ];
+  return { description, versions };
 }
 
 /** Output of `borg info --json`. */

@@ -28,6 +28,13 @@ export function parseStackLine<const Its extends Options>(line: readonly string[
   return { stack, values, positionals };
 }
 
+/** The only positional argument of a command that works on one release. @throws UsageError */
+export function oneRelease([release, ...more]: readonly string[]): string {
+  if (release === undefined) throw new UsageError("name a release, like wiki");
+  if (more.length > 0) throw new UsageError(`${more.join(" ")}: name one release at a time`);
+  return release;
+}
+
 /** Node's parser would reject the same options, but without saying what to write instead. */
 function refuseOptions(args: string[], options: Options): void {
   const known = Object.keys(options).map((name) => `--${name}`);

@@ -165,6 +165,22 @@ export class Datacentre extends pulumi.ComponentResource {
       site.kubernetes?.serviceAddresses &&
       new ServiceAddresses("addresses", { site, hosts, kubernetes, artifacts }, within);
 
+    // Before the releases, since an upgrade begins with a backup.
+    const backups =
+      site.backups &&
+      new Backups(
+        "backups",
+        {
+          site,
+          hosts,
+          mesh,
+          passphrase: args.backupPassphrase!,
+          startedAt: args.startedAt ?? "",
+          ...(storage && { storage }),
+        },
+        within,
+      );
+
     let releases: Releases | undefined;
     if (kubernetes && provider && site.releases.length > 0) {
       const { superKubeconfig: kubeconfig, otherServers, serverName, ready } = kubernetes;
@@ -177,7 +193,7 @@ export class Datacentre extends pulumi.ComponentResource {
         ...(addresses?.ready ?? []),
       ];
       const api = { provider, clusterName, kubeconfig, otherServers, serverName };
-      const args = { ...api, site, artifacts, stackSecret, standsOn };
+      const args = { ...api, site, artifacts, stackSecret, standsOn, backups: backups?.ofReleases };
       releases = new Releases("releases", args, within);
       if (Ports.isNeeded(site))
         new Ports("ports", { site, hosts, releases: releases.made }, within);
@@ -203,20 +219,6 @@ export class Datacentre extends pulumi.ComponentResource {
           mesh,
           ...(kubernetes && { kubernetes }),
           ...(args.grafanaPassword && { grafanaPassword: args.grafanaPassword }),
-        },
-        within,
-      );
-
-    if (site.backups !== undefined)
-      new Backups(
-        "backups",
-        {
-          site,
-          hosts,
-          mesh,
-          passphrase: args.backupPassphrase!,
-          startedAt: args.startedAt ?? "",
-          ...(storage && { storage }),
         },
         within,
       );

@@ -69,6 +69,14 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     summary: "list backups, and restore from them",
     load: async () => (await import("../commands/restore/command.js")).restoreCommand,
   },
+  drill: {
+    summary: "start a release on a copy of its backup, to prove the backup or rehearse an upgrade",
+    load: async () => (await import("../commands/drill/command.js")).drillCommand,
+  },
+  rollback: {
+    summary: "bring back the versions and the data that a release had before its upgrade",
+    load: async () => (await import("../commands/rollback/command.js")).rollbackCommand,
+  },
   move: {
     summary: "move volumes to another node, or between local and shared storage",
     load: async () => (await import("../commands/move/command.js")).moveCommand,

@@ -91,6 +91,17 @@ export interface Live<I> {
   readonly outputs?: Properties;
   /** Problems that no input shows: "node1: ...", each printed once in a run. @default none */
   readonly warnings?: readonly string[];
+  /**
+   * Pure. Says in the user's terms how the next declaration differs from what this read has found, which need not be in the
+   * state. It is printed whether or not this resource changes.
+   */
+  announce?(declared: I): Announcement;
+}
+
+export interface Announcement {
+  readonly lines: readonly string[];
+  /** @default none */
+  readonly warnings?: readonly string[];
 }
 
 /**

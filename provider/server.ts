@@ -79,12 +79,17 @@ export function croftHandlers(
 
   /** Live inputs by resource, where Diff had to read again. */
   const reread = new Map<string, Properties>();
+  /** What a read has to say about the declaration that follows it, by resource. */
+  const announcements = new Map<string, (declared: Properties) => void>();
 
   return {
-    check({ type, olds, news }) {
+    check({ type, urn, olds, news }) {
       const kind = kindOf(type);
       const inputs = withoutOffline(olds, withKeptInputs(kind, olds, news));
-      return { inputs, failures: checkInputs(kind, news) };
+      const failures = checkInputs(kind, news);
+      if (failures.length === 0) announcements.get(urn)?.(inputs);
+      announcements.delete(urn);
+      return { inputs, failures };
     },
 
     async diff(call): Promise<DiffAnswer> {
@@ -172,6 +177,11 @@ export function croftHandlers(
           throw error;
         }
         for (const message of live?.warnings ?? []) warn(call, message);
+        announcements.set(call.urn, (next) => {
+          const { lines = [], warnings = [] } = live?.announce?.(next) ?? {};
+          for (const line of lines) call.log("info", line);
+          for (const message of warnings) warn(call, message);
+        });
         const former = call.outputs["applied"] as string | undefined;
         const { onChange } = kind;
         const applied = origins.remember(call.urn, onChange, declared, live?.inputs, former);

@@ -8,9 +8,11 @@ import { rewrite } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";
 import { printable } from "../../inventory/one-line";
 import { examine, readSite, type Texts } from "../../inventory/read";
+import { claimsVolumes } from "../../components/volumes/plan";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import { filesOf } from "../site";
+import { withReleaseBackup } from "./backups";
 import { loadProject, type ReadPath } from "./compose/load";
 import { containerName, slug } from "./members";
 import type { OldPlace } from "./mounts";
@@ -35,14 +37,15 @@ export interface FileArgs {
 /** Imports a Compose file into a stack's inventory and secrets. @throws UsageError, InventoryError: nothing is written */
 export async function importFile(args: FileArgs, context: CommandContext): Promise<boolean> {
   const files = filesOf(args.stack, context);
-  const { plan, report } = convert(args, textsOf(files), readFromDisk);
+  const { plan, report, isBackedUp } = convert(args, textsOf(files), readFromDisk);
   const secrets = [...plan.secrets].flatMap(([name, value]) =>
     value === undefined ? [] : [[fullName(plan.release, name), value] as const],
   );
   await storeSecrets(args.stack, secrets, context);
-  rewrite(resolve(context.project, files.inventory), (text) =>
-    withRelease(text, plan.release, renderRelease(plan)),
-  );
+  rewrite(resolve(context.project, files.inventory), (text) => {
+    const edited = withRelease(text, plan.release, renderRelease(plan));
+    return isBackedUp ? withReleaseBackup(edited, plan.release)! : edited;
+  });
   for (const line of report) context.say(printable(line));
   return true;
 }
@@ -52,7 +55,7 @@ export function convert(
   args: FileArgs,
   texts: Texts,
   readPath: ReadPath,
-): { plan: ImportPlan; report: string[] } {
+): { plan: ImportPlan; report: string[]; isBackedUp: boolean } {
   const { stack, file, old } = args;
   const { inventory } = texts;
   const site = readSite(layers, texts);
@@ -91,10 +94,15 @@ export function convert(
         "\n  ",
       ),
     );
-  return {
-    plan,
-    report: renderReport(plan, { stack, old, inventory: inventory.file, domain: site.web?.domain }),
-  };
+  const text = withRelease(inventory.text, release, renderRelease(plan));
+  const { releases } = readSite(layers, { ...texts, inventory: { ...inventory, text } });
+  const needsBackups =
+    site.backups !== undefined && claimsVolumes(releases.find(({ name }) => name === release)!);
+  const isBackedUp = needsBackups && withReleaseBackup(text, release) !== undefined;
+  const backups = isBackedUp ? "added" : needsBackups ? "missing" : undefined;
+  const domain = site.web?.domain;
+  const report = renderReport(plan, { stack, old, inventory: inventory.file, domain, backups });
+  return { plan, report, isBackedUp };
 }
 
 const maxBytes = 2 ** 20;

@@ -13,6 +13,8 @@ export interface ReportArgs {
   /** The domain of the site's web apps. */
   readonly domain: string | undefined;
   readonly old: OldPlace | undefined;
+  /** What has become of its entry in `backups.releases`. @default absent: it needs none */
+  readonly backups?: "added" | "missing" | undefined;
 }
 
 const indented = (lines: Iterable<string>) => [...lines].map((line) => `  ${line}`);
@@ -43,6 +45,7 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
             "Only the home network and the mesh are admitted, until you write `from: internet` in a `page`.",
           ]
         : []),
+      ...(args.backups ? [describeBackups(release)[args.backups]] : []),
       ...(set.length > 0 ? [`Stored as secrets of the stack: ${shortList(set)}.`] : []),
       ...(unneeded.length > 0 ? [`Not imported: ${shortList(unneeded)}.`] : []),
     ]),
@@ -52,6 +55,12 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
     ...indented(nextSteps(plan, args)),
   ];
 }
+
+const describeBackups = (release: string) => ({
+  added:
+    "It is in `backups.releases`, so it is stopped briefly for a backup every night and before each upgrade.",
+  missing: `Add \`${release}: {}\` to \`backups.releases\` by hand, since that section could not be edited.`,
+});
 
 function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
   const { release, secrets, copies, programs } = plan;

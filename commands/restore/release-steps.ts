@@ -7,7 +7,7 @@ import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { Pool } from "../../provider/ssh/pool";
-import { rows } from "../../provider/text";
+import { rows, words } from "../../provider/text";
 import { TIMEOUT_SECONDS } from "../archives";
 import { placeAt, refreshShared } from "../locations";
 import { offlineNodes } from "../release-volumes";
@@ -50,6 +50,24 @@ function byDirectory(all: readonly Destination[]): Destination[][] {
 export async function claimsIn(source: Source, context: SiteContext): Promise<string[]> {
   const { stdout } = await runner(source, context)(source.by.host, "claims_in_archive");
   return rows(stdout).map((folder) => folder.split("/")[0]!);
+}
+
+/** How many files of these volumes have changed since a time, in seconds since 1970, and their whole size. */
+export async function newerFiles(
+  source: Source,
+  all: readonly Destination[],
+  since: number,
+  context: SiteContext,
+): Promise<{ files: number; bytes: number }> {
+  const sum = { files: 0, bytes: 0 };
+  for (const { name, host, directory } of all) {
+    const vars = { directory, claim: name, since: String(since) };
+    const { stdout } = await runner(source, context)(host, "measure_newer", vars);
+    const [files = 0, bytes = 0] = words(stdout).map(Number);
+    sum.files += files;
+    sum.bytes += bytes;
+  }
+  return sum;
 }
 
 /** Puts each volume of the backup beside its present data. */

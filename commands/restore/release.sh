@@ -7,6 +7,12 @@ claims_in_archive() {
   borg list --lock-wait 600 --short "$repository::$archive" 're:^[^/]+/data$'
 }
 
+# Prints the number of the files of $claim that have changed since $since, and their bytes.
+measure_newer() {
+  find "$directory/$namespace/$claim/data" -type f -newermt "@$since" -printf '%s\n' 2>/dev/null |
+    awk '{ sum += $1 } END { printf "%d %.0f\n", NR, sum }'
+}
+
 is_unpacked() { [ -d "$claim/restoring/data" ] && grep -qsxF "$archive" "$claim/restoring/archive"; }
 
 require_space() {

@@ -12,10 +12,10 @@ import { awaitReady, releaseNamed, volumesOf, whileLeased, whileStopped } from "
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 import { type Destination, destinationsOf } from "./destinations";
-import { claimsIn, exchange, unpack } from "./release-steps";
+import { claimsIn, exchange, type Source, unpack } from "./release-steps";
 
 /** A backup, and the host that reads it. */
-type Kept = Archive & { readonly by: HostBackupPlan };
+export type Kept = Archive & { readonly by: HostBackupPlan };
 
 /**
  * Queries every host that may once have backed up releases, and reports those that are unreachable.
@@ -38,6 +38,31 @@ export async function releaseArchives(context: SiteContext): Promise<(release: s
   return (release) => all.filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`));
 }
 
+/** The backups of one release, oldest first. @throws UsageError if it has none, and will get none */
+export async function backupsOfRelease({ name }: Release, context: SiteContext): Promise<Kept[]> {
+  const { site } = context;
+  if (!hasVolumes(site)) throw new UsageError(`${name} has no volumes`);
+  const archives = (await releaseArchives(context))(name);
+  if (archives.length === 0 && !site.backups?.releases?.some((one) => one.name === name))
+    throw new UsageError(
+      `${name} has no backups of its own: \`backups.releases\` does not name it`,
+    );
+  return archives;
+}
+
+/** Finds out where the volumes of a backup go, and prints that. @throws UsageError */
+export async function planRestore(
+  release: Release,
+  { by, time, name: archive }: Kept,
+  stack: string,
+  context: SiteContext,
+): Promise<{ source: Source; all: Destination[] }> {
+  const source = { by, archive, namespace: release.namespace };
+  const kept = await claimsIn(source, context);
+  const present = await destinationsOf(release, by.host, stack, context);
+  return { source, all: announce(release, time, kept, present, context) };
+}
+
 /** Unpacks a backup next to a release's volumes, and stops the release only to swap them. @throws UsageError */
 export async function restoreRelease(
   args: {
@@ -50,19 +75,10 @@ export async function restoreRelease(
 ): Promise<boolean> {
   const { site, say } = context;
   const release = releaseNamed(site, args.release);
-  const { name, namespace } = release;
-  if (!hasVolumes(site)) throw new UsageError(`${name} has no volumes`);
-  const archives = (await releaseArchives(context))(name);
-  if (archives.length === 0 && !site.backups?.releases?.some((one) => one.name === name))
-    throw new UsageError(
-      `${name} has no backups of its own: \`backups.releases\` does not name it`,
-    );
-  const backup = chosen(name, archives, args.at);
-  const { by, time, name: archive } = backup;
-  const source = { by, archive, namespace };
-  const kept = await claimsIn(source, context);
-  const present = await destinationsOf(release, by.host, args.stack, context);
-  const all = announce(release, time, kept, present, context);
+  const { name } = release;
+  const backup = chosen(name, await backupsOfRelease(release, context), args.at);
+  const { by } = backup;
+  const { source, all } = await planRestore(release, backup, args.stack, context);
   for (const line of await describeArchive(by, backup, context)) say(`  ${line}`);
   if (!args.yes && !(await agreed(context, "restore it"))) return false;
 

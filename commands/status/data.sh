@@ -37,7 +37,7 @@ report_paths() { printf '%s\n' "$folders" | folder_sizes | factf sizes; }
 report_misplaced() { find_misplaced 2>/dev/null | factf misplaced; }
 
 # Facts `sizes:NAME` and `problem:RELEASE` are the notes of the backups. A release of $releases whose backups are older than such
-# notes has the fact `cached:RELEASE`. Before the first backup, `sizes` has those of $folders.
+# notes has the fact `cached:RELEASE`. Before the first backup, `sizes` has those of $folders. The others are the notes of drills.
 report_backups() {
   [ ! -f "$BACKUP_HOME/repository" ] || fact since "$(stat -c %Y "$BACKUP_HOME/repository")"
   if [ -f "$BACKUP_HOME/done" ]; then fact newest "$(stat -c %Y "$BACKUP_HOME/done")"; else report_paths; fi
@@ -45,6 +45,10 @@ report_backups() {
   for note in "$SIZES_FOLDER"/*; do [ ! -f "$note" ] || factf "sizes:${note##*/}" <"$note"; done
   for release in $releases; do
     [ ! -f "$PROBLEMS_FOLDER/$release" ] || factf "problem:$release" <"$PROBLEMS_FOLDER/$release"
+    drill=$DRILLS_FOLDER/$release
+    [ ! -f "$drill" ] || fact "drilled:$release" "$(stat -c %Y "$drill")"
+    [ ! -f "$drill.failed" ] || factf "drill_failed:$release" <"$drill.failed"
+    [ ! -f "$drill.copy" ] || fact "drill_copy:$release" yes
     for cache in "$BACKUP_HOME"/.cache/borg/*/"files.$release"; do [ ! -f "$cache" ] || fact "cached:$release" yes; done
   done
 }

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
-import type { Site } from "../../inventory/site";
+import type { Host, Site } from "../../inventory/site";
 import { AuthorizedKey } from "../../provider/kinds/authorized-key/resource";
 import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
@@ -57,6 +57,8 @@ export interface BackupsArgs {
  */
 export class Backups extends pulumi.ComponentResource {
   static readonly type = "croft:backups:Backups";
+  /** The host that backs up releases, and what it needs for that. @default absent: no release is backed up */
+  readonly ofReleases?: { readonly host: Host; readonly ready: pulumi.Resource };
 
   constructor(name: string, args: BackupsArgs, opts?: pulumi.ComponentResourceOptions) {
     super(Backups.type, name, {}, opts);
@@ -112,6 +114,7 @@ export class Backups extends pulumi.ComponentResource {
           ],
         },
       );
+      if (releases) this.ofReleases = { host, ready: backup };
       new Service(
         own,
         {

@@ -2,16 +2,19 @@
 
 . ../releases/live/hold.sh
 . ./live/claims.sh
+. ./live/in-container.sh
 . ./live/sizes.sh
 . ./local.sh
 . ./safe-stop.sh
+. ./upgrade.sh
 
-# `back_up_releases [RELEASE | --resume]`
+# `back_up_releases [RELEASE | --resume | --resume-upgrade RELEASE]`
 back_up_releases() {
-  holder=backup notes=$BACKUP_HOME/held
+  holder=backup notes=$BACKUP_HOME/held upgrade=${upgrade-}
   case ${1-} in
     "") every_release ;;
     --resume) take_turn; resume_noted drop_lease; remove_copies ;;
+    --resume-upgrade) holder=upgrade release=$2; as_declared resume_release ;;
     *) release=$1; as_declared back_up_release ;;
   esac
 }
@@ -54,18 +57,15 @@ find_container() {
 # `run_before CONTAINER COMMAND`: prints why, if it fails.
 run_before() {
   await 180 "$1" find_container "$1" || { echo "no container of this name is ready"; return 1; }
-  # Without pipefail, `dump | gzip` would always succeed. Debian's sh lacks it, and Alpine has no bash.
-  strictly='command -v bash >/dev/null && exec bash -eo pipefail -c "$0"
-    (set -o pipefail) 2>/dev/null && set -o pipefail; set -e; eval "$0"'
-  said=$(timeout 3600 kubectl --server "https://$server" -n "$namespace" exec "$pod" -c "$1" -- \
-    sh -c "$strictly" "$2" 2>&1 >/dev/null </dev/null) && return
-  [ $? != 124 ] || said="it has not ended within an hour"
+  run_in_container "$@" && return
   printf '%s\n' "$said" | tail -n 2 | paste -s -d ' '
   return 1
 }
 
-# `copy_volumes ARCHIVE SECONDS`, which it waits for the repository at most. A restore shows the comment.
-copy_volumes() { borg create --lock-wait "$2" --comment "$problem" --compression auto,zstd "$repository::$1" $folders; }
+# `copy_volumes ARCHIVE SECONDS`, which it waits for the repository at most. live/archive-comment.ts reads the comment.
+copy_volumes() {
+  borg create --lock-wait "$2" --comment "$(printf '%s\n' "$problem" "$versions")" --compression auto,zstd "$repository::$1" $folders
+}
 
 api_ready() { bounded get --raw /readyz >/dev/null 2>&1; }
 
@@ -99,14 +99,15 @@ copy_stopped() {
   find $folders -type f -newerct "@$recently" -exec touch -ac {} +
   copy_volumes "${draft}still" 30
   claims_unused || give_up "a pod has started while its volumes were copied: $user"
-  resume_noted
+  [ -n "$upgrade" ] || resume_noted
   pause=$(($(date +%s) - stopped_at))
 }
 
 # `finish_archive DRAFT` gives it its name, and notes its sizes. The last backup of a volume that the release no longer has
 # gets a name that is never pruned.
 finish_archive() {
-  previous=$(borg list --lock-wait 600 --short --last 1 --glob-archives "$series*Z" "$repository")
+  previous=$(borg list --lock-wait 600 --short --glob-archives "$series*" "$repository")
+  previous=$(printf '%s\n' "$previous" | grep -e 'Z$' -e "Z$UPGRADE_SUFFIX\$" | tail -n 1)
   now=$(measure "$1" "$namespace")
   before=
   if [ -s "$SIZES_FOLDER/$note" ]; then before=$(cat "$SIZES_FOLDER/$note")
@@ -118,7 +119,8 @@ finish_archive() {
     echo "$previous is the last backup of $part, and is kept until you delete it."
     break
   done
-  borg rename --lock-wait 600 "$repository::$1" "$series$(date -u +%Y-%m-%dT%H:%M:%S.%3NZ)"
+  archive=$series$(date -u +%Y-%m-%dT%H:%M:%S.%3NZ)
+  borg rename --lock-wait 600 "$repository::$1" "$archive"
   borg delete --lock-wait 600 --glob-archives "$draft*" "$repository"
   if is_allowed shrinking-backups; then before=; fi
   note_sizes "$note" "$before" "$now"
@@ -139,10 +141,14 @@ back_up_release() {
   risk=$(why_not_to_stop)
   problem=${risk:+it was copied without being stopped, since a stop could erase data: $risk}
   advice="See \"A volume at the wrong path\" in docs/data-safety.md. $ALLOW_WRITES_OUTSIDE$release."
+  [ -z "$upgrade" ] || [ -z "$risk" ] || give_up "a stop could erase data: $risk. $advice"
+  versions=$(running_versions)
   # The files are worth having without a dump, too.
   failed='' dumps=$#
   while [ $# -gt 0 ]; do
-    why=$(run_before "$1" "$2") || failed="\`before\` has failed in $1: $why"
+    if [ -n "$upgrade" ]; then run_before_upgrade "$1" "$2"
+    else why=$(run_before "$1" "$2") || failed="\`before\` has failed in $1: $why"
+    fi
     shift 2
   done
   [ "$dumps" = 0 ] || fetch_volumes running
@@ -174,6 +180,7 @@ back_up_release() {
     give_up "its backup is not clean: $problem. $advice"
   fi
   [ -z "$failed" ] || give_up "its volumes are backed up, but $failed"
+  if [ -n "$upgrade" ]; then hand_over_to_upgrade; return; fi
   if has_shrunk "$note"; then
     echo "A volume of $release has less than half of its former size, so no older backup is removed."
   else

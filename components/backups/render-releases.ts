@@ -47,6 +47,9 @@ const nodePod = {
   ],
 };
 
+/** How long a release stays stopped after the backup before its upgrade. Helm takes a few seconds to replace its workloads. */
+const handoverSeconds = 120;
+
 function renderScript({ by, directory, releases }: ReleaseBackupsPlan, keep: Backups["keep"]) {
   const script = shellScripts(__dirname, "releases.sh", {
     ...nodeConstants,
@@ -63,6 +66,7 @@ function renderScript({ by, directory, releases }: ReleaseBackupsPlan, keep: Bac
     )("folders=$1; find_misplaced 2>/dev/null"),
     NODE_POD: JSON.stringify({ spec: nodePod }),
     MEASURE_COPY: foldersScript('copy_mebibytes "$1"'),
+    HANDOVER_SECONDS: handoverSeconds,
     READER_SECONDS: longestBackupSeconds,
   });
   const names = releases.map(({ name }) => name).join(" ");

@@ -20,6 +20,8 @@ export interface ReleaseBackup {
   readonly name: string;
   /** Shell commands by the name of the container that runs them, in their order. */
   readonly before: Readonly<Record<string, string>>;
+  /** Likewise, for the copy of a drill. @default absent: none */
+  readonly check?: Readonly<Record<string, string>>;
 }
 
 /** Where the backups are. Each host has a repository of its own. */
@@ -116,6 +118,13 @@ const release = z
           "failed.",
       )
       .meta({ examples: [{ db: "mariadb-dump --all-databases >/var/lib/mysql/dump.sql" }] }),
+    check: named(shellCommand)
+      .optional()
+      .describe(
+        "Shell commands that `npx croft drill` runs in its copy of the release, by container name. The drill fails if one " +
+          "of them does ([application-upgrades.md](application-upgrades.md#drills)).",
+      )
+      .meta({ examples: [{ db: "mariadb-check --all-databases" }] }),
   })
   .describe("Backup settings of one release. Write `{}` if no command has to run first.");
 
@@ -153,7 +162,7 @@ const schema = z
       .optional()
       .describe(
         "Releases whose volumes are backed up separately, by name. Each is stopped briefly at night, so that the " +
-          "backup of a database is consistent.",
+          "backup of a database is consistent, and is backed up before each upgrade.",
       )
       .meta({ examples: [{ wiki: {} }] }),
     keep: z
@@ -188,9 +197,10 @@ export const backupsSection = section(
         monthly: backups.keep?.monthly ?? defaults.keep.monthly,
       },
       ...(backups.releases && {
-        releases: sortedEntries(backups.releases).map(([name, { before = {} }]) => ({
+        releases: sortedEntries(backups.releases).map(([name, { before = {}, check }]) => ({
           name,
           before,
+          ...(check && { check }),
         })),
       }),
     },

@@ -17,11 +17,15 @@ export function releaseFindings(draft: Draft): Finding[] {
     const release = ownValue(releases, name);
     if (release === undefined) return unknown(path, "there is no release", Object.keys(releases));
     if (release.chart !== undefined)
-      return found(
-        path,
-        !("volumes" in inventory || isRefused(["volumes"]) || mayClaim(draft)) &&
-          "has no volumes to back up, since there is no `volumes` section; remove this",
-      );
+      return "volumes" in inventory || isRefused(["volumes"]) || mayClaim(draft)
+        ? found(
+            [...path, "check"],
+            backup?.check !== undefined && "is for a drill, which a chart cannot have; remove this",
+          )
+        : found(
+            path,
+            "has no volumes to back up, since there is no `volumes` section; remove this",
+          );
     const containers = draftContainers(draft).filter((one) => one.release === name);
     if (containers.length === 0) return [];
     if (!mayClaim(draft, containers))
@@ -30,9 +34,11 @@ export function releaseFindings(draft: Draft): Finding[] {
         "has no volume with a size, and a `path` is backed up by `folders`; remove this",
       );
     const names = containers.filter(({ config }) => !config.runBefore).map((one) => one.name);
-    return Object.keys(backup?.before ?? {})
-      .filter((one) => !names.includes(one) && !isRefused(["releases", name, "programs", one]))
-      .flatMap((one) => unknown([...path, "before", one], `${name} has no container`, names));
+    return (["before", "check"] as const).flatMap((field) =>
+      Object.keys(backup?.[field] ?? {})
+        .filter((one) => !names.includes(one) && !isRefused(["releases", name, "programs", one]))
+        .flatMap((one) => unknown([...path, field, one], `${name} has no container`, names)),
+    );
   });
 }
 

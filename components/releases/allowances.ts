@@ -8,6 +8,7 @@ const allowances = [
   "secret-changes",
   "shrinking-backups",
   "unmounted-paths",
+  "upgrade-without-backup",
   "writes-outside-volumes",
 ] as const;
 

@@ -5,6 +5,8 @@ import { KubernetesApi } from "../kubernetes/live/api/api";
 import { credentialsOf } from "../kubernetes/live/api/kubeconfig";
 import { type Crash, crashesOf, describeCrash } from "./crashes";
 import { getFrom } from "./kinds/release-objects/record";
+import { rollbackAdvice, type UpgradePlan } from "./live/upgrade/plan";
+import { readRecord } from "./live/upgrade/record";
 import { SlowImages } from "./slow-images";
 
 /** Most releases are ready, and all unchanged ones are done, before their pods are first read. */
@@ -19,6 +21,16 @@ export interface Installation {
   readonly namespace: string;
   /** Seconds that Helm waits in one attempt. */
   readonly timeout: number;
+  readonly upgrade: UpgradePlan;
+  /** @default absent: it takes its turn when its prerequisite is done */
+  readonly turn?: Turn | undefined;
+}
+
+/** One of the limited places for a release that is being installed. */
+export interface Turn {
+  /** What it was asked for after. */
+  readonly begun: Promise<pulumi.Resource[]>;
+  end(): void;
 }
 
 /**
@@ -37,6 +49,22 @@ export class Installations {
     private readonly secrets: readonly pulumi.Output<string>[],
   ) {
     this.slots = new Slots(limit);
+  }
+
+  /**
+   * Asks for a turn when these resources are done. A release that is stopped for its backup needs one before that, or it would
+   * stay stopped while it waits.
+   */
+  turnAfter(resources: pulumi.Resource[]): Turn {
+    if (pulumi.runtime.isDryRun()) return { begun: Promise.resolve(resources), end() {} };
+    let end!: () => void;
+    const ended = new Promise<void>((resolve) => (end = resolve));
+    const begun = new Promise<pulumi.Resource[]>((begin) => {
+      void Promise.all(resources.map(({ urn }) => valueOf(urn))).then(() =>
+        this.slots.use(() => (begin(resources), ended)),
+      );
+    });
+    return { begun, end };
   }
 
   /**
@@ -60,19 +88,16 @@ export class Installations {
       () => onError.push(hook),
       () => undefined,
     );
-    const turn = new Promise<pulumi.Resource[]>((start) => {
-      void Promise.all([answered, valueOf(prerequisite.urn)]).then(() =>
-        this.slots.use(() => {
-          start([prerequisite]);
-          // A release that crashes holds Helm until the timeout, but starts nothing more.
-          return new Promise<void>((free) => void this.watch(one, helm, free).finally(free));
-        }),
-      );
+    const { begun, end } = one.turn ?? this.turnAfter([prerequisite]);
+    const dependsOn = Promise.all([answered, begun, valueOf(prerequisite.urn)]).then(() => {
+      // A release that crashes holds Helm until the timeout, but starts nothing more.
+      void this.watch(one, helm, end).finally(end);
+      return [prerequisite];
     });
     const helm = create({
       // As a plain option, the list would be copied while it is still empty.
       transformations: [({ props, opts }) => ({ props, opts: { ...opts, hooks: { onError } } })],
-      dependsOn: turn,
+      dependsOn,
     });
     return helm;
   }
@@ -99,10 +124,18 @@ export class Installations {
   private errorHook(one: Installation): pulumi.ErrorHook {
     const images = new SlowImages(one.namespace, one.timeout, (text) => progress(one, text));
     return new pulumi.ErrorHook(one.resourceName, async ({ errors: [latest = ""] }) => {
-      if (!/timed out|deadline/.test(latest)) return false;
-      if (await this.ask((api) => images.shouldRetry(getFrom(api)), false)) return true;
-      for (const crash of await this.crashes(one))
-        await pulumi.log.error(describeCrash(crash), subjectOf(one));
+      if (/timed out|deadline/.test(latest)) {
+        if (await this.ask((api) => images.shouldRetry(getFrom(api)), false)) return true;
+        for (const crash of await this.crashes(one))
+          await pulumi.log.error(describeCrash(crash), subjectOf(one));
+      }
+      if (await this.ask((api) => readRecord(getFrom(api), one), undefined)) {
+        const advice = rollbackAdvice(one.release, one.upgrade);
+        await pulumi.log.error(
+          `the upgrade of ${one.release} has failed. ${advice}`,
+          subjectOf(one),
+        );
+      }
       return false;
     });
   }

@@ -5,16 +5,19 @@ import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { packageRoot } from "../../inventory/project";
-import type { Site } from "../../inventory/site";
+import type { Host, Site } from "../../inventory/site";
+import { ReleaseCheck } from "./kinds/release-check/resource";
 import { ReleaseObjects } from "./kinds/release-objects/resource";
 import { surroundingsOf } from "./artifacts";
 import { chartDigest } from "./chart-digest";
+import { chartMetadata } from "./chart-metadata";
 import { dataGuard } from "./data-guard";
 import { imageWarnings } from "./images";
 import { Installations } from "./installation";
 import {
   pullSecretValues,
   registryPasswords,
+  secretsOfRelease,
   secretValuesOf,
   type StackSecret,
   valuesWithSecrets,
@@ -22,6 +25,8 @@ import {
 import { planReleases, withCharts } from "./plan";
 import { mentionsIn } from "./secrets";
 import { helmSecondsOf } from "./slow-images";
+import { planUpgrade } from "./upgrades";
+import { versionsOf } from "./versions";
 
 const helmType = "kubernetes:helm.sh/v3:Release";
 
@@ -38,13 +43,16 @@ export interface ReleasesArgs {
   readonly stackSecret: StackSecret | undefined;
   /** What every release needs: nodes that can run its pods, the storage they mount. */
   readonly standsOn: readonly pulumi.Resource[];
+  /** The host that backs up releases, and what it needs for that. @default absent: no release is backed up */
+  readonly backups?: { readonly host: Host; readonly ready: pulumi.Resource } | undefined;
 }
 
 /**
  * The site's Helm releases.
  *
  * Creates: the ReleaseData; for each release the ReleaseObjects, which restore what its last
- * revision created, and the Helm release itself. A chart with secrets has another such pair before it, for their Secret.
+ * revision created and prepare an upgrade, and the Helm release itself. A chart with secrets has another such pair before it,
+ * for their Secret. A release with backups or a web app has a ReleaseCheck after it.
  *
  * Delete uninstalls them, each before those that it waited for, even if the whole site is destroyed: a release left running would write to
  * storage that is being removed, and its disruption budget would block the drain of every node.
@@ -73,6 +81,7 @@ export class Releases extends pulumi.ComponentResource {
 
     const { provider } = args;
     const made = new Map<string, HelmRelease>();
+    const done = new Map<string, pulumi.Resource[]>();
     const secretValues = secretValuesOf(site, args.stackSecret);
     const guard = dataGuard(name, site, secretValues, this);
     const installations = new Installations(limit ?? 1, args.kubeconfig, [
@@ -86,7 +95,18 @@ export class Releases extends pulumi.ComponentResource {
         ...valuesWithSecrets(plan, secretValues),
         ...pullSecretValues(site, plan, args.stackSecret),
       };
-      const before = plan.after.map((one) => made.get(one)!);
+      const metadata = chartMetadata(plan.chart);
+      const versions = pulumi.unsecret(
+        pulumi.output(values).apply((known) => versionsOf(metadata, known)),
+      );
+      const upgrade = planUpgrade(site, plan.name, pulumi.getStack(), args.backups?.host);
+      const before = plan.after.flatMap((one) => done.get(one)!);
+      // Without the releases before, the cluster may lack custom resources that the chart uses. Without nodes and
+      // storage, the release would wait for pods that cannot start.
+      const needs = before.length === 0 ? [...args.standsOn, ...(guard ? [guard] : [])] : before;
+      const turn = upgrade.backupHost
+        ? installations.turnAfter([...needs, args.backups!.ready])
+        : undefined;
       const objects = new ReleaseObjects(
         resourceName,
         {
@@ -97,14 +117,11 @@ export class Releases extends pulumi.ComponentResource {
           otherServers: [...args.otherServers],
           serverName: args.serverName,
           values,
+          versions,
+          upgrade,
           confidential: plan.secretsOf === undefined && mentionsIn(plan.values).length > 0,
         },
-        {
-          parent: this,
-          // Without the releases before, the cluster may lack custom resources that the chart uses. Without nodes and
-          // storage, the release would wait for pods that cannot start.
-          dependsOn: before.length === 0 ? [...args.standsOn, ...(guard ? [guard] : [])] : before,
-        },
+        { parent: this, dependsOn: turn?.begun ?? needs },
       );
       const urn = pulumi.createUrn(resourceName, helmType, this);
       const installation = {
@@ -113,6 +130,8 @@ export class Releases extends pulumi.ComponentResource {
         release: plan.name,
         namespace: plan.namespace,
         timeout,
+        upgrade,
+        turn,
       };
       const inputs = {
         name: plan.name,
@@ -140,6 +159,21 @@ export class Releases extends pulumi.ComponentResource {
         (more) => new HelmRelease(resourceName, inputs, { ...options, ...more }),
       );
       made.set(plan.name, helm);
+      done.set(plan.name, [helm]);
+      if (upgrade.members.length === 0) continue;
+      const check = new ReleaseCheck(
+        resourceName,
+        {
+          release: plan.name,
+          namespace: plan.namespace,
+          kubeconfig: pulumi.secret(args.kubeconfig),
+          versions,
+          upgrade,
+          secrets: pulumi.secret(secretsOfRelease(plan, secretValues)),
+        },
+        { parent: this, dependsOn: [helm] },
+      );
+      done.get(plan.name)!.push(check);
     }
     this.made = made;
     this.registerOutputs({});

@@ -86,6 +86,17 @@ export function valuesWithSecrets(
   return filled(values) as Record<string, unknown>;
 }
 
+/** The values of a release's own secrets, and of those of others that it refers to. */
+export function secretsOfRelease(
+  { name, values }: ReleasePlan,
+  secretValues: ReadonlyMap<string, pulumi.Output<string>>,
+): pulumi.Output<string>[] {
+  const mentioned = mentionsIn(values).map((one) => fullName(name, one));
+  return [...secretValues]
+    .filter(([full]) => full.startsWith(`${name}.`) || mentioned.includes(full))
+    .map(([, value]) => value);
+}
+
 /** The values of Croft's own chart for a plan's image pull secret, if it has one. For a site without `secretValueFaults`. */
 export function pullSecretValues(
   site: Site,

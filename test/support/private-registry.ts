@@ -56,7 +56,8 @@ export class PrivateRegistry {
     private readonly folder: string,
   ) {}
 
-  static async start(address = "127.0.0.1"): Promise<PrivateRegistry> {
+  /** @param isOpen whether it asks for no token at all */
+  static async start(address = "127.0.0.1", isOpen = false): Promise<PrivateRegistry> {
     const [port, tokenPort] = await freePorts(2);
     const signer = certifiedFor("tokens", -1, 1);
     const tokens = createServer(({ url = "", headers: { authorization } }, response) => {
@@ -76,7 +77,9 @@ export class PrivateRegistry {
       version: "0.1",
       storage: { filesystem: { rootdirectory: folder } },
       http: { addr: `${address}:${port}` },
-      auth: { token: { realm, service: "registry", issuer: "test", rootcertbundle } },
+      ...(!isOpen && {
+        auth: { token: { realm, service: "registry", issuer: "test", rootcertbundle } },
+      }),
     };
     writeFileSync(join(folder, "config.yml"), json(configuration));
     const daemon = spawn("docker-registry", ["serve", join(folder, "config.yml")], {

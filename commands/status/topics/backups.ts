@@ -21,6 +21,7 @@ import {
   parseSizes,
   releaseBackupFacts,
 } from "../volume-list";
+import { drillsOf } from "./drills";
 
 const text = statusScript("report_backups");
 
@@ -50,14 +51,18 @@ export const backups: Topic = {
       .flatMap(({ facts }) => facts["newest"] ?? [])
       .map((time) => ageOf(time, survey));
     const hosts = counted(planBackups(survey.site).length, "host");
+    const drills = drillsOf(survey);
+    const summary =
+      ages.length === 0
+        ? "none yet"
+        : `${ages.length} of ${hosts} backed up, at most ${duration(Math.max(...ages))} ago`;
     return {
-      summary:
-        ages.length === 0
-          ? "none yet"
-          : `${ages.length} of ${hosts} backed up, at most ${duration(Math.max(...ages))} ago`,
+      summary: summary + drills.summary,
+      notes: drills.notes,
       problems: [
         ...asked.flatMap(({ host, facts }) => backupProblems(host.name, facts, survey)),
         ...releaseProblems(survey),
+        ...drills.problems,
       ],
     };
   },

@@ -14,6 +14,12 @@ export const stateSeries = "state@";
 /** Archive name prefix of the releases' backups: "release@wiki@TIME". */
 export const releaseSeries = "release@";
 
+/** Follows the time in the name of the backup before a release's last upgrade, which is not pruned. */
+export const upgradeSuffix = "@upgrade";
+
+/** Has a note on the drills of each release, on the host that backs up releases. */
+export const drillsFolder = `${home}/drills`;
+
 /** Records which `up` the last backup of the state followed. */
 export const stateNote = `${home}/state`;
 
@@ -52,6 +58,7 @@ export const backupConstants = {
   BACKUP_SECONDS: backupSeconds,
   BACKUP_UNIT: unit,
   CLUSTER_ONLY: "/run/croft-backup-cluster-only",
+  DRILLS_FOLDER: drillsFolder,
   PASSPHRASE_FILE: passphrase,
   PROBLEMS_FOLDER: `${home}/problems`,
   RELEASES_LOCK: `${home}/releases.lock`,
@@ -59,4 +66,5 @@ export const backupConstants = {
   RESUME_UNIT: resumeUnit,
   SIZES_FOLDER: `${home}/sizes`,
   SSH_CONFIG: sshConfiguration,
+  UPGRADE_SUFFIX: upgradeSuffix,
 };

@@ -3,10 +3,12 @@
  * ones do is shown in test/lab/5-release-backups.test.ts.
  */
 import { describe, expect, test } from "vitest";
+import { inspectArchive } from "../../../commands/archives";
 import { backUpRelease } from "../../../commands/backup/release";
 import { acceptSizes } from "../../../commands/backup/sizes";
-import { reportReadiness } from "../../../commands/restore/release";
+import { releaseArchives, reportReadiness } from "../../../commands/restore/release";
 import { restore } from "../../../commands/restore/restore";
+import { versionLines } from "../../../components/backups/live/archive-comment";
 import { backupScriptPath, releasesScriptPath } from "../../../components/backups/live/places";
 import { planReleaseBackups } from "../../../components/backups/plan";
 import { renderReleaseFiles } from "../../../components/backups/render-releases";
@@ -23,6 +25,7 @@ case $* in
     for word; do shift; case $word in "$host"/croft-local/*) word=$host/node2/\${word#*croft-local/} ;; esac; set -- "$@" "$word"; done
     exec "$@" ;;
   *" get pod croft-backup-reader-node2 "*) printf Running ;;
+  *jobTemplate*) printf '%s\\n' "page db x.invalid/db:1" "page wait--mounts shell:1" "other db x.invalid/db:9" ;;
   *nodeSelector*) cat locals 2>/dev/null || : ;;
   *" exec "*) while [ "$1" != -- ]; do shift; done; shift; cd volumes/web/db/data; exec "$@" ;;
   *" apply "*) cat >lease ;;
@@ -56,6 +59,7 @@ async function prepared(before: Record<string, string> = {}) {
       ...{ kubectl, borg: hooked("borg"), mv: hooked("mv"), df: hooked("df") },
       ...{ borgmatic: ":", sync: ":", curl: "echo ok", root: 'printf %s "$host"' },
       systemctl: 'echo "$*" >>"$host/units"',
+      "systemd-run": 'echo "$*" >"$host/timer"',
     },
     {
       workload: "2\n",
@@ -96,6 +100,9 @@ async function prepared(before: Record<string, string> = {}) {
   return {
     ...{ host, sh, lines, context },
     night: () => sh(`sh ${backupScriptPath} config.yaml`),
+    beforeUpgrade: (variables = "upgrade=first") =>
+      sh(`${variables} sh ${releasesScriptPath} page`),
+    archives: async () => (await sh("borg list --short node1")).replace(/@[^@\n]*Z/g, ""),
     backUp: () => backUpRelease("page", context),
     bringBack: (yes = true) => restore({ ...args, release: "page", yes }, context),
     list: () => restore(args, context).then(() => lines.slice(-2).join("\n")),
@@ -179,6 +186,65 @@ describe.runIf(has("borg"))("with Borg", { timeout: 240_000 }, () => {
     expect(await sh("borg list --short node1")).toMatch(
       /^\S+@other\n\S+@oldZ\n\S+@nightZ\nrelease@page@\S+Z\n$/,
     );
+  });
+
+  test("before an upgrade, the release stays stopped, until a timer finds that Helm has not come", async () => {
+    const { host, sh, beforeUpgrade, context } = await prepared();
+    const recorded = { "chart.version": "1.0.0", "values.image.tag": "{{ .Chart.AppVersion }}" };
+    await beforeUpgrade(`upgrade=first recorded='${versionLines(recorded)}'`);
+    await sh(`sh ${releasesScriptPath} --resume`);
+    expect(host.text("workload")).toBe("0 2 upgrade\n");
+    await sh(host.text("timer")!.replace(/.* (?=\/bin\/sh)/, ""));
+    expect(host.text("workload")).toBe("2\n");
+    const [backup] = (await releaseArchives(context))("page");
+    expect(await inspectArchive(backup!.by, backup!, context)).toEqual({
+      description: ["The backup has 2 files with 0.0 KiB."],
+      versions: { db: "x.invalid/db:1", ...recorded },
+    });
+    await beforeUpgrade("upgrade=first needed_running=yes");
+    expect(host.text("workload")).toBe("2\n");
+  });
+
+  test("that backup is kept until the next upgrade, which the repair of a failed one is not", async () => {
+    const { sh, backUp, beforeUpgrade, archives } = await prepared();
+    await sh(`for day in 1 2; do
+      borg create --timestamp 2020-01-0\${day}T12:00:00 node1::release@page@2020-\${day}Z workload; done
+      borg rename node1::release@page@2020-1Z release@page@2020-1Z@upgrade
+      echo "web/db 4 4" >sizes; mkdir backups/sizes; mv sizes backups/sizes/release@page`);
+    await backUp();
+    await beforeUpgrade("upgrade=repair");
+    expect(await archives()).toBe(`release@page@upgrade\n${"release@page\n".repeat(3)}`);
+    await beforeUpgrade();
+    expect(await archives()).toBe(`${"release@page\n".repeat(4)}release@page@upgrade\n`);
+  });
+
+  test("`before` stops the upgrade of a release that works, and not the repair of one that does not", async () => {
+    const { host, sh, beforeUpgrade, archives } = await prepared({ db: "echo refused >&2; false" });
+    await expect(beforeUpgrade()).rejects.toThrow("`before` has failed in db: refused");
+    expect([host.text("workload"), await archives()]).toEqual(["2\n", ""]);
+    await sh("echo 1 >ready");
+    await beforeUpgrade();
+    // Now no container runs at all, and none is waited for.
+    await sh("rm ready");
+    await beforeUpgrade();
+    expect(await archives()).toBe("release@page\nrelease@page@upgrade\n");
+  });
+
+  test("a backup that is not clean stops an upgrade, and the release starts again", async () => {
+    const { host, sh, beforeUpgrade, archives } = await prepared();
+    await sh("echo 137 >exit-code");
+    await expect(beforeUpgrade()).rejects.toThrow("its backup is not clean");
+    await sh(`sh ${releasesScriptPath} --resume`);
+    expect([host.text("workload"), await archives()]).toEqual(["2\n", "release@page\n"]);
+  });
+
+  test("a backup that records no versions still restores, and says why it is not clean", async () => {
+    const { sh, bringBack, lines } = await prepared();
+    await sh(`cd volumes/web; borg create --comment "db was killed" ../../node1::release@page@2020Z db/data files/data
+      echo later >db/data/table`);
+    expect(await bringBack()).toBe(true);
+    expect(lines).toContain("  It is not clean: db was killed.");
+    expect(await sh("cat volumes/web/db/data/table")).toBe("row\n");
   });
 
   /** Two backups of 2020, of which a prune leaves one. */

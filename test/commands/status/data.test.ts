@@ -104,6 +104,22 @@ test.each<[string, Answers]>([
   ],
 ])("%s", (problem, answers) => expect(problems(look(answers))).toEqual([problem]));
 
+test("the status says when a drill last passed, and that a later one has failed or left its copy", () => {
+  const facts = {
+    "drilled:wiki": ago(7200),
+    "drill_failed:wiki": "no rows",
+    "drill_copy:wiki": "yes",
+  };
+  const drilled = { backup: notes({ "cached:wiki": "yes", ...facts }) };
+  expect(look(drilled).layers["backups"]?.summary).toMatch(
+    /; last drill passed: wiki 2 hours ago$/,
+  );
+  expect([problems(look(drilled)), noted(drilled)]).toEqual([
+    ["release wiki: its last drill has failed: no rows"],
+    ["release wiki: a drill is running, or was interrupted and has left its copy"],
+  ]);
+});
+
 test("an old kill for memory is forgotten", () => expect(problems(look(killed(8)))).toEqual([]));
 
 test("a disk that a pod waits for is named with its host", () => {

@@ -4,6 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";
+import { chartMetadata } from "../../../components/releases/chart-metadata";
 import { differingFields } from "../../../components/kubernetes/live/addons/object-differences";
 import { releasedObjects } from "../../../components/releases/kinds/release-objects/manifest";
 import { descriptionOf } from "../../../components/releases/kinds/release-objects/revision";
@@ -145,6 +146,11 @@ test("edited objects are restored before Helm upgrades their release, and the ne
     namespace: "web",
     otherServers: ["12", "21", "22"].map((n) => `https://192.0.2.${n}:6443`),
     serverName: "api.small.internal",
+    versions: { "chart.version": chartMetadata("charts/visits").version },
+    upgrade: {
+      ...{ stack: "test", backupHost: false, warns: true },
+      ...{ paths: [], webApps: [], members: [], workers: [] },
+    },
     confidential: false,
     differences: {},
     comparison: "compared",

@@ -151,6 +151,20 @@ export const cases = faultCases("backups", [
     ],
   },
   {
+    title: "backups of releases: a check in an unknown container",
+    edits: ofReleases("diary: { check: { db: count } }"),
+    faults: [
+      "site.yaml:61:33 backups.releases.diary.check.db: diary has no container db, only diary; remove this",
+    ],
+  },
+  {
+    title: "backups of releases: a check of a chart",
+    edits: ofReleases("wiki: { check: { db: count } }"),
+    faults: [
+      "site.yaml:61:23 backups.releases.wiki.check: is for a drill, which a chart cannot have; remove this",
+    ],
+  },
+  {
     title: "backups of releases: only a path",
     edits: ofReleases("diary: {}", "{ path: /srv/home/diary }"),
     faults: [

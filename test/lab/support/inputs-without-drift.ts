@@ -144,6 +144,16 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     comparison: "where no API server answers, in 4-cluster-outage",
     values:
       "what nobody declared of a record's values shows in `differences`, the rest in the release's own row",
+    upgrade: "what is done before an upgrade; it stands on no machine",
+  },
+  "croft:releases:ReleaseCheck": {
+    release: identity,
+    namespace: identity,
+    kubeconfig: api,
+    versions: "what was last checked; the live ones are in the row of the release's objects",
+    unfinished: "after a failed upgrade, in 5-application-upgrades",
+    upgrade: "what is checked after an upgrade; it stands on no machine",
+    secrets: "only masked in logs",
   },
   "croft:storage:CephImage": {
     access,

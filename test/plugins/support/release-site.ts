@@ -125,6 +125,11 @@ export class ReleaseSite {
       confidential: false,
       serverName: "kubernetes.default.svc",
       values: {},
+      versions: { "chart.version": "1.0.0" },
+      upgrade: {
+        ...{ stack: "test", backupHost: false, warns: false },
+        ...{ paths: [], webApps: [], members: [], workers: [] },
+      },
       differences: {},
       comparison: "compared",
     };

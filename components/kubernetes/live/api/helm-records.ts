@@ -18,6 +18,8 @@ export interface StoredRelease {
   /** The values that were given, without the chart's defaults. @default absent: none */
   readonly config?: Readonly<Record<string, unknown>>;
   readonly manifest: string;
+  /** @default absent: the chart has none */
+  readonly hooks?: readonly { readonly events?: readonly string[] }[];
 }
 
 /** What the labels of a revision contain. */

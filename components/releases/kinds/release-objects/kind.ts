@@ -1,9 +1,11 @@
-import type { Kind, Properties, Session } from "../../../../provider/kind";
+import type { Kind, Live, Properties, Session } from "../../../../provider/kind";
 import { poll } from "../../../../provider/poll";
 import { firstThenOthers } from "../../../../provider/silence";
 import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
 import { isUninstalled, type Revision } from "../../../kubernetes/live/api/helm-records";
 import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
+import { beginUpgrade } from "../../live/upgrade/begin";
+import type { Versions } from "../../versions";
 import { awaitWork, runningWork } from "./busy";
 import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";
@@ -14,6 +16,7 @@ import type { ReleaseObjectsInputs } from "./resource";
 import { addedValues, descriptionOf, insteadOf } from "./revision";
 import { lasting, survey, type Surveyed } from "./survey";
 import { unreadyPods } from "./unready";
+import { isWorkload, replacedRevision, versionsFound, withUpgrade } from "./upgrade";
 
 /** Seconds for the API to come up, since this run may have just repaired it. */
 const timeoutSeconds = 60;
@@ -30,6 +33,8 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     otherServers: "silent",
     serverName: "silent",
     values: "silent",
+    versions: "update",
+    upgrade: "silent",
     confidential: "silent",
     differences: "update",
     comparison: "update",
@@ -50,34 +55,10 @@ export const kind: Kind<ReleaseObjectsInputs> = {
       const reasons = seen.reasons.map(({ message }) => message);
       return { inputs: { ...declared, comparison: `unknown: ${reasons.join("; ")}` } };
     }
-    seen.api.close();
-    const { pending, failed, unready, deployed, surveyed, work } = seen;
-    if (pending !== undefined) {
-      const inputs = { ...declared, differences: unfinished(pending) };
-      if (!isUninstalled(pending.status)) return { inputs };
-      return { inputs, outputs: { description: insteadOf(pending.revision) } };
-    }
-    if (failed !== undefined) {
-      const differences = {
-        revision: [`${failed.version} ${failed.info.status}`, ...unready].join("; "),
-      };
-      const outputs = { description: descriptionOf(failed, declared.values) };
-      return { inputs: { ...declared, differences }, outputs };
-    }
-    if (deployed === undefined) return undefined;
-    const { release, values } = declared;
-    const objects = surveyed.map(({ object }) => object);
-    return {
-      inputs: {
-        ...declared,
-        differences: {
-          ...addedValues(deployed, values),
-          ...duringWork(work, shown(surveyed, declared)),
-        },
-      },
-      outputs: { description: descriptionOf(deployed, values) },
-      warnings: policyWarnings(release, objects),
-    };
+    const { api, ...found } = seen;
+    api.close();
+    const live = liveOf(found, declared);
+    return live && withUpgrade(live, found, declared);
   },
 
   refuse: (_reader, _declared, live) =>
@@ -89,21 +70,61 @@ export const kind: Kind<ReleaseObjectsInputs> = {
       ),
 
   /** The release may be older than this state, and its objects may have been edited. */
-  create: restore,
+  create: (session, inputs) => restore(session, inputs, inputs.values),
 
   /** Compares everything again: earlier steps of this run may have corrected some of it. */
-  update: (session, olds, news) => restore(session, { ...news, values: olds.values }),
+  update: (session, olds, news) => restore(session, news, olds.values),
 
   async delete() {},
 };
 
-/** Undeclared values disappear with the release's next revision, which follows. */
-async function restore(session: Session, inputs: ReleaseObjectsInputs): Promise<Properties> {
+function liveOf(
+  { pending, failed, unready, deployed, surveyed, work }: Found,
+  declared: ReleaseObjectsInputs,
+): Live<ReleaseObjectsInputs> | undefined {
+  if (pending !== undefined) {
+    const inputs = { ...declared, differences: unfinished(pending) };
+    if (!isUninstalled(pending.status)) return { inputs };
+    return { inputs, outputs: { description: insteadOf(pending.revision) } };
+  }
+  if (failed !== undefined) {
+    const differences = {
+      revision: [`${failed.version} ${failed.info.status}`, ...unready].join("; "),
+    };
+    const outputs = { description: descriptionOf(failed, declared.values) };
+    return { inputs: { ...declared, differences }, outputs };
+  }
+  if (deployed === undefined) return undefined;
+  const { release, values } = declared;
+  const objects = surveyed.map(({ object }) => object);
+  return {
+    inputs: {
+      ...declared,
+      differences: {
+        ...addedValues(deployed, values),
+        ...duringWork(work, shown(surveyed, declared)),
+      },
+    },
+    outputs: { description: descriptionOf(deployed, values) },
+    warnings: policyWarnings(release, objects),
+  };
+}
+
+/**
+ * Undeclared values disappear with the release's next revision, which follows.
+ * @param values as they were declared for its present revision
+ */
+async function restore(
+  session: Session,
+  inputs: ReleaseObjectsInputs,
+  values: ReleaseObjectsInputs["values"],
+): Promise<Properties> {
   const { api, ...found } = await readWithRetries(session, inputs);
   try {
     const waited = await awaitNamespace(session, api, inputs.namespace);
     if (found.work !== undefined) await awaitWork(session, api, inputs);
     let seen: Found = waited || found.work !== undefined ? await find(api, inputs) : found;
+    const { newest } = seen;
     let uninstalled: number | undefined;
     while (seen.pending !== undefined) {
       const { revision, status } = seen.pending;
@@ -112,10 +133,16 @@ async function restore(session: Session, inputs: ReleaseObjectsInputs): Promise<
       if (isUninstalled(status)) uninstalled ??= revision;
       seen = await find(api, inputs);
     }
-    await repair(session, api, seen.surveyed, inputs.namespace);
+    const replaced = replacedRevision([newest, seen.newest], inputs.versions);
+    // The version that Helm is about to replace must not start: the data may already be another's.
+    const kept = seen.surveyed.filter((one) => replaced === undefined || !isWorkload(one));
+    await repair(session, api, kept, inputs.namespace);
+    if (newest !== undefined) await beginUpgrade(session, newest, inputs);
     // Whatever is left, Helm has to reinstall the release.
     if (uninstalled !== undefined) return { description: insteadOf(uninstalled) };
-    return { description: descriptionOf(seen.failed ?? seen.deployed, inputs.values) };
+    // Only Helm starts these workloads again, so it has to run, whatever the state says about it.
+    if (replaced !== undefined) return { description: insteadOf(replaced) };
+    return { description: descriptionOf(seen.failed ?? seen.deployed, values) };
   } finally {
     api.close();
   }
@@ -168,6 +195,8 @@ interface Found extends Records {
   readonly unready: readonly string[];
   /** The backup, restore or import that is running. */
   readonly work: string | undefined;
+  /** The versions that its data belong to; undefined if it is not installed. */
+  readonly versions: Versions | undefined;
 }
 
 interface Seen extends Found {
@@ -181,9 +210,11 @@ async function find(
 ): Promise<Found> {
   const records = await recordsOf(api, namespace, release);
   const { deployed, failed } = records;
+  const surveyed = deployed === undefined ? [] : await survey(api, deployed);
   return {
     ...records,
-    surveyed: deployed === undefined ? [] : await survey(api, deployed),
+    surveyed,
+    versions: await versionsFound(getFrom(api), records, surveyed),
     // After the survey: a backup takes its Lease before it stops anything.
     work: await runningWork(api, { namespace, release }),
     unready: failed === undefined ? [] : await unreadyPods(getFrom(api), failed),

@@ -17,6 +17,8 @@ export const getFrom =
 
 /** What Helm has recorded about a release. */
 export interface Records {
+  /** The newest revision, whatever its status; undefined if there is no release, or if it is uninstalled. */
+  readonly newest?: StoredRelease | undefined;
   /** The newest revision, if it is unfinished or uninstalled: the objects match no record. */
   readonly pending?: Revision;
   /** The newest revision, if it failed, or if none is deployed: Helm continues from there. */
@@ -35,11 +37,13 @@ export async function recordsOf(
   const revisions = await listRevisions(get, namespace, release);
   const [newest] = revisions;
   if (newest === undefined) return {};
-  if (isUnfinished(newest.status) || isUninstalled(newest.status)) return { pending: newest };
+  if (isUninstalled(newest.status)) return { pending: newest };
+  if (isUnfinished(newest.status))
+    return { pending: newest, newest: await storedRelease(get, newest) };
   const deployed = revisions.find(({ status }) => status === "deployed");
-  return newest.status === "failed" || deployed === undefined
-    ? { failed: await storedRelease(get, newest) }
-    : { deployed: await storedRelease(get, deployed) };
+  const isFailed = newest.status === "failed" || deployed === undefined;
+  const stored = await storedRelease(get, isFailed ? newest : deployed);
+  return { newest: stored, ...(isFailed ? { failed: stored } : { deployed: stored }) };
 }
 
 /**

@@ -1,5 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { kindResource } from "../../../../provider/resource";
+import type { UpgradePlan } from "../../live/upgrade/plan";
+import type { Versions } from "../../versions";
 
 export interface ReleaseObjectsInputs {
   readonly cluster: string;
@@ -14,6 +16,9 @@ export interface ReleaseObjectsInputs {
   readonly serverName: string;
   /** Declared values of the release. */
   readonly values: Readonly<Record<string, unknown>>;
+  /** A read has those that the release's data belong to. A difference is an upgrade, which an update prepares. */
+  readonly versions: Versions;
+  readonly upgrade: UpgradePlan;
   /** Whether any field of its objects may hold a secret, in which case differences quote no values. */
   readonly confidential: boolean;
   /**
@@ -29,7 +34,8 @@ export interface ReleaseObjectsInputs {
 /**
  * The objects of a Helm release as in its newest deployed record. Helm itself compares only values and chart, and never
  * reads the objects again. What was deleted or edited is shown field by field and restored; fields that were not released
- * are left alone. Delete does nothing: the release removes its objects.
+ * are left alone. Before Helm changes the versions, the release is backed up. Delete does nothing: the release removes its
+ * objects.
  */
 export class ReleaseObjects extends kindResource<
   ReleaseObjectsInputs,

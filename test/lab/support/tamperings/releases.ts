@@ -34,7 +34,10 @@ export const releaseTamperings: readonly Tampering[] = [
     host: "workstation",
     command:
       "helm upgrade visits charts/visits -n visits --reuse-values --set image=croft.internal/visits:none --wait --timeout 5s || true",
-    rows: [row(objects, "releases-visits", "differences.revision"), release("description")],
+    rows: [
+      row(objects, "releases-visits", "differences.revision", 'versions["values.image"]'),
+      release("description"),
+    ],
     inside: haproxy,
     proof: {
       command:

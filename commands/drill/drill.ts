@@ -1,0 +1,197 @@
+import type { ArtifactSources } from "../../artifacts/resolve";
+import { planReleaseBackups } from "../../components/backups/plan";
+import { fieldsOf } from "../../components/kubernetes/live/api/fields";
+import { surroundingsOf } from "../../components/releases/artifacts";
+import { imageFaults } from "../../components/releases/images";
+import { Cluster } from "../../components/releases/live/upgrade/cluster";
+import { lastLogLines, newestRevision } from "../../components/releases/live/upgrade/logs";
+import { versionsIn } from "../../components/releases/live/upgrade/record";
+import { renderContainers } from "../../components/releases/render";
+import type { Release } from "../../components/releases/schema";
+import { mentionsIn, pullSecretOf } from "../../components/releases/secrets";
+import { describeVersions, imagesOf } from "../../components/releases/versions";
+import { sharedStorage } from "../../components/volumes/live/folders";
+import { volumesDirectory } from "../../components/volumes/plan";
+import { withRole } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
+import { RemoteError } from "../../provider/ssh/errors";
+import { chosen, describeArchive, TIMEOUT_SECONDS } from "../archives";
+import { UsageError } from "../command-line";
+import { releaseNamed } from "../release-volumes";
+import { type Destination, destinationsOf } from "../restore/destinations";
+import { backupsOfRelease } from "../restore/release";
+import { claimsIn, unpack } from "../restore/release-steps";
+import type { SiteContext } from "../site";
+import { planCopy, refusalOf, scratchNamespace } from "./plan";
+import { type Copy, renderCopy } from "./render";
+import { askCopy, awaitPods, connectPods, drillScript, podsOf, runChecks } from "./steps";
+
+export interface DrillArgs {
+  readonly stack: string;
+  readonly release: string;
+  /** Prefix of the backup's time, as listed. @default absent: the newest */
+  readonly at?: string;
+}
+
+/**
+ * Starts a release, as the inventory declares it, on a copy of its backup.
+ * @returns whether the copy works @throws UsageError before anything is copied
+ */
+export async function drill(
+  args: DrillArgs,
+  sources: ArtifactSources,
+  context: SiteContext,
+): Promise<boolean> {
+  const { site, session, say } = context;
+  const release = releaseNamed(site, args.release);
+  const { name } = release;
+  const namespace = scratchNamespace(name);
+  const refusal =
+    refusalOf(release) ?? imageFaults({ ...site, releases: [release] }, sources)[0]?.reason;
+  if (refusal !== undefined) throw new UsageError(refusal);
+  const archives = await backupsOfRelease(release, context);
+  if (archives.length === 0)
+    throw new UsageError(
+      `${name} has no backup yet; make one with \`${command("backup", `--release ${name} --stack ${args.stack}`)}\``,
+    );
+  const backup = chosen(name, archives, args.at);
+  const source = { by: backup.by, archive: backup.name, namespace };
+  const cluster = await Cluster.through(session, withRole(site, "control-plane").map(accessOf));
+  const original = await readOriginal(cluster, release, sources, context);
+  const places = await destinationsOf(release, backup.by.host, args.stack, context);
+
+  const noteHost = accessOf((planReleaseBackups(site)?.by ?? backup.by).host);
+  const note = (step: string, text = "") =>
+    session.run(noteHost, { text: drillScript(step), vars: { release: name, text } });
+  const { changes } = original;
+  const what = changes.length === 0 ? "with its present versions" : `with ${changes.join(", ")}`;
+  say(`A copy of ${name} starts on the backup of ${backup.time}, ${what}.`);
+  await removeCopy(cluster, name, places);
+  if (await cluster.get(`/api/v1/namespaces/${namespace}`, "application/json"))
+    throw new UsageError(
+      `the drill needs the namespace ${namespace}, which is in use; move what it has elsewhere, and delete it`,
+    );
+
+  await note("note_copy");
+  let failure: string | undefined;
+  let isUnpacked = false;
+  try {
+    for (const line of await describeArchive(backup.by, backup, context)) say(`  ${line}`);
+    const kept = await claimsIn(source, context);
+    const restored = places
+      .filter((one) => kept.includes(one.name))
+      .map((one) => ({ ...one, isNew: true }));
+    if (restored.length === 0)
+      throw new UsageError(
+        `${name} has none of the volumes of that backup (${kept.join(", ")}); make a new one`,
+      );
+    say(`Unpacking the backup on ${backup.by.host.name}.`);
+    await unpack(source, restored, context);
+    isUnpacked = true;
+    failure = await tryCopy(cluster, release, restored, { ...original, sources }, context);
+  } catch (error) {
+    if (isUnpacked || !(error instanceof RemoteError)) throw error;
+    failure = `the backup cannot be unpacked: ${error.message.trim()}`;
+  } finally {
+    say("Removing the copy.");
+    await removeCopy(cluster, name, places);
+    await note("note_removal");
+  }
+
+  if (failure === undefined) await note("note_success", backup.time);
+  // With new versions, a failure need not be the backup's.
+  else if (changes.length === 0 || !isUnpacked) await note("note_failure", failure);
+  say(`${name}: the drill has ${failure === undefined ? "passed" : `failed: ${failure}`}`);
+  return failure === undefined;
+}
+
+/** What the copy takes from the installed release, so that a drill needs no passphrase. @throws UsageError */
+async function readOriginal(
+  cluster: Cluster,
+  release: Release,
+  sources: ArtifactSources,
+  { site }: SiteContext,
+) {
+  const { name, namespace } = release;
+  const newest = await newestRevision(cluster, { release: name, namespace });
+  if (newest === undefined)
+    throw new UsageError(`${name} is not installed; run \`pulumi up\` first`);
+  const values = renderContainers(release.programs!, surroundingsOf(site, sources));
+  const secrets = fieldsOf(newest.config?.["secrets"]) as Readonly<Record<string, string>>;
+  const unknown = mentionsIn(values["texts"]).filter((one) => !(one in secrets));
+  if (unknown.length > 0)
+    throw new UsageError(
+      `a copy gets its secrets from the running ${name}, which does not use ${unknown.join(", ")} yet; ` +
+        "apply that edit with `pulumi up` first, without the new images",
+    );
+  const path = `/api/v1/namespaces/${namespace}/secrets/${pullSecretOf(name)}`;
+  const logins = (await cluster.get(path, "application/json")) as
+    { data: Copy["logins"] } | undefined;
+  const changes = describeVersions(versionsIn(newest), imagesOf(values));
+  return { secrets, logins: logins?.data, changes };
+}
+
+/** @returns why the copy does not work; undefined if it does */
+async function tryCopy(
+  cluster: Cluster,
+  release: Release,
+  restored: readonly Destination[],
+  { secrets, logins, sources }: Pick<Copy, "secrets" | "logins"> & { sources: ArtifactSources },
+  context: SiteContext,
+): Promise<string | undefined> {
+  const { site, say } = context;
+  const namespace = scratchNamespace(release.name);
+  const folders = new Map(
+    restored.map(({ name, location, directory }) => {
+      // The host that exports shared storage has it at another path than the pods' nodes.
+      const onNodes = location === sharedStorage ? volumesDirectory(site) : directory;
+      return [name, `${onNodes}/${namespace}/${name}/restoring/data`];
+    }),
+  );
+  const { copy, notes } = planCopy(site, release, folders);
+  say(`Starting the copy in the namespace ${namespace}.`);
+  for (const line of notes) say(`  ${line}`);
+  const around = surroundingsOf({ ...site, releases: [copy] }, sources);
+  const values = renderContainers(copy.programs!, around);
+  const { shell } = around;
+  await cluster.apply(
+    renderCopy({
+      release: release.name,
+      namespace,
+      values,
+      secrets,
+      logins,
+      shell,
+      folders: [...folders.values()],
+    }),
+  );
+  const masked = Object.values(secrets);
+  const failure =
+    (await connectPods(cluster, copy)) ??
+    (await awaitPods(cluster, copy, context)) ??
+    (await askCopy(cluster, copy, context)) ??
+    (await runChecks(cluster, copy, masked, context));
+  if (failure !== undefined)
+    for (const line of await lastLogLines(cluster, namespace, await podsOf(cluster, copy), masked))
+      say(`  ${line}`);
+  return failure;
+}
+
+/** Also what an interrupted drill has left. */
+async function removeCopy(
+  { session, access }: Cluster,
+  release: string,
+  places: readonly Destination[],
+) {
+  await session.run(access, { text: drillScript("remove_namespace"), vars: { release } });
+  const distinct = new Map(places.map((one) => [`${one.host.name}:${one.directory}`, one]));
+  for (const { host, directory } of distinct.values()) {
+    const vars = { directory, namespace: scratchNamespace(release) };
+    await session.run(
+      accessOf(host),
+      { text: drillScript("remove_data"), vars },
+      { timeoutSeconds: TIMEOUT_SECONDS },
+    );
+  }
+}

@@ -1,0 +1,117 @@
+import { backupConstants } from "../../components/backups/live/places";
+import { isReady, type Pod, troubleOf } from "../../components/kubernetes/live/pods/pod";
+import { nodeConstants } from "../../components/kubernetes/live/shell";
+import { quotableLines } from "../../components/releases/crashes";
+import { type Cluster, itemsAt } from "../../components/releases/live/upgrade/cluster";
+import {
+  awaitWebApps,
+  describeResponse,
+  isAnswer,
+} from "../../components/releases/live/upgrade/web-apps";
+import type { Release } from "../../components/releases/schema";
+import { SlowImages } from "../../components/releases/slow-images";
+import { backendsOf } from "../../components/releases/upgrades";
+import { withRole } from "../../inventory/site";
+import { accessOf } from "../../provider/access";
+import { poll } from "../../provider/poll";
+import { shellScripts } from "../../provider/shell-file";
+import type { SiteContext } from "../site";
+import { drillLabel, peersAnnotation } from "./render";
+
+export const drillScript = shellScripts(__dirname, "drill.sh", {
+  ...nodeConstants,
+  ...backupConstants,
+  DRILL_LABEL: drillLabel,
+  PEERS_ANNOTATION: peersAnnotation,
+});
+
+type CopyPod = Pod & { readonly status?: { readonly podIPs?: readonly { readonly ip: string }[] } };
+
+export const podsOf = ({ get }: Cluster, { namespace }: Release) =>
+  itemsAt<CopyPod>(get, `/api/v1/namespaces/${namespace}/pods`);
+
+/** As long as Helm waits. */
+const readySeconds = 300;
+/** A container without a probe is ready until it crashes. */
+const steadySeconds = 10;
+/** By then it has had well over a minute. */
+const maxRestarts = 4;
+
+const describePods = (pods: readonly Pod[]) =>
+  pods.map((pod) => `pod ${pod.metadata.name}: ${troubleOf(pod)}`).join("; ");
+
+/**
+ * Tells the firewalls of the pods about each other, which lets their containers start.
+ * @returns why that has failed, like the steps below
+ */
+export async function connectPods(cluster: Cluster, copy: Release): Promise<string | undefined> {
+  const { session, access } = cluster;
+  let pods: readonly CopyPod[] = [];
+  const lacking = () => pods.filter(({ status }) => !status?.podIPs?.length);
+  const check = async () => {
+    pods = await podsOf(cluster, copy);
+    return lacking().length === 0 || undefined;
+  };
+  if (!(await poll(session, readySeconds, check, 2)))
+    return `the copy does not start: ${describePods(lacking())}`;
+  const peers = pods.flatMap(({ status }) => status!.podIPs!.map(({ ip }) => ip)).join(" ");
+  const vars = { namespace: copy.namespace, peers };
+  await session.run(access, { text: drillScript("annotate_pods"), vars });
+  return undefined;
+}
+
+/** Whether waiting is unlikely to help a pod, unless it waits for another one. */
+function isStuck({ status = {} }: Pod): boolean {
+  const { initContainerStatuses = [], containerStatuses = [] } = status;
+  return [...initContainerStatuses, ...containerStatuses].some(
+    ({ restartCount = 0, state }) =>
+      restartCount >= maxRestarts ||
+      /^(ImagePullBackOff|ErrImageNeverPull)$/.test(state.waiting?.reason ?? ""),
+  );
+}
+
+export async function awaitPods(cluster: Cluster, copy: Release, { say }: SiteContext) {
+  let unready: Pod[] = [];
+  let since = Date.now();
+  const check = async () => {
+    unready = (await podsOf(cluster, copy)).filter((pod) => !isReady(pod));
+    if (unready.length === 0) return Date.now() - since > steadySeconds * 1000 || undefined;
+    since = Date.now();
+    return unready.every(isStuck) || undefined;
+  };
+  const images = new SlowImages(copy.namespace, readySeconds, (text) => say(`  ${text}`), 30);
+  while (!(await poll(cluster.session, readySeconds, check, 3)))
+    if (!(await images.shouldRetry(cluster.get))) break;
+  if (unready.length > 0) return `the copy is not ready: ${describePods(unready)}`;
+  say("  All pods are ready.");
+  return undefined;
+}
+
+export async function askCopy(cluster: Cluster, copy: Release, { site, say }: SiteContext) {
+  if (copy.pages.length > 0) say("Asking the copy's web app.");
+  const workers = withRole(site, "worker").map(accessOf);
+  const responses = await awaitWebApps(cluster, workers, copy.namespace, backendsOf(site, copy));
+  for (const one of responses.filter(isAnswer)) say(`  The copy of ${describeResponse(one)}.`);
+  const failing = responses.filter((one) => !isAnswer(one)).map(describeResponse);
+  return failing.length === 0 ? undefined : `the copy of ${failing.join(", and ")}`;
+}
+
+/** @param secrets are masked */
+export async function runChecks(
+  { session, access }: Cluster,
+  { name, namespace, programs }: Release,
+  secrets: readonly string[],
+  { site, say }: SiteContext,
+): Promise<string | undefined> {
+  const { check: checks = {} } = site.backups?.releases?.find((one) => one.name === name) ?? {};
+  for (const [container, check] of Object.entries(checks)) {
+    const pod = programs!.find((one) => one.name === container)?.pod;
+    if (pod === undefined) continue;
+    say(`Running \`check\` in ${container}.`);
+    const script = { text: drillScript("run_check"), vars: { namespace, pod, container, check } };
+    const { facts } = await session.run(access, script, { timeoutSeconds: 3700 });
+    if (facts["failed"] !== undefined)
+      return `\`check\` has failed in ${container}: ${quotableLines(facts["failed"], secrets).slice(-3).join(" ")}`;
+  }
+  return undefined;
+}

@@ -1,0 +1,31 @@
+import { command } from "../../inventory/suggest";
+import { oneRelease, parseStackLine, yesOption } from "../command-line";
+import type { Command } from "../run";
+import { onSite } from "../site";
+import { projectOf } from "./project";
+import { rollback, type RollbackArgs } from "./rollback";
+
+const usage = `${command("rollback", "RELEASE --stack STACK [--at TIME] [--yes]")}
+
+Brings back the versions and the data that a release had before its last upgrade. It restores the backup that \`pulumi up\` made
+then, writes its versions into the inventory and the lock file, and runs \`pulumi up\` for that release alone. The newer data are
+kept beside the restored ones. If it is interrupted, run it again.
+
+  --at TIME  go back to the newest backup whose time starts with TIME, like 2026-11-30
+  --yes      do not ask for confirmation; for scripts`;
+
+/** @throws UsageError */
+export function parseRollback(line: readonly string[]): RollbackArgs {
+  const { stack, values, positionals } = parseStackLine(line, {
+    at: { type: "string" },
+    ...yesOption,
+  });
+  const { at, yes = false } = values;
+  return { stack, release: oneRelease(positionals), ...(at !== undefined && { at }), yes };
+}
+
+export const rollbackCommand: Command<RollbackArgs> = {
+  usage,
+  parse: parseRollback,
+  work: onSite((args, context) => rollback(args, context, projectOf(args.stack, context))),
+};

@@ -1,0 +1,109 @@
+import { readImage } from "../../artifacts/image-config";
+import { rowOf } from "../../artifacts/images";
+import { loadArtifacts } from "../../artifacts/load";
+import type { LockRow } from "../../artifacts/lock";
+import { loginsOfStacks } from "../../artifacts/logins";
+import { Published } from "../../artifacts/published";
+import { surroundingsOf } from "../../components/releases/artifacts";
+import { chartMetadata } from "../../components/releases/chart-metadata";
+import { renderContainers } from "../../components/releases/render";
+import type { Release } from "../../components/releases/schema";
+import {
+  chartVersionKey,
+  differingKeys,
+  imagesOf,
+  type Versions,
+  versionsOf,
+} from "../../components/releases/versions";
+import { parseImage } from "../../inventory/image-reference";
+import { withRole } from "../../inventory/site";
+import { UsageError } from "../command-line";
+import { guardTarget, targetedPulumi, volumeTargets } from "../pulumi";
+import { partsOf } from "../release-versions";
+import type { CommandContext } from "../run";
+import { filesOf, type SiteContext } from "../site";
+import { lockChoice, type Locked } from "../update/lock-choice";
+import { writeVersions } from "../update/write-versions";
+import { planImage } from "./plan";
+
+/** What a rollback does on the workstation. */
+export interface Project {
+  /** The versions that the inventory and the lock file declare. */
+  declared(release: Release): Versions;
+  /**
+   * Checks that the versions can be written and applied, and changes neither the inventory nor the site.
+   * @returns what writes them, and returns the files that changed
+   * @throws UsageError
+   */
+  prepare(release: Release, versions: Versions): Promise<() => string[]>;
+  /** Runs `pulumi up` for the release. @throws Error with Pulumi's output */
+  apply(release: Release): Promise<void>;
+}
+
+export function projectOf(stack: string, context: CommandContext & SiteContext): Project {
+  const { site, project, say } = context;
+  // The paths of the lock file and of charts are relative to it.
+  process.chdir(project);
+  const sources = loadArtifacts(site);
+  const { registries } = new Published(loginsOfStacks(project));
+  const pulumi = targetedPulumi(stack, context);
+  // The Services of a release's ports have a hash of the release.
+  const targetsOf = ({ name }: Release) => [
+    guardTarget,
+    ...volumeTargets(site),
+    ...["releases", "ports"].map((layer) => `**::${layer}-${name}`),
+  ];
+
+  const declared = ({ chart, values, programs = [] }: Release) =>
+    chart === undefined
+      ? imagesOf(renderContainers(programs, surroundingsOf(site, sources)))
+      : versionsOf(chartMetadata(chart), values);
+
+  /** The nodes usually still have the image, so a rollback does not depend on its registry. */
+  async function lockImage(release: string, container: string, reference: string): Promise<Locked> {
+    const { image, isLocked } = planImage(reference, sources);
+    const version = { release, container, image };
+    if (isLocked) return { version, rows: [], notes: [] };
+    const sha256 = parseImage(reference)!.sha256!;
+    const architectures = new Set(withRole(site, "worker").map((one) => one.architecture));
+    const facts = await readImage(registries, image.repository, `sha256:${sha256}`).catch(() => {
+      say(`  ${image.repository} cannot be read, so only the digest of ${container} is locked.`);
+      return [...architectures].map((architecture) => ({ architecture, sha256 }));
+    });
+    const rows = facts.map((one): LockRow => ({ ...rowOf(image), ...one }));
+    return { version, rows, notes: [] };
+  }
+
+  return {
+    declared,
+
+    async prepare(release, versions) {
+      const locking = { project, sources, registries, otherImages: [] };
+      const changes = await Promise.all(
+        differingKeys(declared(release), versions).map((key) =>
+          key === chartVersionKey
+            ? lockChoice(partsOf(release)[0]!, versions[key]!, locking)
+            : lockImage(release.name, key, versions[key]!),
+        ),
+      );
+      const { succeeded, output } = await pulumi(["preview"], targetsOf(release));
+      if (!succeeded)
+        throw new UsageError(`${output}\nNothing was changed, since \`pulumi up\` would fail.`);
+      return () =>
+        writeVersions(
+          filesOf(stack, context),
+          changes.map(({ version }) => version),
+          changes.flatMap(({ rows }) => rows),
+        );
+    },
+
+    async apply(release) {
+      const args = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
+      const { succeeded, output } = await pulumi(args, targetsOf(release));
+      if (!succeeded)
+        throw new Error(
+          `${output}\nThe data are back, but \`pulumi up\` has failed. Remove the cause, and run this command again.`,
+        );
+    },
+  };
+}

@@ -1,0 +1,56 @@
+import type { Live } from "../../../../provider/kind";
+import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { announce } from "../../live/upgrade/begin";
+import { progressOf, versionsIn, versionsOfData } from "../../live/upgrade/record";
+import { sameVersions, type Versions } from "../../versions";
+import type { Records } from "./record";
+import type { ReleaseObjectsInputs } from "./resource";
+import { insteadOf } from "./revision";
+import type { Surveyed } from "./survey";
+
+/** The versions that a release's data belong to. A release that is as Helm has left it needs no further request. */
+export async function versionsFound(
+  get: Get,
+  { newest, deployed }: Records,
+  surveyed: readonly Surveyed[],
+): Promise<Versions | undefined> {
+  if (newest === undefined) return undefined;
+  if (deployed && surveyed.every(({ differences }) => Object.keys(differences).length === 0))
+    return versionsIn(newest);
+  const named = { release: newest.name, namespace: newest.namespace };
+  return versionsOfData(newest, await progressOf(get, named));
+}
+
+/** The first of these revisions that has other versions. */
+export function replacedRevision(
+  revisions: readonly (StoredRelease | undefined)[],
+  versions: Versions,
+): number | undefined {
+  return revisions.find((one) => one && !sameVersions(versionsIn(one), versions))?.version;
+}
+
+export const isWorkload = ({ object }: Surveyed) =>
+  ["Deployment", "StatefulSet", "CronJob"].includes(object.kind);
+
+/** Adds the live versions to a read, and the line that says what the next declaration changes. */
+export function withUpgrade(
+  live: Live<ReleaseObjectsInputs>,
+  { newest, versions }: Records & { readonly versions: Versions | undefined },
+  declared: ReleaseObjectsInputs,
+): Live<ReleaseObjectsInputs> {
+  if (newest === undefined || versions === undefined) return live;
+  // The state of an older Croft has none.
+  const former = (declared as Partial<ReleaseObjectsInputs>).versions;
+  const replaced = replacedRevision([newest], former ?? versions);
+  return {
+    ...live,
+    inputs: { ...live.inputs, versions },
+    ...(replaced !== undefined && { outputs: { description: insteadOf(replaced) } }),
+    announce: (news) =>
+      news.namespace === declared.namespace
+        ? announce(newest, versions, news)
+        : {
+            lines: [`${news.release}: moves to the namespace ${news.namespace}; all pods restart`],
+          },
+  };
+}

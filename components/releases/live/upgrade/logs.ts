@@ -1,0 +1,45 @@
+import { listRevisions, storedRelease } from "../../../kubernetes/live/api/helm-records";
+import { type Pod, shouldRun } from "../../../kubernetes/live/pods/pod";
+import { quotableLines } from "../../crashes";
+import { podsByWorkload } from "../../kinds/release-objects/unready";
+import type { Cluster } from "./cluster";
+import type { Named } from "./record";
+
+const maxLines = 10;
+
+/** The newest revision of a release, whatever its status; undefined if it is not installed. */
+export async function newestRevision({ get }: Cluster, { namespace, release }: Named) {
+  const [newest] = await listRevisions(get, namespace, release);
+  return newest && storedRelease(get, newest);
+}
+
+/** One pod of each workload of a release. */
+export async function podsOfRelease(cluster: Cluster, named: Named): Promise<Pod[]> {
+  const newest = await newestRevision(cluster, named);
+  const workloads = newest === undefined ? [] : await podsByWorkload(cluster.get, newest);
+  return workloads.flatMap(({ pods }) => pods.find(shouldRun) ?? []);
+}
+
+/**
+ * The last log lines of each container of these pods that has any, under its name and without secrets. A container that waits
+ * for its restart has those of its last run.
+ */
+export async function lastLogLines(
+  cluster: Cluster,
+  namespace: string,
+  pods: readonly Pod[],
+  secrets: readonly string[],
+): Promise<string[]> {
+  const logs = pods.filter(shouldRun).flatMap(({ metadata, status = {} }) => {
+    const { initContainerStatuses = [], containerStatuses = [] } = status;
+    const unfinished = initContainerStatuses.filter(({ ready }) => !ready);
+    return [...unfinished, ...containerStatuses].map(async ({ name }) => {
+      const path = `/api/v1/namespaces/${namespace}/pods/${metadata.name}/log?container=${name}&tailLines=${maxLines}`;
+      const lines = quotableLines((await cluster.text(path).catch(() => "")) ?? "", secrets);
+      return lines.length === 0
+        ? []
+        : [`Last log lines of ${name}:`, ...lines.map((line) => `  ${line}`)];
+    });
+  });
+  return (await Promise.all(logs)).flat();
+}

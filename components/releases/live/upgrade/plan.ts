@@ -1,0 +1,36 @@
+import { command } from "../../../../inventory/suggest";
+import type { HostAccess } from "../../../../provider/access";
+
+/** A route of a release, and the Service that answers it. */
+export interface WebAppBackend {
+  /** "wiki.home.internal" */
+  readonly hostname: string;
+  readonly path: string;
+  readonly service: string;
+  readonly port: number;
+}
+
+/** What happens around a change of a release's versions. */
+export interface UpgradePlan {
+  /** The stack's name, for advice. */
+  readonly stack: string;
+  /** The host that backs the release up first; false if none does. */
+  readonly backupHost: HostAccess | false;
+  /** Whether to warn of an upgrade without a backup, if the release has volumes. */
+  readonly warns: boolean;
+  /** Its writable `path` volumes, which no backup of a release has. */
+  readonly paths: readonly string[];
+  /** They are asked before and after. */
+  readonly webApps: readonly WebAppBackend[];
+  /** The control planes. Empty if there is neither a backup nor a web app, and so nothing to do. */
+  readonly members: readonly HostAccess[];
+  /** The hosts that ask the web apps. */
+  readonly workers: readonly HostAccess[];
+}
+
+/** The last sentence of the error of a failed upgrade. */
+export function rollbackAdvice(release: string, { stack, backupHost }: UpgradePlan): string {
+  return backupHost
+    ? `To go back to the previous version and its data, run \`${command("rollback", `${release} --stack ${stack}`)}\``
+    : `No backup of ${release} was made first. To go back, write the previous version into the inventory, and run \`pulumi up\``;
+}

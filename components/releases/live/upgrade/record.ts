@@ -1,0 +1,108 @@
+import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { localDirectory } from "../../../volumes/live/local-disk";
+import { type Versions, versionsOf } from "../../versions";
+import { type Cluster, itemsAt, upgradeScript } from "./cluster";
+
+export interface Named {
+  readonly release: string;
+  readonly namespace: string;
+}
+
+/**
+ * An upgrade or rollback that has begun, and has not been found to work yet. It is a ConfigMap, since the run that began it may
+ * be killed, and a command may continue.
+ */
+export interface UpgradeRecord {
+  /** The versions that the data belong to, as long as no new workload has started. */
+  readonly from: Versions;
+  /** The images of the workloads then, by which that is recognised. */
+  readonly images: string;
+  /** URLs of the web apps that answered then. */
+  readonly answered: readonly string[];
+  /** The backup whose data a rollback has put in place. @default absent: it is an upgrade */
+  readonly restored?: string;
+}
+
+const nameOf = (release: string) => `croft.${release}.upgrade`;
+
+export async function readRecord(get: Get, { release, namespace }: Named) {
+  const path = `/api/v1/namespaces/${namespace}/configmaps/${nameOf(release)}`;
+  const found = (await get(path, "application/json")) as { data?: { record?: string } } | undefined;
+  const text = found?.data?.record;
+  return text === undefined ? undefined : (JSON.parse(text) as UpgradeRecord);
+}
+
+export function writeRecord(cluster: Cluster, named: Named, record: UpgradeRecord): Promise<void> {
+  const metadata = { name: nameOf(named.release), namespace: named.namespace };
+  const data = { record: JSON.stringify(record) };
+  return cluster.apply([{ apiVersion: "v1", kind: "ConfigMap", metadata, data }]);
+}
+
+export async function removeRecord({ session, access }: Cluster, { release, namespace }: Named) {
+  const vars = { namespace, name: nameOf(release) };
+  await session.run(access, { text: upgradeScript("remove_record"), vars });
+}
+
+interface Workload {
+  readonly metadata: { readonly annotations?: Readonly<Record<string, string>> };
+  readonly spec: {
+    readonly replicas?: number;
+    readonly template: { readonly spec: { readonly containers: readonly { image: string }[] } };
+  };
+}
+
+/** How far a release is with an upgrade. */
+export interface Progress {
+  readonly record: UpgradeRecord | undefined;
+  /** Of its workloads now. */
+  readonly images: string;
+  /** Whether Croft has stopped it. */
+  readonly isHeld: boolean;
+  /** Whether the workloads have changed since the record was written, so that the data may be converted. */
+  readonly hasStarted: boolean;
+}
+
+export async function progressOf(get: Get, named: Named): Promise<Progress> {
+  const list = (kind: string) =>
+    itemsAt<Workload>(get, `/apis/apps/v1/namespaces/${named.namespace}/${kind}`);
+  const [record, ...lists] = await Promise.all([
+    readRecord(get, named),
+    list("deployments"),
+    list("statefulsets"),
+  ]);
+  const own = lists
+    .flat()
+    .filter(
+      ({ metadata }) => metadata.annotations?.["meta.helm.sh/release-name"] === named.release,
+    );
+  const images = own
+    .flatMap(({ spec }) => spec.template.spec.containers.map(({ image }) => image))
+    .sort()
+    .join(" ");
+  const isHeld = own.some(
+    ({ metadata, spec }) => spec.replicas === 0 && "croft.internal/held" in metadata.annotations!,
+  );
+  return { record, images, isHeld, hasStarted: record !== undefined && record.images !== images };
+}
+
+export const versionsIn = ({ chart, config }: StoredRelease): Versions =>
+  versionsOf(chart.metadata, config);
+
+/**
+ * The versions that a release's data belong to. Those are its newest revision's, unless that revision has failed before it
+ * changed a workload, or a rollback has exchanged the data.
+ */
+export function versionsOfData(newest: StoredRelease, progress: Progress): Versions {
+  const { record, hasStarted, isHeld } = progress;
+  if (record === undefined || hasStarted) return versionsIn(newest);
+  const isRecordRight = record.restored ? isHeld : newest.info.status !== "deployed";
+  return isRecordRight ? record.from : versionsIn(newest);
+}
+
+/** Whether a revision has volumes of the kinds that a release's backup copies. */
+export function hasClaims({ manifest }: StoredRelease): boolean {
+  return (
+    /\b(persistentVolumeClaim|PersistentVolumeClaim|volumeClaimTemplates)\b/.test(manifest) ||
+    manifest.includes(`"${localDirectory}/`)
+  );
+}

@@ -1,0 +1,215 @@
+/** What the preview says about a changed release, and which versions its data count as. A real run is in test/lab/5-application-upgrades. */
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import type { StoredRelease } from "../../../components/kubernetes/live/api/helm-records";
+import { surroundingsOf } from "../../../components/releases/artifacts";
+import { chartMetadata } from "../../../components/releases/chart-metadata";
+import { announce } from "../../../components/releases/live/upgrade/begin";
+import { versionsIn, versionsOfData } from "../../../components/releases/live/upgrade/record";
+import { renderContainers } from "../../../components/releases/render";
+import { planUpgrade } from "../../../components/releases/upgrades";
+import { versionsOf } from "../../../components/releases/versions";
+import { everyArtifact } from "../../support/artifacts";
+import { ancestors } from "../../support/graph";
+import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
+
+const app = { image: "wordpress:6.8", ports: [80] };
+const db = {
+  image: "mariadb:11.8",
+  volumes: { "/data": { size: "1Gi", name: "data" } },
+  environment: { PASSWORD: "$(secret:password)" },
+};
+const backups = { to: "gate:/srv/backups", releases: { wiki: {} } };
+const documentWith = (programs: object, wiki: object = {}, sections: object = {}) => ({
+  ...stackDocument("lab"),
+  releases: { wiki: { secrets: { password: "generated" }, programs, ...wiki } },
+  ...sections,
+});
+
+function revision(
+  name: string,
+  version: string,
+  config: Record<string, unknown>,
+  more: object = {},
+): StoredRelease {
+  const chart = { metadata: { name, version } };
+  const manifest = "kind: PersistentVolumeClaim";
+  return {
+    name: "wiki",
+    namespace: "wiki",
+    version: 1,
+    info: { status: "deployed" },
+    chart,
+    config,
+    manifest,
+    ...more,
+  };
+}
+
+function ofImages(programs: object, password = "one") {
+  const site = siteOf(documentWith(programs));
+  const values = renderContainers(
+    site.releases[0]!.programs!,
+    surroundingsOf(site, everyArtifact(site)),
+  );
+  return revision("programs", "1.0.0", { ...values, secrets: { password } });
+}
+
+/** @param wiki further fields of the release @param sections of the site */
+function said(from: StoredRelease, to: StoredRelease, wiki: object = {}, sections: object = {}) {
+  const site = siteOf(documentWith({ app, db }, wiki, sections));
+  const upgrade = planUpgrade(site, "wiki", "home", site.hosts[0]);
+  const declared = {
+    release: "wiki",
+    namespace: "wiki",
+    versions: versionsIn(to),
+    values: to.config!,
+    upgrade,
+  };
+  return announce(from, versionsIn(from), declared);
+}
+
+const before = ofImages({ app, db });
+const upgraded = ofImages({ app, db: { ...db, image: "mariadb:12.1" } });
+
+test.each<[object, string | undefined]>([
+  [{ app, db }, undefined],
+  [{ app, db: { ...db, image: "mariadb:12.1" } }, "db 11.8 -> 12.1; db restarts"],
+  [
+    { app, db: { ...db, image: "mysql:9" } },
+    "db docker.io/library/mariadb:11.8 -> docker.io/library/mysql:9; db restarts",
+  ],
+  [{ app, sql: db }, "db is renamed to sql"],
+  [{ app, db, cache: { image: "redis:8" } }, "cache is added"],
+  [{ db }, "app is removed"],
+  [
+    { app: { ...app, memory: "2Gi", environment: { A: "b" } }, db },
+    "app changes environment, memory; app restarts",
+  ],
+  [{ app: { ...app, files: { "/a": "b" } }, db }, "app changes files; app restarts"],
+  [
+    { app: { ...app, ports: [80, 81], replicas: 2 }, db },
+    "app changes ports, replicas; nothing restarts",
+  ],
+])("the line for %j is: %s", (programs, line) =>
+  expect(said(before, ofImages(programs)).lines).toEqual(line ? [`wiki: ${line}`] : []),
+);
+
+test("a new secret restarts its users, and the line has neither value", () =>
+  expect(said(before, ofImages({ app, db }, "two")).lines).toEqual([
+    "wiki: the secret password changes; db restarts",
+  ]));
+
+test("a tag that has moved shows its digests", () => {
+  const at = (digit: string) =>
+    ofImages({ db: { ...db, image: `mariadb:latest@sha256:${digit.repeat(64)}` } });
+  expect(said(at("a"), at("b")).lines).toEqual([
+    "wiki: db latest@aaaaaaaa -> latest@bbbbbbbb; db restarts",
+  ]);
+});
+
+test("a backup stops the whole release, and only new versions get one", () => {
+  expect(said(before, upgraded, {}, { backups })).toEqual({
+    lines: ["wiki: db 11.8 -> 12.1; app, db restart; backed up first"],
+    warnings: [],
+  });
+  expect(
+    said(before, ofImages({ app, db: { ...db, memory: "2Gi" } }), {}, { backups }).lines,
+  ).toEqual(["wiki: db changes memory; db restarts"]);
+});
+
+test("an upgrade of volumes without a backup gets a warning, unless that is allowed", () => {
+  expect(said(before, upgraded).warnings).toEqual([
+    "releases.wiki: the new version starts on its data without a backup, and the old one may be unable to read them afterwards. " +
+      "Add `wiki: {}` to `backups.releases`, and it is backed up first. If this is intended, add `allow: [upgrade-without-backup]` to releases.wiki.",
+  ]);
+  expect(said({ ...before, manifest: "" }, upgraded).warnings).toEqual([]);
+  for (const sections of [{}, { backups }])
+    expect(said(before, upgraded, { allow: ["upgrade-without-backup"] }, sections)).toEqual({
+      lines: ["wiki: db 11.8 -> 12.1; db restarts"],
+      warnings: [],
+    });
+});
+
+describe("a chart", () => {
+  const values = { image: { tag: "1", pullPolicy: "Always" }, password: "old", empty: null };
+
+  test("has its version and the values that name images", () =>
+    expect(
+      versionsOf(
+        { name: "wiki", version: "1.2.3" },
+        { ...values, db: { image: "db:5", imageTag: 5, tag: "x" } },
+      ),
+    ).toEqual({
+      "chart.version": "1.2.3",
+      "values.db.image": "db:5",
+      "values.db.imageTag": "5",
+      "values.image.tag": "1",
+    }));
+
+  test("has a line that quotes no other value, and that names a hook which needs the old version", () => {
+    const hooks = [{ events: ["pre-upgrade"] }];
+    const to = revision("wiki", "2.0.0", {
+      image: { tag: "2", pullPolicy: "Always" },
+      password: "new",
+    });
+    expect(said(revision("wiki", "1.2.3", values, { hooks }), to, {}, { backups }).lines).toEqual([
+      "wiki: chart 1.2.3 -> 2.0.0; values.image.tag 1 -> 2; values.password changes; all pods restart; " +
+        "backed up first, and then started again for its pre-upgrade hook",
+    ]);
+  });
+
+  // Broken by: taking a subchart's version, which would never equal the one in Helm's record.
+  test("in an archive has the version of its own Chart.yaml", () => {
+    const folder = mkdtempSync(join(tmpdir(), "croft-chart-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    mkdirSync(join(folder, "wiki/charts/db"), { recursive: true });
+    writeFileSync(
+      join(folder, "wiki/charts/db/Chart.yaml"),
+      `name: db\nversion: 9.0.0\n# ${"x".repeat(600)}`,
+    );
+    writeFileSync(join(folder, "wiki/Chart.yaml"), "name: wiki\nversion: v1.2.3\n");
+    execFileSync("tar", ["czf", "wiki.tgz", "wiki/charts", "wiki/Chart.yaml"], { cwd: folder });
+    expect(chartMetadata(join(folder, "wiki.tgz"))).toEqual({ name: "wiki", version: "v1.2.3" });
+  });
+});
+
+// Broken by: a backup of converted data in place of the good one; no backup before the second attempt.
+test.each([
+  ["Helm has deployed it", "deployed", { hasStarted: true }, "new"],
+  ["Helm was killed after it changed a workload", "pending-upgrade", { hasStarted: true }, "new"],
+  ["Helm has failed before it changed one", "failed", {}, "old"],
+  ["a rollback has exchanged the data", "deployed", { restored: "archive", isHeld: true }, "old"],
+  ["somebody has started it on the data of a rollback", "deployed", { restored: "archive" }, "new"],
+])("if %s (%s, %j), the data are the %s version's", (_, status, fields, expected) => {
+  const { restored, ...flags } = fields as { restored?: string };
+  const record = {
+    from: versionsIn(before),
+    images: "",
+    answered: [],
+    ...(restored && { restored }),
+  };
+  const progress = { record, images: "", isHeld: false, hasStarted: false, ...flags };
+  expect(versionsOfData({ ...upgraded, info: { status } }, progress)).toEqual(
+    versionsIn(expected === "old" ? before : upgraded),
+  );
+});
+
+// Broken by: a backup before its script is on the host; stopping the next release while this one is still being checked.
+test("an upgrade waits for the backups, and the next release for its check", async () => {
+  const document = documentWith({ app, db }, {}, { backups });
+  const releases = { ...document.releases, next: app };
+  const graph = await recordingOf({ ...document, releases });
+  const waitsFor = (name: string) => [
+    ...ancestors(graph.resources).get(`croft:releases:ReleaseObjects releases-${name}`)!,
+  ];
+  expect(waitsFor("wiki")).toContain("croft:backups:HostBackup backups-node1");
+  expect(waitsFor("next")).toContain("croft:releases:ReleaseCheck releases-wiki");
+  const checks = graph.of("croft:releases:ReleaseCheck");
+  expect(checks.map(({ name, secrets }) => [name, secrets])).toEqual([
+    ["releases-wiki", ["kubeconfig", "secrets"]],
+  ]);
+});

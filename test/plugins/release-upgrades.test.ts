@@ -1,0 +1,42 @@
+/** A change of a chart's version, on a real API server and with Helm's own records. No pod runs here. */
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { kind } from "../../components/releases/kinds/release-objects/kind";
+import { FakeSession } from "../components/kubernetes/fake-session";
+import { has } from "../support/prerequisites";
+import { at, ReleaseSite } from "./support/release-site";
+
+describe.runIf(has("controlPlane"))("a release whose version changes", () => {
+  let site: ReleaseSite;
+  beforeAll(async () => {
+    site = await ReleaseSite.start();
+    site.install();
+    site.upgrade("--description", "Croft");
+  });
+  afterAll(() => site?.stop());
+
+  const session = new FakeSession({});
+  const next = () => ({ ...site.inputs, versions: { "chart.version": "2.0.0" } });
+
+  test("has the version of Helm's record, also in the state of an older Croft", async () => {
+    const older = { ...site.inputs, versions: undefined, upgrade: undefined };
+    const live = await kind.read(session, older as never);
+    expect([live?.inputs.versions, live?.outputs]).toEqual([
+      site.inputs.versions,
+      { description: "Croft" },
+    ]);
+    expect(live?.announce?.(site.inputs).lines).toEqual([]);
+    expect(live?.announce?.(next()).lines).toEqual(["hi: chart 1.0.0 -> 2.0.0"]);
+  });
+
+  // Broken by: restoring the replicas first, which starts one version on the data of the other.
+  test("stays stopped until Helm starts the new one, which is made to run", async () => {
+    await site.edit(at.deployment, { spec: { replicas: 0 } });
+    await site.remove(at.map);
+    expect(await kind.update(session, site.inputs, next(), ["versions"])).toEqual({
+      description: "Croft, instead of revision 2",
+    });
+    expect(Object.keys(await site.seen())).toEqual(["Deployment web/hi spec.replicas"]);
+    site.upgrade();
+    expect(await site.seen()).toEqual({});
+  });
+});
