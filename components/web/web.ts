@@ -162,10 +162,13 @@ export class Web extends pulumi.ComponentResource {
         ({ host, release }) => host === app.host && release === app.release,
       );
       // Without its Service, an Ingress never becomes ready. What a chart has is known once Helm has rendered it.
-      const after = releases.get(app.release)!.resourceNames.apply((objects) => {
+      const checked = releases.get(app.release)!.resourceNames.apply((objects) => {
         refuse(`${Web.type} "${name}"`, serviceFaults(app, objects));
-        return [daemons, certificate];
+        return daemons;
       });
+      // A preview that changes the release does not know `checked`. If the others were hidden in it, `--target` would take them
+      // from the state, and refuse them as duplicates when they follow.
+      const after = [daemons, certificate, checked];
       new Ingress(
         `${name}-${app.id}`,
         renderIngress(app, own && !wildcard ? secretOf(own) : undefined, authentication),

@@ -398,14 +398,14 @@ let expected: string[];
 
 test("the bad version fails `pulumi up`, with its log and the way back", long, async () => {
   const before = await rows();
-  const password = await kubectl("exec deployment/db -c db -- printenv MARIADB_PASSWORD");
+  const password = await kubectl("exec deployment/db -c db -- sh -c 'echo $MARIADB_PASSWORD'");
   const { confirmed } = await whileWriting("bad", async () => {
     const said = await expectExit(1, "pulumi", upLine);
     expect(said).toContain(
       "the upgrade of book (app 1.1.0 -> 1.2.0) has failed: https://book.lab.internal gives error 503",
     );
     expect(said).toMatch(
-      /Last log lines of app:.* 503 .*`npx croft rollback book --stack upgrades`/s,
+      /Last log lines of app:.*converted the table as guest:\[masked\].* 503 .*`npx croft rollback book --stack upgrades`/s,
     );
     expect(said).not.toContain(password.trim());
   });

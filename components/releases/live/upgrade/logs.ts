@@ -6,6 +6,13 @@ import type { Cluster } from "./cluster";
 import type { Named } from "./record";
 
 const maxLines = 10;
+const readLines = 300;
+
+/** Of lines that differ only in their numbers, the last one. Probes and Croft's own requests would push out all others. */
+function lastDistinct(lines: readonly string[]): string[] {
+  const shapes = lines.map((line) => line.replace(/\d+/g, "0"));
+  return lines.filter((_, at) => shapes.lastIndexOf(shapes[at]!) === at).slice(-maxLines);
+}
 
 /** The newest revision of a release, whatever its status; undefined if it is not installed. */
 export async function newestRevision({ get }: Cluster, { namespace, release }: Named) {
@@ -34,8 +41,9 @@ export async function lastLogLines(
     const { initContainerStatuses = [], containerStatuses = [] } = status;
     const unfinished = initContainerStatuses.filter(({ ready }) => !ready);
     return [...unfinished, ...containerStatuses].map(async ({ name }) => {
-      const path = `/api/v1/namespaces/${namespace}/pods/${metadata.name}/log?container=${name}&tailLines=${maxLines}`;
-      const lines = quotableLines((await cluster.text(path).catch(() => "")) ?? "", secrets);
+      const path = `/api/v1/namespaces/${namespace}/pods/${metadata.name}/log?container=${name}&tailLines=${readLines}`;
+      const log = (await cluster.text(path).catch(() => "")) ?? "";
+      const lines = lastDistinct(quotableLines(log, secrets));
       return lines.length === 0
         ? []
         : [`Last log lines of ${name}:`, ...lines.map((line) => `  ${line}`)];
