@@ -41,6 +41,7 @@ test.each([
   expect([...new Set(waiting)].sort()).toEqual([
     "ports-first",
     "ports-needy",
+    "releases-first",
     "releases-needy",
     "web-first",
     "web-needy",
