@@ -92,7 +92,9 @@ export async function drill(
     failure = await tryCopy(cluster, release, restored, { ...original, sources }, context);
   } catch (error) {
     if (isUnpacked || !(error instanceof RemoteError)) throw error;
-    failure = `the backup cannot be unpacked: ${error.message.trim()}`;
+    // Borg reports damaged data with a stack trace.
+    const [, damage] = /^borg\.\S+Error: (.*)/m.exec(error.message) ?? [];
+    failure = `the backup cannot be unpacked: ${damage ?? error.message.trim()}`;
   } finally {
     say("Removing the copy.");
     await removeCopy(cluster, name, places);
