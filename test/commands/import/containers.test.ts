@@ -215,6 +215,7 @@ describe("the report", () => {
     ).toEqual([
       "home.yaml now has the release shop, with shop, db.",
       "  https://shop.pi.internal leads to port 80 of shop, and replaces the published port 8090.",
+      "  Only the home network and the mesh are admitted, until you write `from: internet` in a `page`.",
       "  Stored as secrets of the stack: db-password.",
       "  Not imported: depends_on.",
       "",
