@@ -201,7 +201,7 @@ test.each([
 // Broken by: a backup before its script is on the host; stopping the next release while this one is still being checked.
 test("an upgrade waits for the backups, and the next release for its check", async () => {
   const document = documentWith({ app, db }, {}, { backups });
-  const releases = { ...document.releases, next: { image: "redis:8" } };
+  const releases = { ...document.releases, next: { image: "redis:8", after: ["wiki"] } };
   const graph = await recordingOf({ ...document, releases });
   const waitsFor = (name: string) => [
     ...ancestors(graph.resources).get(`croft:releases:ReleaseObjects releases-${name}`)!,
