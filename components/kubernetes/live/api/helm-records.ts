@@ -68,14 +68,14 @@ export async function listRevisions(
     .sort((a, b) => b.revision - a.revision);
 }
 
-/** The content of a revision; undefined if it has been deleted meanwhile. */
+/** The content of a revision; undefined if it has none, or has been deleted meanwhile. */
 export async function storedRelease(
   get: Get,
   { path }: Revision,
 ): Promise<StoredRelease | undefined> {
   const secret = (await get(path, "application/json")) as
-    { readonly data: { readonly release: string } } | undefined;
-  return secret && decoded(secret.data.release);
+    { readonly data?: { readonly release: string } } | undefined;
+  return secret?.data && decoded(secret.data.release);
 }
 
 /** @param data the API's base64 of Helm's base64 of gzipped JSON. @see helm pkg/storage/driver/util.go */

@@ -137,7 +137,8 @@ async function restore(
     // The version that Helm is about to replace must not start: the data may already be another's.
     const kept = seen.surveyed.filter((one) => replaced === undefined || !isWorkload(one));
     await repair(session, api, kept, inputs.namespace);
-    if (newest !== undefined) await beginUpgrade(session, newest, inputs);
+    const running = newest ?? seen.newest;
+    if (running !== undefined) await beginUpgrade(session, running, inputs);
     // Whatever is left, Helm has to reinstall the release.
     if (uninstalled !== undefined) return { description: insteadOf(uninstalled) };
     // Only Helm starts these workloads again, so it has to run, whatever the state says about it.
