@@ -96,12 +96,14 @@ const singleCopy = {
 
 /**
  * Shortens the time for which a lost host blocks files. The timeouts that evict a client which is merely slow
- * (`session_timeout`, `session_autoclose`), or replace such a daemon, keep their defaults.
+ * (`session_timeout`, `session_autoclose`) keep their defaults.
  */
 const failover = {
   // By default, daemons and clients stay with a dead monitor for 30 to 40 seconds. Changing monitors costs them nothing.
   "global/mon_client_ping_interval": "3.000000",
   "global/mon_client_ping_timeout": "8.000000",
+  // While a monitor is down, a silent metadata server gets 60 seconds instead of 15, in case it is still with that monitor.
+  "mon/mds_beacon_mon_down_grace": "15",
   // A new metadata server waits this long for the lost host's mount, by default 45 seconds, and evicts all that are late.
   // It cannot be much shorter. The kernel's driver ignores the options above and needs up to 40 seconds to leave a dead
   // monitor, while the wait can begin after 27: an election, and then 15 seconds without the old server's beacon.

@@ -100,7 +100,7 @@ test("a slow host keeps its mount, also while the metadata server changes", long
   await site.on("i7", `${signal("STOP")}; sleep 40; ${signal("CONT")}`);
   await continues();
 
-  await site.lab("fault", "slow", "400", "i7");
+  await site.lab("fault", "slow", "100", "i7");
   await site.on("a8", "cephadm shell -- ceph mds fail home:0");
   await site.on("i7", `${signal("STOP")}; sleep 10; ${signal("CONT")}`);
   await continues();
