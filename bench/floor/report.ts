@@ -29,14 +29,14 @@ export function renderFloor({ machine, resources, costs, allLayers }: Floor): st
   };
   return `Measured by \`npm run bench -- preview\` on ${machine}.
 
-This is \`pulumi preview\` of the lab when nothing has changed, in turns with one of a stack of ${resources} resources too, whose
-provider answers at once: the floor, which the engine itself needs. Each ran ${costs.length} times. The lab's hosts share the cores.
-With all layers, the lab also has web, monitoring, backups and a virtual IP: ${allLayers.resources} resources.
+This is \`pulumi preview\` of the unchanged lab, which has ${resources} resources. The floor is the time that the engine itself needs: a
+preview of as many resources whose provider answers immediately. The two ran alternately, ${costs.length} times each, and the lab's hosts share
+the cores. With all layers, the lab also has web, monitoring, backups and a virtual IP, and ${allLayers.resources} resources.
 
 | median (range) | Croft | floor | ratio | with all layers |
 | --- | --- | --- | --- | --- |
 ${row("seconds", "wall")}
 ${row("CPU seconds on the workstation", "cpu")}
-| CPU seconds of the probes on all hosts | ${spread(costs.map(({ croft }) => croft.hosts))} | | | ${ofAllLayers("hosts")} |
+| CPU seconds of the reads on all hosts | ${spread(costs.map(({ croft }) => croft.hosts))} | | | ${ofAllLayers("hosts")} |
 `;
 }
