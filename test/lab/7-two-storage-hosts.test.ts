@@ -146,7 +146,8 @@ test(
       `Measured by \`npx vitest run --project lab test/lab/7-two-storage-hosts\` on ${machine()}.
 
 The hosts a8 and i7 have the disks, and edge has the third monitor, with a latency of 12 ms each way. Each host loses power once,
-without a shutdown, and starts again. Meanwhile a storage host writes files of 64 KiB one after another.
+without a shutdown, and starts again. Meanwhile a storage host writes files of 64 KiB one after another. The longest wait is
+for the host that ran the active metadata server.
 
 | lost host | files written, all of them intact | file access blocked for |
 | --- | --- | --- |
