@@ -85,7 +85,7 @@ test("`import --data` copies a database into a local volume", long, async () => 
 });
 
 test("one backup has both kinds, and restores after the move back", long, async () => {
-  const expected = await rows("on the node's disk");
+  const expected = await rows("on the local volume");
   await inFiles("echo kept >/data/note");
   await must("backup", "--release", "book");
   const later = await rows("after the backup");
