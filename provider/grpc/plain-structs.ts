@@ -16,7 +16,6 @@ type Holder = Struct & { [plain]?: Fields | undefined };
 export function usePlainStructs(): void {
   if (Object.hasOwn(Struct, plain)) return;
   Object.assign(Struct, { [plain]: true });
-  // eslint-disable-next-line @typescript-eslint/unbound-method -- they are called with their `this`
   const { getFieldsMap, toJavaScript } = Struct.prototype;
   const serializeMessages = Struct.serializeBinaryToWriter.bind(Struct);
 
