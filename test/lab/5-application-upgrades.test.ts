@@ -145,6 +145,8 @@ beforeAll(async () => {
   );
   declare(row.source);
   await site.up();
+  // Writes the kubeconfig.
+  await site.lab("env");
 }, long.timeout);
 
 afterAll(async () => {
