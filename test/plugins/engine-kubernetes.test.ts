@@ -59,7 +59,8 @@ const rowProgram = `
   const values = { greeting: "moin", word: null, deep: { none: null, some: [null, { a: null }] } };
   const row = new ReleaseObjects("row", {
     cluster: "lab", release: "row", namespace: "greetings", kubeconfig, otherServers: [], serverName: "kubernetes.default.svc", values,
-    confidential: false,
+    confidential: false, versions: { "chart.version": "1.0.0" },
+    upgrade: { stack: "trial", backupHost: false, warns: false, paths: [], webApps: [], members: [], workers: [] },
   });
   new kubernetes.helm.v3.Release("row", {
     name: "row", namespace: "greetings", createNamespace: true, chart: "./hello", values, description: row.description, timeout: 20,

@@ -28,6 +28,9 @@ async function judge(site: LabSite, round: readonly Tampering[]): Promise<void> 
   const { steps, remarks } = await site.previewWithRemarks();
   expect(steps.map(lineOf)).toEqual(expectedSteps(round));
   expect(origins(remarks)).toEqual(expectedOrigins(round));
+  expect(remarks.filter(isSummary).map(({ text }) => text)).toEqual(
+    expect.arrayContaining(round.flatMap(({ summary }) => summary ?? [])),
+  );
   const [first] = round;
   if (first?.refused !== undefined) await leaveAlone(site, first, first.refused);
   else expect((await repair(site, first)).map(lineOf)).toEqual(steps.map(lineOf));
@@ -81,11 +84,17 @@ function expectedSteps(round: readonly Tampering[]): string[] {
     .map(lineOf);
 }
 
+/** "visits: values.greeting changes" says what the run does to a release, and not where a difference comes from. */
+const isSummary = ({ kind, name, text }: Remark) =>
+  kind === "croft:releases:ReleaseObjects" &&
+  text.startsWith(`${name.replace(/^releases-/, "")}: `);
+
 /** Only Croft's own provider names the cause of a difference. Whether `up` refuses it is checked by that `up`. */
 function origins(remarks: readonly Remark[]): string[] {
   return (
     remarks
       .filter(({ kind }) => kind.startsWith("croft:"))
+      .filter((remark) => !isSummary(remark))
       // Silence is reported once, by whichever resource comes first.
       .filter(({ text }) => !/`pulumi up` will refuse this|showing the last known state/.test(text))
       // What a tampering brings down is warned of as soon as Ceph or Kubernetes has noticed it, perhaps not yet.

@@ -28,6 +28,8 @@ export interface Tampering {
   readonly stops?: string;
   /** What has to run for the change to be visible. */
   readonly inside?: string;
+  /** The preview's line about what changes in a release. */
+  readonly summary?: string;
   /** Why it needs a round of its own. */
   readonly alone?: string;
   /** For what Croft shows but must not repair: the message of the refusal, and what the person then does. */

@@ -15,6 +15,7 @@ export const releaseTamperings: readonly Tampering[] = [
     host: "workstation",
     command: "helm upgrade visits charts/visits -n visits --reuse-values --set greeting=evil",
     rows: [differences("values.greeting"), release("description")],
+    summary: "visits: values.greeting changes",
     inside: haproxy,
     proof: {
       command: "helm get values visits -n visits | grep -c greeting || true",
