@@ -53,6 +53,7 @@ const layers = [
     "releases",
     "ports",
     "web",
+    "network-policies",
     "monitoring",
     "backups",
     "scripts",

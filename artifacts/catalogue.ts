@@ -106,6 +106,11 @@ function images(v: Versions): Draft[] {
       v.metricsServer,
       `registry.k8s.io/metrics-server/metrics-server:v${v.metricsServer}`,
     ),
+    image(
+      "kube-network-policies",
+      v.kubeNetworkPolicies,
+      `registry.k8s.io/networking/kube-network-policies:v${v.kubeNetworkPolicies}`,
+    ),
     image("traefik", v.traefik, `docker.io/library/traefik:v${v.traefik}`),
     image(
       "local-path-provisioner",

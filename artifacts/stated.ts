@@ -34,10 +34,11 @@ export function versionsOf({ kubernetes, storage, releases = [] }: Stating): Ver
   };
 }
 
-/** False for the artifacts of Ceph, MetalLB and metrics-server on a site that does not run them. */
+/** False for the artifacts of Ceph, MetalLB, metrics-server and kube-network-policies on a site that does not run them. */
 export function isUsedBy({ kubernetes, storage }: Stating, { name }: ArtifactRow): boolean {
   if (name === "ceph" || name === "cephadm") return storage !== undefined;
   if (name.startsWith("metallb-")) return kubernetes?.serviceAddresses !== undefined;
+  if (name === "kube-network-policies") return kubernetes?.networkPolicies === true;
   return name !== "metrics-server" || kubernetes?.metricsServer === true;
 }
 

@@ -29,6 +29,7 @@ export interface Versions {
   readonly lego: string;
   readonly metallb: string;
   readonly metricsServer: string;
+  readonly kubeNetworkPolicies: string;
   readonly localPathProvisioner: string;
 }
 
@@ -84,6 +85,7 @@ export const versions: Versions = {
   lego: "5.6.0",
   metallb: "0.16.2",
   metricsServer: "0.8.1",
+  kubeNetworkPolicies: "0.8.0",
   localPathProvisioner: "0.0.37",
 };
 

@@ -19,6 +19,7 @@ import type { TincFiles } from "./mesh/live/tinc-facts";
 import { Mesh } from "./mesh/mesh";
 import { Monitoring } from "./monitoring/monitoring";
 import { grafanaFaults } from "./monitoring/plan";
+import { NetworkPolicies } from "./network-policies/network-policies";
 import { NfsShare } from "./nfs/nfs-share";
 import { Ports } from "./ports/ports";
 import { refuse } from "./refuse";
@@ -90,8 +91,8 @@ export interface DatacentreOutputs {
  * A whole site, from the bottom up. docs/architecture.md describes the layers.
  *
  * Creates: a ManagedHost per host; the Mesh; the DynamicDnsClient; a LoadBalancer per balancer; the VirtualIp; the NameServers; the
- * KubernetesCluster; the CephStorage; the NfsShare; the cluster's provider; the Volumes; the Addresses; the Releases; the
- * Ports; the Web; the MetricsServer; the Monitoring; the Backups; the Scripts.
+ * KubernetesCluster; the CephStorage; the NfsShare; the cluster's provider; the Volumes; the Addresses; the
+ * NetworkPolicies; the Releases; the Ports; the Web; the MetricsServer; the Monitoring; the Backups; the Scripts.
  */
 export class Datacentre extends pulumi.ComponentResource {
   static readonly type = "croft:index:Datacentre";
@@ -181,6 +182,11 @@ export class Datacentre extends pulumi.ComponentResource {
         within,
       );
 
+    const policies =
+      kubernetes &&
+      site.kubernetes?.networkPolicies &&
+      new NetworkPolicies("policies", { site, hosts, kubernetes, artifacts }, within);
+
     let releases: Releases | undefined;
     if (kubernetes && provider && site.releases.length > 0) {
       const { superKubeconfig: kubeconfig, otherServers, serverName, ready } = kubernetes;
@@ -191,6 +197,7 @@ export class Datacentre extends pulumi.ComponentResource {
         ...(storage ? [storage.remounted] : []),
         ...(volumes?.ready ?? []),
         ...(addresses?.ready ?? []),
+        ...(policies?.ready ?? []),
       ];
       const api = { provider, clusterName, kubeconfig, otherServers, serverName };
       const args = { ...api, site, artifacts, stackSecret, standsOn, backups: backups?.ofReleases };

@@ -13,6 +13,8 @@ import { prepareMesh } from "./mesh/prepare";
 import { meshValidation } from "./mesh/validate";
 import { prepareMonitoring } from "./monitoring/prepare";
 import { monitoringValidation } from "./monitoring/validate";
+import { prepareNetworkPolicies } from "./network-policies/prepare";
+import { networkPoliciesValidation } from "./network-policies/validate";
 import { prepareNfs } from "./nfs/prepare";
 import { nfsValidation } from "./nfs/validate";
 import { portsValidation } from "./ports/validate";
@@ -45,6 +47,7 @@ export const layers: readonly Layer[] = [
   releasesValidation,
   portsValidation,
   { ...webValidation, preparation: prepareWeb },
+  { ...networkPoliciesValidation, preparation: prepareNetworkPolicies },
   { ...monitoringValidation, preparation: prepareMonitoring },
   { ...backupsValidation, preparation: prepareBackups },
   { ...scriptsValidation, preparation: prepareScripts },

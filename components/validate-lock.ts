@@ -3,6 +3,7 @@ import type { Site } from "../inventory/site";
 import type { ComponentFault } from "./refuse";
 import { clusterArtifactFaults } from "./kubernetes/artifacts";
 import { metricsServerArtifactFaults } from "./metrics-server/plan";
+import { enforcerArtifactFaults } from "./network-policies/plan";
 import { chartFaults } from "./releases/artifacts";
 import { imageFaults } from "./releases/images";
 import { addressesArtifactFaults } from "./service-addresses/plan";
@@ -21,5 +22,6 @@ export function lockFaults(site: Site, artifacts: ArtifactSources): ComponentFau
     imageFaults,
     volumesArtifactFaults,
     webArtifactFaults,
+    enforcerArtifactFaults,
   ].flatMap((faultsOf) => faultsOf(site, artifacts));
 }

@@ -20,6 +20,8 @@ export interface Kubernetes {
   readonly serviceAddresses?: readonly string[];
   /** @default absent: metrics-server is not installed */
   readonly metricsServer?: true;
+  /** @default absent: NetworkPolicies have no effect */
+  readonly networkPolicies?: true;
   /** How many releases are installed at a time. @default absent: each waits for the one before it */
   readonly parallelReleases?: number;
   /** CoreDNS's configuration. @default "" kubeadm's own */
@@ -104,6 +106,14 @@ const schema = z
         "Whether to install metrics-server, which provides CPU and memory usage to `kubectl top` and autoscalers.",
       )
       .meta({ default: false, examples: [true] }),
+    networkPolicies: z
+      .boolean()
+      .optional()
+      .describe(
+        "Whether to enforce NetworkPolicies, and to [isolate the releases from images](network-policies.md) from each " +
+          "other and the public ones from the home network.",
+      )
+      .meta({ default: false, examples: [true] }),
     parallelReleases: z
       .int()
       .min(1)
@@ -136,6 +146,7 @@ export const kubernetesSection = section(
       ...(kubernetes.address && { address: kubernetes.address }),
       ...(kubernetes.serviceAddresses && { serviceAddresses: kubernetes.serviceAddresses }),
       ...(kubernetes.metricsServer && { metricsServer: true }),
+      ...(kubernetes.networkPolicies && { networkPolicies: true }),
       ...(kubernetes.parallelReleases && { parallelReleases: kubernetes.parallelReleases }),
       corefile: kubernetes.corefile ?? "",
     },

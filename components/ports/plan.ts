@@ -62,7 +62,9 @@ export function fingerprintOf(
     sysctls: undefined,
     sidecar: undefined,
   }));
-  return sha256(JSON.stringify([{ ...release, programs, page }, chartDigest])).slice(0, 12);
+  return sha256(
+    JSON.stringify([{ ...release, networkPolicy: undefined, programs, page }, chartDigest]),
+  ).slice(0, 12);
 }
 
 /** A DNS label, however long the Service's is. */

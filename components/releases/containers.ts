@@ -173,12 +173,15 @@ export function shortHash(text: string): string {
   return createHash("sha256").update(text).digest("hex").slice(0, 8);
 }
 
+export const releaseLabel = "app.kubernetes.io/instance";
+export const podLabel = "app.kubernetes.io/name";
+
 /** The labels that select the pod of a container, as charts/programs sets them. */
 export function podLabels(
   release: string,
   { pod }: Pick<Container, "pod">,
 ): Record<string, string> {
-  return { "app.kubernetes.io/instance": release, "app.kubernetes.io/name": pod };
+  return { [releaseLabel]: release, [podLabel]: pod };
 }
 
 /** Whether a path is that folder, or lies in it. */

@@ -9,6 +9,7 @@ import { dnsLabel, named, relativePath, text, version } from "../../inventory/sc
 import { section } from "../../inventory/sections";
 import { didYouMean } from "../../inventory/suggest";
 import { type Reach, reachOf, exposeFields } from "./expose-schema";
+import { type NetworkPolicyConfig, networkPolicyField } from "./network-policy-schema";
 import { type Page, pageField, pagesOf } from "./page-schema";
 import { type Allowance, allowField } from "./allowances";
 import { container, containerFields } from "./container-schema";
@@ -29,6 +30,8 @@ export interface Release extends Reach {
   readonly values: Readonly<Record<string, unknown>>;
   /** Its ingress routes, in the order in which they are written. */
   readonly pages: readonly Page[];
+  /** As written. @default absent: no exceptions */
+  readonly networkPolicy?: NetworkPolicyConfig;
   /** @default absent: none */
   readonly allow?: readonly Allowance[];
   /** Names of the releases that must be ready before it is installed. @default absent: none */
@@ -104,6 +107,7 @@ const release = z
       ),
     ...exposeFields,
     page: pageField,
+    networkPolicy: networkPolicyField,
     allow: allowField,
     after: z
       .array(dnsLabel)
@@ -139,6 +143,7 @@ function releaseOf([name, release]: [string, ReleaseConfig]): Release {
     ...(Object.keys(secrets).length > 0 && { secrets }),
     values: release.values ?? {},
     ...reachOf(release),
+    ...(release.networkPolicy && { networkPolicy: release.networkPolicy }),
     ...(release.allow && { allow: release.allow }),
     ...(release.after && { after: release.after }),
     pages: pagesOf(name, release.page),

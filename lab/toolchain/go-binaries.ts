@@ -212,6 +212,13 @@ const list: readonly GoBinary[] = [
     "/cmd/metrics-server",
     "k8s.io/client-go/pkg/version.gitVersion",
   ),
+  simple(
+    "kube-network-policies",
+    versions.kubeNetworkPolicies,
+    "kube-network-policies",
+    "sigs.k8s.io/kube-network-policies",
+    "/cmd",
+  ),
   {
     ...simple("miniflux", "2.3.5", "miniflux", "miniflux.app/v2"),
     stamps: { "miniflux.app/v2/internal/version.Version": "2.3.5" },

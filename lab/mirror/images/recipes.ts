@@ -47,6 +47,10 @@ export const imageRecipes: Readonly<Record<string, ImageRecipe>> = {
     programs: { "metrics-server": "metrics-server" },
     start: { entrypoint: ["/metrics-server"], user: "65534" },
   },
+  "kube-network-policies": {
+    programs: { "kube-network-policies": "bin/netpol" },
+    start: { cmd: ["/bin/netpol"] },
+  },
   visits: {
     programs: { visits: "visits" },
     start: { entrypoint: ["/visits"], user: "65532:65532" },

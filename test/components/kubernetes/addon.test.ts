@@ -106,3 +106,21 @@ test("objects are applied once the namespace that somebody has deleted is gone, 
     "",
   ]);
 });
+
+// Broken by: a Namespace among the objects. Deleting the policies of a release would delete its volumes.
+test("a namespace that is not among the objects is created if it is missing, and never deleted", async () => {
+  const kubectl = `shift 2; case "$*" in
+    "get namespaces"*) ;;
+    "create namespace old") echo 'Error from server (AlreadyExists): namespaces "old" already exists' >&2; exit 1 ;;
+    delete*) cat "$5" >"$host/deleted" ;;
+    *) cat >/dev/null; echo "$1 $3" >>"$host/said" ;;
+  esac`;
+  const host = new StandInHost({ kubectl, curl: "echo ok" }, { "own/member": "digest" });
+  const objects = { "NetworkPolicy old/a": "a\n", "NetworkPolicy new/b": "b\n" };
+  const inputs = { cluster: "small", addon: "policies", comparison: "compared", objects };
+  const all = { ...inputs, members: [access("a")], order: Object.keys(objects) };
+  await kind.create(host, all);
+  expect(host.text("said")).toBe("create new\napply --force-conflicts\n");
+  await kind.delete(host, all);
+  expect(host.text("deleted")).toBe("b\n---\na\n");
+});

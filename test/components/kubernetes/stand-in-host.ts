@@ -94,6 +94,7 @@ export class StandInHost implements Session {
         .replaceAll("/etc/sysctl.d", `${this.folder}/sysctl`)
         .replaceAll("/etc/modules-load.d", `${this.folder}/modules`)
         .replaceAll("/srv/croft-local", `${this.folder}/croft-local`)
+        .replaceAll("/proc/net/netfilter", `${this.folder}/netfilter`)
         .replaceAll("/run/lock", this.folder)
         .replaceAll("/run/croft-", `${this.folder}/croft-`)
         .replaceAll("/etc/default", `${this.folder}/default`)

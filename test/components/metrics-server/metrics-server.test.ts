@@ -42,8 +42,13 @@ test("the lab builds only what a cluster runs", () => {
           row.architecture === "amd64" && !isUsedBy({ kubernetes: kubernetes!, storage }, row),
       )
       .map(({ name }) => name);
-  expect(spared(measured.kubernetes)).toEqual(["metallb-controller", "metallb-speaker"]);
+  expect(spared(measured.kubernetes)).toEqual([
+    "metallb-controller",
+    "metallb-speaker",
+    "kube-network-policies",
+  ]);
   expect(spared({ ...plain.kubernetes!, serviceAddresses: ["192.0.2.240"] })).toEqual([
     "metrics-server",
+    "kube-network-policies",
   ]);
 });

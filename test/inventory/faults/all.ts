@@ -28,6 +28,7 @@ import { cases as scripts } from "./scripts";
 import { cases as storage } from "./storage";
 import { cases as syntax } from "./syntax";
 import { cases as text } from "./text";
+import { cases as networkPolicies } from "./network-policies";
 import { cases as nfs } from "./nfs";
 import { cases as virtualDisks } from "./virtual-disks";
 import { cases as volumes } from "./volumes";
@@ -64,6 +65,7 @@ export const subjects = [
   web,
   wildcardAndOutside,
   access,
+  networkPolicies,
   monitoring,
   power,
   backups,

@@ -51,6 +51,11 @@ const elsewhere: readonly Step[] = [
     (o) => o.set(o.read(), [...o.ownClass(String(o.path[1])), ...o.path.slice(2)]),
   ],
   [/^add (`serviceAddresses: .*?`) to/, (o, line) => o.copyLines(line, ["kubernetes"])],
+  [/^add (`networkPolicies: true`) to/, (o, line) => o.copyLines(line, ["kubernetes"])],
+  [
+    /^write `networkPolicy: (.*?)` in (\S+)/,
+    (o, it, at) => o.type(it, [...at.split("."), "networkPolicy"]),
+  ],
   [/^leave one node without/, (o) => o.remove([...o.ownClass("nas"), "taints"])],
   [
     /add it under `hosts`/,

@@ -133,6 +133,10 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     server: "needs an ACME server; changed and lost in 5-acme",
     standing: "needs an ACME server; changed and lost in 5-acme",
   },
+  "croft:network-policies:Enforcement": {
+    access,
+    problems: "on a machine with its own kernel, in test/kernel/network-policies",
+  },
   "croft:releases:ReleaseObjects": {
     cluster: identity,
     release: identity,

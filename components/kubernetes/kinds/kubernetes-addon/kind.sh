@@ -29,6 +29,10 @@ apply_addon() {
     progress "waiting for $name to be gone"
     kubectl wait --for=delete "$name" --timeout=120s >/dev/null </dev/null
   done
+  # They are not among the objects, which are deleted in the end: a release's namespace holds its volumes.
+  for name in $foreign_namespaces; do
+    kubectl create namespace "$name" </dev/null >/dev/null 2>"$tmp/why" || grep -q AlreadyExists "$tmp/why" || { cat "$tmp/why" >&2; exit 1; }
+  done
   kubectl apply $APPLY_FLAGS <"$tmp/objects" >/dev/null
 }
 

@@ -1,5 +1,6 @@
 import { parse } from "yaml";
-import type { Answer, Kind, Live } from "../../../../provider/kind";
+import type { HostAccess } from "../../../../provider/access";
+import type { Answer, Kind, Live, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers } from "../../../../provider/silence";
 import { fieldsOf } from "../../live/api/fields";
@@ -68,14 +69,14 @@ export const kind: Kind<AddonInputs> = {
 
   async create(session, inputs) {
     const through = await readyControlPlane(session, inputs.members);
-    await session.run(through, apply, { stdin: documents(inputs) });
+    await applyObjects(session, through, inputs);
   },
 
   async update(session, olds, news) {
     // During an outage, this waits for control planes that are being repaired one after another.
     const wasUnreachable = olds.comparison !== news.comparison;
     const through = await readyControlPlane(session, news.members, wasUnreachable ? 300 : 60);
-    await session.run(through, apply, { stdin: documents(news) });
+    await applyObjects(session, through, news);
     await restartOutlived(session, news.members, workloadsOf(news));
     const gone = Object.keys(olds.objects).filter((key) => !(key in news.objects));
     if (gone.length === 0) return;
@@ -94,6 +95,15 @@ export const kind: Kind<AddonInputs> = {
     });
   },
 };
+
+async function applyObjects(session: Session, through: HostAccess, inputs: AddonInputs) {
+  const keys = Object.keys(inputs.objects);
+  const foreign = keys
+    .flatMap((key) => /^\S+ (.+)\//.exec(key)?.[1] ?? [])
+    .filter((name) => !keys.includes(`Namespace ${name}`));
+  const vars = { foreign_namespaces: [...new Set(foreign)].join(" ") };
+  await session.run(through, { ...apply, vars }, { stdin: documents(inputs) });
+}
 
 function live(
   declared: AddonInputs,

@@ -18,7 +18,8 @@ export interface AddonInputs {
 /**
  * Objects that a cluster needs before anything else can run on it, applied server-side through a control plane. Read
  * has the API compare them with the live ones, and reports pods that are older than their service account, which an
- * update restarts. Delete removes the objects in reverse order.
+ * update restarts. Delete removes the objects in reverse order. A namespace that is not among them is created if it is
+ * missing, and never deleted.
  */
 export class Addon extends kindResource<AddonInputs, "comparison">("croft:kubernetes:Addon", {
   comparison: "compared",

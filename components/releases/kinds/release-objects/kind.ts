@@ -79,7 +79,7 @@ export const kind: Kind<ReleaseObjectsInputs> = {
 };
 
 function liveOf(
-  { pending, failed, unready, deployed, surveyed, work }: Found,
+  { pending, failed, unready, deployed, surveyed, work, warnings }: Found,
   declared: ReleaseObjectsInputs,
 ): Live<ReleaseObjectsInputs> | undefined {
   if (pending !== undefined) {
@@ -95,8 +95,7 @@ function liveOf(
     return { inputs: { ...declared, differences }, outputs };
   }
   if (deployed === undefined) return undefined;
-  const { release, values } = declared;
-  const objects = surveyed.map(({ object }) => object);
+  const { values } = declared;
   return {
     inputs: {
       ...declared,
@@ -106,7 +105,7 @@ function liveOf(
       },
     },
     outputs: { description: descriptionOf(deployed, values) },
-    warnings: policyWarnings(release, objects),
+    warnings,
   };
 }
 
@@ -198,6 +197,7 @@ interface Found extends Records {
   readonly work: string | undefined;
   /** The versions that its data belong to; undefined if it is not installed. */
   readonly versions: Versions | undefined;
+  readonly warnings: readonly string[];
 }
 
 interface Seen extends Found {
@@ -212,10 +212,12 @@ async function find(
   const records = await recordsOf(api, namespace, release);
   const { deployed, failed } = records;
   const surveyed = deployed === undefined ? [] : await survey(api, deployed);
+  const objects = surveyed.map(({ object }) => object);
   return {
     ...records,
     surveyed,
     versions: await versionsFound(getFrom(api), records, surveyed),
+    warnings: await policyWarnings(api, release, objects),
     // After the survey: a backup takes its Lease before it stops anything.
     work: await runningWork(api, { namespace, release }),
     unready: failed === undefined ? [] : await unreadyPods(getFrom(api), failed),

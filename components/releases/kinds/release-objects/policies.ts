@@ -1,13 +1,21 @@
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import { enforcer } from "../../../kubernetes/policy-enforcer";
 import type { Released } from "./manifest";
 
 /** The API accepts a NetworkPolicy whether or not anything enforces it, so nothing else warns the owner. */
-export function policyWarnings(release: string, objects: readonly Released[]): string[] {
+export async function policyWarnings(
+  api: Pick<KubernetesApi, "request">,
+  release: string,
+  objects: readonly Released[],
+): Promise<string[]> {
   const names = objects
     .filter(({ kind }) => kind === "NetworkPolicy")
     .map(({ metadata }) => metadata.name);
   if (names.length === 0) return [];
+  const path = `/apis/apps/v1/namespaces/${enforcer.namespace}/daemonsets/${enforcer.name}`;
+  if ((await api.request({ method: "GET", path })) !== undefined) return [];
   return [
     `releases.${release}: flannel enforces no NetworkPolicy, so the chart's (${names.join(", ")}) will block no traffic; ` +
-      "protect its pods with passwords, and disable the policy in `values` to silence this warning",
+      "add `networkPolicies: true` to `kubernetes`, or protect its pods with passwords and disable the policy in `values`",
   ];
 }

@@ -1,0 +1,163 @@
+import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
+import {
+  bits,
+  canonicalNetwork,
+  contains,
+  parseAddress,
+  parseNetwork,
+} from "../../inventory/network";
+import { isNode, type Site } from "../../inventory/site";
+import { exposedPorts, servicesAtAddress } from "../ports/exposed-ports";
+import type { ComponentFault } from "../refuse";
+import type { ContainerPort } from "../releases/containers";
+import { enforcer } from "../kubernetes/policy-enforcer";
+import { isReleaseName } from "../releases/network-policy-schema";
+import type { Release } from "../releases/schema";
+import { homeNetworks } from "../web/access";
+import { isPublicRelease } from "./public-release";
+
+/** The pods of a release. */
+export type ReleasePods = { readonly namespace: string } & (
+  | { readonly release: string }
+  | {
+      /** A chart need not label its pods, so they are those of its namespace that belong to none of these releases. */
+      readonly others: readonly string[];
+    }
+);
+
+/** Who may connect to a release from images, and what it may connect to. */
+export interface PolicyPlan {
+  readonly release: string;
+  readonly namespace: string;
+  /** Its pods with `network: host`, to which no policy applies. */
+  readonly hostPods: readonly string[];
+  /** May connect on any port. The release itself comes first. */
+  readonly clients: readonly ReleasePods[];
+  /** Whether Traefik may. */
+  readonly fromTraefik: boolean;
+  /** Whether the nodes may, because a client runs in its node's network. */
+  readonly fromNodes: boolean;
+  /** Ports that everybody may connect to, by pod. */
+  readonly exposed: Readonly<Record<string, readonly ContainerPort[]>>;
+  /** @default absent: it is private, or has `toHome`, and may connect to anything */
+  readonly egress?: EgressPlan;
+}
+
+/** What a public release may connect to, besides the cluster's DNS. */
+export interface EgressPlan {
+  /** The release itself comes first. */
+  readonly releases: readonly ReleasePods[];
+  /** CIDR. Everything outside them is the internet. */
+  readonly closed: readonly string[];
+  /** CIDR, from `to`. */
+  readonly networks: readonly string[];
+  /** The addresses at which the web apps are served, CIDR. @default absent: it may not connect to them */
+  readonly webApps?: readonly string[];
+}
+
+/** One for each release from images that has a pod in the pod network. None without `kubernetes.networkPolicies`. */
+export function planPolicies(site: Site): PolicyPlan[] {
+  if (!site.kubernetes?.networkPolicies) return [];
+  return site.releases
+    .filter(({ programs = [] }) =>
+      programs.some(({ name, pod, hostNetwork }) => name === pod && !hostNetwork),
+    )
+    .map((release) => planPolicy(site, release));
+}
+
+function planPolicy(site: Site, release: Release): PolicyPlan {
+  const { name, namespace, networkPolicy: { from = [], toHome = false } = {} } = release;
+  const clients = [release, ...named(site, from)];
+  const isConfined = !toHome && isPublicRelease(site.web, name, release, release.pages);
+  return {
+    release: name,
+    namespace,
+    hostPods: hostPodsOf(release),
+    clients: clients.map((client) => podsOf(site, client)),
+    fromTraefik: site.web !== undefined,
+    fromNodes: clients.some((client) => hostPodsOf(client).length > 0),
+    exposed: exposedOf(release),
+    ...(isConfined && { egress: planEgress(site, release) }),
+  };
+}
+
+/** In name order, so that reordering the inventory changes nothing. */
+function named({ releases }: Site, names: readonly string[]): Release[] {
+  return sorted(names).map((name) => releases.find((release) => release.name === name)!);
+}
+
+const sorted = (texts: readonly string[]) => [...new Set(texts)].sort();
+
+const hostPodsOf = ({ programs = [] }: Release) =>
+  programs.filter(({ hostNetwork }) => hostNetwork).map(({ pod }) => pod);
+
+function podsOf({ releases }: Site, { name, namespace, programs }: Release): ReleasePods {
+  if (programs !== undefined) return { namespace, release: name };
+  const others = releases.filter((other) => other.namespace === namespace && other.name !== name);
+  return { namespace, others: sorted(others.map((other) => other.name)) };
+}
+
+function exposedOf(release: Release): PolicyPlan["exposed"] {
+  const { name, address, programs = [] } = release;
+  const atAddress = address === undefined ? [] : servicesAtAddress(name, release);
+  const exposed: Record<string, ContainerPort[]> = {};
+  for (const { name: container, pod, ports } of programs) {
+    const isExposed = ({ port, protocol }: ContainerPort) =>
+      protocol === "TCP" &&
+      exposedPorts(name, release).some((it) => it.service === container && it.servicePort === port);
+    const open = atAddress.includes(container) ? ports : ports.filter(isExposed);
+    if (open.length > 0 && !hostPodsOf(release).includes(pod)) (exposed[pod] ??= []).push(...open);
+  }
+  return exposed;
+}
+
+/** Carrier-grade NAT, which VPNs use too, and link-local addresses. @see RFC 6598, RFC 3927, RFC 4291 */
+const otherLocalNetworks = ["100.64.0.0/10", "169.254.0.0/16", "fe80::/10"];
+
+function planEgress(site: Site, release: Release): EgressPlan {
+  const { to = [], toWebApps = false } = release.networkPolicy ?? {};
+  const { podNetwork, serviceNetwork, address: virtualIp } = site.kubernetes!;
+  const servers = site.releases
+    .filter(({ networkPolicy }) => networkPolicy?.from?.includes(release.name))
+    .map(({ name }) => name);
+  const releases = [release, ...named(site, [...servers, ...to.filter(isReleaseName)])];
+  // Pods have addresses of one family. A host's address may also be a name, which no policy can hold.
+  const family = parseNetwork(podNetwork)!.address.kind();
+  const blocks = (written: readonly string[]) =>
+    sorted(written.map(asNetwork).filter((it) => parseNetwork(it)?.address.kind() === family));
+  const local = [...homeNetworks(site), ...otherLocalNetworks, podNetwork, serviceNetwork];
+  const addresses = site.hosts.map(({ address }) => address);
+  // A rented server has a public address. One that is in a local network would only make the policy change with the hosts.
+  const closed = blocks([...local, ...addresses.filter((it) => !isInAny(local, it))]);
+  const entrances = site.hosts
+    .filter(({ roles }) => roles.includes("load-balancer") || roles.includes("worker"))
+    .flatMap(({ address, meshAddress }) => [address, meshAddress]);
+  return {
+    releases: releases.map((other) => podsOf(site, other)),
+    closed,
+    networks: blocks(to),
+    ...(toWebApps && site.web && { webApps: blocks([...entrances, virtualIp ?? []].flat()) }),
+  };
+}
+
+/** "192.168.1.5/32" for an address; anything else stays as it is. */
+function asNetwork(written: string): string {
+  const address = parseAddress(written);
+  if (address) return `${address.toString()}/${bits(address)}`;
+  return parseNetwork(written) ? canonicalNetwork(written) : written;
+}
+
+function isInAny(networks: readonly string[], written: string): boolean {
+  const address = parseAddress(written);
+  return address !== undefined && networks.some((it) => contains(parseNetwork(it)!, address));
+}
+
+/** None for a site without `kubernetes.networkPolicies`. */
+export function enforcerArtifactFaults(site: Site, sources: ArtifactSources): ComponentFault[] {
+  if (!site.kubernetes?.networkPolicies) return [];
+  const architectures = new Set(site.hosts.filter(isNode).map(({ architecture }) => architecture));
+  return artifactFaults(
+    sources,
+    [...architectures].map((architecture) => ({ name: enforcer.name, architecture })),
+  );
+}

@@ -1,0 +1,15 @@
+import { exposedPorts } from "../ports/exposed-ports";
+import { isPublicWebApp } from "../releases/page-schema";
+
+/** Whether a release of a site or of a draft admits clients from the internet, to a web app or to an exposed port. */
+export function isPublicRelease(
+  web: Parameters<typeof isPublicWebApp>[0],
+  name: string,
+  release: Parameters<typeof exposedPorts>[1],
+  pages: readonly Parameters<typeof isPublicWebApp>[1][],
+): boolean {
+  return (
+    pages.some((page) => isPublicWebApp(web, page)) ||
+    exposedPorts(name, release).some(({ from }) => from === "internet")
+  );
+}

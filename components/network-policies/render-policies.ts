@@ -1,0 +1,99 @@
+import ipaddr from "ipaddr.js";
+import { bits, parseNetwork } from "../../inventory/network";
+import { isIpv6 } from "../host/forwarding";
+import { podLabel, podLabels, releaseLabel } from "../releases/containers";
+import { traefik } from "../web/render";
+import type { EgressPlan, PolicyPlan, ReleasePods } from "./plan";
+
+/**
+ * The NetworkPolicy of a release, and one more for each pod with exposed ports: a rule for the whole release would open
+ * those ports on all its pods.
+ *
+ * @see kubernetes.io, "Network Policies"
+ */
+export function renderPolicies(plan: PolicyPlan, podNetwork: string) {
+  const { release, namespace, hostPods, egress } = plan;
+  const policy = (name: string, spec: object) => ({
+    apiVersion: "networking.k8s.io/v1",
+    kind: "NetworkPolicy",
+    metadata: { name: `croft-${name}`, namespace },
+    spec,
+  });
+  const from = [
+    ...plan.clients.map(peerOf),
+    ...(plan.fromTraefik ? [traefikPods] : []),
+    ...(plan.fromNodes ? nodeBlocks(podNetwork) : []),
+  ];
+  return [
+    policy(release, {
+      podSelector: {
+        matchLabels: { [releaseLabel]: release },
+        // The enforcer would take the node's address for the pod's, and hold up the node's own connections.
+        ...without(podLabel, hostPods),
+      },
+      policyTypes: ["Ingress", ...(egress ? ["Egress"] : [])],
+      ingress: [{ from }],
+      ...(egress && { egress: egressRules(egress, podNetwork) }),
+    }),
+    ...Object.entries(plan.exposed).map(([pod, ports]) =>
+      policy(`${release}.${pod}`, {
+        podSelector: { matchLabels: podLabels(release, { pod }) },
+        policyTypes: ["Ingress"],
+        ingress: [{ ports }],
+      }),
+    ),
+  ];
+}
+
+/** The enforcer sees a packet after its destination has been translated, so a Service or a host port counts as its pod. */
+function egressRules({ releases, closed, networks, webApps }: EgressPlan, podNetwork: string) {
+  const internet = { ipBlock: { cidr: everything(podNetwork), except: closed } };
+  const port = (number: number, protocol = "TCP") => ({ port: number, protocol });
+  return [
+    { to: [...releases.map(peerOf), internet, ...networks.map(block)] },
+    { to: [dnsPods], ports: [port(53, "UDP"), port(53)] },
+    ...(webApps
+      ? [{ to: [traefikPods] }, { to: webApps.map(block), ports: [port(80), port(443)] }]
+      : []),
+  ];
+}
+
+const inNamespace = (name: string) => ({
+  namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": name } },
+});
+
+const traefikPods = inNamespace(traefik);
+const dnsPods = {
+  ...inNamespace("kube-system"),
+  podSelector: { matchLabels: { "k8s-app": "kube-dns" } },
+};
+
+const without = (key: string, values: readonly string[]) =>
+  values.length === 0 ? undefined : { matchExpressions: [{ key, operator: "NotIn", values }] };
+
+function peerOf(pods: ReleasePods) {
+  const podSelector =
+    "release" in pods
+      ? { matchLabels: { [releaseLabel]: pods.release } }
+      : without(releaseLabel, pods.others);
+  return { ...inNamespace(pods.namespace), ...(podSelector && { podSelector }) };
+}
+
+const block = (cidr: string) => ({ ipBlock: { cidr } });
+
+const everything = (podNetwork: string) => (isIpv6(podNetwork) ? "::/0" : "0.0.0.0/0");
+
+/**
+ * The sources of a node's own connections to pods: any of its addresses, and the first two of its part of the pod network,
+ * which flannel's tunnel and the bridge have. Parts are handed out in order, and which one a node gets is not known here.
+ */
+function nodeBlocks(podNetwork: string) {
+  const { address, prefix } = parseNetwork(podNetwork)!;
+  const partPrefix = isIpv6(podNetwork) ? 64 : 24;
+  const parts = Array.from({ length: 2 ** Math.min(partPrefix - prefix, 8) }, (_, part) => {
+    const bytes = address.toByteArray();
+    bytes[partPrefix / 8 - 1]! += part;
+    return block(`${ipaddr.fromByteArray(bytes).toString()}/${bits(address) - 1}`);
+  });
+  return [{ ipBlock: { cidr: everything(podNetwork), except: [podNetwork] } }, ...parts];
+}
