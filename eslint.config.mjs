@@ -25,7 +25,8 @@ const allowed = {
   "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],
   "program/start": ["program", "provider/grpc/plain-structs"],
   program: [],
-  index: [...site, "program"],
+  sdk: [...site, "program"],
+  index: ["program", "sdk"],
   lab: [...site, "commands/command-line", "program/late"],
   bench: [...site, "lab", "program/start", "test/support", "test/lab/support"],
   test: ["*"],
@@ -33,7 +34,7 @@ const allowed = {
 
 /** The order inside components/. A folder or module may import only those before it. */
 const layers = [
-  ...["layer", "refuse", "artifact-faults", "api-endpoint", "metrics-ports", "units"],
+  ...["layer", "refuse", "artifact-faults", "api-endpoint", "metrics-ports", "units", "outputs"],
   ...[
     "maas",
     "host",
@@ -131,7 +132,7 @@ const forbid = (files, regex, message) => ({
 });
 
 export default tseslint.config(
-  { ignores: ["dist/", "node_modules/", ".lab/", "provider/bin/", "lab/plugins/bin/"] },
+  { ignores: ["dist/", "types/", "node_modules/", ".lab/", "provider/bin/", "lab/plugins/bin/"] },
   ...tseslint.configs.recommended,
   {
     files: ["**/*.ts"],

@@ -1,3 +1,4 @@
+import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../artifacts/resolve";
 import type { Site } from "../inventory/site";
@@ -5,7 +6,7 @@ import { ServiceAddresses } from "./service-addresses/service-addresses";
 import { Backups } from "./backups/backups";
 import { passphraseFaults } from "./backups/plan";
 import { NameServers } from "./dns/name-servers";
-import { type Exposure, planExposure } from "./exposure";
+import { planExposure } from "./exposure";
 import { ManagedHost } from "./host/managed-host";
 import type { PowerPasswords } from "./power/switching";
 import { apiProvider } from "./kubernetes/api-provider";
@@ -15,21 +16,19 @@ import { VirtualIp } from "./loadbalancer/virtual-ip";
 import { webAppUrl, proxyHosts } from "./loadbalancer/plan";
 import { DynamicDnsClient, dynamicDnsFaults } from "./mesh/dynamic-dns";
 import { dynamicDnsSetting } from "./mesh/endpoint-schema";
-import type { TincFiles } from "./mesh/live/tinc-facts";
 import { Mesh } from "./mesh/mesh";
 import { Monitoring } from "./monitoring/monitoring";
 import { grafanaFaults } from "./monitoring/plan";
 import { NetworkPolicies } from "./network-policies/network-policies";
 import { NfsShare } from "./nfs/nfs-share";
+import type { DatacentreOutputs } from "./outputs";
 import { Ports } from "./ports/ports";
 import { refuse } from "./refuse";
 import { secretValueFaults, type StackSecret } from "./releases/secret-values";
 import { Releases } from "./releases/releases";
 import { Scripts } from "./scripts/scripts";
 import { CephStorage } from "./storage/ceph-storage";
-import type { ObjectKeys } from "./storage/keys";
 import { objectsUrl } from "./storage/objects";
-import type { ClientFiles } from "./storage/render";
 import { MetricsServer } from "./metrics-server/metrics-server";
 import { lockFaults } from "./validate-lock";
 import { hasVolumes } from "./volumes/plan";
@@ -55,38 +54,6 @@ export interface DatacentreArgs {
   readonly startedAt?: string;
 }
 
-/** Outputs that a site does not have are absent, since the engine warns about undefined ones. */
-export interface DatacentreOutputs {
-  /** WireGuard configuration of each roaming member by name, ready for `wg-quick`; secret. */
-  readonly roaming: Readonly<Record<string, pulumi.Output<string>>>;
-  /** tinc's files of each roaming member, by name and by path under /etc/tinc/croft/; secret. */
-  readonly roamingTinc?: Readonly<Record<string, pulumi.Output<TincFiles>>>;
-  /** ceph.conf and keyring of each roaming member that may mount the CephFS, by name and by path under /etc/ceph/; secret. */
-  readonly roamingCeph?: Readonly<Record<string, pulumi.Output<ClientFiles>>>;
-  /** The DNS servers and the search domain of each roaming member that may be away, by name. */
-  readonly roamingDns?: Readonly<Record<string, readonly string[]>>;
-  /** Everything that the site opens to the internet. */
-  readonly exposure?: Exposure;
-  /** Addresses of the DNS servers, by host, for the router to hand out. */
-  readonly dns?: Readonly<Record<string, string>>;
-  /** URL of the S3 endpoint. */
-  readonly objects?: string;
-  /** Keys of its users, by name; secret. */
-  readonly objectUsers?: Readonly<Record<string, pulumi.Output<ObjectKeys>>>;
-  /** Administrator's kubeconfig for the workstation; secret. */
-  readonly kubeconfig?: pulumi.Output<string>;
-  /** URL of the release that is exposed on port 80. */
-  readonly page?: string;
-  /** URLs of the web apps. The first of each release has the release's name. */
-  readonly pages?: Readonly<Record<string, string>>;
-  /** Root certificate of the site's own CA for these web apps, PEM. */
-  readonly webAuthority?: pulumi.Output<string>;
-  /** URL of Prometheus, for members of the mesh. */
-  readonly prometheus?: string;
-  /** URL of Grafana. */
-  readonly grafana?: string;
-}
-
 /**
  * A whole site, from the bottom up. docs/architecture.md describes the layers.
  *
@@ -98,6 +65,13 @@ export class Datacentre extends pulumi.ComponentResource {
   static readonly type = "croft:index:Datacentre";
   /** What `pulumi stack output` shows. */
   readonly outputs: DatacentreOutputs;
+  /** By name. */
+  readonly hosts: Readonly<Record<string, ManagedHost>>;
+  /** The Helm releases, by name. */
+  readonly releases: ReadonlyMap<string, pulumi.Resource>;
+  private readonly site: Site;
+  private readonly cluster: KubernetesCluster | undefined;
+  private provider: Provider | undefined;
 
   constructor(name: string, args: DatacentreArgs, opts?: pulumi.ComponentResourceOptions) {
     const { site, artifacts, dnsVariables = {}, stackSecret } = args;
@@ -150,8 +124,10 @@ export class Datacentre extends pulumi.ComponentResource {
 
     const nfs = site.nfs && new NfsShare("nfs", { site, hosts, mesh }, within);
 
+    this.site = site;
+    this.cluster = kubernetes;
     const hasObjects = (site.volumes ?? site.releases[0] ?? site.web) !== undefined;
-    const provider = kubernetes && hasObjects && apiProvider(site.name, kubernetes, this);
+    const provider = hasObjects && this.kubernetesProvider();
 
     const files = [...(storage?.ready ?? []), ...(nfs?.ready ?? [])];
     let volumes: Volumes | undefined;
@@ -233,6 +209,9 @@ export class Datacentre extends pulumi.ComponentResource {
     if (site.scripts !== undefined)
       new Scripts("scripts", { site, hosts, standsOn: [mesh, ...files] }, within);
 
+    this.hosts = hosts;
+    this.releases = releases?.made ?? new Map();
+
     const roamingCeph = storage?.roaming ?? {};
     const objects = objectsUrl(site);
     const page = webAppUrl(site);
@@ -254,5 +233,10 @@ export class Datacentre extends pulumi.ComponentResource {
       ...(monitoring?.grafana === undefined ? {} : { grafana: monitoring.grafana }),
     };
     this.registerOutputs({ ...this.outputs });
+  }
+
+  /** Created at the first call, so that a site without objects has none. Undefined if the site has no cluster. */
+  kubernetesProvider(): Provider | undefined {
+    return (this.provider ??= this.cluster && apiProvider(this.site.name, this.cluster, this));
   }
 }

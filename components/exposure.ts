@@ -5,22 +5,10 @@ import { dhcpPorts } from "./host/firewall";
 import { planHost } from "./host/plan";
 import { layers } from "./layers";
 import { endpointHostOf } from "./mesh/endpoint";
+import type { Exposure, Opening } from "./outputs";
 import { entryHostsOf, exposedPorts } from "./ports/exposed-ports";
 import { connectionOf, hasWayIn, isRentedBalancer } from "./web/access";
 import { planWeb, urlOf } from "./web/plan";
-
-/** Something that is open to the internet. */
-export interface Opening {
-  /** "SSH", "releases.blog". */
-  readonly purpose: string;
-  /** Whether Croft demands a key or a login. What an application demands by itself is unknown. */
-  readonly login: boolean;
-  /** For a port of the router: the host that it must be forwarded to, with its address. */
-  readonly forwardTo?: string;
-}
-
-/** By "edge:22/tcp" for the port of a host, "home.example.org:51820/udp" for one of the router, or a URL. */
-export type Exposure = Readonly<Record<string, Opening>>;
 
 interface Port extends Opening {
   readonly port: number;

@@ -10,6 +10,16 @@ export function projectFolder(from: string): string {
   return parent === from ? process.cwd() : projectFolder(parent);
 }
 
+/** Whether Pulumi compiles the project's program, as it does unless Pulumi.yaml says otherwise. */
+export function runsTypeScript(project: string): boolean {
+  const file = join(project, "Pulumi.yaml");
+  if (!existsSync(file)) return false;
+  const settings = parse(readFileSync(file, "utf8")) as {
+    runtime?: { options?: { typescript?: boolean } };
+  } | null;
+  return settings?.runtime?.options?.typescript !== false;
+}
+
 /** Names of the stacks that have a Pulumi.<stack>.yaml. */
 export function stacksOf(project: string): string[] {
   return readdirSync(project).flatMap((name) => /^Pulumi\.(.+)\.yaml$/.exec(name)?.[1] ?? []);

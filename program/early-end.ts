@@ -10,6 +10,8 @@ const FAILED_AND_SAID_SO = 32;
  * of. Call it once, before the first resource.
  */
 export function refuseEarlyEnd(): void {
+  // Under Pulumi's mocks, there is no engine, and no stack to watch.
+  if (pulumi.runtime.getStackResource() === undefined) return;
   const waiting = new Set<string>();
   pulumi.runtime.registerStackTransformation(({ resource, type, name }) => {
     const label = `${type} ${name}`;

@@ -1,6 +1,5 @@
 /**
- * Halves the program's start-up time, and keeps its keys out of the engine's debug messages. It must be imported
- * before the SDK. Everything also works without it.
+ * Halves the program's start-up time. It must be imported before the SDK. Everything also works without it.
  */
 import { createRequire } from "node:module";
 import { setFlagsFromString } from "node:v8";
@@ -33,8 +32,3 @@ if (!process.env["PULUMI_DEBUG_PROMISE_LEAKS"]) {
 }
 
 usePlainStructs();
-
-// The SDK sends the engine a debug message for every step of every resource, with outputs in plain text, including
-// keys, and the engine's event log keeps them.
-const log = createRequire(sdk)("./log") as { debug: () => Promise<void> };
-log.debug = () => Promise.resolve();

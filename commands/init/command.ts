@@ -5,6 +5,7 @@ import { parseLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
 import type { NewHost } from "./files";
 import { survey } from "./survey";
+import { switchToTypeScript } from "./typescript";
 import { type InitArgs, writeSite } from "./write";
 
 const form = "HOST=[USER@]ADDRESS[,ATTRIBUTE...]";
@@ -15,13 +16,17 @@ const attributes = `  ${roles.join(", ")}
   ${architectures.join(", ")}         its architecture; amd64 by default
   /dev/disk/by-id/...  a disk for storage; everything on it will be erased`;
 
-const usage = `${command("init", `NAME [${form}]...`)}
+const usage = `${command("init", `NAME [${form}]... [--typescript]`)}
+${command("init", "--typescript")}
 
 Creates the files of a new site in this folder, and overwrites nothing. NAME is the name of the site and of its stack.
 In a terminal, it prompts for the machines if none is given, and offers to detect their architecture, memory and empty
 disks over SSH. Each ATTRIBUTE is one of these:
 
 ${attributes}
+
+With --typescript, the Pulumi program is an index.ts, to which you can add resources of your own. In an existing project,
+this replaces the index.js that init has written, and edits Pulumi.yaml, package.json and .gitignore.
 
 Example: ${command("init", "home pi1=192.168.1.21,arm64,control-plane pi2=admin@192.168.1.22,arm64,worker")}`;
 
@@ -49,20 +54,37 @@ export function parseMachine(text: string): NewHost {
   };
 }
 
+/** The command line that only switches an existing project to TypeScript. */
+interface SwitchArgs {
+  readonly typescript: true;
+}
+
 /** @throws UsageError */
-export function parseInit(line: readonly string[]): InitArgs {
-  const [site, ...machines] = parseLine(line, {}).positionals;
+export function parseInit(line: readonly string[]): InitArgs | SwitchArgs {
+  const { values, positionals } = parseLine(line, { typescript: { type: "boolean" } });
+  const { typescript = false } = values;
+  const [site, ...machines] = positionals;
+  if (site === undefined && typescript) return { typescript };
   if (site === undefined || site.includes("="))
     throw new UsageError("the site's name is missing; write one like home");
-  return { site, machines: machines.map(parseMachine) };
+  return { site, machines: machines.map(parseMachine), typescript };
 }
 
 type Ask = (question: string) => Promise<string>;
 
-export const initCommand: Command<InitArgs> = { usage, parse: parseInit, work: init };
+export const initCommand: Command<InitArgs | SwitchArgs> = { usage, parse: parseInit, work: init };
 
-async function init(args: InitArgs, context: CommandContext): Promise<boolean> {
+async function init(args: InitArgs | SwitchArgs, context: CommandContext): Promise<boolean> {
   const { project, say, ask } = context;
+  if (!("site" in args)) {
+    const written = switchToTypeScript(project, packageRoot());
+    say(
+      written.length === 0
+        ? "The project is in TypeScript already."
+        : `Written: ${written.join(", ")}\n\nNext:\n  npm install\n  pulumi preview    # shows no change`,
+    );
+    return true;
+  }
   let { machines } = args;
   if (ask !== undefined) {
     if (machines.length === 0) machines = await askForMachines(say, ask);

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { subjectsOf } from "../trust/subjects";
 import { type NewHost, projectFiles, siteFiles } from "./files";
+import { refuseOwnProgram, switchToTypeScript } from "./typescript";
 
 /** The parsed command line. */
 export interface InitArgs {
@@ -9,6 +10,8 @@ export interface InitArgs {
   readonly site: string;
   /** Empty if none is named. */
   readonly machines: readonly NewHost[];
+  /** Whether the program is to be an index.ts. */
+  readonly typescript: boolean;
 }
 
 /**
@@ -18,7 +21,8 @@ export interface InitArgs {
  * @returns their paths, relative to the project
  * @throws InventoryError if the machines do not make a valid site; Error if it exists already
  */
-export function writeSite({ site, machines }: InitArgs, project: string, croft: string): string[] {
+export function writeSite(args: InitArgs, project: string, croft: string): string[] {
+  const { site, machines, typescript } = args;
   const inventory = `stacks/${site}.yaml`;
   if (existsSync(join(project, inventory)))
     throw new Error(`${inventory} exists already; edit it, or choose another name`);
@@ -30,12 +34,16 @@ export function writeSite({ site, machines }: InitArgs, project: string, croft: 
     ...siteFiles(site, machines, schema),
   };
   subjectsOf({ file: inventory, text: files[inventory] ?? "" });
+  if (typescript) refuseOwnProgram(project, croft);
   const missing = Object.entries(files).filter(([path]) => !existsSync(join(project, path)));
   for (const [path, text] of missing) {
     mkdirSync(dirname(join(project, path)), { recursive: true });
     writeFileSync(join(project, path), text);
   }
-  return missing.map(([path]) => path);
+  const written = missing.map(([path]) => path);
+  if (!typescript) return written;
+  const all = new Set([...written, ...switchToTypeScript(project, croft)]);
+  return [...all].filter((path) => path !== "index.js");
 }
 
 /** The dependency that Croft was installed from: a version, a URL or a file. @param croft its folder */

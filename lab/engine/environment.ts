@@ -1,5 +1,6 @@
+import { runsTypeScript } from "../../inventory/project";
 import { quote } from "../../provider/shell-file";
-import type { StackPaths } from "../paths";
+import { projectRoot, type StackPaths } from "../paths";
 
 /**
  * Variables that make plain `pulumi` work on a lab stack: its own home, state, configuration, secrets, hosts and key. All
@@ -23,6 +24,8 @@ export function labVariables(stack: string, paths: StackPaths): Record<string, s
     PULUMI_SKIP_UPDATE_CHECK: "true",
     // Without it, a missing plugin causes long retries against a site that a lab may not be able to reach.
     PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION: "true",
+    // A language host that the lab has built does not read this option of the project; see toolchain/language-host.ts.
+    ...(runsTypeScript(projectRoot()) && { PULUMI_NODEJS_TYPESCRIPT: "true" }),
   };
 }
 

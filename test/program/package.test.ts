@@ -23,7 +23,7 @@ const paths = files.map(({ path }) => path);
 
 test("the package has no tests, benchmarks or sources, and no project of its own", () => {
   // With a Pulumi.yaml, Croft would look for inventories in its own folder.
-  const unwanted = /^dist\/(test|bench)\/|\.ts$|_test\.go$|\.map$|^Pulumi\./;
+  const unwanted = /^dist\/(test|bench)\/|(?<!\.d)\.ts$|_test\.go$|\.map$|^Pulumi\./;
   expect(paths.filter((path) => unwanted.test(path))).toEqual([]);
 });
 

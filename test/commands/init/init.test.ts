@@ -7,7 +7,7 @@ import { parse } from "yaml";
 import { parseMachine, parseInit } from "../../../commands/init/command";
 import { projectFiles, siteFiles } from "../../../commands/init/files";
 import { completed, gatherFacts } from "../../../commands/init/survey";
-import { writeSite } from "../../../commands/init/write";
+import { type InitArgs, writeSite } from "../../../commands/init/write";
 import { layers } from "../../../components/layers";
 import { readSite } from "../../../inventory/read";
 import type { Site } from "../../../inventory/site";
@@ -127,7 +127,7 @@ describe("in a folder of one's own", () => {
   afterAll(() => rmSync(folder, { recursive: true }));
   const croft = join(folder, "node_modules/croft");
   const at = (path: string) => readFileSync(join(folder, path), "utf8");
-  const write = (...args: string[]) => writeSite(parseInit(args), folder, croft);
+  const write = (...args: string[]) => writeSite(parseInit(args) as InitArgs, folder, croft);
 
   test("nothing is written for machines that do not make a site", () => {
     mkdirSync(croft, { recursive: true });
@@ -152,7 +152,7 @@ describe("in a folder of one's own", () => {
   test("a folder that npx has not changed gets Croft from the same place", () => {
     const other = mkdtempSync(join(folder, "other-"));
     writeFileSync(join(folder, "package.json"), '{ "dependencies": { "croft": "file:../c.tgz" } }');
-    expect(writeSite(parseInit(["home", "a=192.168.1.11"]), other, croft)).toContain(
+    expect(writeSite(parseInit(["home", "a=192.168.1.11"]) as InitArgs, other, croft)).toContain(
       "package.json",
     );
     const { dependencies } = JSON.parse(readFileSync(join(other, "package.json"), "utf8")) as {

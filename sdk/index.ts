@@ -1,0 +1,42 @@
+import { RunError } from "@pulumi/pulumi";
+import { byName, connectionOf } from "./lookup";
+import { declareStack } from "./stack";
+import type { Datacentre } from "./types";
+
+export type { DatacentreOutputs } from "../components/outputs";
+export type { Connection, Datacentre, Host, Release, Site } from "./types";
+
+/**
+ * Reads the stack's inventory, lock file and secrets, and declares all resources of the site. Call it once in a program.
+ *
+ * It also turns off `pulumi.log.debug`, because Pulumi's own debug messages would have the site's keys in plain text.
+ *
+ * @example
+ * const home = datacentre();
+ * export = { ...home.outputs };
+ *
+ * @throws with all faults at once if the inventory is invalid or a secret is missing, before any resource is declared
+ */
+export function datacentre(): Datacentre {
+  const { site, component } = declareStack();
+  const hosts = byName("host", Object.entries(component.hosts));
+  return {
+    site,
+    hosts,
+    releases: byName(
+      "release",
+      site.releases.map(({ name }) => [name, component.releases.get(name)!]),
+    ),
+    kubernetes: {
+      get provider() {
+        const provider = component.kubernetesProvider();
+        if (provider !== undefined) return provider;
+        throw new RunError(
+          `the site ${site.name} has no cluster; add a \`kubernetes\` section to its inventory`,
+        );
+      },
+    },
+    outputs: component.outputs,
+    connectionTo: (host) => connectionOf(hosts[host]!.access),
+  };
+}

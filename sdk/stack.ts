@@ -1,0 +1,70 @@
+import * as pulumi from "@pulumi/pulumi";
+import { loadArtifacts } from "../artifacts/load";
+import { outOfSupport } from "../artifacts/support";
+import { Datacentre } from "../components/datacentre";
+import { forwardingAdvice } from "../components/exposure";
+import { layers } from "../components/layers";
+import { loadSite } from "../inventory/load";
+import type { Site } from "../inventory/site";
+import { dropDebugMessages } from "../program/debug-log";
+import { refuseEarlyEnd } from "../program/early-end";
+
+/** Reads the stack's configuration, loads its site, and creates the `Datacentre`. */
+export function declareStack(): { site: Site; component: Datacentre } {
+  dropDebugMessages();
+  refuseEarlyEnd();
+
+  const config = new pulumi.Config("croft");
+  const overlay = process.env["CROFT_OVERLAY"];
+  const files = {
+    inventory: config.get("inventory") || `stacks/${pulumi.getStack()}.yaml`,
+    ...(overlay === undefined || overlay === "" ? {} : { overlay }),
+  };
+  const site = loadSite(layers, files, (line) => void pulumi.log.warn(line));
+
+  const startedAt = new Date().toISOString();
+  for (const text of outOfSupport(site, startedAt.slice(0, 10))) void pulumi.log.warn(text);
+  for (const text of forwardingAdvice(site)) void pulumi.log.info(text);
+
+  const backupPassphrase = config.getSecret("backupPassphrase");
+  const grafanaPassword = config.getSecret("grafanaPassword");
+  const ipmi = config.getSecret("ipmiPassword");
+  const digitalLoggers = config.getSecret("digitalLoggersPassword");
+  const lego = new pulumi.Config("lego");
+  const dnsVariables = Object.fromEntries(
+    Object.entries(pulumi.runtime.allConfig()).flatMap(([key, value]) => {
+      const [namespace, name = ""] = key.split(":");
+      return namespace === lego.name && value !== "" ? [[name, lego.requireSecret(name)]] : [];
+    }),
+  );
+
+  const component = new Datacentre(site.name, {
+    site,
+    artifacts: loadArtifacts(site),
+    startedAt,
+    stackSecret: (setting) => config.getSecret(setting),
+    ...(backupPassphrase && { backupPassphrase }),
+    ...(grafanaPassword && { grafanaPassword }),
+    dnsVariables,
+    powerPasswords: {
+      ...(ipmi && { ipmi }),
+      ...(digitalLoggers && { "digital-loggers": digitalLoggers }),
+    },
+  });
+
+  // The program ends only when Node.js has nothing left to do, so the run waits for this. A unit test must not ask MaaS.
+  if (site.maas !== undefined && pulumi.runtime.getStackResource() !== undefined)
+    void warnOfMaas(site, config);
+  return { site, component };
+}
+
+async function warnOfMaas(site: Site, config: pulumi.Config): Promise<void> {
+  const { askMaas } = await import("../devices/maas/ask.js");
+  const secret = config.getSecret("maasKey") ?? pulumi.output<string | undefined>(undefined);
+  const key = process.env["CROFT_MAAS_KEY"] || (await plain(secret));
+  for (const text of await askMaas(site, pulumi.getStack(), key)) void pulumi.log.warn(text);
+}
+
+function plain<T>(value: pulumi.Output<T>): Promise<T> {
+  return new Promise((resolve) => void value.apply((known) => resolve(known as T)));
+}
