@@ -1,4 +1,5 @@
-import { type Exposure, planExposure } from "../../components/exposure";
+import { planExposure } from "../../components/exposure";
+import type { Exposure } from "../../components/outputs";
 import { healthTopics } from "../../components/health/check";
 import {
   appliesTo,
@@ -17,6 +18,7 @@ import { addresses } from "./topics/addresses";
 import { alerts } from "./topics/alerts";
 import { backups } from "./topics/backups";
 import { certificates } from "./topics/certificates";
+import { jobs } from "./topics/jobs";
 import { volumes } from "./topics/volumes";
 
 const { mesh, services, cluster, storage, pages } = healthTopics;
@@ -30,6 +32,7 @@ const topics = {
   storage,
   volumes,
   pages,
+  jobs,
   certificates,
   backups,
   alerts,

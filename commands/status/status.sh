@@ -78,4 +78,13 @@ report_arp() {
   fact neighbours "$(ip -4 neigh show)"
 }
 
+# Fact `jobs`: a line for each CronJob and Job, without the pods' templates.
+report_jobs() {
+  on_node
+  own_server
+  fields='{.kind}|{.metadata.namespace}|{.metadata.name}|{.metadata.creationTimestamp}|{.metadata.ownerReferences[0].name}|{.spec.suspend}|{.status}'
+  found=$(timeout "$TIMEOUT" kubectl --server "https://$server" get cronjobs,jobs -A -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
+  fact jobs "$found"
+}
+
 report_body() { body=$(curl -q -sf --globoff --noproxy '*' --max-time "$TIMEOUT" "$url") && fact body "$body"; }

@@ -3,7 +3,7 @@ import type { Finding, Path } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { ownValue } from "../../inventory/source";
 import { didYouMean, suggest } from "../../inventory/suggest";
-import { draftContainers, found } from "../releases/drafts";
+import { draftContainers, endsBecause, found } from "../releases/drafts";
 
 /**
  * Each of `backups.releases` exists, with volumes and with the containers that it names. A chart's containers are unknown.
@@ -33,11 +33,19 @@ export function releaseFindings(draft: Draft): Finding[] {
         path,
         "has no volume with a size, and a `path` is backed up by `folders`; remove this",
       );
-    const names = containers.filter(({ config }) => !config.runBefore).map((one) => one.name);
+    const names = containers.filter(({ config }) => !endsBecause(config)).map((one) => one.name);
+    const jobs = containers.filter(({ config }) => config.schedule).map((one) => one.name);
     return (["before", "check"] as const).flatMap((field) =>
       Object.keys(backup?.[field] ?? {})
         .filter((one) => !names.includes(one) && !isRefused(["releases", name, "programs", one]))
-        .flatMap((one) => unknown([...path, field, one], `${name} has no container`, names)),
+        .flatMap((one) =>
+          jobs.includes(one)
+            ? found(
+                [...path, field, one],
+                `${one} has a \`schedule\`, so it is not running at a ${field === "check" ? "drill" : "backup"}; remove this`,
+              )
+            : unknown([...path, field, one], `${name} has no container`, names),
+        ),
     );
   });
 }

@@ -1,4 +1,5 @@
 import { stringify } from "yaml";
+import { graceSeconds } from "../releases/schedule";
 
 interface Alert {
   /** Query that returns something when all is not well. */
@@ -101,9 +102,28 @@ const alerts: Readonly<Record<string, Alert>> = {
   },
 };
 
-/** Prometheus's rule file. */
-export function renderAlerts(): string {
-  const rules = Object.entries(alerts).map(([alert, { expr, for: duration, ...annotations }]) => ({
+const jobAlerts: Readonly<Record<string, Alert>> = {
+  JobFailed: {
+    expr: "max by (namespace, cronjob) (croft_job_failed) > 0",
+    for: "1m",
+    summary: "The last run of the job {{ $labels.namespace }}/{{ $labels.cronjob }} has failed",
+    description:
+      "`kubectl -n {{ $labels.namespace }} logs -l app.kubernetes.io/name={{ $labels.cronjob }}` shows its last log lines.",
+  },
+  JobMissed: {
+    expr: `time() - max by (namespace, cronjob) (croft_job_due_seconds) > ${graceSeconds}`,
+    // After a power cut, the cluster needs a moment to make up for the run.
+    for: "5m",
+    summary:
+      "The job {{ $labels.namespace }}/{{ $labels.cronjob }} is {{ humanizeDuration $value }} late",
+    description: "`npx croft status` says why.",
+  },
+};
+
+/** Prometheus's rule file. @param hasJobs whether the site has scheduled jobs */
+export function renderAlerts(hasJobs = false): string {
+  const all = { ...alerts, ...(hasJobs && jobAlerts) };
+  const rules = Object.entries(all).map(([alert, { expr, for: duration, ...annotations }]) => ({
     alert,
     expr,
     for: duration,

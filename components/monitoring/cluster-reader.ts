@@ -51,7 +51,7 @@ export class ClusterReader extends pulumi.ComponentResource {
         ),
     );
     const members = withRole(site, "control-plane").map((host) => hosts[host.name]!.access);
-    const objects = Object.fromEntries(keyedTexts(renderPodsRbac(user)));
+    const objects = Object.fromEntries(keyedTexts(renderPodsRbac(user, site)));
     new Addon(
       name,
       { cluster: site.name, addon: "monitoring", members, objects, order: Object.keys(objects) },

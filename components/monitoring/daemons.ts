@@ -1,5 +1,6 @@
 import type { Host, Site } from "../../inventory/site";
 import { sharedFilesOf } from "../shared-files";
+import { scheduledJobs } from "../releases/jobs";
 import { renderAlerts } from "./alerts";
 import { cephManagers, planJobs, planProbes } from "./plan";
 import { inMesh, ports } from "../metrics-ports";
@@ -76,7 +77,7 @@ export function daemonsOf(site: Site, host: Host): readonly Daemon[] {
             host,
             configuration.alerts,
           ),
-          [configuration.alerts]: renderAlerts(),
+          [configuration.alerts]: renderAlerts(scheduledJobs(site.releases).length > 0),
         },
       ),
     ),

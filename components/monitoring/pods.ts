@@ -2,21 +2,23 @@ import { apiPort } from "../../inventory/api-port";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { shellFile } from "../../provider/shell-file";
 import { inMesh, ports } from "../metrics-ports";
+import { scheduledJobs } from "../releases/jobs";
 import type { Daemon } from "./daemons";
 import { clusterIdentity } from "./render";
 
 const script = "/usr/local/lib/croft/pods.py";
+const jobsScript = "/usr/local/lib/croft/jobs.py";
 const settings = "/etc/prometheus/croft/pods.json";
 const unit = "croft-pods.service";
 
-const unitText = `[Unit]
+const unitText = (main: string) => `[Unit]
 Description=Failing pods for Prometheus
 PartOf=prometheus.service
 
 [Service]
 User=prometheus
 NoNewPrivileges=yes
-ExecStart=/usr/bin/python3 ${script} ${settings}
+ExecStart=/usr/bin/python3 ${main} ${settings}
 Restart=always
 RestartSec=5
 `;
@@ -32,33 +34,38 @@ const together = `[Unit]\nUpholds=${unit}\nPropagatesStopTo=${unit}\n`;
 export function withPodsExporter(site: Site, host: Host, prometheus: Daemon): Daemon {
   if (site.kubernetes === undefined) return prometheus;
   const servers = withRole(site, "control-plane").map((one) => inMesh(one, apiPort));
+  const jobs = scheduledJobs(site.releases);
+  const hasJobs = jobs.length > 0;
   const values = {
     address: host.meshAddress,
     port: ports.pods,
     identity: clusterIdentity,
     servers,
+    ...(hasJobs && { jobs }),
   };
   return {
     ...prometheus,
     dropIns: { "20-croft-pods.conf": together },
     files: {
       ...prometheus.files,
-      [`/etc/systemd/system/${unit}`]: unitText,
+      [`/etc/systemd/system/${unit}`]: unitText(hasJobs ? jobsScript : script),
+      ...(hasJobs && { [jobsScript]: shellFile(__dirname, "jobs.py") }),
       [script]: shellFile(__dirname, "pods.py"),
       [settings]: `${JSON.stringify(values, null, 2)}\n`,
     },
   };
 }
 
-/** The RBAC objects that let this user list pods. */
-export function renderPodsRbac(user: string) {
+/** The RBAC objects that let this user list pods, and on a site with scheduled jobs also those. */
+export function renderPodsRbac(user: string, site: Site) {
+  const jobs = { apiGroups: ["batch"], resources: ["cronjobs", "jobs"], verbs: ["list"] };
   const apiGroup = "rbac.authorization.k8s.io";
   const named = { apiVersion: `${apiGroup}/v1`, metadata: { name: user } };
   return [
     {
       kind: "ClusterRole",
       ...named,
-      rules: [{ apiGroups: [""], resources: ["pods"], verbs: ["list"] }],
+      rules: [{ apiGroups: [""], resources: ["pods"], verbs: ["list"] }, ...(scheduledJobs(site.releases).length > 0 ? [jobs] : [])],
     },
     {
       kind: "ClusterRoleBinding",

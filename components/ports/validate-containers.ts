@@ -1,11 +1,13 @@
 import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
+import { endsBecause, found } from "../releases/drafts";
 import { type DraftPage, draftPages } from "../releases/page-schema";
 import { exposedPorts, servicesAtAddress } from "./exposed-ports";
 
 interface Container {
   readonly ports?: readonly (number | string | undefined)[] | undefined;
   readonly runBefore?: string | undefined;
+  readonly schedule?: string | undefined;
 }
 
 /** What decides the Services of a release from images. */
@@ -21,7 +23,7 @@ function portsByContainer(
   pages: readonly DraftPage[],
 ): Map<string, string[]> | undefined {
   const { image, programs = image === undefined ? {} : { [name]: release } } = release;
-  const all = Object.entries(programs).filter(([, it]) => it?.runBefore === undefined);
+  const all = Object.entries(programs).filter(([, it]) => !endsBecause(it));
   if (all.length === 0 || all.some(([, it]) => it?.ports?.includes(undefined))) return undefined;
   return new Map(
     all.map(([container, it]) => {
@@ -36,6 +38,12 @@ function portsByContainer(
 export function deadEndFindings({ inventory, isRefused }: Draft): Finding[] {
   return Object.entries(inventory.releases ?? {}).flatMap(([name, release = {}]) => {
     const at: Path = ["releases", name];
+    const configs = release.programs ? Object.values(release.programs) : [release];
+    const hasJobs = release.chart === undefined && configs.some((it) => it?.schedule !== undefined);
+    if (hasJobs && configs.every((it) => endsBecause(it)))
+      return ["expose", "address"].flatMap((field) =>
+        found([...at, field], field in release && "leads to no container that keeps running; remove this"),
+      );
     const pages = draftPages(name, release);
     const containers = portsByContainer(name, release, pages);
     const unsure =
@@ -45,9 +53,7 @@ export function deadEndFindings({ inventory, isRefused }: Draft): Finding[] {
     if (containers === undefined || unsure) return [];
     const [some] = [...containers].find(([, ports]) => ports.length > 0) ?? containers.keys();
     const unknown = (service: string, line: string) => {
-      const why = release.programs?.[service]?.runBefore
-        ? "has `runBefore`, so it serves nothing"
-        : "is not a container of this release";
+      const why = endsBecause(release.programs?.[service]) ?? "is not a container of this release";
       return `${service} ${why}; write one like \`${line}\``;
     };
     const exposed = exposedPorts(name, release);

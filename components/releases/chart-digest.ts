@@ -7,13 +7,16 @@ import { join, relative, sep } from "node:path";
  * compares a release only by values and chart version, so an edited template would change nothing without it.
  *
  * @param chart a chart directory or a .tgz, relative to the working directory
+ * @param unused paths below the chart of templates that render nothing for the release, and so must not change it
  * @throws Error of the file system when the chart cannot be read
  */
-export function chartDigest(chart: string): string {
+export function chartDigest(chart: string, unused: readonly string[] = []): string {
   const digest = createHash("sha256");
   for (const file of filesBelow(chart)) {
+    const path = relative(chart, file).split(sep).join("/");
+    if (unused.includes(path)) continue;
     const content = readFileSync(file);
-    digest.update(`${relative(chart, file).split(sep).join("/")}\0${content.length}\0`);
+    digest.update(`${path}\0${content.length}\0`);
     digest.update(content);
   }
   return digest.digest("hex");

@@ -4,6 +4,7 @@ import { shown } from "../../inventory/one-line";
 import { absolutePath, dnsLabel, labelPattern, text } from "../../inventory/schema/texts";
 import { longestStopSeconds } from "../kubernetes/live/pods/stopping";
 import { capability } from "./capabilities";
+import { parseSchedule } from "./schedule";
 
 export const containerDefaults = { memory: "1Gi", replicas: 1 } as const;
 
@@ -105,6 +106,13 @@ const volume = z.union(
   ],
   { error: "is not a volume; write one like 10Gi or { path: /srv/home/films, readOnly: true }" },
 );
+
+const schedule = text((value) => {
+  const parsed = parseSchedule(value);
+  return typeof parsed === "string"
+    ? `${shown(value)} ${parsed}; write a line like \`schedule: "0 3 * * *"\``
+    : undefined;
+});
 
 const device = text((value) =>
   value.startsWith("/dev/") && !value.includes(":/") && absolutePath.safeParse(value).success
@@ -278,6 +286,13 @@ export const containerFields = {
         "migration: it must run to completion each time before the other starts.",
     )
     .meta({ examples: ["app"] }),
+  schedule: schedule
+    .optional()
+    .describe(
+      "Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a " +
+        "[scheduled job](jobs.md), which runs to completion at these times.",
+    )
+    .meta({ examples: ["0 3 * * *"] }),
   replicas: z
     .int()
     .min(0)

@@ -61,6 +61,8 @@ export interface Container {
   readonly hostname?: string;
   /** The container that waits for this one to complete. @default absent: it is not an init container */
   readonly runBefore?: string;
+  /** A cron schedule. @default absent: it keeps running */
+  readonly schedule?: string;
   /** @default absent: any worker */
   readonly host?: string;
 }
@@ -97,7 +99,7 @@ function containerOf(
   config: ContainerConfig,
   pagePorts: readonly number[],
 ): Container {
-  const { user, host, cpu, hostname, runBefore } = config;
+  const { user, host, cpu, hostname, runBefore, schedule } = config;
   const [uid = 0, gid = uid] = String(user).split(":").map(Number);
   return {
     name,
@@ -136,6 +138,7 @@ function containerOf(
     ...(cpu === undefined ? {} : { millicores: millicoresOf(cpu) }),
     ...(hostname === undefined ? {} : { hostname }),
     ...(runBefore === undefined ? {} : { runBefore }),
+    ...(schedule === undefined ? {} : { schedule }),
   };
 }
 

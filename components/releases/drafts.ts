@@ -34,6 +34,14 @@ export function draftContainers({ inventory, isRefused }: Draft): DraftContainer
   );
 }
 
+/** Why a container serves nothing, if it runs to completion. */
+export function endsBecause(
+  config: { readonly runBefore?: unknown; readonly schedule?: unknown } = {},
+): string | undefined {
+  if (config.runBefore !== undefined) return "has `runBefore`, so it serves nothing";
+  return config.schedule === undefined ? undefined : "has a `schedule`, so it serves nothing";
+}
+
 /** A finding if there is a reason. */
 export function found(path: Path, reason: string | false | undefined): Finding[] {
   return reason ? [{ path, reason }] : [];

@@ -52,6 +52,11 @@ export function withCharts(
   });
 }
 
+/** The files of Croft's own chart that render nothing for a release. */
+export function unusedTemplates({ secretsOf, values }: ChartRelease): string[] {
+  return secretsOf !== undefined && !("jobs" in values) ? ["templates/cronjobs.yaml"] : [];
+}
+
 /**
  * The releases in the inventory's order, except that those named in an `after` move up before it. Unless they are installed
  * in parallel, each also waits for the one before: it may use what that installs (custom resources, an ingress class), and

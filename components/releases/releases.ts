@@ -22,7 +22,7 @@ import {
   type StackSecret,
   valuesWithSecrets,
 } from "./secret-values";
-import { planReleases, withCharts } from "./plan";
+import { planReleases, unusedTemplates, withCharts } from "./plan";
 import { mentionsIn } from "./secrets";
 import { helmSecondsOf } from "./slow-images";
 import { planUpgrade } from "./upgrades";
@@ -71,7 +71,7 @@ export class Releases extends pulumi.ComponentResource {
       releases
         // A published chart never changes without its version, and may forbid values that it does not know.
         .filter(({ published }) => published === undefined)
-        .map((release) => [release.name, chartDigest(release.chart)]),
+        .map((release) => [release.name, chartDigest(release.chart, unusedTemplates(release))]),
     );
     const limit = site.kubernetes?.parallelReleases;
     const plans = planReleases(releases, digests, limit !== undefined);

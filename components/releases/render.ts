@@ -3,6 +3,7 @@ import { sortedEntries } from "../../inventory/sorted-entries";
 import { defaultStopSeconds } from "../kubernetes/live/pods/stopping";
 import { unlimited } from "./container-schema";
 import type { Container } from "./containers";
+import { podsSharingClaims, runsOnSchedule } from "./jobs";
 import {
   fileKey,
   hostRoot,
@@ -19,8 +20,11 @@ import { mentionOf, mentionsIn } from "./secrets";
 export function renderContainers(containers: readonly Container[], around: Surroundings): Values {
   const volumes = containers.flatMap(({ volumes }) => volumes);
   const leaders = containers.filter(({ name, pod }) => name === pod);
+  const jobs = leaders.filter(({ schedule }) => schedule !== undefined);
+  const running = leaders.filter((one) => !jobs.includes(one));
   return filled({
-    pods: Object.fromEntries(leaders.map((one) => [one.name, renderPod(one, containers, around)])),
+    pods: Object.fromEntries(running.map((one) => [one.name, renderPod(one, containers, around)])),
+    jobs: Object.fromEntries(jobs.map((one) => [one.name, renderJob(one, containers, around)])),
     claims: Object.fromEntries(
       volumes.flatMap((one) =>
         "claim" in one && !("local" in one) ? [[one.claim, one.size]] : [],
@@ -36,13 +40,28 @@ export function renderSecret(release: string, names: readonly string[]): Values 
   return filled({ texts: filled({ [`${release}-secrets`]: texts }) });
 }
 
+/**
+ * A job runs `beside` the pod whose volume it shares, because file locks and shared memory, as SQLite uses them, work only on
+ * one node. It is a second writer on purpose, so it has no `ownClaims`.
+ */
+function renderJob(leader: Container, all: readonly Container[], around: Surroundings): Values {
+  const members = all.filter(({ pod }) => pod === leader.name);
+  return filled({
+    ...renderPod(leader, all, around),
+    schedule: leader.schedule,
+    beside: around.workerOf(leader) === undefined && podsSharingClaims(members, all)[0],
+    ownClaims: undefined,
+    stopsFirst: undefined,
+  });
+}
+
 function renderPod(leader: Container, all: readonly Container[], around: Surroundings): Values {
   const { replicas, hostNetwork } = leader;
   const members = all.filter(({ pod }) => pod === leader.name);
   // Backups and commands read the node of a local volume from its pod's node selector.
   const hasLocal = members.some(({ volumes }) => volumes.some((one) => "local" in one));
   const host = hasLocal ? around.workerOf(leader) : leader.host;
-  const others = writtenClaims(all.filter((container) => !members.includes(container)));
+  const others = writtenClaims(all.filter((one) => !members.includes(one) && !runsOnSchedule(one, all)));
   const taints = around.hosts.find(({ name }) => name === host)?.taints ?? [];
   const preparation = preparationOf(members, around);
   const awaited = [...new Set(members.flatMap(around.awaitedBy))];

@@ -5,6 +5,7 @@ import { didYouMean } from "../../inventory/suggest";
 import { type DraftContainer, draftContainers, type DraftRelease, found } from "./drafts";
 import { containerFields } from "./container-schema";
 import { hostNetwork, isWithin } from "./containers";
+import { jobFindings } from "./validate-jobs";
 import { pageFindings } from "./validate-pages";
 import { isGuest, podFindings, podMembers } from "./validate-pods";
 import { secretFindings } from "./validate-secrets";
@@ -21,6 +22,7 @@ export function containerFindings(draft: Draft): Finding[] {
     ...containers.flatMap((container) => [
       ...found(container.path, nameReason(container, containers)),
       ...podFindings(draft, container, containers),
+      ...jobFindings(draft, container, containers),
       ...hostFindings(draft, container, containers),
       ...Object.keys(container.config.environment ?? {}).flatMap((name) =>
         found(

@@ -1,7 +1,7 @@
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { didYouMean } from "../../inventory/suggest";
-import { type DraftContainer, type DraftRelease, found } from "./drafts";
+import { type DraftContainer, type DraftRelease, endsBecause, found } from "./drafts";
 import { draftPages } from "./page-schema";
 
 const missing = (example: string) => `is missing; write a line like \`service: ${example}\``;
@@ -14,12 +14,14 @@ export function pageFindings(
   all: readonly DraftContainer[],
 ): Finding[] {
   const own = all.filter((it) => it.release === name);
-  const names = own.filter(({ config }) => config.runBefore === undefined).map((it) => it.name);
+  const names = own.filter(({ config }) => !endsBecause(config)).map((it) => it.name);
   return draftPages(name, release).flatMap(({ service, at }) => {
     const path = [...at, "service"];
     if (isRefused(at) || isRefused(path)) return [];
     if (release.chart !== undefined) return found(path, service === undefined && missing("wiki"));
     const meant = service ?? name;
+    const ending = endsBecause(own.find((it) => it.name === meant)?.config);
+    if (names.length === 0 && ending) return found(at, `${meant} ${ending}; remove this`);
     if (
       names.length === 0 ||
       names.includes(meant) ||
@@ -30,7 +32,7 @@ export function pageFindings(
       path,
       service === undefined
         ? `${missing(names[0]!)}, with the container that serves the web app`
-        : `${service} ${own.some((it) => it.name === service) ? "has `runBefore`, so it serves nothing" : "is not a container of this release"}; ${didYouMean(service, names)}`,
+        : `${service} ${ending ?? "is not a container of this release"}; ${didYouMean(service, names)}`,
     );
   });
 }

@@ -55,7 +55,7 @@ export function podFindings(
   ];
 }
 
-const strayFindings = ({ path, config }: DraftContainer, fields: string[], reason: string) =>
+export const strayFindings = ({ path, config }: DraftContainer, fields: string[], reason: string) =>
   fields.flatMap((field) => found([...path, field], field in config && `${reason}; remove this`));
 
 const adviceAmong = (name: string, names: readonly string[]) =>
@@ -70,6 +70,11 @@ function networkFindings(
   const { network = "" } = config;
   if (isRefused(["releases", release, "programs", network])) return [];
   const leaders = siblings.filter((other) => !isGuest(other)).map(({ name }) => name);
+  if (siblings.some((other) => other.name === network && other.config.schedule !== undefined && !isGuest(other)))
+    return found(
+      [...path, "network"],
+      `${network} has a \`schedule\`, and its run could not end while this container keeps running; remove this`,
+    );
   if (!leaders.includes(network))
     return found(
       [...path, "network"],
@@ -77,7 +82,7 @@ function networkFindings(
     );
   return strayFindings(
     container,
-    ["host", "replicas", "hostname", "sidecar"],
+    ["host", "replicas", "hostname", "sidecar", "schedule"],
     `is decided by ${network}, whose pod this container shares`,
   );
 }
@@ -99,7 +104,7 @@ function initFindings(
   return [
     ...strayFindings(
       container,
-      ["host", "replicas", "hostname", "network"],
+      ["host", "replicas", "hostname", "network", "schedule"],
       `is decided by ${main}, whose pod this container shares`,
     ),
     ...strayFindings(

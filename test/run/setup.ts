@@ -18,6 +18,9 @@ const RUFF = "0.17.5";
 const ruffFolder = join(cacheFolder(), `ruff-${RUFF}`);
 export const ruff = join(ruffFolder, "bin", "ruff");
 
+/** Unpacked from Debian's package, whose installation would start a server. */
+export const promtool = join(cacheFolder(), "promtool");
+
 /** Debian's packages, by a binary of each. */
 const forLint = { git: "git", shellcheck: "shellcheck", pip3: "python3-pip" };
 const forTests = {
@@ -61,6 +64,14 @@ async function ensureRuff(progress: Progress): Promise<void> {
   });
 }
 
+async function ensurePromtool(progress: Progress): Promise<void> {
+  if (existsSync(promtool)) return;
+  progress("unpacking promtool");
+  const unpack = `folder=$(mktemp -d); trap 'rm -r "$folder"' EXIT; cd "$folder"
+    apt-get -q download prometheus; dpkg-deb -x prometheus_*.deb .; install -D usr/bin/promtool "$0"`;
+  await run("sh", ["-ec", unpack, promtool], { timeoutSeconds: 600 });
+}
+
 /** Upstream's releases have only images of the servers, so these are always built. */
 async function ensureKubernetes(progress: Progress): Promise<void> {
   const binaries = [
@@ -81,6 +92,7 @@ export const lintSetup: readonly SetupStep[] = [
 
 export const testSetup: readonly SetupStep[] = [
   ["the tests' packages", (progress) => ensurePackages(forTests, progress)],
+  ["promtool", ensurePromtool],
   ["Pulumi, helm and kubectl", (progress) => ensureToolchain(progress)],
   ["kubeadm, etcd and Kubernetes' control plane", ensureKubernetes],
 ];

@@ -3,6 +3,7 @@ import { existsSync, lstatSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "vitest";
 import { cacheFolder } from "../../lab/paths";
+import { promtool } from "../run/setup";
 import { cachedTool } from "./toolchain";
 
 const succeeds = (command: string, ...args: string[]) => spawnSync(command, args).status === 0;
@@ -36,6 +37,7 @@ const prerequisites = {
   noSystemd: ["a machine that does not run systemd", () => !existsSync("/run/systemd/system")],
   engine: ["the Pulumi CLI", () => existsSync(join(cacheFolder(), "bin", "pulumi"))],
   helm: ["helm", () => areCached("helm")],
+  promtool: ["promtool", () => existsSync(promtool)],
   kubeadm: ["kubeadm", () => areCached("kubeadm")],
   controlPlane: [
     "helm, etcd and Kubernetes' control plane binaries",

@@ -52,6 +52,7 @@ cluster       ok  3 of 3 nodes and 0 of 0 pods ready, etcd healthy on 3 of 3
 storage       ok  Ceph healthy, 3 of 3 disks up, 7% used; /srv/home on 3 of 3 hosts, 90 GiB free
 volumes       ok  0 volumes in use, 0 covered by backups
 pages         ok  1 of 1 web app answering
+jobs          -   not in the inventory
 certificates  ok  the first expires in 80 days (${WEB_APP})
 backups       ok  4 of 4 hosts backed up, at most 8 hours ago
 alerts        ok  0 firing, 0 silenced`);

@@ -22,6 +22,7 @@ import { cases as ports } from "./ports";
 import { cases as power } from "./power";
 import { cases as reach } from "./reach";
 import { cases as containerFields } from "./container-fields";
+import { cases as jobs } from "./jobs";
 import { cases as releases } from "./releases";
 import { cases as roles } from "./roles";
 import { cases as scripts } from "./scripts";
@@ -60,6 +61,7 @@ export const subjects = [
   reach,
   containerFields,
   containers,
+  jobs,
   nfs,
   volumes,
   web,
