@@ -111,7 +111,7 @@ export function offlineNodes({ hosts }: Site): string {
 }
 
 /**
- * Scales the release's Deployments and StatefulSets to zero, does the work once their pods are gone, and scales them up.
+ * Suspends the release's jobs, scales its Deployments and StatefulSets to zero, does the work once their pods are gone, and scales them up.
  *
  * If the work fails or is killed, the release stays stopped, since its data may be half written. The replica counts are
  * recorded in the cluster, so the next call restores them when it finishes. A preview shows the stopped release as drift.
@@ -124,7 +124,7 @@ export async function whileStopped<T>(
   const { name } = release;
   const begun = Date.now();
   const advice = "until this command has finished, or `pulumi up` starts it as it is";
-  const held = await inCluster("hold_release", release, context).catch((error: unknown) => {
+  const held = await hold(release, context).catch((error: unknown) => {
     context.say(`${name} may stay stopped ${advice}.`);
     throw error;
   });
@@ -134,6 +134,16 @@ export async function whileStopped<T>(
   await inCluster("resume_release", release, context);
   context.say(`${name} starts again, after ${Math.round((Date.now() - begun) / 1000)} s.`);
   return result;
+}
+
+/** @returns what it holds */
+async function hold(release: Release, context: SiteContext): Promise<string[]> {
+  // A step of its own, since a run may use up the timeout of one.
+  if (release.programs?.some(({ schedule }) => schedule !== undefined)) {
+    context.say(`Suspending the jobs of ${release.name}, and waiting for their runs to end.`);
+    await inCluster("hold_jobs", release, context);
+  }
+  return inCluster("hold_release", release, context);
 }
 
 /** Does the work while a Lease in the cluster makes `pulumi up` wait. If this process dies, the Lease expires. */

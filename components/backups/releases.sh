@@ -87,6 +87,8 @@ copy_stopped() {
   sync "$notes/$release" "$notes"
   # It waits for its turn, and so starts the release however this process ends.
   systemctl restart --no-block "$RESUME_UNIT"
+  # By itself, since the wait for a run is no downtime, and may outlast the watch of `stop_release`.
+  hold_jobs >/dev/null
   stopped_at=$(date +%s)
   stop_release
   if [ -n "$killed" ] && ! is_allowed forced-stop; then

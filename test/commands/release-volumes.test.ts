@@ -41,16 +41,54 @@ test("work that fails leaves the release still, and the next run starts it", asy
   expect(host.text("workloads")).toBe(running);
 });
 
+const asBackup = (host: StandInHost, step: string) =>
+  host.run(accessOf(site.hosts[0]!), {
+    text: scriptFrom("components/releases/live/hold.sh", step),
+    vars: { release: "page", namespace: "web", holder: "backup" },
+  });
+
 test("a nightly backup neither takes nor starts what a command holds", async () => {
   const host = cluster(held);
-  const run = (step: string) =>
-    host.run(accessOf(site.hosts[0]!), {
-      text: scriptFrom("components/releases/live/hold.sh", step),
-      vars: { release: "page", namespace: "web", holder: "backup" },
-    });
-  await expect(run("hold_release")).rejects.toThrow("page is held still by an import");
-  await run("resume_release");
+  await expect(asBackup(host, "hold_release")).rejects.toThrow("page is held still by an import");
+  await asBackup(host, "resume_release");
   expect(host.text("workloads")).toBe(held);
+});
+
+const withJobs = String.raw`case "$5 $6" in
+  "get cronjobs") cat "$host/cronjobs" ;;
+  "get jobs") ;;
+  "get pods")
+    case "$*" in *job-of*)
+      [ -s "$host/runs" ] || exit 0
+      cat "$host/runs"; : >"$host/runs"; cat "$host/cronjobs" "$host/workloads" >"$host/during-run"; exit ;;
+    esac ;;
+  "patch cronjob/"*)
+    name=$(echo "$6" | cut -d / -f 2); shift 9
+    rest=$(echo "$1" | sed -E 's/.*held":(null|"(.*)")}},.*:([a-z]+)}}/\3 \2/; s/ $//')
+    sed -i "s|/$name .*|/$name $rest|" "$host/cronjobs"; exit ;;
+esac
+case $6 in cronjobs | jobs) exit ;; esac
+${kubectl}`;
+const scheduled = "CronJob/tidy false\nCronJob/paused true\n";
+const suspended = scheduled.replace("false", "true command");
+const clusterWithJobs = (workloads: string, cronjobs: string) =>
+  new StandInHost(
+    { kubectl: withJobs, curl: "echo ok" },
+    { workloads, cronjobs, runs: "tidy-1 running\n", "own/member": "digest" },
+  );
+
+test.each([running, ""])("jobs end before anything stops, and a paused one stays so: %j", async (workloads) => {
+  const host = clusterWithJobs(workloads, scheduled);
+  expect(await still(host, async () => host.text("cronjobs"))).toBe(suspended);
+  expect(host.text("during-run")).toBe(suspended + workloads);
+  expect(host.text("cronjobs")).toBe(scheduled);
+});
+
+test("a nightly backup does not resume the jobs that a command holds", async () => {
+  const host = clusterWithJobs("", suspended);
+  await expect(asBackup(host, "hold_release")).rejects.toThrow("page is held still by an import");
+  await asBackup(host, "resume_release");
+  expect(host.text("cronjobs")).toBe(suspended);
 });
 
 test("before the first `pulumi up` there is nothing to stop", async () => {

@@ -4,11 +4,13 @@
 {{- $values := set (omit $.Values "pods") "pods" (dict $job $its) }}
 {{- $context := set (omit $ "Values") "Values" $values }}
 {{- $deployment := include (print $.Template.BasePath "/deployments.yaml") $context | fromYaml }}
-{{- $labels := $deployment.metadata.labels }}
+{{- /* Backups and restores find a release's jobs, their runs and their pods by this label. */}}
+{{- $labels := set $deployment.metadata.labels "croft.internal/job-of" $.Release.Name }}
 {{- $pod := $deployment.spec.template }}
+{{- $_ := set $pod.metadata "labels" (merge $pod.metadata.labels $labels) }}
 {{- $_ := set $pod.spec "restartPolicy" "Never" }}
 {{- /* The concurrency policy does not cover a run that is started by hand. All nodes have one OS. */}}
-{{- $alone := dict "topologyKey" "kubernetes.io/os" "labelSelector" (dict "matchLabels" $labels) }}
+{{- $alone := dict "topologyKey" "kubernetes.io/os" "labelSelector" $deployment.spec.selector }}
 {{- $affinity := dict "podAntiAffinity" (dict "requiredDuringSchedulingIgnoredDuringExecution" (list $alone)) }}
 {{- with .beside }}
 {{- $other := dict "app.kubernetes.io/instance" $.Release.Name "app.kubernetes.io/name" . }}

@@ -32,17 +32,84 @@ pods_ended() {
     [ -z "$pods" ]
 }
 
-# Returns when its pods have ended, and prints the workloads that it holds. Only a command takes over from another holder:
-# what that has left may be half written.
-hold_release() {
-  on_node
-  administer
-  found=$(workloads)
-  [ -n "$found" ] || return 0
-  if [ "$holder" != command ] && printf '%s\n' "$found" | grep -q '^[^ ]* 0 .* command$'; then
+# `refuse_if_held LINES PATTERN`. Only a command takes over from another holder: what that has left may be half written.
+refuse_if_held() {
+  if [ "$holder" != command ] && printf '%s\n' "$1" | grep -q "$2"; then
     echo "$release is held still by an import or a restore that has not ended" >&2
     return 1
   fi
+}
+
+# Prints "NAME SUSPENDED" for each of its scheduled jobs, then " HOLDER" from the note on one that is held. A chart's CronJobs
+# are left alone: unless it declares `suspend`, no `pulumi up` would resume one that a killed command has left suspended.
+scheduled_jobs() {
+  listed=$(kubectl -n "$namespace" get cronjobs -l "croft.internal/job-of=$release" -o go-template='
+    {{- range .items}}{{.kind}}/{{.metadata.name}} {{.spec.suspend}}
+      {{- with .metadata.annotations}}{{with index . "croft.internal/held"}} {{.}}{{end}}{{end}}{{"\n"}}
+    {{- end}}') || return
+  printf '%s\n' "$listed" | sed -n 's|^CronJob/||p'
+}
+
+# `set_suspended NAME SUSPENDED NOTE`
+set_suspended() {
+  kubectl -n "$namespace" patch "cronjob/$1" --type merge </dev/null >/dev/null \
+    -p "{\"metadata\":{\"annotations\":{\"croft.internal/held\":$3}},\"spec\":{\"suspend\":$2}}"
+}
+
+# Whether no run is left. Otherwise, `$runs` has a line "NAME" for each, followed by " running" if a container of it runs.
+runs_ended() {
+  # First those that have no pod yet, so that none slips between the two lists.
+  runs=$(
+    kubectl -n "$namespace" get jobs -l "croft.internal/job-of=$release" -o go-template='
+      {{- range .items}}{{if not .status.startTime}}{{.metadata.name}}{{"\n"}}{{end}}{{end}}' &&
+      kubectl -n "$namespace" get pods -l "croft.internal/job-of=$release" --field-selector "$(live_pods)" -o go-template='
+        {{- range .items}}{{index .metadata.labels "job-name"}}
+          {{- range .status.initContainerStatuses}}{{if .state.running}} running{{end}}{{end}}
+          {{- range .status.containerStatuses}}{{if .state.running}} running{{end}}{{end}}{{"\n"}}
+        {{- end}}'
+  ) && [ -z "$runs" ]
+}
+
+# Suspends its jobs, prints those that it holds, and returns when their runs have ended.
+hold_jobs() {
+  on_node
+  administer
+  cronjobs=$(scheduled_jobs)
+  [ -n "$cronjobs" ] || return 0
+  refuse_if_held "$cronjobs" ' true command$'
+  printf '%s\n' "$cronjobs" | while read -r cronjob suspended by; do
+    # The inventory has paused it.
+    [ "$suspended$by" != true ] || continue
+    set_suspended "$cronjob" true "\"$holder\""
+    echo "CronJob/$cronjob"
+  done
+  if await 300 "the jobs" runs_ended 2>/dev/null; then return 0; fi
+  # One that cannot start, such as for lack of its image, would block every backup, and the rollback that repairs it. It fails instead.
+  for run in $(printf '%s\n' "$runs" | sed '/ running/d'); do
+    kubectl -n "$namespace" patch "job/$run" --type merge -p '{"spec":{"activeDeadlineSeconds":1}}' </dev/null >/dev/null
+  done
+  if await 3300 "the jobs" runs_ended 2>/dev/null; then return 0; fi
+  run=$(printf '%s\n' "$runs" | sed 's/ .*//; q')
+  echo "the run $run of a job has not ended within an hour; wait for it, or end it with \`kubectl -n $namespace delete job/$run\`" >&2
+  return 1
+}
+
+# Resumes the jobs that $holder has suspended. Kubernetes then makes up for a run that was due meanwhile.
+resume_jobs() {
+  cronjobs=$(scheduled_jobs)
+  printf '%s\n' "$cronjobs" | while read -r cronjob _ by; do
+    [ "$by" != "$holder" ] || set_suspended "$cronjob" false null
+  done
+}
+
+# Returns when its pods have ended, and prints the workloads that it holds. Its jobs end first, since they may need the others.
+hold_release() {
+  on_node
+  administer
+  hold_jobs
+  found=$(workloads)
+  [ -n "$found" ] || return 0
+  refuse_if_held "$found" '^[^ ]* 0 .* command$'
   printf '%s\n' "$found" | while read -r workload replicas _ before _; do
     [ "$replicas" != 0 ] || replicas=$before
     [ -n "$replicas" ] || continue
@@ -65,6 +132,7 @@ resume_release() {
     [ "$replicas" != 0 ] || replicas=$before
     set_replicas "$workload" "$replicas" null
   done
+  resume_jobs
 }
 
 # Prints the names of its claims: those that Helm has made, and those of its StatefulSets, which have their labels.
@@ -82,12 +150,12 @@ release_claims() {
   done
 }
 
-# Prints "NAME:NODE" for each local volume that its Deployments mount.
+# Prints "NAME:NODE" for each local volume that its Deployments and CronJobs mount.
 local_volumes() {
   on_node
   administer
-  listed=$(kubectl -n "$namespace" get deployments -o go-template='
-    {{- range .items}}{{$pod := .spec.template.spec}}{{with $notes := .metadata.annotations}}{{with $nodes := $pod.nodeSelector}}
+  listed=$(kubectl -n "$namespace" get deployments,cronjobs -o go-template='
+    {{- range .items}}{{$pod := (or .spec.jobTemplate .).spec.template.spec}}{{with $notes := .metadata.annotations}}{{with $nodes := $pod.nodeSelector}}
       {{- range $pod.volumes}}{{with .hostPath}}{{if .type}}
         {{- index $notes "meta.helm.sh/release-name"}} {{.path}} {{index $nodes "kubernetes.io/hostname"}}{{"\n"}}
       {{- end}}{{end}}{{end}}

@@ -1,0 +1,189 @@
+/**
+ * A site of one node in a folder of its own, with Croft installed from its package: the library with the examples of
+ * docs/library.md, `--target`, and a scheduled job. The test creates this twin, and removes it. Each test continues where the one
+ * before has ended. Not proved here: Pulumi's own plugins, a missed run, and that a job follows its volume's pod among several nodes.
+ */
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { stringify } from "yaml";
+import { twinNetwork } from "../../lab/twin/plan";
+import { exampleOf } from "../support/library-examples";
+import { mosquitto } from "./support/applications";
+import { LabSite } from "./support/site";
+import { statusOf } from "./support/status";
+
+const stack = "library";
+const address = twinNetwork(stack).gateway.replace(/\d+$/, "11");
+const checkout = process.cwd();
+const folder = mkdtempSync(join(tmpdir(), "croft-library-"));
+const patiently = { timeout: 240_000, interval: 3000 };
+
+const shell = (text: string) => ({ image: mosquitto.image, entrypoint: ["sh", "-ec", text] });
+const server = (note: string) => ({
+  ...shell("trap exit TERM; sleep infinity & wait"),
+  environment: { NOTE: note },
+});
+
+/** The test steers the job with the files `block` and `fail` in its volume. */
+const tidy = {
+  ...shell(`cd /data; echo "begin $TOKEN" >>runs; date >/own/last
+    while [ -e block ]; do sleep 1; done
+    echo end >>runs; [ ! -e fail ] || exit 7`),
+  schedule: "* * * * *",
+  environment: { TOKEN: "$(secret:token)" },
+};
+
+function inventory({ note = "first", volume = "data", more = {} } = {}): string {
+  const volumes = { "/data": { size: "1Gi", name: volume } };
+  // A volume that no Deployment mounts.
+  const own = { ...volumes, "/own": { size: "1Gi", name: "own", local: true } };
+  const roles = ["control-plane", "worker", "monitoring"];
+  return stringify(
+    {
+      site: stack,
+      classes: { box: { architecture: "amd64", roles } },
+      hosts: { pi1: { class: "box", address, mesh: "10.66.0.11" } },
+      mesh: { kind: "wireguard", network: "10.66.0.0/24" },
+      kubernetes: { version: "v1.36.8", containerd: "2.3.8", parallelReleases: 2 },
+      monitoring: {},
+      backups: { to: "pi1:/srv/backups", folders: ["/etc/ssh"], releases: { wiki: {} } },
+      releases: {
+        wiki: {
+          secrets: { token: "given" },
+          programs: { app: { ...server(note), volumes }, tidy: { ...tidy, volumes: own } },
+        },
+        other: server(note),
+      },
+      ...more,
+    },
+    { aliasDuplicateObjects: false },
+  );
+}
+
+// Without their scripts, @pulumi's packages do not try to download plugins that the lab has.
+const install = (...what: string[]) => execFileSync("npm", ["install", "--ignore-scripts", ...what]);
+
+let site: LabSite;
+beforeAll(async () => {
+  execFileSync("npm", ["pack", "--ignore-scripts", "--pack-destination", folder]);
+  process.chdir(folder);
+  install("./croft-0.1.0.tgz");
+  execFileSync("npx", ["croft", "init", stack, `pi1=${address}`]);
+  // LabSite starts the commands from here.
+  symlinkSync("node_modules/croft/dist", "dist");
+  LabSite.declare(stack, inventory());
+  site = await LabSite.raise(stack);
+});
+afterAll(async () => {
+  await LabSite.remove(stack);
+  process.chdir(checkout);
+  rmSync(folder, { recursive: true });
+});
+
+async function must(line: string): Promise<string> {
+  const { code, stdout, stderr } = await site.run("bash", ["-ec", line]);
+  expect(code, stdout + stderr).toBe(0);
+  return stdout;
+}
+
+const kubectl = (args: string) => must(`kubectl -n wiki ${args}`);
+const inVolume = (text: string) => site.on("pi1", `cd /srv/croft/volumes/wiki/data/data && ${text}`);
+const lastLine = () => inVolume("touch runs; tail -n 1 runs");
+const isSuspended = () => kubectl("get cronjob tidy -o jsonpath={.spec.suspend}");
+const up = "pulumi up --yes --skip-preview --non-interactive";
+
+test("a job runs with its release's volume and secret", async () => {
+  await expect.poll(() => inVolume("touch runs; head -n 2 runs"), patiently).toBe("begin lab-wiki.token\nend\n");
+});
+
+/** Runs a command that stops the release while a run of the job is blocked, and checks that it waits. */
+async function duringRun(line: string): Promise<string> {
+  await inVolume("touch block");
+  await expect.poll(lastLine, patiently).toMatch(/^begin/);
+  const done = must(line);
+  await expect.poll(() => Promise.race([done, isSuspended()]), patiently).toBe("true");
+  await new Promise((resolve) => setTimeout(resolve, 15_000));
+  // The job may need the application until it has ended.
+  expect(await kubectl("get deployment app -o jsonpath={.status.readyReplicas}")).toBe("1");
+  await inVolume("echo waited >>runs; rm block");
+  const said = await done;
+  expect(await isSuspended()).toBe("false");
+  return said;
+}
+
+test("a backup and a restore suspend the job, and wait for its run", async () => {
+  const release = `--release wiki --stack ${stack}`;
+  expect(await duringRun(`npx croft backup ${release}`)).toContain("wiki is backed up");
+  const said = await duringRun(`npx croft restore ${release} --yes`);
+  expect(said).toContain("/srv/croft-local/wiki/own/before-restore-");
+  // The backup has the end of the first run that was waited for, and the data that was set aside has that of both.
+  const waits = (data: string) => inVolume(`grep -A1 --no-group-separator waited ../${data}/runs`);
+  expect(await waits("data")).toBe("waited\nend\n");
+  expect(await waits("before-restore-*")).toBe("waited\nend\n".repeat(2));
+});
+
+const jobProblems = async () =>
+  (await statusOf(site)).problems.filter((problem) => /^job |JobFailed/.test(problem));
+
+test("a failed run shows in status and fires an alert, until a run succeeds", async () => {
+  await inVolume("touch fail");
+  await expect.poll(jobProblems, { timeout: 400_000, interval: 15_000 }).toEqual([
+    expect.stringMatching(/^job wiki\/tidy: its run of .* ago has failed: tidy exited with 7$/),
+    "alert JobFailed: The last run of the job wiki/tidy has failed",
+  ]);
+  await inVolume("rm fail");
+  await expect
+    .poll(async () => (await statusOf(site)).layers["jobs"], { ...patiently, interval: 15_000 })
+    .toEqual({ state: "ok", summary: "1 of 1 scheduled job on time and without a failure" });
+});
+
+test("the switch from index.js to TypeScript previews empty, and keeps the outputs", async () => {
+  await must("npx croft init --typescript; test ! -e index.js");
+  install();
+  site = await LabSite.open(stack);
+  const said = await must("pulumi preview --diff --non-interactive --expect-no-changes");
+  expect(said).not.toMatch(/outputs/i);
+});
+
+test("the example of a Kubernetes object runs, and its unit test passes", async () => {
+  writeFileSync("index.ts", exampleOf("A Kubernetes object"));
+  expect((await site.up()).map(({ op, name }) => `${op} ${name}`)).toEqual(["create settings"]);
+  expect(await kubectl("get configmap settings -o jsonpath={.data.site}")).toBe(stack);
+
+  writeFileSync("index.test.ts", exampleOf("A unit test").replace("setAllConfig({", '$& "croft:wiki.token": "test",'));
+  LabSite.declare("home", inventory({ more: { site: "home" } }));
+  expect(await must("npx tsc && node --test --test-reporter=tap bin/index.test.js")).toContain("# pass 1");
+});
+
+test("the example of a command runs on the host", async () => {
+  writeFileSync("index.ts", exampleOf("A command on a host"));
+  await must(`ssh-agent sh -c 'ssh-add "$CROFT_SSH_KEY" && ${up}'`);
+  expect(await site.output("kernel")).toBe((await site.on("pi1", "uname -r")).trim());
+});
+
+const [ofRelease, ofHost] = exampleOf("Applying one release or one host")
+  .split("\n")
+  .map((line) => line.replace("pulumi up", up)) as [string, string];
+
+test("a targeted run applies one release, or one host, and nothing else", async () => {
+  LabSite.declare(stack, inventory({ note: "second", more: { timeServers: [address] } }));
+  const state = async () => [
+    await must("kubectl get deployments -A -l 'app.kubernetes.io/instance in (wiki,other)' -o 'jsonpath={..containers[*].env[0].value}'"),
+    (await site.on("pi1", "cat /etc/chrony/chrony.conf")).includes(`${address} `),
+  ];
+  await must(ofRelease);
+  expect(await state()).toEqual(["first second", false]);
+  await must(ofHost);
+  expect(await state()).toEqual(["first second", true]);
+});
+
+test("a targeted run still refuses an edit that loses data", async () => {
+  LabSite.declare(stack, inventory({ note: "second", volume: "renamed" }));
+  const { code, stdout } = await site.run("bash", ["-c", ofRelease]);
+  expect(code, stdout).not.toBe(0);
+  expect(stdout).toContain("would start on the empty volume wiki/renamed");
+  expect(await kubectl("get pvc -o name")).toBe("persistentvolumeclaim/data\n");
+});
