@@ -18,7 +18,9 @@ export interface DatacentreOutputs {
   /** URL of the S3 endpoint. */
   readonly objects?: string;
   /** Keys of its users, by name; secret. */
-  readonly objectUsers?: Readonly<Record<string, pulumi.Output<{ readonly accessKey: string; readonly secretKey: string }>>>;
+  readonly objectUsers?: Readonly<
+    Record<string, pulumi.Output<{ readonly accessKey: string; readonly secretKey: string }>>
+  >;
   /** Administrator's kubeconfig for the workstation; secret. */
   readonly kubeconfig?: pulumi.Output<string>;
   /** URL of the release that is exposed on port 80. */

@@ -19,7 +19,9 @@ export function byName<T>(
       if (typeof name === "symbol" || name in all || probes.test(name))
         return Reflect.get(all, name) as unknown;
       const advice = didYouMean(name, Object.keys(all));
-      throw new RunError(`the program asks for the ${noun} ${name}, which is not in the inventory; ${advice}`);
+      throw new RunError(
+        `the program asks for the ${noun} ${name}, which is not in the inventory; ${advice}`,
+      );
     },
   });
 }

@@ -65,7 +65,10 @@ export function renderPodsRbac(user: string, site: Site) {
     {
       kind: "ClusterRole",
       ...named,
-      rules: [{ apiGroups: [""], resources: ["pods"], verbs: ["list"] }, ...(scheduledJobs(site.releases).length > 0 ? [jobs] : [])],
+      rules: [
+        { apiGroups: [""], resources: ["pods"], verbs: ["list"] },
+        ...(scheduledJobs(site.releases).length > 0 ? [jobs] : []),
+      ],
     },
     {
       kind: "ClusterRoleBinding",

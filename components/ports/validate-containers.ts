@@ -42,7 +42,10 @@ export function deadEndFindings({ inventory, isRefused }: Draft): Finding[] {
     const hasJobs = release.chart === undefined && configs.some((it) => it?.schedule !== undefined);
     if (hasJobs && configs.every((it) => endsBecause(it)))
       return ["expose", "address"].flatMap((field) =>
-        found([...at, field], field in release && "leads to no container that keeps running; remove this"),
+        found(
+          [...at, field],
+          field in release && "leads to no container that keeps running; remove this",
+        ),
       );
     const pages = draftPages(name, release);
     const containers = portsByContainer(name, release, pages);

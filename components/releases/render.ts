@@ -61,7 +61,9 @@ function renderPod(leader: Container, all: readonly Container[], around: Surroun
   // Backups and commands read the node of a local volume from its pod's node selector.
   const hasLocal = members.some(({ volumes }) => volumes.some((one) => "local" in one));
   const host = hasLocal ? around.workerOf(leader) : leader.host;
-  const others = writtenClaims(all.filter((one) => !members.includes(one) && !runsOnSchedule(one, all)));
+  const others = writtenClaims(
+    all.filter((one) => !members.includes(one) && !runsOnSchedule(one, all)),
+  );
   const taints = around.hosts.find(({ name }) => name === host)?.taints ?? [];
   const preparation = preparationOf(members, around);
   const awaited = [...new Set(members.flatMap(around.awaitedBy))];

@@ -47,7 +47,9 @@ const macros = new Map([
 function valuesOf(item: string, { least, most, names }: Field): number[] {
   const [matched, from, to, step] = /^(?:\*|(\w+)(?:-(\w+))?)(?:\/([1-9]\d?))?$/.exec(item) ?? [];
   const numberOf = (word: string) =>
-    /^\d+$/.test(word) ? Number(word) : least + (names?.split(" ") ?? []).indexOf(word.toLowerCase());
+    /^\d+$/.test(word)
+      ? Number(word)
+      : least + (names?.split(" ") ?? []).indexOf(word.toLowerCase());
   const first = from === undefined ? least : numberOf(from);
   const last = to !== undefined ? numberOf(to) : from === undefined || step ? most : first;
   if (matched === undefined || first < least || last > most) return [];

@@ -70,7 +70,11 @@ function networkFindings(
   const { network = "" } = config;
   if (isRefused(["releases", release, "programs", network])) return [];
   const leaders = siblings.filter((other) => !isGuest(other)).map(({ name }) => name);
-  if (siblings.some((other) => other.name === network && other.config.schedule !== undefined && !isGuest(other)))
+  if (
+    siblings.some(
+      (other) => other.name === network && other.config.schedule !== undefined && !isGuest(other),
+    )
+  )
     return found(
       [...path, "network"],
       `${network} has a \`schedule\`, and its run could not end while this container keeps running; remove this`,

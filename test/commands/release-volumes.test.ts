@@ -77,11 +77,27 @@ const clusterWithJobs = (workloads: string, cronjobs: string) =>
     { workloads, cronjobs, runs: "tidy-1 running\n", "own/member": "digest" },
   );
 
-test.each([running, ""])("jobs end before anything stops, and a paused one stays so: %j", async (workloads) => {
-  const host = clusterWithJobs(workloads, scheduled);
-  expect(await still(host, async () => host.text("cronjobs"))).toBe(suspended);
-  expect(host.text("during-run")).toBe(suspended + workloads);
-  expect(host.text("cronjobs")).toBe(scheduled);
+test.each([running, ""])(
+  "jobs end before anything stops, and a paused one stays so: %j",
+  async (workloads) => {
+    const host = clusterWithJobs(workloads, scheduled);
+    expect(await still(host, async () => host.text("cronjobs"))).toBe(suspended);
+    expect(host.text("during-run")).toBe(suspended + workloads);
+    expect(host.text("cronjobs")).toBe(scheduled);
+  },
+);
+
+test("a run that cannot start is made to fail, and one that runs is not", async () => {
+  const stuck = String.raw`case "$5 $6" in
+    "get cronjobs") echo CronJob/tidy false ;;
+    "get pods") [ -e "$host/patched" ] || printf 'stuck-1\nbusy-1 running\n' ;;
+    "patch job/"*) shift 5; echo "$*" >>"$host/patched" ;;
+  esac`;
+  const host = new StandInHost({ kubectl: stuck, sleep: ":" });
+  await asBackup(host, "hold_jobs");
+  expect(host.text("patched")).toBe(
+    'job/stuck-1 --type merge -p {"spec":{"activeDeadlineSeconds":1}}\n',
+  );
 });
 
 test("a nightly backup does not resume the jobs that a command holds", async () => {

@@ -64,7 +64,8 @@ function inventory({ note = "first", volume = "data", more = {} } = {}): string 
 }
 
 // Without their scripts, @pulumi's packages do not try to download plugins that the lab has.
-const install = (...what: string[]) => execFileSync("npm", ["install", "--ignore-scripts", ...what]);
+const install = (...what: string[]) =>
+  execFileSync("npm", ["install", "--ignore-scripts", ...what]);
 
 let site: LabSite;
 beforeAll(async () => {
@@ -90,13 +91,16 @@ async function must(line: string): Promise<string> {
 }
 
 const kubectl = (args: string) => must(`kubectl -n wiki ${args}`);
-const inVolume = (text: string) => site.on("pi1", `cd /srv/croft/volumes/wiki/data/data && ${text}`);
+const inVolume = (text: string) =>
+  site.on("pi1", `cd /srv/croft/volumes/wiki/data/data && ${text}`);
 const lastLine = () => inVolume("touch runs; tail -n 1 runs");
 const isSuspended = () => kubectl("get cronjob tidy -o jsonpath={.spec.suspend}");
 const up = "pulumi up --yes --skip-preview --non-interactive";
 
 test("a job runs with its release's volume and secret", async () => {
-  await expect.poll(() => inVolume("touch runs; head -n 2 runs"), patiently).toBe("begin lab-wiki.token\nend\n");
+  await expect
+    .poll(() => inVolume("touch runs; head -n 2 runs"), patiently)
+    .toBe("begin lab-wiki.token\nend\n");
 });
 
 /** Runs a command that stops the release while a run of the job is blocked, and checks that it waits. */
@@ -130,10 +134,12 @@ const jobProblems = async () =>
 
 test("a failed run shows in status and fires an alert, until a run succeeds", async () => {
   await inVolume("touch fail");
-  await expect.poll(jobProblems, { timeout: 400_000, interval: 15_000 }).toEqual([
-    expect.stringMatching(/^job wiki\/tidy: its run of .* ago has failed: tidy exited with 7$/),
-    "alert JobFailed: The last run of the job wiki/tidy has failed",
-  ]);
+  await expect
+    .poll(jobProblems, { timeout: 400_000, interval: 15_000 })
+    .toEqual([
+      expect.stringMatching(/^job wiki\/tidy: its run of .* ago has failed: tidy exited with 7$/),
+      "alert JobFailed: The last run of the job wiki/tidy has failed",
+    ]);
   await inVolume("rm fail");
   await expect
     .poll(async () => (await statusOf(site)).layers["jobs"], { ...patiently, interval: 15_000 })
@@ -153,9 +159,14 @@ test("the example of a Kubernetes object runs, and its unit test passes", async 
   expect((await site.up()).map(({ op, name }) => `${op} ${name}`)).toEqual(["create settings"]);
   expect(await kubectl("get configmap settings -o jsonpath={.data.site}")).toBe(stack);
 
-  writeFileSync("index.test.ts", exampleOf("A unit test").replace("setAllConfig({", '$& "croft:wiki.token": "test",'));
+  writeFileSync(
+    "index.test.ts",
+    exampleOf("A unit test").replace("setAllConfig({", '$& "croft:wiki.token": "test",'),
+  );
   LabSite.declare("home", inventory({ more: { site: "home" } }));
-  expect(await must("npx tsc && node --test --test-reporter=tap bin/index.test.js")).toContain("# pass 1");
+  expect(await must("npx tsc && node --test --test-reporter=tap bin/index.test.js")).toContain(
+    "# pass 1",
+  );
 });
 
 test("the example of a command runs on the host", async () => {
@@ -171,7 +182,9 @@ const [ofRelease, ofHost] = exampleOf("Applying one release or one host")
 test("a targeted run applies one release, or one host, and nothing else", async () => {
   LabSite.declare(stack, inventory({ note: "second", more: { timeServers: [address] } }));
   const state = async () => [
-    await must("kubectl get deployments -A -l 'app.kubernetes.io/instance in (wiki,other)' -o 'jsonpath={..containers[*].env[0].value}'"),
+    await must(
+      "kubectl get deployments -A -l 'app.kubernetes.io/instance in (wiki,other)' -o 'jsonpath={..containers[*].env[0].value}'",
+    ),
     (await site.on("pi1", "cat /etc/chrony/chrony.conf")).includes(`${address} `),
   ];
   await must(ofRelease);

@@ -154,7 +154,11 @@ test("a cluster without objects gets its provider when the program asks for it, 
 });
 
 test.each([
-  ["home", "releases.wikki", "the release wikki, which is not in the inventory; did you mean wiki?"],
+  [
+    "home",
+    "releases.wikki",
+    "the release wikki, which is not in the inventory; did you mean wiki?",
+  ],
   ["home", 'connectionTo("nas")', "the host nas, which is not in the inventory; write pi1"],
   ["bare", "kubernetes.provider", "has no cluster; add a `kubernetes` section"],
 ])("on %s, %s is refused", (stack, member, reason) =>
@@ -178,7 +182,14 @@ test("the package's files can still be required by their paths", () => {
 
 test("types/ is what `npm run docs` writes", () => {
   const fresh = join(folder, "types");
-  must("node", "node_modules/typescript/bin/tsc", "-p", join(root, "tsconfig.types.json"), "--outDir", fresh);
+  must(
+    "node",
+    "node_modules/typescript/bin/tsc",
+    "-p",
+    join(root, "tsconfig.types.json"),
+    "--outDir",
+    fresh,
+  );
   const textsIn = (place: string) =>
     readdirSync(place, { recursive: true, encoding: "utf8" })
       .filter((path) => path.endsWith(".ts"))

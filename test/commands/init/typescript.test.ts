@@ -30,7 +30,9 @@ test("the switch keeps the project's settings, and a second one changes nothing"
   const written = switchToTypeScript(folder, root);
   expect(readdirSync(folder).sort()).toEqual(written.sort());
   expect(written).not.toContain("index.js");
-  expect(at("Pulumi.yaml")).toBe(old["Pulumi.yaml"]!.replace("typescript: false", "typescript: true"));
+  expect(at("Pulumi.yaml")).toBe(
+    old["Pulumi.yaml"]!.replace("typescript: false", "typescript: true"),
+  );
   expect(at(".gitignore")).toBe("mine\nbin/\n");
   expect(JSON.parse(at("package.json"))).toEqual({
     ...manifest,

@@ -22,12 +22,17 @@ const run = (minutes: number, type?: string) => {
 const failedPod = `Pod|tidy|tidy-3-x|${ago(3)}||node3||Job|tidy-3-|${JSON.stringify({
   phase: "Failed",
   conditions: conditions("PodScheduled"),
-  containerStatuses: [{ name: "tidy", ready: false, state: { terminated: { exitCode: 7 } }, lastState: {} }],
+  containerStatuses: [
+    { name: "tidy", ready: false, state: { terminated: { exitCode: 7 } }, lastState: {} },
+  ],
 })}`;
 
 const verdict = (listed: string[]) =>
   jobs.judge(
-    surveyOf({ all: { jobs: answer({ jobs: listed.join("\n") }), cluster: objects(failedPod) } }, site),
+    surveyOf(
+      { all: { jobs: answer({ jobs: listed.join("\n") }), cluster: objects(failedPod) } },
+      site,
+    ),
   );
 
 const missed = "a run that was due 19 minutes ago has not started";
@@ -41,7 +46,11 @@ test.each<[string, string[], string[]]>([
     [cronJob(1), run(1), run(3, "Failed"), run(4, "Complete")],
     ["its run of 3 minutes ago has failed: tidy exited with 7"],
   ],
-  ["has failed without a pod", [cronJob(5), run(5, "Failed")], ["its run of 5 minutes ago has failed: out of time"]],
+  [
+    "has failed without a pod",
+    [cronJob(5), run(5, "Failed")],
+    ["its run of 5 minutes ago has failed: out of time"],
+  ],
   ["is not started", [cronJob(20)], [missed]],
   ["has never run", [`CronJob|tidy|tidy|${ago(20)}||false|{}`], [missed]],
   ["hangs", [cronJob(20), run(20)], [`${missed}, since the one before has not ended`]],

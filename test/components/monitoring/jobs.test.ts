@@ -32,7 +32,11 @@ function metrics(schedule: string, cronJobs: object[], runs: object[] = []): str
   const job = { namespace: "wiki", name: "tidy", schedule: parseSchedule(schedule) };
   const code = "import json, sys, jobs; sys.stdout.write(jobs.lines(*json.load(sys.stdin)))";
   const input = JSON.stringify([job, cronJobs, runs]);
-  return execFileSync("python3", ["-Bc", code], { cwd: "components/monitoring", input, encoding: "utf8" });
+  return execFileSync("python3", ["-Bc", code], {
+    cwd: "components/monitoring",
+    input,
+    encoding: "utf8",
+  });
 }
 
 const labels = '{namespace="wiki",cronjob="tidy"}';
@@ -59,7 +63,10 @@ test.each([
 
 test("only a site with jobs has their exporter, alerts and rights", () => {
   const stored = (more: object) => {
-    const site = siteOf({ ...stackDocument("optiplex"), releases: { a: { image: "a:1", ...more } } });
+    const site = siteOf({
+      ...stackDocument("optiplex"),
+      releases: { a: { image: "a:1", ...more } },
+    });
     const host = site.hosts.find(({ roles }) => roles.includes("monitoring"))!;
     const text = JSON.stringify([daemonsOf(site, host), renderPodsRbac("user", site)]);
     const parts = ["python3 /usr/local/lib/croft/jobs.py", "eitherDay", "JobMissed", '"batch"'];
@@ -84,7 +91,11 @@ test.runIf(has("promtool"))("a failed and a missed run fire, and a late one does
     "The last run of the job wiki/broken has failed",
     "`kubectl -n wiki logs -l app.kubernetes.io/name=broken` shows its last log lines.",
   );
-  const missed = alert("stuck", "The job wiki/stuck is 22m 0s late", "`npx croft status` says why.");
+  const missed = alert(
+    "stuck",
+    "The job wiki/stuck is 22m 0s late",
+    "`npx croft status` says why.",
+  );
   const scenario = {
     interval: "1m",
     input_series: [
@@ -101,7 +112,13 @@ test.runIf(has("promtool"))("a failed and a missed run fire, and a late one does
     ],
   };
   writeFileSync(join(folder, "rules.yml"), renderAlerts(true));
-  writeFileSync(join(folder, "tests.yml"), stringify({ rule_files: ["rules.yml"], tests: [scenario] }));
-  const done = spawnSync(promtool, ["test", "rules", "tests.yml"], { cwd: folder, encoding: "utf8" });
+  writeFileSync(
+    join(folder, "tests.yml"),
+    stringify({ rule_files: ["rules.yml"], tests: [scenario] }),
+  );
+  const done = spawnSync(promtool, ["test", "rules", "tests.yml"], {
+    cwd: folder,
+    encoding: "utf8",
+  });
   expect(done.status, done.stdout + done.stderr).toBe(0);
 });

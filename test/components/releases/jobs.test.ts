@@ -24,7 +24,8 @@ const image = "mariadb:11.8";
 const volumes = { "/data": { size: "1Gi", name: "data" } };
 const app = { image, volumes, ports: [80] };
 const job = { image, schedule: "0 3 * * *" };
-const documentWith = (releases: object) => ({ ...stackDocument("lab"), releases });
+/** As a copy, since YAML would write an object that occurs twice as an alias. */
+const documentWith = (releases: object) => ({ ...stackDocument("lab"), releases: JSON.parse(JSON.stringify(releases)) as object });
 const rendered = (wiki: object) =>
   renderedChart(siteOf(documentWith({ wiki })), { secrets: { token: "t" } });
 const pod = "spec.jobTemplate.spec.template.spec";
@@ -84,7 +85,9 @@ describe.runIf(has("helm"))("the chart", () => {
   });
 
   test("it does not wait for a container that is stopped", () => {
-    const objects = rendered({ programs: { app: { ...app, replicas: 0 }, job: { ...job, volumes } } });
+    const objects = rendered({
+      programs: { app: { ...app, replicas: 0 }, job: { ...job, volumes } },
+    });
     expect(objects["CronJob job"]).toHaveProperty(`${pod}.affinity`, {
       podAntiAffinity: term("os", "job"),
     });
