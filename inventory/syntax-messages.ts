@@ -13,6 +13,9 @@ export function isQuote(message: string): boolean {
 
 /** What is wrong and what to do. The library's own message is kept where it is clear, or the mistake is rare. */
 export function describeSyntaxError({ code, message }: YAMLError): string {
+  // As in a cron schedule.
+  if (/^(Unexpected alias|Alias cannot be an empty)/.test(message))
+    return "a plain value cannot begin with *; put the whole value in quotes";
   switch (code) {
     case "TAB_AS_INDENT":
       return "this line is indented with a tab; use spaces";

@@ -25,7 +25,10 @@ const volumes = { "/data": { size: "1Gi", name: "data" } };
 const app = { image, volumes, ports: [80] };
 const job = { image, schedule: "0 3 * * *" };
 /** As a copy, since YAML would write an object that occurs twice as an alias. */
-const documentWith = (releases: object) => ({ ...stackDocument("lab"), releases: JSON.parse(JSON.stringify(releases)) as object });
+const documentWith = (releases: object) => ({
+  ...stackDocument("lab"),
+  releases: JSON.parse(JSON.stringify(releases)) as object,
+});
 const rendered = (wiki: object) =>
   renderedChart(siteOf(documentWith({ wiki })), { secrets: { token: "t" } });
 const pod = "spec.jobTemplate.spec.template.spec";

@@ -207,6 +207,7 @@ const inLine: readonly (readonly [pattern: RegExp, from: RegExp, to: string])[] 
   [/; close it with "/, /$/, '"'],
   [/; close it with '/, /$/, "'"],
   [/only commas .*; add the one/, /(?<=\w)(?= \w+:)/, ","],
+  [/begin with \*; put the whole value in quotes/, /\*.*/, '"$&"'],
   [/without ---/, /---/, ""],
   [/; write a plain value/, /!\S+ /, ""],
   [/; write the value out/, /&\w+ |\*/, ""],
