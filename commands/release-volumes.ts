@@ -140,7 +140,10 @@ export async function whileStopped<T>(
 async function hold(release: Release, context: SiteContext): Promise<string[]> {
   // A step of its own, since a run may use up the timeout of one.
   if (release.programs?.some(({ schedule }) => schedule !== undefined)) {
-    context.say(`Suspending the jobs of ${release.name}, and waiting for their runs to end.`);
+    context.say(
+      `Suspending the jobs of ${release.name}, and waiting for their runs to end. ` +
+        `\`kubectl -n ${release.namespace} get jobs\` lists them.`,
+    );
     await inCluster("hold_jobs", release, context);
   }
   return inCluster("hold_release", release, context);

@@ -2,7 +2,7 @@
 #   upgrade           "first", or "repair" if the last upgrade has failed
 #   recorded          further lines for the archive's comment
 #   needed_running    not empty if the release has to run when Helm begins
-#   declared_stopped  its workloads that are to have no replicas
+#   declared_stopped  its workloads that are to have no replicas, and its jobs that are to be paused
 
 . ../releases/live/hold.sh
 
@@ -41,6 +41,11 @@ hand_over_to_upgrade() {
   systemd-run --quiet --collect --unit "croft-upgrade-$release" --on-active "$HANDOVER_SECONDS" \
     --timer-property AccuracySec=1s /bin/sh "$0" --resume-upgrade "$release"
   (holder=upgrade; hold_release >/dev/null)
-  for workload in ${declared_stopped-}; do set_replicas "$workload" 0 null 2>/dev/null || :; done
+  for workload in ${declared_stopped-}; do
+    case $workload in
+      CronJob/*) set_suspended "${workload#*/}" true null ;;
+      *) set_replicas "$workload" 0 null ;;
+    esac 2>/dev/null || :
+  done
   rm "$notes/$release"
 }

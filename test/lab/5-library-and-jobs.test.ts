@@ -1,17 +1,17 @@
 /**
  * A site of one node in a folder of its own, with Croft installed from its package: the library with the examples of
- * docs/library.md, `--target`, and a scheduled job. The test creates this twin, and removes it. Each test continues where the one
- * before has ended. Not proved here: Pulumi's own plugins, a missed run, and that a job follows its volume's pod among several nodes.
+ * docs/library.md, `--target`, and scheduled jobs. The test creates this twin, and removes it. Each test continues where the one
+ * before has ended. Not proved here: Pulumi's own plugins, and that a job follows its volume's pod among several nodes.
  */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { twinNetwork } from "../../lab/twin/plan";
 import { exampleOf } from "../support/library-examples";
-import { mosquitto } from "./support/applications";
+import { guestbook, mosquitto } from "./support/applications";
 import { LabSite } from "./support/site";
 import { statusOf } from "./support/status";
 
@@ -36,7 +36,18 @@ const tidy = {
   environment: { TOKEN: "$(secret:token)" },
 };
 
-function inventory({ note = "first", volume = "data", more = {} } = {}): string {
+/** A release that is only a job, and whose time does not come during the test. */
+const report = {
+  ...shell("echo run >>/data/runs"),
+  schedule: "0 3 29 2 *",
+  volumes: { "/data": { size: "1Gi", name: "reports" } },
+};
+
+/** For an upgrade of the jobs. The release `other` has it from the start, so that the lab locks it. */
+const newer = { image: guestbook.programs.guestbook.image };
+const paused = { ...newer, replicas: 0 };
+
+function inventory({ note = "first", volume = "data", jobs = {}, more = {} } = {}): string {
   const volumes = { "/data": { size: "1Gi", name: volume } };
   // A volume that no Deployment mounts.
   const own = { ...volumes, "/own": { size: "1Gi", name: "own", local: true } };
@@ -49,13 +60,18 @@ function inventory({ note = "first", volume = "data", more = {} } = {}): string 
       mesh: { kind: "wireguard", network: "10.66.0.0/24" },
       kubernetes: { version: "v1.36.8", containerd: "2.3.8", parallelReleases: 2 },
       monitoring: {},
-      backups: { to: "pi1:/srv/backups", folders: ["/etc/ssh"], releases: { wiki: {} } },
+      backups: {
+        to: "pi1:/srv/backups",
+        folders: ["/etc/ssh"],
+        releases: { wiki: {}, report: {} },
+      },
       releases: {
         wiki: {
           secrets: { token: "given" },
-          programs: { app: { ...server(note), volumes }, tidy: { ...tidy, volumes: own } },
+          programs: { app: { ...server(note), volumes }, tidy: { ...tidy, volumes: own, ...jobs } },
         },
-        other: server(note),
+        other: { ...server(note), ...newer },
+        report: { ...report, ...jobs },
       },
       ...more,
     },
@@ -85,7 +101,7 @@ afterAll(async () => {
 });
 
 async function must(line: string): Promise<string> {
-  const { code, stdout, stderr } = await site.run("bash", ["-ec", line]);
+  const { code, stdout, stderr } = await site.run("bash", ["-ec", line], 1200);
   expect(code, stdout + stderr).toBe(0);
   return stdout;
 }
@@ -129,21 +145,96 @@ test("a backup and a restore suspend the job, and wait for its run", async () =>
   expect(await waits("before-restore-*")).toBe("waited\nend\n".repeat(2));
 });
 
-const jobProblems = async () =>
-  (await statusOf(site)).problems.filter((problem) => /^job |JobFailed/.test(problem));
+const ofReport = (args: string) => must(`kubectl -n report ${args}`);
+const reports = () => site.on("pi1", "cat /srv/croft/volumes/report/reports/data/runs");
+const stateOf = (release: string) =>
+  must(
+    `kubectl -n ${release} get cronjobs -o 'jsonpath={..containers[0].image} {..suspend} {..annotations.croft\\.internal/held}'`,
+  ).then((text) => text.replace(/@\S+/, "").trim());
 
-test("a failed run shows in status and fires an alert, until a run succeeds", async () => {
+async function runReport(name: string): Promise<void> {
+  await ofReport(`create job ${name} --from=cronjob/report`);
+  await ofReport(`wait --for=condition=Complete --timeout=240s job/${name}`);
+}
+
+test("the backup before an upgrade and a rollback suspend the job, and wait for its run", async () => {
+  await runReport("before");
+  LabSite.declare(stack, inventory({ jobs: newer }));
+  await duringRun(up);
+  expect(await stateOf("wiki")).toBe(`${newer.image} false`);
+
+  await inVolume("touch upgraded");
+  expect(await duringRun(`npx croft rollback wiki --stack ${stack} --yes`)).toContain(
+    "wiki: rolled back",
+  );
+  expect(await stateOf("wiki")).toBe(`${mosquitto.image} false`);
+  expect(await inVolume("ls; grep -c waited runs")).toBe("runs\n2\n");
+});
+
+// Broken by: looking only at Deployments for whether a rollback holds the release.
+test("a release that is only a job is rolled back too", async () => {
+  await runReport("after");
+  expect([await stateOf("report"), await reports()]).toEqual([
+    `${newer.image} false`,
+    "run\nrun\n",
+  ]);
+  await must(`npx croft rollback report --stack ${stack} --yes`);
+  expect([await stateOf("report"), await reports()]).toEqual([`${mosquitto.image} false`, "run\n"]);
+});
+
+test("a drill starts no job", async () => {
+  const said = await must(`npx croft drill wiki --stack ${stack}`);
+  expect(said).toContain("Not started: tidy.");
+  expect(said).toContain("wiki: the drill has passed");
+  expect(await must(`! npx croft drill report --stack ${stack} 2>&1`)).toBe(
+    "report has no container that runs, so a drill would show nothing\n",
+  );
+});
+
+const jobProblems = async () =>
+  (await statusOf(site)).problems.filter((problem) => /^(job |alert Job)/.test(problem)).sort();
+
+const setLastRun = (time: string) =>
+  ofReport(
+    `patch cronjob report --subresource status --type merge -p '{"status":{"lastScheduleTime":"${time}"}}'`,
+  );
+const suspendReport = (suspend: boolean) =>
+  ofReport(`patch cronjob report -p '{"spec":{"suspend":${suspend}}}'`);
+
+test("a failed and a missed run show in status and fire alerts, until the jobs have run", async () => {
   await inVolume("touch fail");
+  // As if it had been suspended since before its last time.
+  await suspendReport(true);
+  await setLastRun("2020-02-29T03:00:00Z");
   await expect
-    .poll(jobProblems, { timeout: 400_000, interval: 15_000 })
+    .poll(jobProblems, { timeout: 600_000, interval: 30_000 })
     .toEqual([
-      expect.stringMatching(/^job wiki\/tidy: its run of .* ago has failed: tidy exited with 7$/),
       "alert JobFailed: The last run of the job wiki/tidy has failed",
+      expect.stringMatching(/^alert JobMissed: The job report\/report is .* late$/),
+      expect.stringMatching(/^job report\/report: a run that was due .* the job is suspended$/),
+      expect.stringMatching(/^job wiki\/tidy: its run of .* ago has failed: tidy exited with 7$/),
     ]);
   await inVolume("rm fail");
+  await suspendReport(false);
   await expect
     .poll(async () => (await statusOf(site)).layers["jobs"], { ...patiently, interval: 15_000 })
-    .toEqual({ state: "ok", summary: "1 of 1 scheduled job on time and without a failure" });
+    .toEqual({ state: "ok", summary: "2 of 2 scheduled jobs on time and without a failure" });
+  // The missed run is made up for.
+  await expect.poll(reports, patiently).toBe("run\nrun\n");
+});
+
+// Broken by: resuming whatever the backup before the upgrade has suspended.
+test("a job that is paused together with its upgrade stays paused", async () => {
+  LabSite.declare(stack, inventory({ jobs: paused }));
+  await site.up();
+  expect(await stateOf("wiki")).toBe(`${newer.image} true`);
+});
+
+test("a bad schedule is refused with its place", async () => {
+  LabSite.declare("bad", inventory({ jobs: { schedule: "0 24 * * *" }, more: { site: "bad" } }));
+  expect(await must("! npx croft check --stack bad 2>&1")).toMatch(
+    /stacks\/bad.yaml:\d+:\d+ releases.report.schedule: .* has "24" among the hours, which go from 0 to 23/,
+  );
 });
 
 test("the switch from index.js to TypeScript previews empty, and keeps the outputs", async () => {
@@ -171,7 +262,9 @@ test("the example of a Kubernetes object runs, and its unit test passes", async 
 
 test("the example of a command runs on the host", async () => {
   writeFileSync("index.ts", exampleOf("A command on a host"));
-  await must(`ssh-agent sh -c 'ssh-add "$CROFT_SSH_KEY" && ${up}'`);
+  await must(`ssh-agent sh -c 'ssh-add "$CROFT_SSH_KEY" && ${up} --event-log events'`);
+  // The SDK's debug messages would have the site's keys.
+  expect(readFileSync("events", "utf8")).not.toContain("PRIVATE KEY");
   expect(await site.output("kernel")).toBe((await site.on("pi1", "uname -r")).trim());
 });
 
@@ -180,7 +273,10 @@ const [ofRelease, ofHost] = exampleOf("Applying one release or one host")
   .map((line) => line.replace("pulumi up", up)) as [string, string];
 
 test("a targeted run applies one release, or one host, and nothing else", async () => {
-  LabSite.declare(stack, inventory({ note: "second", more: { timeServers: [address] } }));
+  LabSite.declare(
+    stack,
+    inventory({ note: "second", jobs: paused, more: { timeServers: [address] } }),
+  );
   const state = async () => [
     await must(
       "kubectl get deployments -A -l 'app.kubernetes.io/instance in (wiki,other)' -o 'jsonpath={..containers[*].env[0].value}'",
@@ -194,7 +290,7 @@ test("a targeted run applies one release, or one host, and nothing else", async 
 });
 
 test("a targeted run still refuses an edit that loses data", async () => {
-  LabSite.declare(stack, inventory({ note: "second", volume: "renamed" }));
+  LabSite.declare(stack, inventory({ note: "second", jobs: paused, volume: "renamed" }));
   const { code, stdout } = await site.run("bash", ["-c", ofRelease]);
   expect(code, stdout).not.toBe(0);
   expect(stdout).toContain("would start on the empty volume wiki/renamed");

@@ -7,6 +7,10 @@ export interface DatacentreOutputs {
     readonly roamingTinc?: Readonly<Record<string, pulumi.Output<Readonly<Record<string, string>>>>>;
     /** ceph.conf and keyring of each roaming member that may mount the CephFS, by name and by path under /etc/ceph/; secret. */
     readonly roamingCeph?: Readonly<Record<string, pulumi.Output<Readonly<Record<string, string>>>>>;
+    /** The DNS servers and the search domain of each roaming member that may be away, by name. */
+    readonly roamingDns?: Readonly<Record<string, readonly string[]>>;
+    /** Everything that the site opens to the internet. */
+    readonly exposure?: Exposure;
     /** Addresses of the DNS servers, by host, for the router to hand out. */
     readonly dns?: Readonly<Record<string, string>>;
     /** URL of the S3 endpoint. */
@@ -29,3 +33,14 @@ export interface DatacentreOutputs {
     /** URL of Grafana. */
     readonly grafana?: string;
 }
+/** Something that is open to the internet. */
+export interface Opening {
+    /** "SSH", "releases.blog". */
+    readonly purpose: string;
+    /** Whether Croft demands a key or a login. What an application demands by itself is unknown. */
+    readonly login: boolean;
+    /** For a port of the router: the host that it must be forwarded to, with its address. */
+    readonly forwardTo?: string;
+}
+/** By "edge:22/tcp" for the port of a host, "home.example.org:51820/udp" for one of the router, or a URL. */
+export type Exposure = Readonly<Record<string, Opening>>;

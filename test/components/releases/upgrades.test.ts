@@ -8,7 +8,11 @@ import type { StoredRelease } from "../../../components/kubernetes/live/api/helm
 import { surroundingsOf } from "../../../components/releases/artifacts";
 import { chartMetadata } from "../../../components/releases/chart-metadata";
 import { announce } from "../../../components/releases/live/upgrade/begin";
-import { versionsIn, versionsOfData } from "../../../components/releases/live/upgrade/record";
+import {
+  progressOf,
+  versionsIn,
+  versionsOfData,
+} from "../../../components/releases/live/upgrade/record";
 import { renderContainers } from "../../../components/releases/render";
 import { planUpgrade } from "../../../components/releases/upgrades";
 import { versionsOf } from "../../../components/releases/versions";
@@ -97,6 +101,14 @@ test.each<[object, string | undefined]>([
 ])("the line for %j is: %s", (programs, line) =>
   expect(said(before, ofImages(programs)).lines).toEqual(line ? [`wiki: ${line}`] : []),
 );
+
+test("a job's image is a version, and a change of a job restarts nothing", () => {
+  const job = { image: "wordpress:6.8", schedule: "0 3 * * *" };
+  const changed = { image: "wordpress:6.9", schedule: "@daily" };
+  expect(said(ofImages({ db, job }), ofImages({ db, job: changed })).lines).toEqual([
+    "wiki: job 6.8 -> 6.9; job changes schedule; nothing restarts",
+  ]);
+});
 
 test("a new secret restarts its users, and the line has neither value", () =>
   expect(said(before, ofImages({ app, db }, "two")).lines).toEqual([
@@ -196,6 +208,30 @@ test.each([
   expect(versionsOfData({ ...upgraded, info: { status } }, progress)).toEqual(
     versionsIn(expected === "old" ? before : upgraded),
   );
+});
+
+// Broken by: listing only Deployments. A rollback would then back up the restored data as those of the newer version.
+test.each([
+  ["job:2", true, { isHeld: true, hasStarted: false }],
+  ["job:1", false, { isHeld: false, hasStarted: true }],
+])("a release that is only a job with %s, suspended: %s, is %j", async (image, suspend, flags) => {
+  const annotations = { "meta.helm.sh/release-name": "wiki", "croft.internal/held": "command" };
+  const jobTemplate = { spec: { template: { spec: { containers: [{ image }] } } } };
+  const record = { from: { wiki: "job:1" }, images: "job:2", answered: [], restored: "archive" };
+  const objects: Record<string, object> = {
+    "/api/v1/namespaces/wiki/configmaps/croft.wiki.upgrade": {
+      data: { record: JSON.stringify(record) },
+    },
+    "/apis/batch/v1/namespaces/wiki/cronjobs": {
+      items: [{ metadata: { annotations }, spec: { suspend, jobTemplate } }],
+    },
+  };
+  const named = { release: "wiki", namespace: "wiki" };
+  expect(await progressOf(async (path) => objects[path], named)).toEqual({
+    record,
+    images: image,
+    ...flags,
+  });
 });
 
 // Broken by: a backup before its script is on the host; stopping the next release while this one is still being checked.

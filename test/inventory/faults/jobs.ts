@@ -112,6 +112,18 @@ export const cases = faultCases("scheduled jobs", [
     ],
   },
   {
+    title: "commands of a backup in a job",
+    text: `${withPrograms(`app: { image: a:1, ${data} }`, `tidy: { ${job} }`)}backups:
+  to: nas:/srv/backups
+  releases:
+    app: { before: { tidy: dump }, check: { tidy: count } }
+`,
+    faults: [
+      "site.yaml:69:22 backups.releases.app.before.tidy: tidy has a `schedule`, so it is not running at a backup; remove this",
+      "site.yaml:69:45 backups.releases.app.check.tidy: tidy has a `schedule`, so it is not running at a drill; remove this",
+    ],
+  },
+  {
     title: "a name that is too long for a CronJob",
     text: withPrograms(`${"a".repeat(53)}: { ${job} }`),
     faults: [

@@ -149,12 +149,14 @@ async function restore(
 }
 
 /**
- * A backup or restore scales up what it has stopped, so replica counts are no drift. The entry `busy` makes the run wait for
- * it before Helm runs.
+ * A backup or restore starts again what it has stopped, so replica counts and suspended jobs are no drift. The entry `busy`
+ * makes the run wait for it before Helm runs.
  */
 function duringWork(work: string | undefined, differences: Record<string, string>) {
   if (work === undefined) return differences;
-  const others = Object.entries(differences).filter(([path]) => !path.endsWith(" spec.replicas"));
+  const others = Object.entries(differences).filter(
+    ([path]) => !/ spec\.(replicas|suspend)$/.test(path),
+  );
   return {
     ...Object.fromEntries(others),
     busy: `${work} is running, and \`pulumi up\` waits for it`,

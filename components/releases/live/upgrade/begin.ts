@@ -103,9 +103,14 @@ async function backUp(
   { release, values }: Declared,
   settings: Readonly<Record<string, string>>,
 ): Promise<void> {
-  const stopped = Object.entries(fieldsOf(values["pods"])).flatMap(([name, pod]) =>
-    fieldsOf(pod)["replicas"] === 0 ? `Deployment/${name}` : [],
-  );
+  const stoppedOf = (kind: string, pods: unknown) =>
+    Object.entries(fieldsOf(pods)).flatMap(([name, pod]) =>
+      fieldsOf(pod)["replicas"] === 0 ? `${kind}/${name}` : [],
+    );
+  const stopped = [
+    ...stoppedOf("Deployment", values["pods"]),
+    ...stoppedOf("CronJob", values["jobs"]),
+  ];
   const vars = { release, ...settings, declared_stopped: stopped.join(" ") };
   session.progress(`backing up ${release} before its upgrade`);
   try {

@@ -43,13 +43,23 @@ export async function removeRecord({ session, access }: Cluster, { release, name
   await session.run(access, { text: upgradeScript("remove_record"), vars });
 }
 
+interface Templated {
+  readonly template: { readonly spec: { readonly containers: readonly { image: string }[] } };
+}
+
+/** A Deployment, a StatefulSet or a CronJob. */
 interface Workload {
   readonly metadata: { readonly annotations?: Readonly<Record<string, string>> };
-  readonly spec: {
-    readonly replicas?: number;
-    readonly template: { readonly spec: { readonly containers: readonly { image: string }[] } };
-  };
+  readonly spec:
+    | (Templated & { readonly replicas?: number })
+    | { readonly suspend?: boolean; readonly jobTemplate: { readonly spec: Templated } };
 }
+
+const containersOf = ({ spec }: Workload) =>
+  ("jobTemplate" in spec ? spec.jobTemplate.spec : spec).template.spec.containers;
+
+const isStopped = ({ spec }: Workload) =>
+  "jobTemplate" in spec ? spec.suspend === true : spec.replicas === 0;
 
 /** How far a release is with an upgrade. */
 export interface Progress {
@@ -63,12 +73,13 @@ export interface Progress {
 }
 
 export async function progressOf(get: Get, named: Named): Promise<Progress> {
-  const list = (kind: string) =>
-    itemsAt<Workload>(get, `/apis/apps/v1/namespaces/${named.namespace}/${kind}`);
+  const list = (group: string, kind: string) =>
+    itemsAt<Workload>(get, `/apis/${group}/v1/namespaces/${named.namespace}/${kind}`);
   const [record, ...lists] = await Promise.all([
     readRecord(get, named),
-    list("deployments"),
-    list("statefulsets"),
+    list("apps", "deployments"),
+    list("apps", "statefulsets"),
+    list("batch", "cronjobs"),
   ]);
   const own = lists
     .flat()
@@ -76,11 +87,12 @@ export async function progressOf(get: Get, named: Named): Promise<Progress> {
       ({ metadata }) => metadata.annotations?.["meta.helm.sh/release-name"] === named.release,
     );
   const images = own
-    .flatMap(({ spec }) => spec.template.spec.containers.map(({ image }) => image))
+    .flatMap(containersOf)
+    .map(({ image }) => image)
     .sort()
     .join(" ");
   const isHeld = own.some(
-    ({ metadata, spec }) => spec.replicas === 0 && "croft.internal/held" in metadata.annotations!,
+    (one) => isStopped(one) && "croft.internal/held" in one.metadata.annotations!,
   );
   return { record, images, isHeld, hasStarted: record !== undefined && record.images !== images };
 }
