@@ -57,6 +57,11 @@ test("a nightly backup neither takes nor starts what a command holds", async () 
 const withJobs = String.raw`case "$5 $6" in
   "get cronjobs") cat "$host/cronjobs" ;;
   "get jobs") ;;
+  "get deployments,statefulsets")
+    case "$*" in *readyReplicas*)
+      [ -e "$host/while-starting" ] || echo page Deployment/db 2 0
+      cat "$host/cronjobs" >>"$host/while-starting"; exit ;;
+    esac ;;
   "get pods")
     case "$*" in *job-of*)
       [ -s "$host/runs" ] || exit 0
@@ -78,11 +83,12 @@ const clusterWithJobs = (workloads: string, cronjobs: string) =>
   );
 
 test.each([running, ""])(
-  "jobs end before anything stops, and a paused one stays so: %j",
+  "jobs end before anything stops and resume once it is ready, and a paused one stays so: %j",
   async (workloads) => {
     const host = clusterWithJobs(workloads, scheduled);
     expect(await still(host, async () => host.text("cronjobs"))).toBe(suspended);
     expect(host.text("during-run")).toBe(suspended + workloads);
+    expect(host.text("while-starting")).toBe(suspended.repeat(2));
     expect(host.text("cronjobs")).toBe(scheduled);
   },
 );

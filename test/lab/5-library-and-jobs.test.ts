@@ -85,7 +85,7 @@ const install = (...what: string[]) =>
 
 let site: LabSite;
 beforeAll(async () => {
-  execFileSync("npm", ["pack", "--ignore-scripts", "--pack-destination", folder]);
+  execFileSync("npm", ["pack", "--silent", "--ignore-scripts", "--pack-destination", folder]);
   process.chdir(folder);
   install("./croft-0.1.0.tgz");
   execFileSync("npx", ["croft", "init", stack, `pi1=${address}`]);

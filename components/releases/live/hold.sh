@@ -94,12 +94,16 @@ hold_jobs() {
   return 1
 }
 
-# Resumes the jobs that $holder has suspended. Kubernetes then makes up for a run that was due meanwhile.
+workloads_ready() { unready=$(unready_workloads) && [ -z "$unready" ]; }
+
+# Resumes the jobs that $holder has suspended. Kubernetes at once makes up for a run that was due meanwhile, which would fail
+# without the release's database. A release that does not become ready must not keep its jobs suspended, though.
 resume_jobs() {
   cronjobs=$(scheduled_jobs)
-  printf '%s\n' "$cronjobs" | while read -r cronjob _ by; do
-    [ "$by" != "$holder" ] || set_suspended "$cronjob" false null
-  done
+  cronjobs=$(printf '%s\n' "$cronjobs" | awk -v holder="$holder" '$3 == holder { print $1 }')
+  [ -n "$cronjobs" ] || return 0
+  await 120 "the release" workloads_ready 2>/dev/null || :
+  for cronjob in $cronjobs; do set_suspended "$cronjob" false null; done
 }
 
 # Returns when its pods have ended, and prints the workloads that it holds. Its jobs end first, since they may need the others.
@@ -122,7 +126,7 @@ hold_release() {
   done
 }
 
-# Starts what $holder has stopped, and does not wait for it.
+# Starts what $holder has stopped. It waits for that only if there are jobs to resume.
 resume_release() {
   on_node
   administer
