@@ -44,7 +44,7 @@ const report = {
 };
 
 /** For an upgrade of the jobs. The release `other` has it from the start, so that the lab locks it. */
-const newer = { image: guestbook.programs.guestbook.image };
+const newer = { image: guestbook.programs.guestbook.image, user: 0 };
 const paused = { ...newer, replicas: 0 };
 
 function inventory({ note = "first", volume = "data", jobs = {}, more = {} } = {}): string {
@@ -152,13 +152,9 @@ const stateOf = (release: string) =>
     `kubectl -n ${release} get cronjobs -o 'jsonpath={..containers[0].image} {..suspend} {..annotations.croft\\.internal/held}'`,
   ).then((text) => text.replace(/@\S+/, "").trim());
 
-async function runReport(name: string): Promise<void> {
-  await ofReport(`create job ${name} --from=cronjob/report`);
-  await ofReport(`wait --for=condition=Complete --timeout=240s job/${name}`);
-}
-
 test("the backup before an upgrade and a rollback suspend the job, and wait for its run", async () => {
-  await runReport("before");
+  await ofReport("create job trial --from=cronjob/report");
+  await ofReport("wait --for=condition=Complete --timeout=240s job/trial");
   LabSite.declare(stack, inventory({ jobs: newer }));
   await duringRun(up);
   expect(await stateOf("wiki")).toBe(`${newer.image} false`);
@@ -169,26 +165,6 @@ test("the backup before an upgrade and a rollback suspend the job, and wait for 
   );
   expect(await stateOf("wiki")).toBe(`${mosquitto.image} false`);
   expect(await inVolume("ls; grep -c waited runs")).toBe("runs\n2\n");
-});
-
-// Broken by: looking only at Deployments for whether a rollback holds the release.
-test("a release that is only a job is rolled back too", async () => {
-  await runReport("after");
-  expect([await stateOf("report"), await reports()]).toEqual([
-    `${newer.image} false`,
-    "run\nrun\n",
-  ]);
-  await must(`npx croft rollback report --stack ${stack} --yes`);
-  expect([await stateOf("report"), await reports()]).toEqual([`${mosquitto.image} false`, "run\n"]);
-});
-
-test("a drill starts no job", async () => {
-  const said = await must(`npx croft drill wiki --stack ${stack}`);
-  expect(said).toContain("Not started: tidy.");
-  expect(said).toContain("wiki: the drill has passed");
-  expect(await must(`! npx croft drill report --stack ${stack} 2>&1`)).toBe(
-    "report has no container that runs, so a drill would show nothing\n",
-  );
 });
 
 const jobProblems = async () =>
@@ -223,11 +199,30 @@ test("a failed and a missed run show in status and fire alerts, until the jobs h
   await expect.poll(reports, patiently).toBe("run\nrun\n");
 });
 
+// Broken by: looking only at Deployments for whether a rollback holds the release.
+test("a release that is only a job is rolled back too", async () => {
+  expect([await stateOf("report"), await reports()]).toEqual([
+    `${newer.image} false`,
+    "run\nrun\n",
+  ]);
+  await must(`npx croft rollback report --stack ${stack} --yes`);
+  expect([await stateOf("report"), await reports()]).toEqual([`${mosquitto.image} false`, "run\n"]);
+});
+
 // Broken by: resuming whatever the backup before the upgrade has suspended.
 test("a job that is paused together with its upgrade stays paused", async () => {
   LabSite.declare(stack, inventory({ jobs: paused }));
   await site.up();
   expect(await stateOf("wiki")).toBe(`${newer.image} true`);
+});
+
+test("a drill starts no job", async () => {
+  const said = await must(`npx croft drill wiki --stack ${stack}`);
+  expect(said).toContain("Not started: tidy.");
+  expect(said).toContain("wiki: the drill has passed");
+  expect(await must(`! npx croft drill report --stack ${stack} 2>&1`)).toBe(
+    "report has no container that runs, so a drill would show nothing\n",
+  );
 });
 
 test("a bad schedule is refused with its place", async () => {

@@ -25,8 +25,8 @@ case $* in
     for word; do shift; case $word in "$host"/croft-local/*) word=$host/node2/\${word#*croft-local/} ;; esac; set -- "$@" "$word"; done
     exec "$@" ;;
   *" get pod croft-backup-reader-node2 "*) printf Running ;;
-  *jobTemplate*) printf '%s\\n' "page db x.invalid/db:1" "page wait--mounts shell:1" "other db x.invalid/db:9" ;;
   *nodeSelector*) cat locals 2>/dev/null || : ;;
+  *jobTemplate*) printf '%s\\n' "page db x.invalid/db:1" "page wait--mounts shell:1" "other db x.invalid/db:9" ;;
   *" exec "*) while [ "$1" != -- ]; do shift; done; shift; cd volumes/web/db/data; exec "$@" ;;
   *" apply "*) cat >lease ;;
   *" delete lease "*) rm -f lease ;;
