@@ -16,7 +16,8 @@ import { LabSite } from "./support/site";
 import { statusOf } from "./support/status";
 
 const stack = "library";
-const address = twinNetwork(stack).gateway.replace(/\d+$/, "11");
+const { gateway } = twinNetwork(stack);
+const address = gateway.replace(/\d+$/, "11");
 const checkout = process.cwd();
 const folder = mkdtempSync(join(tmpdir(), "croft-library-"));
 const patiently = { timeout: 240_000, interval: 3000 };
@@ -232,18 +233,18 @@ test("a bad schedule is refused with its place", async () => {
   );
 });
 
-test("the switch from index.js to TypeScript previews empty, and keeps the outputs", async () => {
+test("the switch from index.js to TypeScript previews empty", async () => {
   await must("npx croft init --typescript; test ! -e index.js");
   install();
   site = await LabSite.open(stack);
-  const said = await must("pulumi preview --diff --non-interactive --expect-no-changes");
-  expect(said).not.toMatch(/outputs/i);
+  await must("pulumi preview --diff --non-interactive --expect-no-changes");
 });
 
 test("the example of a Kubernetes object runs, and its unit test passes", async () => {
   writeFileSync("index.ts", exampleOf("A Kubernetes object"));
   expect((await site.up()).map(({ op, name }) => `${op} ${name}`)).toEqual(["create settings"]);
   expect(await kubectl("get configmap settings -o jsonpath={.data.site}")).toBe(stack);
+  expect(await site.output("prometheus")).toBe("http://10.66.0.11:9090/");
 
   writeFileSync(
     "index.test.ts",
@@ -270,13 +271,13 @@ const [ofRelease, ofHost] = exampleOf("Applying one release or one host")
 test("a targeted run applies one release, or one host, and nothing else", async () => {
   LabSite.declare(
     stack,
-    inventory({ note: "second", jobs: paused, more: { timeServers: [address] } }),
+    inventory({ note: "second", jobs: paused, more: { timeServers: [gateway] } }),
   );
   const state = async () => [
     await must(
       "kubectl get deployments -A -l 'app.kubernetes.io/instance in (wiki,other)' -o 'jsonpath={..containers[*].env[0].value}'",
     ),
-    (await site.on("pi1", "cat /etc/chrony/chrony.conf")).includes(`${address} `),
+    (await site.on("pi1", "cat /etc/chrony/chrony.conf")).includes(`${gateway} `),
   ];
   await must(ofRelease);
   expect(await state()).toEqual(["first second", false]);
