@@ -52,6 +52,7 @@ const layers = [
     "service-addresses",
     "registries",
     "releases",
+    "builds",
     "ports",
     "web",
     "network-policies",

@@ -13,13 +13,15 @@ import { clusterImagesOf, type Versions, versions } from "./versions";
 /** The sections in which an inventory states versions. */
 export type Stating = Pick<Site, "kubernetes" | "storage"> & {
   readonly releases?: readonly {
-    readonly programs?: readonly { readonly image: ImageReference }[];
+    readonly programs?: readonly { readonly image: ImageReference; readonly build?: object }[];
   }[];
 };
 
 /** The pinned versions, replaced by those that a site states. */
 export function versionsOf({ kubernetes, storage, releases = [] }: Stating): Versions {
-  const images = releases.flatMap(({ programs = [] }) => programs.map(({ image }) => image));
+  const images = releases.flatMap(({ programs = [] }) =>
+    programs.flatMap(({ image, build }) => (build ? [] : image)),
+  );
   return {
     ...versions,
     ...(kubernetes

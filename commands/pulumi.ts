@@ -31,6 +31,10 @@ export const guardTarget = "**:ReleaseData::releases";
 export const volumeTargets = (site: Site) =>
   planLocalVolumes(site) ? ["**:LocalVolumes::volumes"] : [];
 
+/** The command that builds a release's images, and leaves the release alone. */
+export const buildOnly = (release: string, stack: string) =>
+  `pulumi up --stack ${stack} --target '**:BuiltImages::releases-${release}'`;
+
 /** Runs Pulumi for the resources whose URNs match. It asks for the passphrase at most once. */
 export function targetedPulumi(stack: string, context: CommandContext) {
   let environment: Promise<NodeJS.ProcessEnv> | undefined;

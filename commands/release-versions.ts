@@ -33,13 +33,14 @@ export function loadVersions(files: SiteFiles): { site: Site; sources: ArtifactS
   return { site, sources: isLocked ? loadArtifacts(site) : { catalogue: [], lock: [] } };
 }
 
-/** None for a chart in the project. */
+/** None for a chart in the project, nor for a container with `build`. */
 export function partsOf({ name: release, programs = [], published }: Release): ReleasePart[] {
   if (published !== undefined)
     return [
       { kind: "chart", name: release, release, source: published.url, current: published.version },
     ];
-  return programs.map(({ name: container, image }) => ({
+  const pulled = programs.filter(({ build }) => build === undefined);
+  return pulled.map(({ name: container, image }) => ({
     kind: "image",
     name: programs.length === 1 && container === release ? release : `${release}/${container}`,
     release,
@@ -65,6 +66,13 @@ export function partsNamed({ releases }: Site, names: readonly string[]): Releas
       throw new UsageError(`the inventory has no release ${releaseName}; ${advice}`);
     }
     const all = partsOf(release);
+    const built = release.programs?.find(
+      (one) => one.build && one.name === (container ?? one.name),
+    );
+    if (built !== undefined && (container !== undefined || all.length === 0))
+      throw new UsageError(
+        `${name} is built from ${built.build!.context}, so there is no published version; edit that folder, and run \`pulumi up\``,
+      );
     if (all.length === 0)
       throw new UsageError(
         `${releaseName} has the project's own chart ${release.chart}, so there is no published version; edit the chart or its \`values\``,

@@ -1,10 +1,13 @@
 import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../artifacts/resolve";
+import { projectFolder } from "../inventory/project";
 import type { Site } from "../inventory/site";
 import { ServiceAddresses } from "./service-addresses/service-addresses";
 import { Backups } from "./backups/backups";
 import { passphraseFaults } from "./backups/plan";
+import { Builds } from "./builds/builds";
+import { withBuiltTags } from "./builds/tags";
 import { NameServers } from "./dns/name-servers";
 import { planExposure } from "./exposure";
 import { ManagedHost } from "./host/managed-host";
@@ -59,7 +62,7 @@ export interface DatacentreArgs {
  *
  * Creates: a ManagedHost per host; the Mesh; the DynamicDnsClient; a LoadBalancer per balancer; the VirtualIp; the NameServers; the
  * KubernetesCluster; the CephStorage; the NfsShare; the cluster's provider; the Volumes; the Addresses; the
- * NetworkPolicies; the Releases; the Ports; the Web; the MetricsServer; the Monitoring; the Backups; the Scripts.
+ * NetworkPolicies; the Builds; the Releases; the Ports; the Web; the MetricsServer; the Monitoring; the Backups; the Scripts.
  */
 export class Datacentre extends pulumi.ComponentResource {
   static readonly type = "croft:index:Datacentre";
@@ -74,11 +77,13 @@ export class Datacentre extends pulumi.ComponentResource {
   private provider: Provider | undefined;
 
   constructor(name: string, args: DatacentreArgs, opts?: pulumi.ComponentResourceOptions) {
-    const { site, artifacts, dnsVariables = {}, stackSecret } = args;
+    const { artifacts, dnsVariables = {}, stackSecret } = args;
+    const { site, faults: contextFaults } = withBuiltTags(args.site, projectFolder(process.cwd()));
     const dynamicDnsPassword = site.mesh.endpoint?.dynamicDns && stackSecret?.(dynamicDnsSetting);
     // Validate all layers before the first resource is created: a run that fails halfway has already changed hosts.
     refuse(`${Datacentre.type} "${name}"`, [
       ...lockFaults(site, artifacts),
+      ...contextFaults,
       ...secretValueFaults(site, stackSecret),
       ...dynamicDnsFaults(site, dynamicDnsPassword !== undefined),
       ...userPasswordFaults(site, stackSecret),
@@ -176,8 +181,13 @@ export class Datacentre extends pulumi.ComponentResource {
         ...(policies?.ready ?? []),
       ];
       const api = { provider, clusterName, kubeconfig, otherServers, serverName };
-      const args = { ...api, site, artifacts, stackSecret, standsOn, backups: backups?.ofReleases };
+      const builds = Builds.isNeeded(site)
+        ? new Builds("builds", { site, hosts, mesh, artifacts, nodes }, within)
+        : undefined;
+      const before = { standsOn, built: builds?.images, backups: backups?.ofReleases };
+      const args = { ...api, ...before, site, artifacts, stackSecret };
       releases = new Releases("releases", args, within);
+      builds?.removeOldAfter(releases.done);
       if (Ports.isNeeded(site))
         new Ports("ports", { site, hosts, releases: releases.made }, within);
     }

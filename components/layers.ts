@@ -1,5 +1,7 @@
 import { prepareBackups } from "./backups/prepare";
 import { backupsValidation } from "./backups/validate";
+import { prepareBuilds } from "./builds/prepare";
+import { buildsValidation } from "./builds/validate";
 import { prepareDns } from "./dns/prepare";
 import { dnsValidation } from "./dns/validate";
 import { prepareHost } from "./host/prepare";
@@ -45,6 +47,7 @@ export const layers: readonly Layer[] = [
   { ...serviceAddressesValidation, preparation: prepareServiceAddresses },
   registriesValidation,
   releasesValidation,
+  { ...buildsValidation, preparation: prepareBuilds },
   portsValidation,
   { ...webValidation, preparation: prepareWeb },
   { ...networkPoliciesValidation, preparation: prepareNetworkPolicies },

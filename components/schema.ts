@@ -1,5 +1,6 @@
 import type { Sections } from "../inventory/sections";
 import { backupsSection } from "./backups/schema";
+import { buildsSection } from "./builds/schema";
 import { dnsSection } from "./dns/schema";
 import { kubernetesSection } from "./kubernetes/schema";
 import { maasSection } from "./maas/schema";
@@ -24,6 +25,7 @@ export const sections = {
   volumes: volumesSection,
   registries: registriesSection,
   releases: releasesSection,
+  builds: buildsSection,
   web: webSection,
   monitoring: monitoringSection,
   backups: backupsSection,

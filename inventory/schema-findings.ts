@@ -130,6 +130,7 @@ function below(schema: z.ZodType | undefined): string {
 function isOptional(path: Path): boolean {
   // Optional in the schema, because they may be written elsewhere, but required.
   if (["architecture", "hostKey"].includes(String(path.at(-1)))) return false;
+  if (path[2] === "programs" && path[4] === "image") return false;
   // Other lines depend on these.
   if (["hosts", "classes"].includes(String(path[0])) && path.length <= 2) return false;
   const around = schemaAt(path.slice(0, -1));

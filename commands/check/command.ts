@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { loadArtifacts } from "../../artifacts/load";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { outOfSupport } from "../../artifacts/support";
+import { withBuiltTags } from "../../components/builds/tags";
 import { layers } from "../../components/layers";
 import { imageWarnings } from "../../components/releases/images";
 import { lockFaults } from "../../components/validate-lock";
@@ -43,6 +44,7 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
   const examination = examine(layers, textsOf(files));
   for (const warning of examination.warnings) say(`warning: ${renderFault(warning)}`);
   const site = siteWithoutHostKeys(examination);
+  validateContexts(site, context.project);
   const { lock } = site.artifacts;
   const isNew = !existsSync(lock) && site.hosts.every(({ hostKey }) => hostKey === "");
   if (!isNew) {
@@ -60,6 +62,13 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
       : `${files.inventory} and ${lock} are valid.`,
   );
   return true;
+}
+
+/** @throws Error with the fault of each build context */
+function validateContexts(site: Site, project: string): void {
+  const { faults } = withBuiltTags(site, project);
+  if (faults.length > 0)
+    throw new UsageError(faults.map(({ path, reason }) => `${path}: ${reason}`).join("\n"));
 }
 
 /** @throws Error with all faults of the lock file */

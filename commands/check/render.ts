@@ -21,8 +21,11 @@ export function renderSummary(site: Site): string {
   ]);
   const releases = site.releases.map((release) => [
     release.name,
-    release.programs?.map(({ image }) => `${image.repository}:${image.tag}`).join(", ") ??
-      `chart ${release.published?.url ?? release.chart}`,
+    release.programs
+      ?.map(({ image, build }) =>
+        build ? `build ${build.context}` : `${image.repository}:${image.tag}`,
+      )
+      .join(", ") ?? `chart ${release.published?.url ?? release.chart}`,
     exposedPorts(release.name, release)
       .map(({ port }) => port)
       .join(", "),

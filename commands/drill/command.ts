@@ -1,6 +1,7 @@
 import { loadArtifacts } from "../../artifacts/load";
+import { withBuiltTags } from "../../components/builds/tags";
 import { command } from "../../inventory/suggest";
-import { oneRelease, parseStackLine } from "../command-line";
+import { oneRelease, parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
 import { onSite } from "../site";
 import { drill, type DrillArgs } from "./drill";
@@ -29,6 +30,9 @@ export const drillCommand: Command<DrillArgs> = {
   work: onSite((args, context) => {
     // The lock file's path is relative to it.
     process.chdir(context.project);
-    return drill(args, loadArtifacts(context.site), context);
+    const { site, faults } = withBuiltTags(context.site, context.project);
+    const fault = faults.find(({ path }) => path.startsWith(`releases.${args.release}.`));
+    if (fault !== undefined) throw new UsageError(`${fault.path}: ${fault.reason}`);
+    return drill(args, loadArtifacts(site), { ...context, site });
   }),
 };

@@ -1,5 +1,6 @@
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { planReleaseBackups } from "../../components/backups/plan";
+import { missingBuilds } from "../../components/builds/missing";
 import { fieldsOf } from "../../components/kubernetes/live/api/fields";
 import { surroundingsOf } from "../../components/releases/artifacts";
 import { imageFaults } from "../../components/releases/images";
@@ -18,6 +19,7 @@ import { accessOf } from "../../provider/access";
 import { RemoteError } from "../../provider/ssh/errors";
 import { chosen, describeArchive, TIMEOUT_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
+import { buildOnly } from "../pulumi";
 import { releaseNamed } from "../release-volumes";
 import { type Destination, destinationsOf } from "../restore/destinations";
 import { backupsOfRelease } from "../restore/release";
@@ -50,6 +52,12 @@ export async function drill(
   const refusal =
     refusalOf(release) ?? imageFaults({ ...site, releases: [release] }, sources)[0]?.reason;
   if (refusal !== undefined) throw new UsageError(refusal);
+  const images = imagesOf(renderContainers(release.programs!, surroundingsOf(site, sources)));
+  const [missing] = await missingBuilds(session, site, sources, name, images);
+  if (missing !== undefined)
+    throw new UsageError(
+      `${missing}, and a drill builds nothing; build it first with \`${buildOnly(name, args.stack)}\`, which leaves ${name} alone`,
+    );
   const archives = await backupsOfRelease(release, context);
   if (archives.length === 0)
     throw new UsageError(

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
-import { basename, dirname, resolve } from "node:path";
+import { basename, dirname, relative, resolve } from "node:path";
 import { fullName } from "../../components/releases/secrets";
 import { layers } from "../../components/layers";
 import { rewrite } from "../../inventory/edit";
@@ -37,7 +37,7 @@ export interface FileArgs {
 /** Imports a Compose file into a stack's inventory and secrets. @throws UsageError, InventoryError: nothing is written */
 export async function importFile(args: FileArgs, context: CommandContext): Promise<boolean> {
   const files = filesOf(args.stack, context);
-  const { plan, report, isBackedUp } = convert(args, textsOf(files), readFromDisk);
+  const { plan, report, isBackedUp } = convert(args, textsOf(files), readFromDisk, context.project);
   const secrets = [...plan.secrets].flatMap(([name, value]) =>
     value === undefined ? [] : [[fullName(plan.release, name), value] as const],
   );
@@ -50,11 +50,16 @@ export async function importFile(args: FileArgs, context: CommandContext): Promi
   return true;
 }
 
-/** Plans the import without writing anything. @throws UsageError if the resulting inventory would be invalid */
+/**
+ * Plans the import without writing anything.
+ * @param root the Pulumi project's folder
+ * @throws UsageError if the resulting inventory would be invalid
+ */
 export function convert(
   args: FileArgs,
   texts: Texts,
   readPath: ReadPath,
+  root = ".",
 ): { plan: ImportPlan; report: string[]; isBackedUp: boolean } {
   const { stack, file, old } = args;
   const { inventory } = texts;
@@ -79,6 +84,7 @@ export function convert(
     release,
     prefix: project.name || folder.toLowerCase().replace(/[^\w-]/g, ""),
     project,
+    folder: relative(root, dirname(file)),
     site,
     old,
     // The inventory's validation already knows which ports are taken.

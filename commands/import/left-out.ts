@@ -9,7 +9,7 @@ const unneeded =
   /^(depends_on|links|networks|logging|tty|stdin_open|pull_policy|labels|deploy\.(restart_policy|update_config|rollback_config))$/;
 
 const reasons: readonly (readonly [field: RegExp, reason: string, breaks?: true])[] = [
-  [/^build$/, "Croft builds nothing, so its image has to be in a registry"],
+  [/^build$/, "its Dockerfile is not here, so its image has to be in a registry"],
   [/^restart$/, "containers are restarted whenever they exit"],
   [/^(mac_address|network_mode)$/, "all containers are on the pod network"],
   [/^(dns.*|extra_hosts)$/, "the cluster's DNS resolves names"],
@@ -33,6 +33,7 @@ export function reportLeftOut({ service, note, warn }: Member, config: Container
   const fields = [
     ...others("", service, [...Object.keys(serviceFields), ...(hasDevices ? ["privileged"] : [])]),
     ...["depends_on", "links", "networks"].filter((name) => name in service),
+    ...(service.build && !config.build ? ["build"] : []),
     ...(service.domainname && !config.hostname ? ["domainname"] : []),
     ...(/^(no|on-failure)/.test(restart) ? ["restart"] : []),
     ...(mode === "none" ? ["network_mode"] : []),

@@ -1,5 +1,6 @@
 import { hostNetwork } from "../../components/releases/containers";
 import { labelReason } from "../../inventory/schema/texts";
+import { hasImage, isBuilt, unbuildableReason } from "./build";
 import { type Project, refusal } from "./compose/load";
 import type { Service } from "./compose/service";
 import type { Note } from "./notes";
@@ -56,7 +57,7 @@ export function membersOf(project: Project, report: (note: Note) => void): Membe
       (orphan && `it has the network of ${leader}, which is not imported`);
     if (reason) {
       // Without its image, a part of the application is missing. The other reasons concern tools around it.
-      const breaks = !hasImage(service) || unfitReason(key, project) === undefined;
+      const breaks = !hasSource(service, project) || unfitReason(key, project) === undefined;
       report({
         service: key,
         text: `left out: ${reason}`,
@@ -96,7 +97,8 @@ function leaderOf({ network_mode: mode = "" }: Service, { file }: Project): stri
   return Object.entries(file.services).find(([, it]) => it.container_name === name)?.[0] ?? name;
 }
 
-const hasImage = ({ image }: Service) => Boolean(image && !image.startsWith(":"));
+const hasSource = (service: Service, project: Project) =>
+  hasImage(service) || isBuilt(service, project);
 
 function isEnabled({ profiles = [] }: Service, { variables }: Project): boolean {
   const active = variables.get("COMPOSE_PROFILES")?.split(/ *, */) ?? [];
@@ -113,10 +115,8 @@ function unfitReason(key: string, project: Project): string | undefined {
   const { image = "", profiles = [], volumes = [] } = service;
   if (!isEnabled(service, project))
     return `its profile is off; COMPOSE_PROFILES=${profiles[0]} in .env switches it on`;
-  if (!hasImage(service))
-    return "build" in service
-      ? "it has `build:` and no image; build it, push it to a registry, and write `image:`"
-      : "it has no image; write `image:`";
+  if (!hasSource(service, project))
+    return unbuildableReason(service) ?? "it has no image; write `image:`";
   if (volumes.some(({ source }) => isDockerSocket(source))) {
     if (/traefik|caddy|nginx-proxy/.test(imageName(service)))
       return "it needs docker.sock, and the site's own `web` does its work";
@@ -128,7 +128,7 @@ function unfitReason(key: string, project: Project): string | undefined {
   )
     return "it monitors one machine through host mounts; the site's own `monitoring` covers all hosts";
   const waiting = Object.values(services).filter((it) => awaitsEnd(it, key));
-  if (waiting.length > 0 && !waiting.some((it) => hasImage(it) && isEnabled(it, project)))
+  if (waiting.length > 0 && !waiting.some((it) => hasSource(it, project) && isEnabled(it, project)))
     return "it runs once, and only for services that are not imported";
   return undefined;
 }

@@ -36,7 +36,7 @@ function parseUrl(value: string) {
 }
 
 function unprefixed(variable: string, { name, service }: Member, release: string): string {
-  const own = slug(`${release} ${name} ${service.image!.split(/[:@]/)[0]}`).split("-");
+  const own = slug(`${release} ${name} ${service.image?.split(/[:@]/)[0] ?? ""}`).split("-");
   const [first = "", ...rest] = slug(variable).split("-");
   return own.includes(first) && rest.length > 0 ? rest.join("-") : slug(variable);
 }
@@ -114,7 +114,7 @@ export function reportOwnUrls(pages: readonly Page[], args: UrlArgs): void {
         if (now !== value && !isOtherPort) member.warn(`${variable} must become ${now}`);
       }
     }
-    const image = member.service.image!;
+    const { image = "" } = member.service;
     // These two refuse requests through an unknown proxy or name, and have the setting in a volume.
     if (usual && /home-?assistant/.test(image))
       member.warn(

@@ -6,6 +6,7 @@ import { hostNetwork } from "../../components/releases/containers";
 import type { Reach } from "../../components/releases/expose-schema";
 import type { Page } from "../../components/releases/page-schema";
 import { withRole } from "../../inventory/site";
+import { type BuildArgs, buildConfigOf, isBuilt } from "./build";
 import { keepLocal } from "./databases";
 import { aliasesOf, reportDockerNames, textsOf } from "./docker-names";
 import { variablesOf } from "./environment";
@@ -25,7 +26,9 @@ import { reportSqlite } from "./sqlite";
 import { isSidecar, withJobs } from "./start-order";
 import { planPages } from "./web-app";
 
-export type ImportArgs = Omit<MountsArgs, "secrets"> & Pick<ReachArgs, "isFree">;
+export type ImportArgs = Omit<MountsArgs, "secrets"> &
+  Pick<ReachArgs, "isFree"> &
+  Pick<BuildArgs, "folder">;
 
 /** What a Compose file becomes. */
 export interface ImportPlan {
@@ -63,7 +66,9 @@ export function planImport(args: ImportArgs): ImportPlan {
   const programs: Record<string, ContainerConfig> = {};
   for (const member of members)
     programs[member.name] = {
-      image: imageOf(member),
+      ...(isBuilt(member.service, project)
+        ? { build: buildConfigOf(member, all) }
+        : { image: imageOf(member) }),
       network: networkOf(member),
       runBefore: member.runBefore,
       sidecar: isSidecar(member, members) || undefined,
@@ -131,7 +136,7 @@ function reportContainer({ service, note }: Member, config: ContainerConfig): vo
     note(
       `${shortList(random)} may be secret, but stays in the inventory; if it is, move it to \`secrets\` before you commit`,
     );
-  if (sidecar && !healthcheck && !service.image!.includes("gluetun"))
+  if (sidecar && !healthcheck && !service.image?.includes("gluetun"))
     note(
       "the containers in its network wait for its image's HEALTHCHECK; if there is none, write a `healthcheck`, or they may start before it is up",
     );

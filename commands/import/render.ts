@@ -82,7 +82,11 @@ function blockOf(entry: object, indent: number): string {
       const isFlat = Object.values(data).every(
         (it) => typeof it !== "object" && !String(it).includes("\n"),
       );
-      node.flow = path.length > 3 && isFlat && !("image" in data) && onOneLine(data).length < 70;
+      node.flow =
+        path.length > 3 &&
+        isFlat &&
+        !("image" in data || "build" in data) &&
+        onOneLine(data).length < 70;
     },
   });
   return document.toString({ indent, lineWidth: 0 });

@@ -64,8 +64,8 @@ const describeBackups = (release: string) => ({
 
 function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
   const { release, secrets, copies, programs } = plan;
-  const floating = Object.keys(programs).filter(
-    (it) => !/:[^/]*\d[^/]*$/.test(programs[it]!.image),
+  const floating = Object.entries(programs).flatMap(([name, { image }]) =>
+    image === undefined || /:[^/]*\d[^/]*$/.test(image) ? [] : name,
   );
   const missing = [...secrets].filter(([, value]) => value === undefined);
   const hint = (applies: (source: string | undefined) => unknown, line: string) =>

@@ -116,7 +116,7 @@ function candidatesOf(args: PagesArgs): { member: Member; port: Port }[] {
         !port.local,
         pod.some(({ name }) => name === release),
         pod.some(({ service }) => imageName(service) === release),
-        !assisting.test(member.service.image!),
+        !assisting.test(member.service.image ?? ""),
         urls.some((url) => url.port && url.port === port.published),
         port.target === 80,
         all.every(mayBeHttp),

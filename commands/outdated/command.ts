@@ -41,7 +41,7 @@ async function outdated(args: OutdatedArgs, context: CommandContext): Promise<bo
   const report: Report = {
     versions: await survey(subjects, sources, published, showProgress),
     ownCharts: site.releases
-      .filter((release) => isWholeSite && partsOf(release).length === 0)
+      .filter((release) => isWholeSite && release.chart && partsOf(release).length === 0)
       .map(({ name }) => name),
   };
   context.say(args.json ? JSON.stringify(report) : renderReport(report));

@@ -1,5 +1,6 @@
 import { lockedImage } from "../../artifacts/images";
 import type { ArtifactSources } from "../../artifacts/resolve";
+import { isBuiltImage } from "../../components/releases/build-schema";
 import type { Release } from "../../components/releases/schema";
 import { chartVersionKey, differingKeys, type Versions } from "../../components/releases/versions";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
@@ -50,9 +51,10 @@ function editByHand(
   const container = programs.find((one) => one.name === key);
   if (container === undefined)
     return `declare the container ${key} in releases.${name} again, which ran ${version!.split("@")[0]}`;
-  return "build" in container
-    ? `put back the files that the image of ${key} was built from, and its \`build\` settings`
-    : undefined;
+  if (isBuiltImage(version!) === (container.build !== undefined)) return undefined;
+  return container.build === undefined
+    ? `give ${key} in releases.${name} its \`build\` again, in place of its \`image\``
+    : `give ${key} in releases.${name} \`image: ${version}\` again, in place of its \`build\``;
 }
 
 /**

@@ -4,7 +4,10 @@ import { loadArtifacts } from "../../artifacts/load";
 import type { LockRow } from "../../artifacts/lock";
 import { loginsOfStacks } from "../../artifacts/logins";
 import { Published } from "../../artifacts/published";
+import { missingBuilds } from "../../components/builds/missing";
+import { withBuiltTags } from "../../components/builds/tags";
 import { surroundingsOf } from "../../components/releases/artifacts";
+import { isBuiltImage } from "../../components/releases/build-schema";
 import { chartMetadata } from "../../components/releases/chart-metadata";
 import { renderContainers } from "../../components/releases/render";
 import type { Release } from "../../components/releases/schema";
@@ -18,7 +21,7 @@ import {
 import { parseImage } from "../../inventory/image-reference";
 import { withRole } from "../../inventory/site";
 import { UsageError } from "../command-line";
-import { guardTarget, targetedPulumi, volumeTargets } from "../pulumi";
+import { buildOnly, guardTarget, targetedPulumi, volumeTargets } from "../pulumi";
 import { partsOf } from "../release-versions";
 import type { CommandContext } from "../run";
 import { filesOf, type SiteContext } from "../site";
@@ -41,7 +44,9 @@ export interface Project {
 }
 
 export function projectOf(stack: string, context: CommandContext & SiteContext): Project {
-  const { site, project, say } = context;
+  const { project, session, say } = context;
+  // The preview before the rollback reports the faults.
+  const { site } = withBuiltTags(context.site, project);
   // The paths of the lock file and of charts are relative to it.
   process.chdir(project);
   const sources = loadArtifacts(site);
@@ -51,16 +56,26 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
   const targetsOf = ({ name }: Release) => [
     guardTarget,
     ...volumeTargets(site),
+    "**:KeptImages::*",
     ...["releases", "ports"].map((layer) => `**::${layer}-${name}`),
   ];
 
-  const declared = ({ chart, values, programs = [] }: Release) =>
-    chart === undefined
-      ? imagesOf(renderContainers(programs, surroundingsOf(site, sources)))
-      : versionsOf(chartMetadata(chart), values);
+  const declared = ({ name, chart, values }: Release) => {
+    if (chart !== undefined) return versionsOf(chartMetadata(chart), values);
+    const { programs = [] } = site.releases.find((one) => one.name === name)!;
+    return imagesOf(renderContainers(programs, surroundingsOf(site, sources)));
+  };
 
   /** The nodes usually still have the image, so a rollback does not depend on its registry. */
   async function lockImage(release: string, container: string, reference: string): Promise<Locked> {
+    if (isBuiltImage(reference)) {
+      say(`  The \`build\` of ${container} gets a \`pin\`. Its folder stays as it is.`);
+      return {
+        version: { release, container, image: parseImage(reference)! },
+        rows: [],
+        notes: [],
+      };
+    }
     const { image, isLocked } = planImage(reference, sources);
     const version = { release, container, image };
     if (isLocked) return { version, rows: [], notes: [] };
@@ -78,6 +93,12 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
     declared,
 
     async prepare(release, versions) {
+      const missing = await missingBuilds(session, site, sources, release.name, versions);
+      if (missing.length > 0)
+        throw new UsageError(
+          `Nothing was changed, since ${missing.join(", and ")}. Choose a newer backup with --at, or put back the files ` +
+            `of that time, build them with \`${buildOnly(release.name, stack)}\`, and run this again.`,
+        );
       const locking = { project, sources, registries, otherImages: [] };
       const changes = await Promise.all(
         differingKeys(declared(release), versions).map((key) =>

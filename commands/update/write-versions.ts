@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "
 import { dirname, resolve } from "node:path";
 import { parseDocument } from "yaml";
 import { type LockRow, parseLock, renderLock, rowKey } from "../../artifacts/lock";
+import { withPin } from "../../components/builds/pin";
 import { layers } from "../../components/layers";
 import { rewrite, withString } from "../../inventory/edit";
 import { type Path, pathText } from "../../inventory/fault";
@@ -19,7 +20,7 @@ export type NewVersion =
       readonly release: string;
       /** Its name in `programs`; for a release with a single `image`, the release's name. */
       readonly container: string;
-      /** With `sha256`, the digest is written into the inventory too, where it concerns no other user of the tag. */
+      /** With `sha256`, the digest is written into the inventory too, where it concerns no other user of the tag. The tag of a built image becomes the `pin`. */
       readonly image: ImageReference;
     }
   | { readonly release: string; readonly chart: PublishedChart };
@@ -60,9 +61,14 @@ function withVersion(texts: SourceText[], version: NewVersion): SourceText[] {
     return edited(withUrl, [...release, "version"], () => version.chart.version);
   }
   const isSingle =
-    version.container === version.release && holderOf(texts, [...release, "image"]) !== undefined;
-  const path = [...release, ...(isSingle ? [] : ["programs", version.container]), "image"];
-  return edited(texts, path, (old) => spelled(version.image, old));
+    version.container === version.release &&
+    ["image", "build"].some((field) => holderOf(texts, [...release, field]));
+  const container = [...release, ...(isSingle ? [] : ["programs", version.container])];
+  const building = holderOf(texts, [...container, "build"]);
+  if (building === undefined)
+    return edited(texts, [...container, "image"], (old) => spelled(version.image, old));
+  const text = withPin(building.text, [...container, "build"], version.image.tag);
+  return texts.map((one) => (one === building ? { ...one, text } : one));
 }
 
 /** The text whose value counts: an overlay comes last, and replaces the inventory's. */

@@ -13,6 +13,7 @@ interface Container {
 /** What decides the Services of a release from images. */
 interface FromImages extends Container {
   readonly image?: string | undefined;
+  readonly build?: unknown;
   readonly programs?: Readonly<Record<string, Container | undefined>> | undefined;
 }
 
@@ -22,7 +23,7 @@ function portsByContainer(
   release: FromImages,
   pages: readonly DraftPage[],
 ): Map<string, string[]> | undefined {
-  const { image, programs = image === undefined ? {} : { [name]: release } } = release;
+  const { image, build, programs = (image ?? build) ? { [name]: release } : {} } = release;
   const all = Object.entries(programs).filter(([, it]) => !endsBecause(it));
   if (all.length === 0 || all.some(([, it]) => it?.ports?.includes(undefined))) return undefined;
   return new Map(

@@ -40,7 +40,9 @@ export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundin
     shared: sharedFilesOf(site),
     shell: sources.catalogue.find(({ name }) => name === "flannel")!.source,
     imageOf: (container) =>
-      `${taggedImage(container.image)}@sha256:${digestOf(site, sources, container)}`,
+      // The digest of a built image is not known before the run, and differs between architectures.
+      taggedImage(container.image) +
+      (container.build ? "" : `@sha256:${digestOf(site, sources, container)}`),
     imageHealthcheckOf: ({ image }) => lockedImage(sources, image)[0]?.healthcheck ?? [],
     architectureOf: (members) => onlyArchitecture(site, sources, members),
     registries: (site.registries ?? []).map(({ host }) => host),

@@ -3,6 +3,7 @@ import { parseImage } from "../../inventory/image-reference";
 import { shown } from "../../inventory/one-line";
 import { absolutePath, dnsLabel, labelPattern, text } from "../../inventory/schema/texts";
 import { longestStopSeconds } from "../kubernetes/live/pods/stopping";
+import { buildField } from "./build-schema";
 import { capability } from "./capabilities";
 import { parseSchedule } from "./schedule";
 
@@ -126,6 +127,7 @@ export const containerFields = {
     .optional()
     .describe("Container image, with a tag. `npx croft lock` pins its digest.")
     .meta({ examples: ["docker.io/library/mariadb:11.8"] }),
+  build: buildField,
   entrypoint: z
     .array(z.string())
     .optional()
@@ -303,10 +305,7 @@ export const containerFields = {
 };
 
 export const container = z
-  .strictObject({
-    ...containerFields,
-    image: image.meta({ ...containerFields.image.meta() }),
-  })
+  .strictObject(containerFields)
   .describe("One container of a release. The other containers reach it by its name.");
 
 export type ContainerConfig = z.infer<typeof container>;

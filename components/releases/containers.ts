@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { dataStopSeconds, defaultStopSeconds } from "../kubernetes/live/pods/stopping";
+import { type Build, buildOf, builtImage } from "./build-schema";
 import {
   containerDefaults,
   type ContainerConfig,
@@ -28,6 +29,8 @@ export interface Container {
   /** The container whose pod it runs in: itself, unless it shares a network or is an init container. */
   readonly pod: string;
   readonly image: ImageReference;
+  /** @default absent: its image is pulled from a registry */
+  readonly build?: Build;
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
@@ -73,13 +76,15 @@ export const hostNetwork = "host";
 /**
  * The containers of one release, in name order.
  * @param pagePortsOf the ports of the release's `page` that a container serves
+ * @param release its name, which is part of the names of built images
  */
 export function planContainers(
   configs: Readonly<Record<string, ContainerConfig>>,
   pagePortsOf: (container: string) => readonly number[] = () => [],
+  release = "",
 ): Container[] {
   return sortedEntries(configs).map(([name, config]) =>
-    containerOf(name, podOf(name, configs), config, pagePortsOf(name)),
+    containerOf(release, name, podOf(name, configs), config, pagePortsOf(name)),
   );
 }
 
@@ -94,17 +99,20 @@ export function podOf(
 }
 
 function containerOf(
+  release: string,
   name: string,
   pod: string,
   config: ContainerConfig,
   pagePorts: readonly number[],
 ): Container {
   const { user, host, cpu, hostname, runBefore, schedule } = config;
+  const build = config.build === undefined ? undefined : buildOf(config.build);
   const [uid = 0, gid = uid] = String(user).split(":").map(Number);
   return {
     name,
     pod,
-    image: parseImage(config.image)!,
+    image: build ? builtImage(release, name, build) : parseImage(config.image!)!,
+    ...(build && { build }),
     entrypoint: config.entrypoint ?? [],
     command: config.command ?? [],
     environment: asStrings(config.environment),

@@ -28,7 +28,7 @@ export function draftContainers({ inventory, isRefused }: Draft): DraftContainer
           path: [...path, "programs", name],
           config,
         }));
-      const has = all.image !== undefined || isRefused([...path, "image"]);
+      const has = hasSource(all, path, isRefused);
       return has ? [{ ...common, name: release, path, config: all }] : [];
     },
   );
@@ -40,6 +40,17 @@ export function endsBecause(
 ): string | undefined {
   if (config.runBefore !== undefined) return "has `runBefore`, so it serves nothing";
   return config.schedule === undefined ? undefined : "has a `schedule`, so it serves nothing";
+}
+
+/** Whether a container has an `image` or a `build`, even one that the schema refused. */
+export function hasSource(
+  config: DraftContainer["config"],
+  path: Path,
+  isRefused: Draft["isRefused"],
+): boolean {
+  return (["image", "build"] as const).some(
+    (field) => config[field] !== undefined || isRefused([...path, field]),
+  );
 }
 
 /** A finding if there is a reason. */

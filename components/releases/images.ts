@@ -15,14 +15,15 @@ function canRun(sources: ArtifactSources, { architecture }: Host, { image }: Con
 }
 
 /** The workers that the scheduler may choose for the pod of these containers, whatever their images are. */
-function candidatesFor(site: Site, members: readonly Container[]): readonly Host[] {
+export function candidatesFor(site: Site, members: readonly Container[]): readonly Host[] {
   const workers = withRole(site, "worker");
   const named = workers.filter(({ name }) => members.some(({ host }) => host === name));
   const untainted = workers.filter(({ taints }) => !taints.some((one) => /:No\w+$/.test(one)));
   return [named, untainted, workers].find(({ length }) => length > 0) ?? [];
 }
 
-const runnersAmong = (
+/** Those of the hosts that can run the images of all these containers. */
+export const runnersAmong = (
   hosts: readonly Host[],
   sources: ArtifactSources,
   members: readonly Container[],
@@ -63,7 +64,7 @@ export function imageFaults(site: Site, sources: ArtifactSources): ComponentFaul
   return site.releases.flatMap((release) =>
     [
       ...(release.programs ?? [])
-        .filter((container) => digestOf(site, sources, container) === undefined)
+        .filter((one) => one.build === undefined && digestOf(site, sources, one) === undefined)
         .map(
           ({ image }) =>
             `${taggedImage(image)} has no digest in the lock file; add it with "${command("lock")}"`,

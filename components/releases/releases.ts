@@ -43,6 +43,8 @@ export interface ReleasesArgs {
   readonly stackSecret: StackSecret | undefined;
   /** What every release needs: nodes that can run its pods, the storage they mount. */
   readonly standsOn: readonly pulumi.Resource[];
+  /** The images that are built for each release, by its name. @default none */
+  readonly built?: ReadonlyMap<string, pulumi.Resource> | undefined;
   /** The host that backs up releases, and what it needs for that. @default absent: no release is backed up */
   readonly backups?: { readonly host: Host; readonly ready: pulumi.Resource } | undefined;
 }
@@ -61,6 +63,8 @@ export class Releases extends pulumi.ComponentResource {
   static readonly type = "croft:releases:Releases";
   /** The Helm releases, by name. */
   readonly made: ReadonlyMap<string, HelmRelease>;
+  /** What has succeeded once a release works, by its name. */
+  readonly done: ReadonlyMap<string, readonly pulumi.Resource[]>;
 
   constructor(name: string, args: ReleasesArgs, opts?: pulumi.ComponentResourceOptions) {
     const { site } = args;
@@ -103,7 +107,10 @@ export class Releases extends pulumi.ComponentResource {
       const before = plan.after.flatMap((one) => done.get(one)!);
       // Without the releases before, the cluster may lack custom resources that the chart uses. Without nodes and
       // storage, the release would wait for pods that cannot start.
-      const needs = before.length === 0 ? [...args.standsOn, ...(guard ? [guard] : [])] : before;
+      const base = before.length === 0 ? [...args.standsOn, ...(guard ? [guard] : [])] : before;
+      // A build must end before the release is stopped for its backup, and leave it alone if it fails.
+      const built = args.built?.get(plan.name);
+      const needs = built === undefined ? base : [...base, built];
       const turn = upgrade.backupHost
         ? installations.turnAfter([...needs, args.backups!.ready])
         : undefined;
@@ -176,6 +183,7 @@ export class Releases extends pulumi.ComponentResource {
       done.get(plan.name)!.push(check);
     }
     this.made = made;
+    this.done = done;
     this.registerOutputs({});
   }
 }

@@ -9,7 +9,7 @@ export interface Surroundings {
   readonly shared: readonly SharedFiles[];
   /** Full reference of an image with a shell that every node has. */
   readonly shell: string;
-  /** Full reference, with its digest. */
+  /** Full reference, with its digest unless the site builds it. */
   readonly imageOf: (container: Container) => string;
   /** The command of its image's HEALTHCHECK; empty if there is none, or the lock file does not say. */
   readonly imageHealthcheckOf: (container: Container) => readonly string[];

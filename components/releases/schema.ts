@@ -119,7 +119,7 @@ const release = z
       .meta({ examples: [["mosquitto"]] }),
   })
   .describe(
-    "A Helm release, defined by a `chart`, an `image`, or several containers in `programs`.",
+    "A Helm release, defined by a `chart`, an `image`, a `build`, or several containers in `programs`.",
   );
 
 export const releasesSection = section(
@@ -159,10 +159,10 @@ export function namespaceOf(
 }
 
 function containersOf(release: string, config: ReleaseConfig): Container[] {
-  const { page, programs = { [release]: { ...config, image: config.image! } } } = config;
+  const { page, programs = { [release]: config } } = config;
   const pagePorts = (name: string) =>
     pagesOf(release, page).flatMap(({ service, port }) => (service === name ? [port] : []));
-  return planContainers(programs, pagePorts);
+  return planContainers(programs, pagePorts, release);
 }
 
 function chartOf(url: string, version: string | undefined): Pick<Release, "chart" | "published"> {

@@ -2,7 +2,13 @@ import type { Draft } from "../../inventory/draft";
 import { type Finding, pathText } from "../../inventory/fault";
 import { labelReason } from "../../inventory/schema/texts";
 import { didYouMean } from "../../inventory/suggest";
-import { type DraftContainer, draftContainers, type DraftRelease, found } from "./drafts";
+import {
+  type DraftContainer,
+  draftContainers,
+  type DraftRelease,
+  found,
+  hasSource,
+} from "./drafts";
 import { containerFields } from "./container-schema";
 import { hostNetwork, isWithin } from "./containers";
 import { jobFindings } from "./validate-jobs";
@@ -10,6 +16,8 @@ import { pageFindings } from "./validate-pages";
 import { isGuest, podFindings, podMembers } from "./validate-pods";
 import { secretFindings } from "./validate-secrets";
 import { mountFindings } from "./validate-volumes";
+
+const missingImage = "is missing; write a line like `image: docker.io/library/mariadb:11.8`";
 
 /** Faults of releases from images, and of the secrets of all releases. */
 export function containerFindings(draft: Draft): Finding[] {
@@ -21,6 +29,12 @@ export function containerFindings(draft: Draft): Finding[] {
     ]),
     ...containers.flatMap((container) => [
       ...found(container.path, nameReason(container, containers)),
+      ...found(
+        [...container.path, "image"],
+        !hasSource(container.config, container.path, draft.isRefused) &&
+          !draft.isRefused(container.path) &&
+          missingImage,
+      ),
       ...podFindings(draft, container, containers),
       ...jobFindings(draft, container, containers),
       ...hostFindings(draft, container, containers),
@@ -37,10 +51,10 @@ export function containerFindings(draft: Draft): Finding[] {
   ];
 }
 
-/** A release has one of `chart`, `programs` and `image`, and only the fields that go with it. */
+/** A release has one of `chart`, `programs`, `image` and `build`, and only the fields that go with it. */
 function sourceFindings({ isRefused }: Draft, name: string, release: DraftRelease): Finding[] {
   const at = (field: string) => ["releases", name, field];
-  const source = ["chart", "programs", "image"].find(
+  const source = ["chart", "programs", "image", "build"].find(
     (field) => field in release || isRefused(at(field)),
   );
   const stray = (fields: readonly string[], reason: string) =>
@@ -48,7 +62,7 @@ function sourceFindings({ isRefused }: Draft, name: string, release: DraftReleas
   const containerKeys = Object.keys(containerFields);
   if (source === undefined)
     return containerKeys.some((field) => field in release)
-      ? found(at("image"), "is missing; write a line like `image: docker.io/library/mariadb:11.8`")
+      ? found(at("image"), missingImage)
       : found(at("chart"), "is missing; write a line like `chart: charts/visits`");
   if (source === "chart")
     return stray(

@@ -19,7 +19,7 @@ export function scalarFindings({ isRefused }: Draft, written: readonly Written[]
     const free = path[0] === "releases" && path[2] === "values";
     if (typeof value === "number") {
       const octal = /^0[0-7]+$/.test(text) ? `, 0o${text.slice(1)} if it is octal` : "";
-      if (path[0] === "releases" && !free && path.at(-2) === "environment")
+      if (path[0] === "releases" && !free && ["environment", "args"].includes(String(path.at(-2))))
         return [{ path, reason: `${text} is read as ${value}; put it in quotes` }];
       const instead = free ? `${octal}, or "${text}" in quotes` : "";
       const reason = `${text} is read as ${value}; write ${value}${instead}`;

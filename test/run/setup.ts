@@ -38,6 +38,8 @@ const forTests = {
   iptables: "iptables",
   zstd: "zstd",
   "docker-registry": "docker-registry",
+  buildah: "buildah",
+  runc: "runc",
 };
 
 const servers = { "openssh-server": "ssh.service", "docker-registry": "docker-registry.service" };

@@ -28,6 +28,10 @@ const prerequisites = {
   borg: ["borgbackup", () => succeeds("borg", "-V")],
   rsync: ["rsync", () => succeeds("rsync", "--version")],
   registry: ["docker-registry", () => succeeds("docker-registry", "--version")],
+  buildah: [
+    "buildah and runc",
+    () => succeeds("buildah", "--version") && succeeds("runc", "--version"),
+  ],
   nft: ["root and nftables", () => succeeds("unshare", "--net", "/usr/sbin/nft", "list", "chains")],
   namespaces: [
     "the right to create namespaces",

@@ -1,5 +1,6 @@
 import { basename, dirname, join, resolve } from "node:path";
 import { isNode, LineCounter, parseDocument, visit } from "yaml";
+import { isRemoteContext } from "../../../components/releases/build-schema";
 import { type Path, pathText, renderFault } from "../../../inventory/fault";
 import { isMapping, ownValue } from "../../../inventory/source";
 import { didYouMean } from "../../../inventory/suggest";
@@ -201,9 +202,12 @@ function withExtended(top: Parsed, read: (path: string) => Parsed): ComposeFile 
 
 /** Paths in an extended file are relative to that file. */
 function rebased(service: Service, file: string): Service {
-  const { volumes = [], env_file = [] } = service;
+  const { volumes = [], env_file = [], build } = service;
+  const { context = "." } = build ?? {};
   return {
     ...service,
+    ...(build &&
+      !isRemoteContext(context) && { build: { ...build, context: beside(file, context) } }),
     volumes: volumes.map((it) =>
       it.source?.startsWith(".")
         ? { ...it, source: beside(file, it.source).replace(/^(?=\w)/, "./") }

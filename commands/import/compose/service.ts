@@ -131,6 +131,10 @@ const orOnly = <Long extends z.ZodType>(field: string, long: Long) =>
   z.preprocess((value) => (typeof value === "string" ? { [field]: value } : value), long);
 
 const grant = orOnly("source", z.object({ source: text, target: text.optional() }));
+const build = orOnly(
+  "context",
+  z.looseObject({ context: path, dockerfile: text, args: pairs, target: text }).partial(),
+);
 const envFile = orOnly("path", z.object({ path, required: flag.optional() }));
 /** Kubernetes counts in thousandths of a core. 0 means no limit. */
 const cores = text
@@ -141,6 +145,7 @@ const limits = z.looseObject({ memory: size, cpus: cores }).partial();
 /** The fields that the import reads. Each description is an example, shown in the error for an invalid value. */
 export const serviceFields = {
   image: text.describe("mariadb:11.8"),
+  build: build.describe("./app"),
   extends: orOnly("service", z.object({ service: text, file: path.optional() })).describe(
     "{ service: base }",
   ),

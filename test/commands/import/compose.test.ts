@@ -114,7 +114,7 @@ test.each([
 test("services that cannot run are named, and the rest is imported", () => {
   const { release, said } = imported(`
   shop: { image: a:1 }
-  tunnel: { build: . }
+  tunnel: { build: "https://git.example.org/tunnel.git" }
   fetcher: { image: a:1, network_mode: "service:tunnel" }
   updater: { image: containrrr/watchtower, volumes: [/var/run/docker.sock:/var/run/docker.sock] }
   debug: { image: a:1, profiles: [debug] }`);
@@ -300,7 +300,7 @@ describe("bad input", () => {
       "compose.yml:2:16 services.a.ports[0]: is not a valid Compose value; write it like `ports: ",
     ],
     ["a: { extends: a }", "is circular"],
-    ["a: { build: . }", "services.a: it has `build:` and no image"],
+    ["a: { ports: [80] }", "services.a: it has no image"],
     ["a_b: { image: a }\n  a-b: { image: a }", "would be called a-b, as a_b is"],
   ])("%j", (services, message) => expect(() => imported(services)).toThrow(message));
 });

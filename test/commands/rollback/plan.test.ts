@@ -84,3 +84,16 @@ test.each([
 ])("the releases %j are refused", (names, message) =>
   expect(() => parseRollback([...names, "--stack", "home"])).toThrow(message),
 );
+
+test("a build goes back by its tag, unless the container has changed between `build` and `image`", () => {
+  const [toy] = siteOf({ ...stackDocument("lab"), releases: { app: { build: "../toy" } } })
+    .releases as [Release];
+  const built = { app: "builds.croft.internal/app/app:src-0123456789ab" };
+  expect(planVersions(toy, built, { app: "new" })).toEqual(built);
+  expect(() => planVersions(toy, { app: "app:1" }, built)).toThrow(
+    "`image: app:1` again, in place of its `build`",
+  );
+  expect(() => planVersions(wiki, built, { app: "new" })).toThrow(
+    "its `build` again, in place of its `image`",
+  );
+});

@@ -96,3 +96,19 @@ test("the inventory stays if the lock file cannot be written, and the same call 
   writeVersions(filesOf(project), [db], [row]);
   expect([project.releases, project.rows]).toEqual(["\n  db: { image: mariadb:11.8 }\n", [row]]);
 });
+
+test.each([
+  ["build: ../toy # mine", "build: { context: ../toy, pin: PIN } # mine"],
+  ["build: { context: . }", "build: { pin: PIN, context: . }"],
+  [
+    "build:\n      # mine\n      context: .",
+    "build:\n      # mine\n      pin: PIN\n      context: .",
+  ],
+  ["build: { context: ., pin: src-aaaaaaaaaaaa }", "build: { context: ., pin: PIN }"],
+  ["programs: { toy: { build: . } }", "programs: { toy: { build: { context: ., pin: PIN } } }"],
+])("a built image becomes the pin of %j", (before, after) => {
+  const image = { repository: "builds.croft.internal/toy/toy", tag: "src-0123456789ab" };
+  const project = new VersionsProject(`\n  toy:\n    ${before}\n`);
+  writeVersions(filesOf(project), [{ release: "toy", container: "toy", image }], []);
+  expect(project.releases).toBe(`\n  toy:\n    ${after.replace("PIN", image.tag)}\n`);
+});

@@ -2,6 +2,7 @@ import { cases as access } from "./access";
 import { cases as addresses } from "./addresses";
 import { cases as artifacts } from "./artifacts";
 import { cases as backups } from "./backups";
+import { cases as builds } from "./builds";
 import { cases as containers } from "./containers";
 import { cases as corefile } from "./corefile";
 import { cases as dns } from "./dns";
@@ -62,6 +63,7 @@ export const subjects = [
   containerFields,
   containers,
   jobs,
+  builds,
   nfs,
   volumes,
   web,

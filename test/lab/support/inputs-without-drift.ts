@@ -30,6 +30,7 @@ const edited =
   "what the inventory said last time, which stands on no machine; edited in 5-data-guards";
 const grafana = "on a site with Grafana, which the lab cannot download";
 const backups = "on a site with backups, in 5-backups";
+const builds = "on a site with builds, in 5-builds";
 const objects = "on a site with object storage, in 5-object-storage";
 const virtualDisk = "on a machine with its own kernel, in test/kernel/virtual-disk";
 
@@ -281,6 +282,15 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     erased: "the lab's site erases nothing; local-volumes.test.ts has a folder that is back",
     workers: access,
   },
+  "croft:builds:BuiltImages": {
+    release: identity,
+    builders: builds,
+    nodes: builds,
+    builds: "what is built, which stands on the workstation; its hashes are each host's `tags`",
+    mirror: "where base images come from, which leaves no trace",
+    away: access,
+  },
+  "croft:builds:KeptImages": { access, deployed: builds },
   "croft:backups:HostBackup": {
     access,
     repository: backups,

@@ -1,0 +1,43 @@
+import type { Kind, Session } from "../../../../provider/kind";
+import { shellScripts } from "../../../../provider/shell-file";
+import { rows, wordAndRest } from "../../../../provider/text";
+import { builtRegistry } from "../../../releases/build-schema";
+import { buildConstants, nameInRegistry } from "../../live/places";
+import type { KeptImagesInputs } from "./resource";
+
+const script = shellScripts(__dirname, "kind.sh", buildConstants);
+const READ = script("read_deployed");
+const KEEP = script("keep_images");
+const REMOVE = script("remove_builds");
+
+const TIMEOUT_SECONDS = 1800;
+
+export const kind: Kind<KeptImagesInputs> = {
+  type: "croft:builds:KeptImages",
+  onChange: { access: "silent", deployed: "update" },
+  id: ({ access }) => `${access.host}:builds`,
+  sentence: (verb, { access }) =>
+    `remove ${verb === "delete" ? "all" : "old"} built images from ${access.host}`,
+
+  async read(reader, { access }) {
+    const { code, stdout, stderr } = await reader.probe(access, { text: READ });
+    if (code !== 0) throw new Error(`listing the builds on ${access.host}: ${stderr.trim()}`);
+    const found = rows(stdout).map(wordAndRest);
+    if (found.length === 0) return undefined;
+    const deployed = found.map(([name, tag]) => [`${builtRegistry}/${name}`, tag]);
+    return { inputs: { access, deployed: Object.fromEntries(deployed) } };
+  },
+
+  create: keep,
+  update: (session, _, news) => keep(session, news),
+
+  async delete(session, { access }) {
+    await session.run(access, { text: REMOVE }, { timeoutSeconds: TIMEOUT_SECONDS });
+  },
+};
+
+async function keep(session: Session, { access, deployed }: KeptImagesInputs): Promise<void> {
+  const lines = Object.entries(deployed).map(([name, tag]) => `${nameInRegistry(name)} ${tag}`);
+  const vars = { deployed: lines.join("\n") };
+  await session.run(access, { text: KEEP, vars }, { timeoutSeconds: TIMEOUT_SECONDS });
+}

@@ -1,0 +1,188 @@
+/** The resources of a site with builds, and what their preview refuses. builder.test.ts runs them. */
+import { describe, expect, test } from "vitest";
+import { versionsOf } from "../../../artifacts/stated";
+import { partsNamed, partsOf } from "../../../commands/release-versions";
+import { renderRegistries } from "../../../components/builds/kinds/built-images/building";
+import { kind } from "../../../components/builds/kinds/built-images/kind";
+import type { BuiltImagesInputs } from "../../../components/builds/kinds/built-images/resource";
+import { readContext } from "../../../components/builds/live/context";
+import { missingBuilds } from "../../../components/builds/missing";
+import { prepareBuilds } from "../../../components/builds/prepare";
+import { buildOf } from "../../../components/releases/build-schema";
+import { withoutAccess } from "../../../provider/address-book";
+import { everyArtifact } from "../../support/artifacts";
+import { folderWith } from "../../support/contexts";
+import { ancestors, difference } from "../../support/graph";
+import { documentOf, recordingOf, siteOf } from "../../support/stacks";
+
+const helm = "kubernetes:helm.sh/v3:Release";
+const [first, edited] = ["one", "two"].map((line) => folderWith({ Dockerfile: "", line })) as [
+  string,
+  string,
+];
+const tag = readContext(buildOf(first), "/").tag;
+const tags = { toy: tag };
+
+/** @param a further fields of that host */
+function inventory(toy: object, more: object = {}, a = "") {
+  const base = documentOf(`
+site: hut
+classes: { pc: { architecture: amd64, roles: [worker] }, pi: { architecture: arm64, roles: [worker] } }
+hosts:
+  a: { class: pc, address: 192.168.1.21, mesh: 10.66.0.21${a} }
+  b: { class: pc, address: 192.168.1.22, mesh: 10.66.0.22 }
+  c: { class: pi, address: 192.168.1.23, mesh: 10.66.0.23 }
+  d: { class: head, address: 192.168.1.24, mesh: 10.66.0.24 }
+mesh: { kind: wireguard, network: 10.66.0.0/24 }
+kubernetes: { version: v1.36.8, parallelReleases: 2 }
+`);
+  const classes = {
+    ...(base["classes"] as object),
+    head: { architecture: "amd64", roles: ["control-plane"] },
+  };
+  return { ...base, classes, releases: { toy, other: { image: "mariadb:11.8" } }, ...more };
+}
+
+const imageOf = async (document: ReturnType<typeof inventory>) =>
+  (await recordingOf(document)).one(kind.type, "releases-toy")
+    .inputs as unknown as BuiltImagesInputs;
+
+test("one worker of each architecture builds, for the workers that may run the pod", async () => {
+  const hostsOf = async (toy: object, more?: object) => {
+    const { builders, nodes } = withoutAccess(await imageOf(inventory(toy, more)));
+    return { builders, nodes };
+  };
+  expect(await hostsOf({ build: first })).toEqual({
+    builders: { a: { tags }, c: { tags } },
+    nodes: { a: { tags, builder: "a" }, b: { tags, builder: "a" }, c: { tags, builder: "c" } },
+  });
+  expect(await hostsOf({ build: first, host: "a" }, { builds: { hosts: ["b"] } })).toEqual({
+    builders: { b: { tags } },
+    nodes: { a: { tags, builder: "b" } },
+  });
+});
+
+test("only builders get packages, and a site without builds gets nothing", () => {
+  const shares = (toy: object) => {
+    const site = siteOf(inventory(toy, { builds: { hosts: ["a"] } }));
+    return site.hosts.map((host) => prepareBuilds(site, host));
+  };
+  expect(shares({ image: "a:1" })).toEqual([{}, {}, {}, {}]);
+  const [a, ...others] = shares({ build: first, host: "b" });
+  expect(a!.packages).toEqual(["buildah", "ca-certificates", "docker-registry"]);
+  const hosts = 'server = "http://10.66.0.21:5099"\ncapabilities = ["pull", "resolve"]\n';
+  expect(others).toEqual([
+    { files: { "/etc/containerd/certs.d/builds.croft.internal/hosts.toml": hosts } },
+    {},
+    {},
+  ]);
+});
+
+// Broken by: a release that is touched before its image exists, or old images that go before the new one runs.
+test("only its own release waits for a build, and the removal of old images for that", async () => {
+  const { resources } = await recordingOf(inventory({ build: first }));
+  const waitingFor = (label: string) =>
+    [...ancestors(resources)].flatMap(([one, before]) => (before.has(label) ? one : [])).sort();
+  const removals = ["croft:builds:KeptImages builds-a", "croft:builds:KeptImages builds-c"];
+  expect(waitingFor(`${helm} releases-toy`)).toEqual(expect.arrayContaining(removals));
+  const waiting = waitingFor(`${kind.type} releases-toy`);
+  expect(waiting).toContain("croft:releases:ReleaseObjects releases-toy");
+  expect(waiting.filter((it) => it.includes("other"))).toEqual([]);
+});
+
+test("an edit changes the image and its release, and nothing on the hosts", async () => {
+  const before = await recordingOf(inventory({ build: first }));
+  const after = await recordingOf(inventory({ build: edited }));
+  const { changed, ...rest } = difference(before.resources, after.resources);
+  expect(rest).toEqual({ added: [], removed: [], edges: {} });
+  expect([...new Set(Object.keys(changed).map((it) => it.split(" ")[1]))].sort()).toEqual([
+    "builds-a",
+    "builds-c",
+    "releases-toy",
+  ]);
+  expect(before.one(helm, "releases-toy").inputs["values"]).toMatchObject({
+    pods: { toy: { programs: { toy: { image: `builds.croft.internal/toy/toy:${tag}` } } } },
+  });
+});
+
+test("a pinned build needs no context", async () => {
+  const pin = "src-0123456789ab";
+  const { builders } = await imageOf(inventory({ build: { context: "/croft-none", pin } }));
+  expect(builders["a"]!.tags).toEqual({ toy: pin });
+});
+
+test("the lock file and the lab's mirror get no built image", () =>
+  expect(versionsOf(siteOf(inventory({ build: first }))).images).toEqual([
+    { repository: "docker.io/library/mariadb", tag: "11.8" },
+  ]));
+
+test("outdated and update skip built images, and say so if one is named", () => {
+  const programs = { app: { build: "../toy" }, db: { image: "mariadb:11.8" } };
+  const mixed = siteOf(inventory({ programs }));
+  expect(partsOf(mixed.releases[0]!).map(({ name }) => name)).toEqual(["toy/db"]);
+  expect(partsNamed(mixed, ["toy"])).toHaveLength(1);
+  expect(() => partsNamed(mixed, ["toy/app"])).toThrow("toy/app is built from ../toy");
+  expect(() => partsNamed(siteOf(inventory(programs.app)), ["toy"])).toThrow("toy is built from");
+});
+
+test("an edit is an upgrade, whose backup waits for the build", async () => {
+  const backups = { to: "d:/srv/backups", folders: ["/etc"], releases: { toy: {} } };
+  const volumes = { "/data": { size: "1Gi", local: true } };
+  const recording = await recordingOf(inventory({ build: first, host: "a", volumes }, { backups }));
+  const objects = recording.one("croft:releases:ReleaseObjects", "releases-toy");
+  expect(objects.inputs["versions"]).toEqual({ toy: `builds.croft.internal/toy/toy:${tag}` });
+  expect(objects.dependsOn).toContain(`${kind.type} releases-toy`);
+  expect(recording.one("croft:builds:KeptImages", "builds-a").dependsOn).toContain(
+    "croft:releases:ReleaseCheck releases-toy",
+  );
+});
+
+test("a command learns which builder lacks an image", async () => {
+  const site = siteOf(inventory({ build: first }));
+  const image = `builds.croft.internal/toy/toy:${tag}`;
+  const probe = ({ host }: { host: string }) =>
+    Promise.resolve({ code: 0, stdout: host === "a" ? `${tag}\n` : "", stderr: "", facts: {} });
+  expect(await missingBuilds({ probe }, site, everyArtifact(site), "toy", { toy: image })).toEqual([
+    `c does not have ${image}`,
+  ]);
+});
+
+test("the faults of all contexts are reported at once, before anything is registered", () => {
+  const programs = { web: { build: "/croft-none" }, job: { build: folderWith({}) } };
+  return expect(recordingOf(inventory({ programs }))).rejects.toThrow(
+    /releases.toy.programs.job.build: \S+ has no Dockerfile.*\n {2}releases.toy.programs.web.build: \/croft-none does not exist/,
+  );
+});
+
+describe("the preview", () => {
+  const noHosts = { probe: () => Promise.reject(new Error("no host is asked")) };
+
+  // Broken by: a release that moves to an image that nobody has built.
+  test("refuses an edit while its builder is offline, and nothing else", async () => {
+    const live = await imageOf(inventory({ build: first }));
+    const refusals = async (build: string) =>
+      kind.refuse!(noHosts, await imageOf(inventory({ build }, {}, ", state: offline")), live);
+    expect(await refusals(first)).toEqual([]);
+    expect(await refusals(edited)).toEqual([
+      expect.stringMatching(/^its builder a is declared offline or stopped\. Bring it back/),
+    ]);
+  });
+
+  test("warns that another builder lacks the earlier images", async () => {
+    const live = await imageOf(inventory({ build: first }));
+    const moved = await imageOf(inventory({ build: first }, { builds: { hosts: ["b"] } }));
+    expect(await kind.warn!(noHosts, live, live)).toEqual([]);
+    expect(await kind.warn!(noHosts, moved, live)).toEqual([
+      expect.stringMatching(/^b builds from now on.*`builds: \{ hosts: \[a\] \}`$/),
+    ]);
+  });
+});
+
+test("a mirror serves the base images of Docker Hub and of every registry that is named", () => {
+  const hosts = (mirror: string) =>
+    renderRegistries(mirror, "FROM node:22\nCOPY --from=ghcr.io/a/b:1 /app/x.y/z /").match(
+      /(?<=location = ").*(?=")/g,
+    );
+  expect(hosts("")).toBeNull();
+  expect(hosts("http://nas:5000/")).toEqual(["docker.io", "nas:5000", "ghcr.io", "nas:5000"]);
+});
