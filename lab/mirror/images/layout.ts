@@ -14,6 +14,8 @@ export interface ImageConfig {
   readonly stopSignal?: string;
   readonly volumes?: readonly string[];
   readonly labels?: Readonly<Record<string, string>>;
+  /** Whether it lists how its layers were made. The format does not require that, but Debian 12's buildah does of a base image. */
+  readonly hasHistory?: true;
 }
 
 /** The PATH of an image. */
@@ -72,6 +74,7 @@ export async function writeLayout(
     },
     // An uncompressed layer's digest is its diff id.
     rootfs: { type: "layers", diff_ids: descriptors.map((d) => d.digest) },
+    history: config.hasHistory && layers.map(() => ({ created: "1970-01-01T00:00:00Z" })),
   };
   const configured = await put(JSON.stringify(image), "application/vnd.oci.image.config.v1+json");
   const manifest = { schemaVersion: 2, mediaType: json.manifest, config: configured };

@@ -81,6 +81,13 @@ export const applicationRecipes = {
     user: { name: "guestbook", id: 65532, folders: [] },
     start: { entrypoint: ["guestbook"], user: "65532:65532" },
   },
+  // A base image for Dockerfiles.
+  python: {
+    image: "docker.io/library/python:3.13-slim",
+    packages: python,
+    programs: {},
+    start: { cmd: ["python3"], hasHistory: true },
+  },
   kafka: {
     image: "docker.io/apache/kafka:4.1.0",
     packages: java,
