@@ -1,6 +1,7 @@
 import { parseCommandLine, type CommandLine } from "../lab/command-line";
 import { applications } from "./applications/main";
 import { backups } from "./backups";
+import { builds } from "./builds";
 import { compare } from "./compare/main";
 import { preview } from "./floor/main";
 import { lab } from "./lab";
@@ -26,6 +27,7 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
   volumes: () => volumes(),
   mounts: () => mounts(),
   applications: ({ positionals }) => applications(...positionals),
+  builds: () => builds(),
   monitoring: () => monitoring(),
   scale: ({ positionals }) => scale(...positionals),
 };
@@ -43,6 +45,7 @@ const usage = `npm run bench -- [NAME]: measures one thing and writes its part o
   volumes                 from a claim to its volume, and writing to it; on a lab that is up
   mounts                  options of ceph-fuse: what they read, and what writing costs; on a lab that is up
   applications [COUNT]    one new release, thirty, and a database's commits; on a lab that is up. Another COUNT only prints the report
+  builds                  from an edited line to the new answer, compared with buildah alone; on a node of its own
   monitoring              the monitoring host's daemons with many simulated hosts; needs no lab
   scale [HOSTS...]        previews of many simulated hosts
 `;

@@ -1,0 +1,81 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { buildsFolder } from "../components/builds/live/places";
+import { LabSite } from "../test/lab/support/site";
+import { answerOf, baseImage, toyApp, toyDockerfile, toyInventory } from "../test/lab/support/toy";
+import { type Edit, renderBuilds } from "./builds-report";
+import { machine, say, writePart } from "./page";
+
+const stack = "bench-builds";
+const rounds = 3;
+const ANSWER_SECONDS = 600;
+
+/** `npm run bench -- builds`: from an edited line of a web app to its new answer, on a node of its own. Takes six minutes. */
+export async function builds(): Promise<void> {
+  const context = mkdtempSync(join(tmpdir(), "croft-bench-"));
+  const declare = (toy: object) =>
+    LabSite.declare(stack, toyInventory(stack, { releases: { toy } }));
+  try {
+    say("creating a site of one node");
+    // Puts the base image into the mirror.
+    declare({ image: baseImage });
+    const site = await LabSite.bare(stack);
+    declare({ build: context, page: { name: "toy", port: 3000 } });
+    writeFileSync(join(context, "Dockerfile"), toyDockerfile);
+    await deploy(site, context, "first");
+    await buildByHand(site, "first");
+    const edits: Edit[] = [];
+    for (let round = 1; round <= rounds; round++) {
+      const text = `edit-${round}`;
+      edits.push({
+        ...(await deploy(site, context, text)),
+        buildah: await buildByHand(site, text),
+      });
+      say(JSON.stringify(edits.at(-1)));
+    }
+    await writePart("Builds", renderBuilds(machine(), edits));
+  } finally {
+    rmSync(context, { recursive: true });
+    await LabSite.remove(stack);
+  }
+}
+
+/** Edits the app and applies it, while it waits for the new answer. */
+async function deploy(site: LabSite, context: string, text: string) {
+  const since = performance.now();
+  const seconds = () => (performance.now() - since) / 1000;
+  writeFileSync(join(context, "app.py"), toyApp(text));
+  let deadline = Infinity;
+  const answered = async () => {
+    while (!(await answerOf(site)).startsWith(`${text} `)) {
+      if (seconds() > deadline) throw new Error(`the app does not answer with ${text}`);
+      await sleep(500);
+    }
+    return seconds();
+  };
+  const applied = site.up().then(seconds);
+  applied.then(
+    (end) => (deadline = end + ANSWER_SECONDS),
+    () => (deadline = 0),
+  );
+  const [up, answer] = await Promise.all([applied, answered()]);
+  return { up, answer };
+}
+
+/** The same edit on the same host, with Croft's options and mirror, and a layer cache of its own. @returns seconds */
+async function buildByHand(site: LabSite, text: string): Promise<number> {
+  const milliseconds = await site.on(
+    "one",
+    `set -e; mkdir -p /var/hand/toy; cd /var/hand
+    echo ${btoa(toyDockerfile)} | base64 -d >toy/Dockerfile
+    echo ${btoa(toyApp(text))} | base64 -d >toy/app.py
+    start=$(date +%s%N)
+    buildah --root "$PWD/root" --runroot /run/hand --storage-driver overlay \\
+      --registries-conf ${buildsFolder}/work/toy/toy/registries.conf \\
+      build --layers --pull=true --format docker --network host --tag toy toy >&2
+    echo $((($(date +%s%N) - start) / 1000000))`,
+  );
+  return Number(milliseconds) / 1000;
+}
