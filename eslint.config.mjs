@@ -57,6 +57,7 @@ const layers = [
     "web",
     "network-policies",
     "monitoring",
+    "logs",
     "backups",
     "scripts",
   ],

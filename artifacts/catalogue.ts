@@ -70,6 +70,11 @@ function files(v: Versions, arch: Architecture): Draft[] {
       source: `${github}/go-acme/lego/releases/download/v${v.lego}/lego_v${v.lego}_linux_${arch}.tar.gz`,
       checksum: `${github}/go-acme/lego/releases/download/v${v.lego}/lego_${v.lego}_checksums.txt`,
     },
+    ...["victoria-logs", "vlutils"].map((name): Draft => {
+      const file = `${github}/VictoriaMetrics/VictoriaLogs/releases/download/v${v.victoriaLogs}/${name}-linux-${arch}-v${v.victoriaLogs}`;
+      const [source, checksum] = [`${file}.tar.gz`, `${file}_checksums.txt`];
+      return { name, version: v.victoriaLogs, kind: "archive", source, checksum };
+    }),
     {
       name: "cephadm",
       version: ceph,
@@ -111,6 +116,7 @@ function images(v: Versions): Draft[] {
       v.kubeNetworkPolicies,
       `registry.k8s.io/networking/kube-network-policies:v${v.kubeNetworkPolicies}`,
     ),
+    image("vlagent", v.victoriaLogs, `docker.io/victoriametrics/vlagent:v${v.victoriaLogs}`),
     image("traefik", v.traefik, `docker.io/library/traefik:v${v.traefik}`),
     image(
       "local-path-provisioner",

@@ -11,7 +11,7 @@ import { rowKey } from "./lock";
 import { clusterImagesOf, type Versions, versions } from "./versions";
 
 /** The sections in which an inventory states versions. */
-export type Stating = Pick<Site, "kubernetes" | "storage"> & {
+export type Stating = Pick<Site, "kubernetes" | "storage" | "monitoring"> & {
   readonly releases?: readonly {
     readonly programs?: readonly { readonly image: ImageReference; readonly build?: object }[];
   }[];
@@ -36,8 +36,12 @@ export function versionsOf({ kubernetes, storage, releases = [] }: Stating): Ver
   };
 }
 
-/** False for the artifacts of Ceph, MetalLB, metrics-server and kube-network-policies on a site that does not run them. */
-export function isUsedBy({ kubernetes, storage }: Stating, { name }: ArtifactRow): boolean {
+/** False for the artifacts of Ceph, MetalLB, metrics-server, kube-network-policies and VictoriaLogs on a site that does not run them. */
+export function isUsedBy(
+  { kubernetes, storage, monitoring }: Stating,
+  { name }: ArtifactRow,
+): boolean {
+  if (["victoria-logs", "vlutils", "vlagent"].includes(name)) return monitoring?.logs !== undefined;
   if (name === "ceph" || name === "cephadm") return storage !== undefined;
   if (name.startsWith("metallb-")) return kubernetes?.serviceAddresses !== undefined;
   if (name === "kube-network-policies") return kubernetes?.networkPolicies === true;
@@ -85,13 +89,14 @@ function parsed(path: string, text: string): unknown {
 
 /** The versions that an inventory states. @param inventory as parsed from YAML; it may have faults */
 export function statedIn(inventory: unknown): Stating {
-  const { kubernetes, storage } = (inventory ?? {}) as Partial<Stating>;
+  const { kubernetes, storage, monitoring } = (inventory ?? {}) as Partial<Stating>;
   const programs = imagesIn(inventory).map((image) => ({ image }));
   return {
     ...(typeof kubernetes?.version === "string"
       ? { kubernetes: { ...kubernetes, containerd: kubernetes.containerd ?? defaults.containerd } }
       : {}),
     ...(typeof storage?.version === "string" ? { storage } : {}),
+    ...(monitoring?.logs ? { monitoring } : {}),
     ...(programs.length > 0 ? { releases: [{ programs }] } : {}),
   };
 }

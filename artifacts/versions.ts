@@ -31,6 +31,8 @@ export interface Versions {
   readonly metricsServer: string;
   readonly kubeNetworkPolicies: string;
   readonly localPathProvisioner: string;
+  /** Also that of vlagent. */
+  readonly victoriaLogs: string;
 }
 
 /**
@@ -87,6 +89,7 @@ export const versions: Versions = {
   metricsServer: "0.8.1",
   kubeNetworkPolicies: "0.8.0",
   localPathProvisioner: "0.0.37",
+  victoriaLogs: "1.52.0",
 };
 
 /** Binaries for the workstation, which never reach a host. */

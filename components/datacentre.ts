@@ -19,9 +19,10 @@ import { VirtualIp } from "./loadbalancer/virtual-ip";
 import { webAppUrl, proxyHosts } from "./loadbalancer/plan";
 import { DynamicDnsClient, dynamicDnsFaults } from "./mesh/dynamic-dns";
 import { dynamicDnsSetting } from "./mesh/endpoint-schema";
+import { LogCollection } from "./logs/log-collection";
 import { Mesh } from "./mesh/mesh";
 import { Monitoring } from "./monitoring/monitoring";
-import { grafanaFaults } from "./monitoring/plan";
+import { grafanaFaults, receiverFaults } from "./monitoring/plan";
 import { NetworkPolicies } from "./network-policies/network-policies";
 import { NfsShare } from "./nfs/nfs-share";
 import type { DatacentreOutputs } from "./outputs";
@@ -62,7 +63,8 @@ export interface DatacentreArgs {
  *
  * Creates: a ManagedHost per host; the Mesh; the DynamicDnsClient; a LoadBalancer per balancer; the VirtualIp; the NameServers; the
  * KubernetesCluster; the CephStorage; the NfsShare; the cluster's provider; the Volumes; the Addresses; the
- * NetworkPolicies; the Builds; the Releases; the Ports; the Web; the MetricsServer; the Monitoring; the Backups; the Scripts.
+ * NetworkPolicies; the Builds; the Releases; the Ports; the Web; the MetricsServer; the Monitoring; the
+ * LogCollection; the Backups; the Scripts.
  */
 export class Datacentre extends pulumi.ComponentResource {
   static readonly type = "croft:index:Datacentre";
@@ -90,6 +92,7 @@ export class Datacentre extends pulumi.ComponentResource {
       ...dnsVariableFaults(site, Object.keys(dnsVariables)),
       ...passphraseFaults(site, args.backupPassphrase !== undefined),
       ...grafanaFaults(site, args.grafanaPassword !== undefined),
+      ...receiverFaults(site, (setting) => stackSecret?.(setting) !== undefined),
     ]);
     super(Datacentre.type, name, {}, opts);
     const within = { parent: this };
@@ -212,9 +215,14 @@ export class Datacentre extends pulumi.ComponentResource {
           mesh,
           ...(kubernetes && { kubernetes }),
           ...(args.grafanaPassword && { grafanaPassword: args.grafanaPassword }),
+          stackSecret,
+          ...(provider && releases && { applications: { provider, releases: releases.made } }),
         },
         within,
       );
+
+    if (site.monitoring?.logs !== undefined)
+      new LogCollection("logs", { site, hosts, mesh, kubernetes, artifacts }, within);
 
     if (site.scripts !== undefined)
       new Scripts("scripts", { site, hosts, standsOn: [mesh, ...files] }, within);

@@ -10,6 +10,7 @@ import { kubernetesValidation } from "./kubernetes/validate";
 import type { Layer } from "./layer";
 import { prepareLoadBalancer } from "./loadbalancer/prepare";
 import { loadBalancerValidation } from "./loadbalancer/validate";
+import { prepareLogs } from "./logs/prepare";
 import { maasValidation } from "./maas/validate";
 import { prepareMesh } from "./mesh/prepare";
 import { meshValidation } from "./mesh/validate";
@@ -52,6 +53,7 @@ export const layers: readonly Layer[] = [
   { ...webValidation, preparation: prepareWeb },
   { ...networkPoliciesValidation, preparation: prepareNetworkPolicies },
   { ...monitoringValidation, preparation: prepareMonitoring },
+  { preparation: prepareLogs },
   { ...backupsValidation, preparation: prepareBackups },
   { ...scriptsValidation, preparation: prepareScripts },
 ];

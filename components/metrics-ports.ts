@@ -17,6 +17,15 @@ export const ports = {
   pods: 9102,
   grafana: 3000,
   probe: 9115,
+  logsIntake: 9429,
+};
+
+/** Ports on the monitoring host's loopback interface. */
+export const localPorts = {
+  targets: 9103,
+  alertProxy: 9104,
+  testAlertmanager: 9105,
+  logs: 9428,
 };
 
 /** A host's mesh address with a port. */

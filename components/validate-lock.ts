@@ -2,6 +2,7 @@ import type { ArtifactSources } from "../artifacts/resolve";
 import type { Site } from "../inventory/site";
 import type { ComponentFault } from "./refuse";
 import { clusterArtifactFaults } from "./kubernetes/artifacts";
+import { logsArtifactFaults } from "./logs/plan";
 import { metricsServerArtifactFaults } from "./metrics-server/plan";
 import { enforcerArtifactFaults } from "./network-policies/plan";
 import { chartFaults } from "./releases/artifacts";
@@ -23,5 +24,6 @@ export function lockFaults(site: Site, artifacts: ArtifactSources): ComponentFau
     volumesArtifactFaults,
     webArtifactFaults,
     enforcerArtifactFaults,
+    logsArtifactFaults,
   ].flatMap((faultsOf) => faultsOf(site, artifacts));
 }

@@ -30,6 +30,11 @@ const stackSecrets = {
     "Password or access token of a [private registry](applications.md#private-registries).",
   "croft:webPassword.USER": "Password of one of [`web.users`](access.md#a-login).",
   dynamicDnsPassword: "Password or token for [dynamic DNS](access.md#dynamic-dns).",
+  alertWebhookUrl: "URL of the [alerts' webhook](alerts.md#receivers), with `webhook: secret`.",
+  alertMailPassword: "Password of the SMTP account that [sends alerts](alerts.md#receivers).",
+  alertTelegramToken: "Token of the Telegram bot that [sends alerts](alerts.md#receivers).",
+  alertDiscordUrl: "URL of the Discord webhook that [receives alerts](alerts.md#receivers).",
+  alertHeartbeatUrl: "URL of the [heartbeat](alerts.md#the-heartbeat), with `heartbeat: secret`.",
   grafanaPassword: "Password of the user `admin` in [Grafana](monitoring.md).",
   "lego:VARIABLE":
     "A credential of the [DNS provider](web.md#wildcard-certificates-with-dns-01) for ACME's DNS-01 challenge.",

@@ -57,6 +57,14 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     summary: "print the WireGuard configuration of a laptop or a phone, or write its other files",
     load: async () => (await import("../commands/peer/command.js")).peerCommand,
   },
+  logs: {
+    summary: "print or follow the logs of a release or a host",
+    load: async () => (await import("../commands/logs/command.js")).logsCommand,
+  },
+  alert: {
+    summary: "send a test message to each receiver of alerts",
+    load: async () => (await import("../commands/alert/command.js")).alertCommand,
+  },
   picture: {
     summary: "draw a site from its inventory",
     load: async () => (await import("../commands/picture/command.js")).pictureCommand,

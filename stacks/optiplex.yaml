@@ -101,6 +101,11 @@ volumes:
 monitoring:
   keep: 90d
   grafana: true
+  logs: { keep: 14d }
+  # Put your own chat here. `npx croft alert --test` tries the receivers. The heartbeat reports it if m93-watch itself is down.
+  alerts:
+    telegram: { chat: 123456789 }
+    heartbeat: secret
 
 # The two M93 serve DNS for optiplex.internal. Have the router's DHCP hand out their addresses.
 dns: {}

@@ -1,4 +1,4 @@
-import { table } from "../table";
+import { printable, table } from "../table";
 import { type HostStatus, skewOf } from "./hosts";
 import type { Attention, Report } from "./report";
 import { counted, size } from "../../components/units";
@@ -34,8 +34,7 @@ export function renderReport(report: Report): string {
       `   ${advice}`,
     ]),
   ];
-  // Text from logs and alerts must not send control characters to the terminal.
-  return lines.map((line) => line.replace(/\p{Cc}+/gu, " ")).join("\n");
+  return lines.map(printable).join("\n");
 }
 
 function exposureLines({ exposure }: Report): string[] {

@@ -1,16 +1,9 @@
 import { stringify } from "yaml";
+import type { Site } from "../../inventory/site";
+import { scheduledJobs } from "../releases/jobs";
 import { graceSeconds } from "../releases/schedule";
-
-interface Alert {
-  /** Query that returns something when all is not well. */
-  readonly expr: string;
-  /** How long it has to do so. */
-  readonly for: string;
-  /** What is wrong. */
-  readonly summary: string;
-  /** What to do. */
-  readonly description: string;
-}
+import { type Alert, heartbeatAlert } from "./alerts-schema";
+import { scrapedContainers } from "./targets";
 
 /** Disks of the host itself. What cannot be written, such as a CD, is always full. */
 const free = `(node_filesystem_avail_bytes{fstype!~"tmpfs|ceph|nfs.*|fuse.*"} / node_filesystem_size_bytes and node_filesystem_readonly == 0)`;
@@ -120,14 +113,43 @@ const jobAlerts: Readonly<Record<string, Alert>> = {
   },
 };
 
-/** Prometheus's rule file. @param hasJobs whether the site has scheduled jobs */
-export function renderAlerts(hasJobs = false): string {
-  const all = { ...alerts, ...(hasJobs && jobAlerts) };
+const heartbeatAlerts: Readonly<Record<string, Alert>> = {
+  [heartbeatAlert]: {
+    expr: "vector(1)",
+    for: "0s",
+    summary: "Monitoring works",
+    description: "This alert always fires, so that the heartbeat's receiver notices when it stops.",
+  },
+};
+
+const metricsAlerts: Readonly<Record<string, Alert>> = {
+  MetricsDown: {
+    // Not by pod: a replaced pod would start the time anew.
+    expr: 'max by (release, container) (up{job="application"}) == 0',
+    for: "15m",
+    summary:
+      "Prometheus cannot scrape {{ $labels.container }} of the release {{ $labels.release }}",
+    description: "Prometheus's page /targets shows the error. Check the container's `metrics`.",
+  },
+};
+
+/** Prometheus's file with Croft's rules. Those of a feature are left out on sites without it, which thus see no change. */
+export function renderAlerts(site: Site): string {
+  return renderRules("home", {
+    ...alerts,
+    ...(scheduledJobs(site.releases).length > 0 && jobAlerts),
+    ...(site.monitoring?.heartbeat && heartbeatAlerts),
+    ...(scrapedContainers(site).length > 0 && metricsAlerts),
+  });
+}
+
+/** A rule file with one group. */
+export function renderRules(group: string, all: Readonly<Record<string, Alert>>): string {
   const rules = Object.entries(all).map(([alert, { expr, for: duration, ...annotations }]) => ({
     alert,
     expr,
     for: duration,
     annotations,
   }));
-  return stringify({ groups: [{ name: "home", rules }] }, { lineWidth: 0 });
+  return stringify({ groups: [{ name: group, rules }] }, { lineWidth: 0 });
 }

@@ -20,7 +20,7 @@ export interface ClusterReaderArgs {
  * @see kubernetes.io, "Using RBAC Authorization"
  */
 const group = "system:monitoring";
-const user = "croft-monitoring";
+export const monitoringUser = "croft-monitoring";
 
 /**
  * Lets Prometheus read the cluster's metrics and list its pods.
@@ -37,7 +37,7 @@ export class ClusterReader extends pulumi.ComponentResource {
     super(ClusterReader.type, name, {}, opts);
     const { site, hosts, kubernetes } = args;
     const { authorities } = kubernetes;
-    const { certificate, key } = authorities.client(name, user, group);
+    const { certificate, key } = authorities.client(name, monitoringUser, group);
     const content = pulumi.secret(pulumi.concat(certificate, key, authorities.authority));
     const file = { path: clusterIdentity, content, mode: "0400", sensitive: true };
     const monitoringHosts = withRole(site, "monitoring").map((host) => hosts[host.name]!);
@@ -51,7 +51,7 @@ export class ClusterReader extends pulumi.ComponentResource {
         ),
     );
     const members = withRole(site, "control-plane").map((host) => hosts[host.name]!.access);
-    const objects = Object.fromEntries(keyedTexts(renderPodsRbac(user, site)));
+    const objects = Object.fromEntries(keyedTexts(renderPodsRbac(monitoringUser, site)));
     new Addon(
       name,
       { cluster: site.name, addon: "monitoring", members, objects, order: Object.keys(objects) },

@@ -1,12 +1,14 @@
 import type { Host, Site } from "../../inventory/site";
 import { sharedFilesOf } from "../shared-files";
-import { scheduledJobs } from "../releases/jobs";
 import { renderAlerts } from "./alerts";
 import { cephManagers, planJobs, planProbes } from "./plan";
 import { inMesh, ports } from "../metrics-ports";
 import { withPodsExporter } from "./pods";
 import { relay } from "./relay";
-import { renderAlertmanager, renderProbes, renderPrometheus } from "./render";
+import { alertProxy } from "./alert-proxy";
+import { renderAlertmanager } from "./receivers";
+import { renderProbes, renderPrometheus } from "./render";
+import { scrapedContainers, targetDiscovery } from "./targets";
 import { smartPlugExporter } from "./smart-plugs";
 
 /** A monitoring daemon on one host. */
@@ -21,14 +23,15 @@ export interface Daemon {
 }
 
 /** Files of our own: unattended upgrades may skip a package if somebody has changed the configuration that it ships. */
-const configuration = {
+export const configuration = {
   prometheus: "/etc/prometheus/croft/prometheus.yml",
   alerts: "/etc/prometheus/croft/alerts.yml",
+  rules: "/etc/prometheus/croft/rules.yml",
   alertmanager: "/etc/prometheus/croft/alertmanager.yml",
   probes: "/etc/prometheus/croft/probes.yml",
 };
 
-/** What runs on a host for monitoring. All of it listens on the mesh address only. */
+/** What runs on a host for monitoring. All of it listens only on the mesh address or the loopback interface. */
 export function daemonsOf(site: Site, host: Host): readonly Daemon[] {
   const { monitoring } = site;
   if (monitoring === undefined) return [];
@@ -56,31 +59,35 @@ export function daemonsOf(site: Site, host: Host): readonly Daemon[] {
     "--no-collector.systemd",
   ]);
   if (!host.roles.includes("monitoring")) return [exporter, ...relays];
+  const prometheus = withPodsExporter(
+    site,
+    host,
+    packaged(
+      "prometheus",
+      [
+        `--config.file=${configuration.prometheus}`,
+        `--storage.tsdb.retention.time=${monitoring.keep}`,
+        `--web.listen-address=${inMesh(host, ports.prometheus)}`,
+      ],
+      {
+        [configuration.prometheus]: renderPrometheus(
+          planJobs(site),
+          planProbes(site),
+          host,
+          [configuration.alerts, ...(monitoring.rules ? [configuration.rules] : [])],
+          scrapedContainers(site).length > 0,
+        ),
+        [configuration.alerts]: renderAlerts(site),
+      },
+    ),
+  );
   return [
     exporter,
     ...relays,
     ...smartPlugExporter(site, host),
-    withPodsExporter(
-      site,
-      host,
-      packaged(
-        "prometheus",
-        [
-          `--config.file=${configuration.prometheus}`,
-          `--storage.tsdb.retention.time=${monitoring.keep}`,
-          `--web.listen-address=${inMesh(host, ports.prometheus)}`,
-        ],
-        {
-          [configuration.prometheus]: renderPrometheus(
-            planJobs(site),
-            planProbes(site),
-            host,
-            configuration.alerts,
-          ),
-          [configuration.alerts]: renderAlerts(scheduledJobs(site.releases).length > 0),
-        },
-      ),
-    ),
+    ...alertProxy(monitoring),
+    ...targetDiscovery(site, prometheus.files),
+    prometheus,
     packaged(
       "prometheus-blackbox-exporter",
       [

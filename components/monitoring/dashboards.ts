@@ -1,3 +1,5 @@
+import { heartbeatAlert } from "./alerts-schema";
+
 /** One panel of a Grafana dashboard. */
 export interface Panel {
   readonly title: string;
@@ -42,7 +44,9 @@ export const dashboards: readonly Dashboard[] = [
         title: "Alerts",
         unit: "short",
         as: "number",
-        queries: { alerts: 'count(ALERTS{alertstate="firing"}) or vector(0)' },
+        queries: {
+          alerts: `count(ALERTS{alertstate="firing",alertname!="${heartbeatAlert}"}) or vector(0)`,
+        },
       },
       {
         title: "Hosts that want a restart",

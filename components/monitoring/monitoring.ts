@@ -1,5 +1,7 @@
+import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import { type Host, type Site, withRole } from "../../inventory/site";
+import { File } from "../../provider/kinds/file/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
@@ -8,7 +10,14 @@ import type { Mesh } from "../mesh/mesh";
 import { ClusterReader } from "./cluster-reader";
 import { Grafana } from "./grafana";
 import { inMesh, ports } from "../metrics-ports";
-import { daemonsOf } from "./daemons";
+import type { StackSecret } from "../releases/secret-values";
+import { renderRules } from "./alerts";
+import { receiverSettings } from "./alerts-schema";
+import { configuration, daemonsOf } from "./daemons";
+import { AlertRules } from "./kinds/alert-rules/resource";
+import { PodAccess } from "./pod-access";
+import { renderSecret, secretReceivers, secretsFolder } from "./receivers";
+import { scrapedContainers } from "./targets";
 
 export interface MonitoringArgs {
   /** A site with a `monitoring` section. */
@@ -20,6 +29,13 @@ export interface MonitoringArgs {
   readonly kubernetes?: KubernetesCluster;
   /** Of Grafana's user "admin"; secret. @default absent: the site has no Grafana */
   readonly grafanaPassword?: pulumi.Output<string>;
+  /** Must have passed `receiverFaults`. */
+  readonly stackSecret?: StackSecret | undefined;
+  /** The cluster's provider, and the releases by name. @default absent: the site has no releases */
+  readonly applications?: {
+    readonly provider: Provider;
+    readonly releases: ReadonlyMap<string, pulumi.Resource>;
+  };
 }
 
 /** At boot, the mesh may come up after the daemon, which exits if it cannot bind to its address. */
@@ -29,7 +45,8 @@ const restartDelay = "[Service]\nRestartSec=5\n";
  * Prometheus and Alertmanager on the monitoring host, and exporters on every host. Their packages and files
  * come with the hosts' own.
  *
- * Creates: the ClusterReader; a service for each daemon on each host; the Grafana, if the site has it.
+ * Creates: the ClusterReader; the PodAccess; on the monitoring host, a file for each receiver's secret and the owner's
+ * AlertRules; a service for each daemon on each host; the Grafana, if the site has it.
  *
  * Delete stops the daemons, and keeps their packages and the collected metrics.
  */
@@ -53,9 +70,25 @@ export class Monitoring extends pulumi.ComponentResource {
     const reader =
       kubernetes &&
       new ClusterReader(`${name}-kubernetes`, { site, hosts, kubernetes }, { parent: this });
+    if (args.applications && scrapedContainers(site).length > 0)
+      new PodAccess(`${name}-pods`, { site, ...args.applications }, { parent: this });
+    const { rules } = site.monitoring!;
+    const content = rules && renderRules("own", rules);
     for (const host of site.hosts) {
       const { access } = hosts[host.name]!;
-      for (const { name: daemon, unitText = "", dropIns, files } of daemonsOf(site, host)) {
+      const isMonitoring = monitoringHosts.includes(host);
+      const secrets = isMonitoring ? this.receiverSecrets(name, hosts[host.name]!, args) : [];
+      const own = isMonitoring && content ? { [configuration.rules]: content } : {};
+      const ruleFiles = Object.entries(own).map(
+        ([path, content]) =>
+          new AlertRules(`${name}-${host.name}`, { access, path, content }, on(host)),
+      );
+      const needs: Record<string, readonly pulumi.Resource[]> = {
+        prometheus: [...(reader?.identities ?? []), ...ruleFiles],
+        "prometheus-alertmanager": secrets,
+      };
+      for (const { name: daemon, unitText = "", dropIns, ...rest } of daemonsOf(site, host)) {
+        const files = { ...rest.files, ...(daemon === "prometheus" && own) };
         const paths = Object.keys(files);
         new Service(
           `${name}-${host.name}.${daemon}`,
@@ -68,7 +101,7 @@ export class Monitoring extends pulumi.ComponentResource {
             restartOn: Object.fromEntries(paths.map((path) => [path, sha256(files[path]!)])),
             files: Object.fromEntries(paths.map((path) => [path, path])),
           },
-          on(host, daemon === "prometheus" ? reader?.identities : []),
+          on(host, needs[daemon]),
         );
       }
     }
@@ -85,5 +118,26 @@ export class Monitoring extends pulumi.ComponentResource {
     }
     this.url = `http://${inMesh(monitoringHost!, ports.prometheus)}/`;
     this.registerOutputs({ url: this.url });
+  }
+
+  /** They are read for each notification, so a change restarts nothing. */
+  private receiverSecrets(
+    name: string,
+    { access, host, ready }: ManagedHost,
+    { site, stackSecret }: MonitoringArgs,
+  ): File[] {
+    const receivers = site.monitoring!;
+    return secretReceivers(receivers).map((receiver) => {
+      const content = pulumi
+        .secret(stackSecret!(receiverSettings[receiver])!)
+        .apply((secret) => renderSecret(receivers, receiver, secret));
+      const file = { path: `${secretsFolder}/${receiver}`, content, sensitive: true };
+      return new File(
+        `${name}-${host.name}.${receiver}`,
+        { access, ...file, owner: "root:prometheus", mode: "0640" },
+        // The package creates the group.
+        { parent: this, dependsOn: [...ready] },
+      );
+    });
   }
 }

@@ -6,6 +6,8 @@ import { exposedPorts, entryHostsOf } from "../ports/exposed-ports";
 import type { ComponentFault } from "../refuse";
 import { planStorage } from "../storage/plan";
 import { probePathOf, webAppRoutes } from "../web/plan";
+import { receiverSettings } from "./alerts-schema";
+import { type ReceiverName, secretReceivers } from "./receivers";
 
 /** A scrape job: targets of one kind, which Prometheus scrapes in the same way. */
 export interface Job {
@@ -120,4 +122,18 @@ export function grafanaFaults({ monitoring }: Site, known: boolean): ComponentFa
   const reason =
     'there is no password for its user "admin"; run `pulumi config set --secret grafanaPassword`';
   return [{ path: "monitoring.grafana", reason }];
+}
+
+/** One for each receiver whose secret the stack lacks. @param isSet whether the stack's configuration has a setting */
+export function receiverFaults(
+  { monitoring }: Site,
+  isSet: (setting: string) => boolean,
+): ComponentFault[] {
+  const kinds: Partial<Record<ReceiverName, string>> = { mail: "password", telegram: "bot token" };
+  return secretReceivers(monitoring ?? {})
+    .filter((name) => !isSet(receiverSettings[name]))
+    .map((name) => ({
+      path: `monitoring.alerts.${name}`,
+      reason: `has no ${kinds[name] ?? "URL"} in the stack's configuration; run "pulumi config set --secret ${receiverSettings[name]}"`,
+    }));
 }

@@ -8,7 +8,7 @@ import { clusterIdentity } from "./render";
 
 const script = "/usr/local/lib/croft/pods.py";
 const jobsScript = "/usr/local/lib/croft/jobs.py";
-const settings = "/etc/prometheus/croft/pods.json";
+export const podsSettings = "/etc/prometheus/croft/pods.json";
 const unit = "croft-pods.service";
 
 const unitText = (main: string) => `[Unit]
@@ -18,7 +18,7 @@ PartOf=prometheus.service
 [Service]
 User=prometheus
 NoNewPrivileges=yes
-ExecStart=/usr/bin/python3 ${main} ${settings}
+ExecStart=/usr/bin/python3 ${main} ${podsSettings}
 Restart=always
 RestartSec=5
 `;
@@ -51,7 +51,7 @@ export function withPodsExporter(site: Site, host: Host, prometheus: Daemon): Da
       [`/etc/systemd/system/${unit}`]: unitText(hasJobs ? jobsScript : script),
       ...(hasJobs && { [jobsScript]: shellFile(__dirname, "jobs.py") }),
       [script]: shellFile(__dirname, "pods.py"),
-      [settings]: `${JSON.stringify(values, null, 2)}\n`,
+      [podsSettings]: `${JSON.stringify(values, null, 2)}\n`,
     },
   };
 }

@@ -1,18 +1,19 @@
 import { stringify } from "yaml";
 import type { Host } from "../../inventory/site";
 import type { Job, Probe } from "./plan";
-import { inMesh, ports } from "../metrics-ports";
-import type { Monitoring } from "./schema";
+import { inMesh, localPorts, ports } from "../metrics-ports";
 
 /**
- * @param alerts path of the alerting rules
+ * @param rules paths of the files with alerting rules
+ * @param applications whether any container has `metrics`
  * @see prometheus.io, "Configuration"
  */
 export function renderPrometheus(
   jobs: readonly Job[],
   probes: readonly Probe[],
   host: Host,
-  alerts: string,
+  rules: readonly string[],
+  applications = false,
 ): string {
   const certificates = {
     job_name: "certificate",
@@ -31,7 +32,7 @@ export function renderPrometheus(
   return stringify({
     // These intervals limit how soon a host that is down can be noticed.
     global: { scrape_interval: "15s", evaluation_interval: "15s" },
-    rule_files: [alerts],
+    rule_files: rules,
     alerting: {
       alertmanagers: [{ static_configs: [{ targets: [inMesh(host, ports.alertmanager)] }] }],
     },
@@ -45,6 +46,7 @@ export function renderPrometheus(
         })),
       })),
       ...(probes.length === 0 ? [] : [certificates]),
+      ...(applications ? [applicationsJob] : []),
     ],
   });
 }
@@ -53,6 +55,18 @@ export function renderPrometheus(
 export const clusterIdentity = "/etc/prometheus/croft/kubernetes.pem";
 
 const asClient = { cert_file: clusterIdentity, key_file: clusterIdentity };
+
+/** Through an API server, since the monitoring host need not be a node, and only nodes can reach pods. */
+const applicationsJob = {
+  job_name: "application",
+  scheme: "https",
+  tls_config: { ...asClient, ca_file: clusterIdentity },
+  // A pod's redirect must not make Prometheus request something else with its certificate.
+  follow_redirects: false,
+  // One application must not fill the memory and the disk of the monitoring host.
+  sample_limit: 10_000,
+  http_sd_configs: [{ url: `http://127.0.0.1:${localPorts.targets}/`, refresh_interval: "30s" }],
+};
 
 /**
  * Scrape settings of the jobs that need more than plain HTTP at /metrics. Of the thousands of series that Kubernetes
@@ -85,22 +99,5 @@ export function renderProbes(): string {
       tls: { prober: "tcp", tcp: { tls: true, tls_config } },
       page: { prober: "http", http: { tls_config, follow_redirects: false } },
     },
-  });
-}
-
-/** @see prometheus.io, "Alerting configuration" */
-export function renderAlertmanager({ webhook }: Monitoring): string {
-  return stringify({
-    route: {
-      receiver: "home",
-      group_by: ["alertname"],
-      // Alerts that fire together are sent together, but a host that is down must be reported within two minutes.
-      group_wait: "10s",
-      group_interval: "1m",
-      repeat_interval: "3d",
-    },
-    receivers: [
-      { name: "home", ...(webhook === undefined ? {} : { webhook_configs: [{ url: webhook }] }) },
-    ],
   });
 }

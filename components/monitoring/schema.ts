@@ -2,17 +2,35 @@ import { z } from "zod";
 import { shown } from "../../inventory/one-line";
 import { text } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
+import { sortedEntries } from "../../inventory/sorted-entries";
+import {
+  type Alert,
+  alertOf,
+  alertsSchema,
+  type Receivers,
+  receiversOf,
+  rulesSchema,
+} from "./alerts-schema";
 
-export interface Monitoring {
+export interface Monitoring extends Receivers {
   /** Retention period of metrics, in Prometheus's syntax: "90d". */
   readonly keep: string;
-  /** URL that alerts are sent to. @default absent: they only show in Prometheus and Alertmanager */
-  readonly webhook?: string;
   /** Whether Grafana is installed. */
   readonly grafana: boolean;
+  /** The owner's alerting rules, by name. @default absent: none */
+  readonly rules?: Readonly<Record<string, Alert>>;
+  /** @default absent: logs are not collected */
+  readonly logs?: Logs;
 }
 
-const defaults = { keep: "90d", grafana: false } as const;
+export interface Logs {
+  /** Retention period: "14d". */
+  readonly keep: string;
+  /** Disk space above which the oldest days are deleted: "5Gi". */
+  readonly size: string;
+}
+
+const defaults = { keep: "90d", grafana: false, logs: { keep: "14d", size: "5Gi" } } as const;
 
 const duration = text((value) => {
   const [, count, unit] = /^([1-9]\d{0,3})([dwy])$/.exec(value) ?? [];
@@ -22,17 +40,26 @@ const duration = text((value) => {
   return unit === "y" && Number(count) > 100 ? `${value} is too long; write up to 100y` : undefined;
 });
 
-/** The example in messages and in the reference. */
-export const exampleWebhook = "https://ntfy.example.org/home?template=alertmanager";
-
-const webhook = text((value) => {
-  // The value may contain a password, so the message does not repeat it.
-  if (value.includes("@"))
-    return `has a user or password, but an inventory holds no secrets; write one like ${exampleWebhook}`;
-  return /^https?:\/\/[^\s/]/.test(value) && !/\s/.test(value) && URL.canParse(value)
-    ? undefined
-    : `${shown(value)} is not an HTTP or HTTPS URL; write one like ${exampleWebhook}`;
-});
+const logs = z
+  .strictObject({
+    keep: duration
+      .optional()
+      .describe("Retention period of logs, in days (`d`), weeks (`w`) or years (`y`).")
+      .meta({ default: defaults.logs.keep }),
+    size: text((value) =>
+      /^[1-9]\d{0,4}[MGT]i$/.test(value)
+        ? undefined
+        : `${shown(value)} is not a size; write one like 500Mi or 5Gi`,
+    )
+      .optional()
+      .describe(
+        "Disk space above which the oldest days are deleted early. The last two days are always kept.",
+      )
+      .meta({ default: defaults.logs.size }),
+  })
+  .describe(
+    "Collects the journals of all hosts and the logs of all containers in VictoriaLogs ([logs.md](logs.md)).",
+  );
 
 const schema = z
   .strictObject({
@@ -40,19 +67,9 @@ const schema = z
       .optional()
       .describe("Retention period of metrics, in days (`d`), weeks (`w`) or years (`y`).")
       .meta({ default: defaults.keep }),
-    alerts: z
-      .strictObject({
-        webhook: webhook
-          .describe(
-            "Webhook URL to which Alertmanager posts each alert as JSON. ntfy turns it into a notification with " +
-              "`?template=alertmanager`. Discord, Pushover and Slack do not accept this format.",
-          )
-          .meta({ examples: [exampleWebhook] }),
-      })
-      .optional()
-      .describe(
-        "Alert notifications. Without this section, alerts are only visible in Prometheus and Alertmanager.",
-      ),
+    alerts: alertsSchema.optional(),
+    rules: rulesSchema.optional(),
+    logs: logs.optional(),
     grafana: z
       .boolean()
       .optional()
@@ -73,6 +90,17 @@ export const monitoringSection = section(
     monitoring && {
       keep: monitoring.keep ?? defaults.keep,
       grafana: monitoring.grafana ?? defaults.grafana,
-      ...(monitoring.alerts && { webhook: monitoring.alerts.webhook }),
+      ...receiversOf(monitoring.alerts),
+      ...(monitoring.rules && {
+        rules: Object.fromEntries(
+          sortedEntries(monitoring.rules).map(([name, rule]) => [name, alertOf(rule)]),
+        ),
+      }),
+      ...(monitoring.logs && {
+        logs: {
+          keep: monitoring.logs.keep ?? defaults.logs.keep,
+          size: monitoring.logs.size ?? defaults.logs.size,
+        },
+      }),
     },
 );

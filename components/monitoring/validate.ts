@@ -4,7 +4,8 @@ import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { isNode } from "../../inventory/site";
 import { ports } from "../metrics-ports";
-import { exampleWebhook } from "./schema";
+import { draftContainers, endsBecause, found } from "../releases/drafts";
+import { exampleWebhook, heartbeatAlert, secretUrl } from "./alerts-schema";
 
 function monitoringListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   const runsGrafana = inventory.monitoring?.grafana === true && roles.includes("monitoring");
@@ -12,7 +13,14 @@ function monitoringListeners({ inventory }: Draft, { roles }: DraftHost): Listen
 }
 
 function monitoringFindings(draft: Draft): Finding[] {
-  return [...roleFindings(draft), ...meterFindings(draft), ...webhookWarnings(draft)];
+  return [
+    ...roleFindings(draft),
+    ...meterFindings(draft),
+    ...metricsFindings(draft),
+    ...mailFindings(draft),
+    ...ruleFindings(draft),
+    ...webhookWarnings(draft),
+  ];
 }
 
 /** Advice on giving a host the role `monitoring`; undefined if a host has it, or may have it. */
@@ -30,15 +38,53 @@ function roleFindings(draft: Draft): Finding[] {
   return [{ path: ["monitoring"], reason }];
 }
 
-/** A `json` meter is useless without monitoring. Smart plugs of other kinds can still switch the host. */
-function meterFindings(draft: Draft): Finding[] {
-  const { inventory, hosts, isRefused } = draft;
-  if (inventory.monitoring !== undefined || isRefused(["monitoring"])) return [];
+/** The fault of a field that is useless without monitoring; undefined if the site has it, or may have it. */
+function withoutMonitoring(draft: Draft): string | undefined {
+  if (draft.inventory.monitoring !== undefined || draft.isRefused(["monitoring"])) return undefined;
   const role = roleAdvice(draft);
-  const reason = `there is no \`monitoring\` section, which this needs; add \`monitoring: {}\`${role ? ` and ${role}` : ""}, or remove this`;
-  return hosts
+  return `there is no \`monitoring\` section, which this needs; add \`monitoring: {}\`${role ? ` and ${role}` : ""}, or remove this`;
+}
+
+/** Smart plugs of other kinds than `json` can still switch the host. */
+function meterFindings(draft: Draft): Finding[] {
+  return draft.hosts
     .filter(({ power }) => power?.kind === "json")
-    .map(({ name }) => ({ path: ["hosts", name, "power"], reason }));
+    .flatMap(({ name }) => found(["hosts", name, "power"], withoutMonitoring(draft)));
+}
+
+function metricsFindings(draft: Draft): Finding[] {
+  return draftContainers(draft)
+    .filter(({ config }) => config.metrics !== undefined)
+    .flatMap(({ path, config }) =>
+      found(
+        [...path, "metrics"],
+        endsBecause(config) === undefined
+          ? withoutMonitoring(draft)
+          : "is for containers that keep running; remove this",
+      ),
+    );
+}
+
+function mailFindings({ inventory }: Draft): Finding[] {
+  const mail = inventory.monitoring?.alerts?.mail;
+  return found(
+    ["monitoring", "alerts", "mail", "tls"],
+    mail?.tls === false &&
+      mail.username !== undefined &&
+      "would send the password unencrypted; remove this",
+  );
+}
+
+function ruleFindings({ inventory }: Draft): Finding[] {
+  return Object.keys(inventory.monitoring?.rules ?? {}).flatMap((name) =>
+    found(
+      ["monitoring", "rules", name],
+      name === heartbeatAlert
+        ? "is the name of the alert behind `alerts.heartbeat`; choose another name"
+        : !/^[a-z]\w*$/i.test(name) &&
+            "is not the name of an alert; rename it with letters, digits and _, like QueueLong",
+    ),
+  );
 }
 
 /** Services that accept only their own JSON format, by host name. Alertmanager has other receivers for them. */
@@ -51,12 +97,12 @@ const ownFormats = {
 /** Only a warning, since the rest of such a site works. The URL holds a token, so the message does not repeat it. */
 function webhookWarnings({ inventory }: Draft): Finding[] {
   const webhook = inventory.monitoring?.alerts?.webhook;
-  if (webhook === undefined) return [];
+  if (webhook === undefined || webhook === secretUrl) return [];
   return Object.entries(ownFormats)
     .filter(([, names]) => names.test(new URL(webhook).hostname))
     .map(([service]) => ({
       path: ["monitoring", "alerts", "webhook"],
-      reason: `${service} does not accept Alertmanager's JSON, so no alert would be delivered; write the URL of a service that does, like ${exampleWebhook}`,
+      reason: `${service} does not accept Alertmanager's JSON, so no alert would be delivered; ${service === "Discord" ? "remove this, and write `discord: true` in its place" : `write the URL of a service that does, like ${exampleWebhook}`}`,
       warning: true,
     }));
 }

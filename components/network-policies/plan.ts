@@ -37,6 +37,8 @@ export interface PolicyPlan {
   readonly fromTraefik: boolean;
   /** Whether the nodes may, because a client runs in its node's network. */
   readonly fromNodes: boolean;
+  /** Ports that the nodes may connect to, since the API server passes on the scrapes. @default absent: none */
+  readonly metricsPorts?: readonly number[];
   /** Ports that everybody may connect to, by pod. */
   readonly exposed: Readonly<Record<string, readonly ContainerPort[]>>;
   /** @default absent: it is private, or has `toHome`, and may connect to anything */
@@ -68,6 +70,7 @@ export function planPolicies(site: Site): PolicyPlan[] {
 function planPolicy(site: Site, release: Release): PolicyPlan {
   const { name, namespace, networkPolicy: { from = [], toHome = false } = {} } = release;
   const clients = [release, ...named(site, from)];
+  const metricsPorts = (release.programs ?? []).flatMap(({ metrics }) => metrics?.port ?? []);
   const isConfined = !toHome && isPublicRelease(site.web, name, release, release.pages);
   return {
     release: name,
@@ -76,6 +79,7 @@ function planPolicy(site: Site, release: Release): PolicyPlan {
     clients: clients.map((client) => podsOf(site, client)),
     fromTraefik: site.web !== undefined,
     fromNodes: clients.some((client) => hostPodsOf(client).length > 0),
+    ...(metricsPorts.length > 0 && { metricsPorts }),
     exposed: exposedOf(release),
     ...(isConfined && { egress: planEgress(site, release) }),
   };

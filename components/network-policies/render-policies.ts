@@ -19,6 +19,7 @@ export function renderPolicies(plan: PolicyPlan, podNetwork: string) {
     metadata: { name: `croft-${name}`, namespace },
     spec,
   });
+  const scraped = plan.metricsPorts?.map((port) => ({ port, protocol: "TCP" }));
   const from = [
     ...plan.clients.map(peerOf),
     ...(plan.fromTraefik ? [traefikPods] : []),
@@ -32,7 +33,7 @@ export function renderPolicies(plan: PolicyPlan, podNetwork: string) {
         ...without(podLabel, hostPods),
       },
       policyTypes: ["Ingress", ...(egress ? ["Egress"] : [])],
-      ingress: [{ from }],
+      ingress: [{ from }, ...(scraped ? [{ from: nodeBlocks(podNetwork), ports: scraped }] : [])],
       ...(egress && { egress: egressRules(egress, podNetwork) }),
     }),
     ...Object.entries(plan.exposed).map(([pod, ports]) =>

@@ -7,7 +7,7 @@ import { buildField } from "./build-schema";
 import { capability } from "./capabilities";
 import { parseSchedule } from "./schedule";
 
-export const containerDefaults = { memory: "1Gi", replicas: 1 } as const;
+export const containerDefaults = { memory: "1Gi", replicas: 1, metricsPath: "/metrics" } as const;
 
 /** A container's memory request, and therefore its lowest possible limit. */
 export const leastMebibytes = 16;
@@ -167,6 +167,26 @@ export const containerFields = {
         "readiness probe uses the port of `page`, or else the first TCP port.",
     )
     .meta({ examples: [[1883, "53/udp"]] }),
+  metrics: z
+    .strictObject({
+      port: z
+        .int()
+        .min(1)
+        .max(65535)
+        .describe("The container's HTTP port with the metrics.")
+        .meta({ examples: [9100] }),
+      path: text((value) =>
+        /^(\/[\w~-][\w.~-]*)*\/?$/.test(value) && value !== ""
+          ? undefined
+          : `${shown(value)} is not the path of a URL; write one like /metrics`,
+      )
+        .optional()
+        .describe("Path of the metrics.")
+        .meta({ default: containerDefaults.metricsPath }),
+    })
+    .optional()
+    .describe("Makes Prometheus [scrape the container](monitoring.md#metrics-of-applications).")
+    .meta({ examples: [{ port: 9100 }] }),
   volumes: z
     .record(z.string(), volume)
     .optional()

@@ -66,6 +66,8 @@ export interface Container {
   readonly runBefore?: string;
   /** A cron schedule. @default absent: it keeps running */
   readonly schedule?: string;
+  /** Where it exposes metrics. @default absent: it is not scraped */
+  readonly metrics?: { readonly port: number; readonly path: string };
   /** @default absent: any worker */
   readonly host?: string;
 }
@@ -143,6 +145,12 @@ function containerOf(
     stopSeconds: stopSecondsOf(config),
     ...(user === undefined ? {} : { user: { uid, gid } }),
     ...(host === undefined ? {} : { host }),
+    ...(config.metrics && {
+      metrics: {
+        port: config.metrics.port,
+        path: config.metrics.path ?? containerDefaults.metricsPath,
+      },
+    }),
     ...(cpu === undefined ? {} : { millicores: millicoresOf(cpu) }),
     ...(hostname === undefined ? {} : { hostname }),
     ...(runBefore === undefined ? {} : { runBefore }),

@@ -30,6 +30,12 @@ export const httpFolder = (): string => join(cacheFolder(), "mirror", "http");
 /** Folder inside an archive where upstream puts the binaries. @default the archive's root */
 const archiveFolders: Readonly<Record<string, string>> = { containerd: "bin" };
 
+/** The binary that an archive is needed for. @default the one with the archive's name */
+const archiveBinaries: Readonly<Record<string, string>> = {
+  "victoria-logs": "victoria-logs-prod",
+  vlutils: "vlagent-prod",
+};
+
 /** How to make a file locally. */
 interface Plan {
   /** Hash of everything it depends on. */
@@ -56,7 +62,7 @@ function planFile(row: ArtifactRow, progress: Progress): Plan {
       make: async (file) => writeFileSync(file, await cephadmExecutable(row.version, progress)),
     };
   }
-  const binary = goBinary(row.name, row.version);
+  const binary = goBinary(archiveBinaries[row.name] ?? row.name, row.version);
   const inside = archiveFolders[row.name] ?? "";
   return {
     key: sha256OfTexts(row.kind, inside, goBinaryKey(binary, row.architecture)),

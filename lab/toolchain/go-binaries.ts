@@ -219,6 +219,16 @@ const list: readonly GoBinary[] = [
     "sigs.k8s.io/kube-network-policies",
     "/cmd",
   ),
+  // The module of the release that hosts download is not served, so these are built from a later tag of the same series.
+  ...["victoria-logs", "vlagent"].map((name) =>
+    simple(
+      `${name}-prod`,
+      "1.52.2",
+      "victoria-logs",
+      "github.com/VictoriaMetrics/VictoriaLogs",
+      `/app/${name}`,
+    ),
+  ),
   {
     ...simple("miniflux", "2.3.5", "miniflux", "miniflux.app/v2"),
     stamps: { "miniflux.app/v2/internal/version.Version": "2.3.5" },

@@ -40,9 +40,15 @@ const forTests = {
   "docker-registry": "docker-registry",
   buildah: "buildah",
   runc: "runc",
+  "prometheus-alertmanager": "prometheus-alertmanager",
+  aiosmtpd: "python3-aiosmtpd",
 };
 
-const servers = { "openssh-server": "ssh.service", "docker-registry": "docker-registry.service" };
+const servers = {
+  "openssh-server": "ssh.service",
+  "docker-registry": "docker-registry.service",
+  "prometheus-alertmanager": "prometheus-alertmanager.service",
+};
 
 async function ensurePackages(
   packages: Readonly<Record<string, string>>,

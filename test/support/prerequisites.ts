@@ -32,6 +32,10 @@ const prerequisites = {
     "buildah and runc",
     () => succeeds("buildah", "--version") && succeeds("runc", "--version"),
   ],
+  alertmanager: [
+    "prometheus-alertmanager and python3-aiosmtpd",
+    () => succeeds("prometheus-alertmanager", "--version") && succeeds("aiosmtpd", "--version"),
+  ],
   nft: ["root and nftables", () => succeeds("unshare", "--net", "/usr/sbin/nft", "list", "chains")],
   namespaces: [
     "the right to create namespaces",

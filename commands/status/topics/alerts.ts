@@ -1,4 +1,5 @@
 import { inMesh, ports } from "../../../components/metrics-ports";
+import { heartbeatAlert } from "../../../components/monitoring/alerts-schema";
 import { askedFor, repairAdvice, type Topic, unknown } from "../../../components/health/topic";
 import { statusScript } from "../script";
 
@@ -38,7 +39,9 @@ export const alerts: Topic = {
         problems: [{ subject: "alerts", problem, advice: repairAdvice(survey) }],
       };
     }
-    const all = JSON.parse(watcher.facts["body"]!) as Alert[];
+    const all = (JSON.parse(watcher.facts["body"]!) as Alert[]).filter(
+      ({ labels }) => labels.alertname !== heartbeatAlert,
+    );
     const firing = all.filter(({ status }) => status.state !== "suppressed");
     // These are reported as unreachable already, or declared `offline` or `stopped`.
     const away = survey.site.hosts
@@ -54,7 +57,7 @@ export const alerts: Topic = {
           subject: `alert ${labels.alertname}`,
           problem: annotations?.summary ?? "is firing",
           advice:
-            annotations?.description ??
+            annotations?.description ||
             `http://${inMesh(watcher.host, ports.alertmanager)}/ says more.`,
         })),
     };

@@ -51,6 +51,10 @@ export const imageRecipes: Readonly<Record<string, ImageRecipe>> = {
     programs: { "kube-network-policies": "bin/netpol" },
     start: { cmd: ["/bin/netpol"] },
   },
+  vlagent: {
+    programs: { "vlagent-prod": "vlagent-prod" },
+    start: { entrypoint: ["/vlagent-prod"] },
+  },
   visits: {
     programs: { visits: "visits" },
     start: { entrypoint: ["/visits"], user: "65532:65532" },

@@ -111,7 +111,9 @@ test.runIf(has("promtool"))("a failed and a missed run fire, and a late one does
       { eval_time: "23m", alertname: "JobMissed", exp_alerts: missed },
     ],
   };
-  writeFileSync(join(folder, "rules.yml"), renderAlerts(true));
+  const releases = { a: { image: "a:1", schedule: "@daily" } };
+  const site = siteOf({ ...stackDocument("optiplex"), releases });
+  writeFileSync(join(folder, "rules.yml"), renderAlerts(site));
   writeFileSync(
     join(folder, "tests.yml"),
     stringify({ rule_files: ["rules.yml"], tests: [scenario] }),

@@ -10,7 +10,8 @@ import { planHost } from "../../../components/host/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
 import { planJobs, planProbes } from "../../../components/monitoring/plan";
 import { daemonsOf } from "../../../components/monitoring/daemons";
-import { renderAlertmanager, renderPrometheus } from "../../../components/monitoring/render";
+import { renderAlertmanager } from "../../../components/monitoring/receivers";
+import { renderPrometheus } from "../../../components/monitoring/render";
 import type { Monitoring } from "../../../components/monitoring/schema";
 import { layers } from "../../../components/layers";
 import { everyArtifact } from "../../support/artifacts";
@@ -97,7 +98,7 @@ test("Prometheus names its targets after their hosts, and sends alerts to the Al
   const job = { name: "balancer" as const, targets: { gate1: "10.9.8.11:8405" } };
   const parameters = { module: "tls", target: "10.9.8.21:6443" };
   const probe = { instance: "node1", parameters };
-  expect(parse(renderPrometheus([job], [probe], watch, "/alerts.yml"))).toMatchObject({
+  expect(parse(renderPrometheus([job], [probe], watch, ["/alerts.yml"]))).toMatchObject({
     alerting: { alertmanagers: [{ static_configs: [{ targets: ["10.9.8.31:9093"] }] }] },
     scrape_configs: [
       {

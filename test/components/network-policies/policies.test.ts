@@ -181,3 +181,16 @@ test("an exception does not change what the release's Services follow", () => {
   );
   expect(open).toBe(plain);
 });
+
+test("the nodes, whose API servers pass on the scrapes, reach only the port of `metrics`", () => {
+  const site = siteOf(inventory({ app: { image } }));
+  const [release] = site.releases;
+  const programs = [{ ...release!.programs![0]!, metrics: { port: 9100, path: "/metrics" } }];
+  const [plan] = planPolicies({ ...site, releases: [{ ...release!, programs }] });
+  expect(renderPolicies(plan!, "10.244.0.0/16")[0]!.spec).toMatchObject({
+    ingress: [
+      { from: [podsOf("app"), inNamespace("croft-web")] },
+      { from: expect.arrayContaining([block("10.244.1.0/31")]), ports: [tcp(9100)] },
+    ],
+  });
+});

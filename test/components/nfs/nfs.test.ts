@@ -48,7 +48,7 @@ test("monitoring counts the directory's disk once", () => {
   const excluded = new RegExp(/mount-points-exclude=(\S+)/.exec(options)![1]!);
   const mounts = ["/", mountPoint, `${mountPoint}2`];
   expect(mounts.filter((path) => excluded.test(path))).toEqual([mountPoint]);
-  expect(renderAlerts()).toMatch(/fstype!~"[^"]*\|nfs\.\*/);
+  expect(renderAlerts(watched)).toMatch(/fstype!~"[^"]*\|nfs\.\*/);
 });
 
 test("a server that is no node, or has the directory in that place already, mounts nothing", () => {

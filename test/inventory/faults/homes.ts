@@ -149,7 +149,7 @@ export const cases = faultCases("small homes, as people first write them", [
     text: alerting("https://discord.com/api/webhooks/7/token"),
     faults: [],
     warnings: [
-      "site.yaml:6:25 monitoring.alerts.webhook: Discord does not accept Alertmanager's JSON, so no alert would be delivered; write the URL of a service that does, like https://ntfy.example.org/home?template=alertmanager",
+      "site.yaml:6:25 monitoring.alerts.webhook: Discord does not accept Alertmanager's JSON, so no alert would be delivered; remove this, and write `discord: true` in its place",
     ],
   },
   {

@@ -86,7 +86,75 @@ export const cases = faultCases("monitoring", [
     title: "a webhook with a password, which no message repeats",
     edits: [role, section("{ alerts: { webhook: https://me:secret@ntfy.sh/home } }")],
     faults: [
-      "site.yaml:59:25 monitoring.alerts.webhook: has a user or password, but an inventory holds no secrets; write one like https://ntfy.example.org/home?template=alertmanager",
+      "site.yaml:59:25 monitoring.alerts.webhook: has a user or password, but an inventory holds no secrets; write secret",
+    ],
+  },
+  {
+    title: "every receiver, a rule and logs",
+    edits: [
+      role,
+      section(`
+  alerts:
+    webhook: secret
+    mail: { to: [me@example.org], from: home@example.org, server: "smtp.example.org:465", username: home }
+    telegram: { chat: -100123 }
+    discord: true
+    heartbeat: https://hc.example.org/ping/home
+  rules: { Cold: { expr: node_hwmon_temp_celsius < 0, summary: It freezes } }
+  logs: { keep: 2w, size: 500Mi }`),
+    ],
+    faults: [],
+  },
+  {
+    title: "a mail server without a port, and a recipient with a name",
+    edits: [
+      role,
+      section(
+        "{ alerts: { mail: { to: [Me <me@example.org>], from: a@b.org, server: smtp.example.org } } }",
+      ),
+    ],
+    faults: [
+      'site.yaml:59:38 monitoring.alerts.mail.to[0]: "Me <me@example.org>" is not a mail address; write one like me@example.org',
+      "site.yaml:59:75 monitoring.alerts.mail.server: smtp.example.org is not a host and a port; write one like smtp.example.org:587",
+    ],
+  },
+  {
+    title: "a mail password without TLS",
+    edits: [
+      role,
+      section(
+        '{ alerts: { mail: { to: [a@b.org], from: a@b.org, server: "nas:25", username: a, tls: false } } }',
+      ),
+    ],
+    faults: [
+      "site.yaml:59:94 monitoring.alerts.mail.tls: would send the password unencrypted; remove this",
+    ],
+  },
+  {
+    title: "a rule with a bad name, and one with a bad duration",
+    edits: [
+      role,
+      section(
+        "{ rules: { too-hot: { expr: up, summary: a }, Up: { expr: up, summary: a, for: 5 min } } }",
+      ),
+    ],
+    faults: [
+      "site.yaml:59:24 monitoring.rules.too-hot: is not the name of an alert; rename it with letters, digits and _, like QueueLong",
+      'site.yaml:59:87 monitoring.rules.Up.for: "5 min" is not a duration; write one like 30s, 10m, 2h or 1d',
+    ],
+  },
+  {
+    title: "logs with a size in another notation",
+    edits: [role, section("{ logs: { size: 5GB } }")],
+    faults: [
+      "site.yaml:59:23 monitoring.logs.size: 5GB is not a size; write one like 500Mi or 5Gi",
+    ],
+  },
+  {
+    title: "metrics without monitoring",
+    edits: [["\nreleases:\n", "\nreleases:\n  app: { image: app:1, metrics: { port: 9100 } }\n"]],
+    faults: [
+      "site.yaml:60:24 releases.app.metrics: there is no `monitoring` section, which this needs; add `monitoring: {}` and write `roles: [load-balancer, monitoring]` in classes.gate, or remove this",
     ],
   },
 ]);

@@ -13,8 +13,8 @@ export interface BrowserArgs {
   readonly domain: string;
   /** What the names in the domain resolve to: a load balancer, or the only worker. */
   readonly address: string;
-  /** The root certificate as PEM: the stack output `webAuthority`. */
-  readonly authority: string;
+  /** The root certificate as PEM: the stack output `webAuthority`. @default absent: for plain HTTP */
+  readonly authority?: string;
 }
 
 /**
@@ -32,7 +32,7 @@ export async function withBrowser<T>(
   ]);
   const home = mkdtempSync(join(tmpdir(), "croft-browser-"));
   try {
-    await trust(authority, home);
+    if (authority !== undefined) await trust(authority, home);
     const browser = await chromium.launch({
       executablePath: "/usr/bin/chromium",
       env: { PATH: process.env["PATH"], HOME: home },

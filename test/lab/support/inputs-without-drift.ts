@@ -185,6 +185,11 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   },
   "croft:storage:CephFilesystem": { members, filesystem: identity, erase: erasePermission },
   "croft:storage:CephClient": { members, client: identity },
+  "croft:monitoring:AlertRules": {
+    access,
+    path: identity,
+    content: "on a site with `monitoring.rules`; edited by hand in 5-logs-and-metrics",
+  },
   "croft:monitoring:PackageSource": {
     access,
     name: identity,

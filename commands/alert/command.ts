@@ -1,0 +1,115 @@
+import { inMesh, localPorts, ports } from "../../components/metrics-ports";
+import {
+  heartbeatAlert,
+  type Receivers,
+  receiverSettings,
+} from "../../components/monitoring/alerts-schema";
+import { configuration } from "../../components/monitoring/daemons";
+import {
+  alertmanagerName,
+  receiverNames,
+  renderAlertmanager,
+  secretReceivers,
+} from "../../components/monitoring/receivers";
+import { withRole } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
+import { shellScripts } from "../../provider/shell-file";
+import { sha256 } from "../../provider/text";
+import { parseStackLine, UsageError } from "../command-line";
+import type { Command } from "../run";
+import { onSite, type SiteContext } from "../site";
+import { printable, table } from "../table";
+import { type Result, resultsOf } from "./results";
+
+const usage = `${command("alert", "--test --stack STACK")}
+
+Sends one test message from the monitoring host to each receiver of \`monitoring.alerts\`, and prints what it answered. The exit
+status is 1 if any did not accept it.`;
+
+const SEND = shellScripts(__dirname, "alert.sh")("send_test");
+
+/** @throws UsageError */
+function parseAlert(line: readonly string[]) {
+  const { stack, values, positionals } = parseStackLine(line, { test: { type: "boolean" } });
+  if (positionals.length > 0)
+    throw new UsageError(`alert tests all receivers; leave out ${positionals.join(" ")}`);
+  if (!values.test) throw new UsageError("add --test, to send a test message to each receiver");
+  return { stack };
+}
+
+/** The script that sends the test on the monitoring host, except for where it finds the daemons. */
+export function testScript(site: string, receivers: Receivers, config: string) {
+  // An alert that has been firing for a while is sent without waiting for others of its group.
+  const alert = (alertname: string) => ({
+    labels: { alertname },
+    annotations: {
+      summary: `This is a test of the alerts of ${site}`,
+      description: "Nothing needs to be done.",
+    },
+    startsAt: "2000-01-01T00:00:00Z",
+  });
+  const alerts = [alert("Test"), ...(receivers.heartbeat ? [alert(heartbeatAlert)] : [])];
+  const vars = {
+    want: sha256(config),
+    alerts: JSON.stringify(alerts),
+    receivers: receiverNames(receivers).map(alertmanagerName).join(" "),
+  };
+  return { text: SEND, vars };
+}
+
+function advice(receivers: Receivers, { receiver }: Result): string {
+  const secret = secretReceivers(receivers).includes(receiver)
+    ? ` and the secret ${receiverSettings[receiver]}`
+    : "";
+  return `Check monitoring.alerts.${receiver}${secret}, and run \`pulumi up\` after a change.`;
+}
+
+async function sendTest({ site, session, say }: SiteContext): Promise<boolean> {
+  const receivers = site.monitoring ?? {};
+  if (receiverNames(receivers).length === 0)
+    throw new UsageError(
+      "this site has no receiver; add one to `monitoring.alerts` in the inventory",
+    );
+  const host = withRole(site, "monitoring")[0]!;
+  if (host.state !== "present")
+    throw new UsageError(
+      `the monitoring host ${host.name} is declared ${host.state}, so it sends no alerts`,
+    );
+  const { text, vars } = testScript(site.name, receivers, renderAlertmanager(receivers));
+  say(`Sending a test message from ${host.name} to each receiver...`);
+  const { facts } = await session.run(accessOf(host), {
+    text,
+    vars: {
+      ...vars,
+      configuration: configuration.alertmanager,
+      port: String(localPorts.testAlertmanager),
+      running: `http://${inMesh(host, ports.alertmanager)}`,
+      proxy: `http://127.0.0.1:${localPorts.alertProxy}/`,
+    },
+  });
+  if (facts["outdated"])
+    throw new UsageError(
+      `${host.name} does not have the inventory's receivers; run \`pulumi up\` first`,
+    );
+  const results = resultsOf(receivers, facts);
+  const lines = results.map(({ receiver, accepted, answer }) => [
+    receiver,
+    accepted ? "accepted" : "FAILED",
+    printable(answer),
+  ]);
+  const failed = results.filter(({ accepted }) => !accepted);
+  for (const line of [...table(lines), ...failed.map((one) => advice(receivers, one))]) say(line);
+  if (!facts["running"])
+    say(
+      `Alertmanager does not run on ${host.name}, so real alerts are not sent; \`pulumi up\` starts it.`,
+    );
+  return failed.length === 0 && "running" in facts;
+}
+
+export const alertCommand: Command<{ readonly stack: string }> = {
+  usage,
+  unattended: true,
+  parse: parseAlert,
+  work: onSite((_args, context) => sendTest(context)),
+};

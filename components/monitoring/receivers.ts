@@ -1,0 +1,135 @@
+import { stringify } from "yaml";
+import { localPorts } from "../metrics-ports";
+import {
+  heartbeatAlert,
+  type Mail,
+  receiverSettings,
+  type Receivers,
+  secretUrl,
+} from "./alerts-schema";
+
+export type ReceiverName = keyof Receivers;
+
+/** The receivers that a site has. */
+export function receiverNames(receivers: Receivers): ReceiverName[] {
+  return (Object.keys(receiverSettings) as ReceiverName[]).filter((name) => name in receivers);
+}
+
+/** Those whose URL has a secret in it. Alertmanager reaches them through the alert proxy. */
+export function proxiedReceivers(receivers: Receivers): ReceiverName[] {
+  return receiverNames(receivers).filter(
+    (name) => name === "telegram" || name === "discord" || receivers[name] === secretUrl,
+  );
+}
+
+/** Those that need a secret of the stack. */
+export function secretReceivers(receivers: Receivers): ReceiverName[] {
+  const mail = receivers.mail?.username === undefined ? [] : (["mail"] as const);
+  return [...mail, ...proxiedReceivers(receivers)];
+}
+
+/** Where the monitoring host has a receiver's secret: the mail password, or the URL of any other. */
+export const secretsFolder = "/etc/prometheus/croft/receivers";
+
+/** The content of a receiver's file in that folder. @param secret the value of its setting */
+export function renderSecret({ telegram }: Receivers, name: ReceiverName, secret: string): string {
+  if (name === "mail") return secret;
+  return name === "telegram" ? `${telegram!.api}/bot${secret.trim()}/sendMessage` : secret.trim();
+}
+
+/** A receiver's name in Alertmanager. The webhook's JSON contains it, so that one must not change. */
+export const alertmanagerName = (name: ReceiverName) => (name === "webhook" ? "home" : name);
+
+const subject =
+  '{{ if eq .Status "resolved" }}Resolved: {{ end }}{{ or .CommonAnnotations.summary .GroupLabels.alertname }}';
+const body =
+  "{{ range .Alerts.Firing }}{{ .Annotations.summary }}\n{{ .Annotations.description }}\n\n{{ end }}" +
+  "{{ range .Alerts.Resolved }}Resolved: {{ .Annotations.summary }}\n{{ end }}";
+
+/** Where the daemons are. Only tests have them elsewhere. */
+export interface Places {
+  readonly proxyPort: number;
+  readonly secrets: string;
+}
+
+/** @see prometheus.io, "Alerting configuration" */
+export function renderAlertmanager(
+  receivers: Receivers,
+  places: Places = { proxyPort: localPorts.alertProxy, secrets: secretsFolder },
+): string {
+  const names = receiverNames(receivers);
+  const others = names.filter((name) => name !== "webhook");
+  const heartbeat = {
+    receiver: "heartbeat",
+    matchers: [`alertname="${heartbeatAlert}"`],
+    // Below the interval of the group, so that each of its ticks repeats the request.
+    repeat_interval: "50s",
+  };
+  // A receiver for each, since Alertmanager reports a failure only when all parts of a receiver have finished.
+  const routes = [
+    ...(names.includes("heartbeat") ? [heartbeat] : []),
+    ...names
+      .filter((name) => name !== "heartbeat")
+      .map((name) => ({ receiver: alertmanagerName(name), continue: true })),
+  ];
+  const receiver = (name: ReceiverName) => ({
+    name: alertmanagerName(name),
+    ...(names.includes(name) && configOf(receivers, name, places)),
+  });
+  return stringify({
+    route: {
+      receiver: alertmanagerName("webhook"),
+      group_by: ["alertname"],
+      // Alerts that fire together are sent together, but a host that is down must be reported within two minutes.
+      group_wait: "10s",
+      group_interval: "1m",
+      repeat_interval: "3d",
+      ...(others.length > 0 && { routes }),
+    },
+    receivers: [receiver("webhook"), ...others.map(receiver)],
+  });
+}
+
+function configOf(receivers: Receivers, name: ReceiverName, places: Places): object {
+  const url = proxiedReceivers(receivers).includes(name)
+    ? `http://127.0.0.1:${places.proxyPort}/${name}`
+    : receivers[name];
+  switch (name) {
+    case "webhook":
+      return { webhook_configs: [{ url }] };
+    case "heartbeat":
+      return { webhook_configs: [{ url, send_resolved: false }] };
+    case "mail":
+      return { email_configs: [mailConfig(receivers.mail!, places)] };
+    case "discord":
+      return { discord_configs: [{ webhook_url: url, title: subject, message: body }] };
+    case "telegram":
+      return {
+        telegram_configs: [
+          {
+            api_url: url,
+            bot_token: "added-by-the-proxy",
+            chat_id: receivers.telegram!.chat,
+            // Plain text: Telegram refuses a message in which "<" begins no tag.
+            parse_mode: "",
+            message: body,
+          },
+        ],
+      };
+  }
+}
+
+function mailConfig({ to, from, server, tls, username }: Mail, { secrets }: Places): object {
+  return {
+    to: to.join(", "),
+    from,
+    smarthost: server,
+    // This requires STARTTLS, which a server does not offer on a connection that is encrypted already.
+    require_tls: tls && !server.endsWith(":465"),
+    ...(username && { auth_username: username, auth_password_file: `${secrets}/mail` }),
+    send_resolved: true,
+    headers: { Subject: subject },
+    text: body,
+    html: "",
+  };
+}

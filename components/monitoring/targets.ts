@@ -1,0 +1,67 @@
+import type { Site } from "../../inventory/site";
+import { shellFile } from "../../provider/shell-file";
+import { localPorts } from "../metrics-ports";
+import { podLabels } from "../releases/containers";
+import type { Daemon } from "./daemons";
+import { podsSettings } from "./pods";
+
+/** A container with `metrics`. */
+export interface ScrapedContainer {
+  readonly release: string;
+  readonly container: string;
+  readonly namespace: string;
+  /** The labels of its pods. */
+  readonly selector: Readonly<Record<string, string>>;
+  readonly port: number;
+  readonly path: string;
+}
+
+export function scrapedContainers({ releases }: Site): ScrapedContainer[] {
+  return releases.flatMap(({ name: release, namespace, programs = [] }) =>
+    programs.flatMap((one) =>
+      one.metrics === undefined
+        ? []
+        : {
+            release,
+            container: one.name,
+            namespace,
+            selector: podLabels(release, one),
+            ...one.metrics,
+          },
+    ),
+  );
+}
+
+/** Beside pods.py, which it imports. */
+const script = "/usr/local/lib/croft/targets.py";
+const settings = "/etc/prometheus/croft/targets.json";
+
+const unitText = `[Unit]
+Description=Pods with metrics for Prometheus
+
+[Service]
+User=prometheus
+NoNewPrivileges=yes
+ExecStart=/usr/bin/python3 -B ${script} ${podsSettings} ${settings}
+Restart=always
+RestartSec=5
+
+[Install]
+WantedBy=multi-user.target
+`;
+
+/**
+ * Tells Prometheus which pods to scrape; none on a site without `metrics`. Debian's Prometheus is built without Kubernetes
+ * service discovery.
+ * @param podsFiles those of the pod exporter, which it reads too
+ */
+export function targetDiscovery(site: Site, podsFiles: Daemon["files"]): Daemon[] {
+  const containers = scrapedContainers(site);
+  if (containers.length === 0) return [];
+  const files = {
+    [script]: shellFile(__dirname, "targets.py"),
+    [settings]: `${JSON.stringify({ port: localPorts.targets, containers }, null, 2)}\n`,
+    [podsSettings]: podsFiles[podsSettings]!,
+  };
+  return [{ name: "croft-targets", unitText, files }];
+}
