@@ -186,3 +186,13 @@ test("a mirror serves the base images of Docker Hub and of every registry that i
   expect(hosts("")).toBeNull();
   expect(hosts("http://nas:5000/")).toEqual(["docker.io", "nas:5000", "ghcr.io", "nas:5000"]);
 });
+
+test("a scheduled job runs the image that is built for it", async () => {
+  const recording = await recordingOf(inventory({ build: first, schedule: "@daily" }));
+  expect(recording.one(kind.type, "releases-toy").inputs).toMatchObject({
+    builders: { a: { tags } },
+  });
+  const values = JSON.stringify(recording.one(helm, "releases-toy").inputs["values"]);
+  expect(values).toContain('"schedule":"@daily"');
+  expect(values).toMatch(new RegExp(`"image":"builds\\.croft\\.internal/[^"]+:${tag}"`));
+});
