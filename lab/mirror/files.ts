@@ -31,7 +31,7 @@ export const httpFolder = (): string => join(cacheFolder(), "mirror", "http");
 const archiveFolders: Readonly<Record<string, string>> = { containerd: "bin" };
 
 /** The binary that an archive is needed for. @default the one with the archive's name */
-const archiveBinaries: Readonly<Record<string, string>> = {
+export const archiveBinaries: Readonly<Record<string, string>> = {
   "victoria-logs": "victoria-logs-prod",
   vlutils: "vlagent-prod",
 };

@@ -24,7 +24,7 @@ async function run(command: Command<unknown>, ...line: string[]) {
 
 describe.each<[string, Command<unknown>, string]>([
   ["backup", backupCommand, "write one of --release, --stack"],
-  ["init", initCommand, "there are no options"],
+  ["init", initCommand, "write --typescript"],
   ["maas", maasCommand, "write one of --stack, --yes"],
   ["picture", pictureCommand, "write one of --stack, --to"],
   ["power", powerCommand, "write one of --stack, --yes"],

@@ -14,6 +14,7 @@ import { ensureDaemon, runningPid, stopDaemon, type Daemon } from "../../lab/mir
 import { renderRegistryConfig } from "../../lab/mirror/registry";
 import { createStaticServer } from "../../lab/mirror/static-server";
 import { stableTar } from "../../lab/mirror/tar";
+import { archiveBinaries } from "../../lab/mirror/files";
 import { goBinary } from "../../lab/toolchain/go-binaries";
 import { cacheLock } from "../../lab/toolchain/toolchain";
 import { withFileLock } from "../../lab/toolchain/file-lock";
@@ -37,9 +38,10 @@ describe("catalogue rows", () => {
   });
   test.each(
     rows.filter((r) => r.kind !== "image" && r.name !== "cephadm").map((r) => [r.name, r.version]),
-  )("file %s has a Go program of the same name", (name, version) =>
-    expect(goBinary(name, version).name).toBe(name),
-  );
+  )("file %s has a Go binary", (file, version) => {
+    const name = archiveBinaries[file] ?? file;
+    expect(goBinary(name, version).name).toBe(name);
+  });
 });
 
 test("the registry keeps its blobs in the storage folder and listens on the given address", () =>

@@ -43,12 +43,18 @@ test("the lab builds only what a cluster runs", () => {
       )
       .map(({ name }) => name);
   expect(spared(measured.kubernetes)).toEqual([
+    "victoria-logs",
+    "vlutils",
     "metallb-controller",
     "metallb-speaker",
     "kube-network-policies",
+    "vlagent",
   ]);
   expect(spared({ ...plain.kubernetes!, serviceAddresses: ["192.0.2.240"] })).toEqual([
+    "victoria-logs",
+    "vlutils",
     "metrics-server",
     "kube-network-policies",
+    "vlagent",
   ]);
 });
