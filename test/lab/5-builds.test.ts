@@ -1,10 +1,10 @@
 /**
  * From a Dockerfile to a URL, with Croft installed from its package in a folder of its own. The test creates a site of one
  * node, adds a worker, and removes both. Each test continues where the one before has ended. Not proved here: two
- * architectures, base images from a public registry, `rollback` and `drill`.
+ * architectures, and base images from a public registry.
  */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -16,20 +16,20 @@ import { answerOf, baseImage, toyApp, toyDockerfile, toyInventory } from "./supp
 const stack = "builds";
 const checkout = process.cwd();
 const folder = mkdtempSync(join(tmpdir(), "croft-builds-"));
-const [project, toy] = [join(folder, "site"), join(folder, "toy")];
+const [project, toy, notes] = [join(folder, "site"), join(folder, "toy"), join(folder, "notes")];
 const patiently = { timeout: 180_000, interval: 1000 };
 
 const idle = { image: baseImage, entrypoint: ["sleep", "infinity"], stopTimeout: "1s" };
 const onOne = { ...idle, host: "one" };
 
 /** @param more fields of toy */
-function declare({ more = {}, withWorker = false, releases = {} } = {}): void {
+function declare({ more = {}, withWorker = false, releases = {}, sections = {} } = {}): void {
   const all = {
     toy: { build: "../toy", page: { name: "toy", port: 3000 }, ...more },
     clients: { programs: { plain: onOne, near: { ...onOne, network: "host" } } },
     ...releases,
   };
-  LabSite.declare(stack, toyInventory(stack, { releases: all }, withWorker));
+  LabSite.declare(stack, toyInventory(stack, { releases: all, ...sections }, withWorker));
 }
 
 let site: LabSite;
@@ -61,6 +61,8 @@ async function expectExit(code: 0 | 1, line: string): Promise<string> {
 }
 
 const up = "pulumi up --yes --skip-preview --non-interactive";
+const croft = (line: string, code: 0 | 1 = 0) =>
+  expectExit(code, `npx croft ${line} --stack ${stack}`);
 const answer = () => answerOf(site);
 const kubectl = (args: string) =>
   site.on("one", `kubectl --kubeconfig /etc/kubernetes/admin.conf ${args}`);
@@ -124,8 +126,7 @@ test("the preview and `check` name each context that cannot be built", async () 
   const names = ["bare", "large", "linked"];
   declare({ releases: Object.fromEntries(names.map((it) => [it, { build: `../${it}` }])) });
   try {
-    for (const line of ["pulumi preview", `npx croft check --stack ${stack}`]) {
-      const said = await expectExit(1, line);
+    for (const said of [await expectExit(1, "pulumi preview"), await croft("check", 1)]) {
       expect(said).toContain("releases.bare.build: ../bare has no Dockerfile; create it");
       expect(said).toContain("releases.large.build: ../large has 5.0 GiB, most of it in films");
       expect(said).toMatch(/releases.linked.build: .* out of the context: app.py -> \.\.\/toy/);
@@ -199,4 +200,43 @@ test("lost images show in the preview, and are built and pulled again", async ()
   await expect.poll(answer, patiently).toMatch(/^edited /);
   expect(await answer()).not.toContain(layer);
   expect(named(await site.up())).toEqual(["update BuiltImages releases-toy"]);
+});
+
+test("an edit is backed up first, and a rollback pins the earlier build", async () => {
+  const volumes = { "/data": { size: "1Gi", local: true } };
+  const page = { name: "notes", port: 3000 };
+  writeFiles(notes, { Dockerfile: toyDockerfile, "app.py": toyApp("good") });
+  declare({
+    withWorker: true,
+    more: { host: "two" },
+    releases: { notes: { build: "../notes", host: "one", user: 65532, volumes, page } },
+    sections: {
+      backups: { to: "one:/srv/backups", folders: ["/etc/ssh"], releases: { notes: {} } },
+    },
+  });
+  await site.up();
+  const inPod = (text: string) => kubectl(`-n notes exec deployment/notes -- sh -c '${text}'`);
+  await inPod("echo before >/data/line");
+  writeFiles(notes, { "app.py": toyApp("bad") });
+  await site.up();
+  await expect.poll(() => answerOf(site, "notes"), patiently).toMatch(/^bad /);
+  await inPod("echo after >/data/line");
+
+  expect(await croft("rollback notes --yes")).toContain("notes: rolled back");
+  await expect.poll(() => answerOf(site, "notes"), patiently).toMatch(/^good /);
+  expect(await inPod("cat /data/line")).toBe("before\n");
+  expect(readFileSync(`stacks/${stack}.yaml`, "utf8")).toMatch(
+    /build: \{ context: "?\.\.\/notes"?, pin: src-\w{12} \}/,
+  );
+  expect(await site.preview()).toEqual([]);
+});
+
+test("a drill of an edit asks for its build, and following that leaves the release alone", async () => {
+  const pinned = readFileSync(`stacks/${stack}.yaml`, "utf8");
+  LabSite.declare(stack, pinned.replace(/, pin: \S+/, ""));
+  writeFiles(notes, { "app.py": toyApp("better") });
+  const [, advice] = /build it first with `(.*?)`/.exec(await croft("drill notes", 1))!;
+  await expectExit(0, `${advice} --yes --skip-preview --non-interactive`);
+  await croft("drill notes");
+  expect(await answerOf(site, "notes")).toMatch(/^good /);
 });

@@ -59,9 +59,9 @@ export function toyInventory(stack: string, sections: object, withWorker = false
   return stringify(inventory, { aliasDuplicateObjects: false });
 }
 
-/** What the web app of that site answers over HTTPS; "" if it does not. Not checked here: its certificate. */
-export async function answerOf(site: LabSite): Promise<string> {
-  const host = "toy.home.internal";
+/** What a web app of that site answers over HTTPS; "" if it does not. Not checked here: its certificate. */
+export async function answerOf(site: LabSite, name = "toy"): Promise<string> {
+  const host = `${name}.home.internal`;
   const { stdout } = await site.run("curl", [
     ...["-skf", "--noproxy", "*", "--max-time", "5"],
     ...["--resolve", `${host}:443:${addressOf(site.stack, 11)}`, `https://${host}/`],
