@@ -61,7 +61,7 @@ const layers = [
     "backups",
     "scripts",
   ],
-  ...["health", "power", "schema", "layers", "exposure", "validate-lock", "datacentre"],
+  ...["health", "power", "ups", "schema", "layers", "exposure", "validate-lock", "datacentre"],
 ];
 
 /** Imports against that order that are intended, as paths below components/. */

@@ -34,6 +34,7 @@ import { Scripts } from "./scripts/scripts";
 import { CephStorage } from "./storage/ceph-storage";
 import { objectsUrl } from "./storage/objects";
 import { MetricsServer } from "./metrics-server/metrics-server";
+import { upsPasswordFaults, UpsShutdown } from "./ups/ups-shutdown";
 import { lockFaults } from "./validate-lock";
 import { hasVolumes } from "./volumes/plan";
 import { Volumes } from "./volumes/volumes";
@@ -64,7 +65,7 @@ export interface DatacentreArgs {
  * Creates: a ManagedHost per host; the Mesh; the DynamicDnsClient; a LoadBalancer per balancer; the VirtualIp; the NameServers; the
  * KubernetesCluster; the CephStorage; the NfsShare; the cluster's provider; the Volumes; the Addresses; the
  * NetworkPolicies; the Builds; the Releases; the Ports; the Web; the MetricsServer; the Monitoring; the
- * LogCollection; the Backups; the Scripts.
+ * LogCollection; the Backups; the Scripts; the UpsShutdown.
  */
 export class Datacentre extends pulumi.ComponentResource {
   static readonly type = "croft:index:Datacentre";
@@ -89,6 +90,7 @@ export class Datacentre extends pulumi.ComponentResource {
       ...secretValueFaults(site, stackSecret),
       ...dynamicDnsFaults(site, dynamicDnsPassword !== undefined),
       ...userPasswordFaults(site, stackSecret),
+      ...upsPasswordFaults(site, stackSecret),
       ...dnsVariableFaults(site, Object.keys(dnsVariables)),
       ...passphraseFaults(site, args.backupPassphrase !== undefined),
       ...grafanaFaults(site, args.grafanaPassword !== undefined),
@@ -226,6 +228,9 @@ export class Datacentre extends pulumi.ComponentResource {
 
     if (site.scripts !== undefined)
       new Scripts("scripts", { site, hosts, standsOn: [mesh, ...files] }, within);
+
+    if (site.ups !== undefined)
+      new UpsShutdown("ups", { site, hosts, mesh, stackSecret: stackSecret! }, within);
 
     this.hosts = hosts;
     this.releases = releases?.made ?? new Map();

@@ -29,6 +29,8 @@ import { prepareServiceAddresses } from "./service-addresses/prepare";
 import { serviceAddressesValidation } from "./service-addresses/validate";
 import { prepareStorage } from "./storage/prepare";
 import { storageValidation } from "./storage/validate";
+import { prepareUps } from "./ups/prepare";
+import { upsValidation } from "./ups/validate";
 import { prepareVolumes } from "./volumes/prepare";
 import { volumesValidation } from "./volumes/validate";
 import { prepareWeb } from "./web/prepare";
@@ -56,4 +58,5 @@ export const layers: readonly Layer[] = [
   { preparation: prepareLogs },
   { ...backupsValidation, preparation: prepareBackups },
   { ...scriptsValidation, preparation: prepareScripts },
+  { ...upsValidation, preparation: prepareUps },
 ];

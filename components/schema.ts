@@ -11,6 +11,7 @@ import { registriesSection } from "./registries/schema";
 import { releasesSection } from "./releases/schema";
 import { scriptsSection } from "./scripts/schema";
 import { storageSection } from "./storage/schema";
+import { upsSection } from "./ups/schema";
 import { volumesSection } from "./volumes/schema";
 import { webSection } from "./web/schema";
 
@@ -30,4 +31,5 @@ export const sections = {
   monitoring: monitoringSection,
   backups: backupsSection,
   scripts: scriptsSection,
+  ups: upsSection,
 } satisfies Sections;

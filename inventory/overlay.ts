@@ -38,6 +38,9 @@ function merge(
     delete merged["ssh"];
     delete merged["power"];
   }
+  // A driver refuses the options of another.
+  if (path.length === 1 && path[0] === "ups" && Object.hasOwn(over, "driver"))
+    delete merged["options"];
   if (path.length === 0 && movesHosts(over)) delete merged["maas"];
   for (const [key, value] of Object.entries(over)) {
     const inner = [...path, key];

@@ -38,6 +38,7 @@ const stackSecrets = {
   grafanaPassword: "Password of the user `admin` in [Grafana](monitoring.md).",
   "lego:VARIABLE":
     "A credential of the [DNS provider](web.md#wildcard-certificates-with-dns-01) for ACME's DNS-01 challenge.",
+  upsPassword: "Password of the NUT server of the [UPS](ups.md).",
   maasKey: "API key of [MaaS](maas.md).",
   ipmiPassword: "Password of all [IPMI controllers](power.md#passwords).",
   digitalLoggersPassword: "Password of all [Digital Loggers power switches](power.md#passwords).",

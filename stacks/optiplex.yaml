@@ -107,6 +107,12 @@ monitoring:
     telegram: { chat: 123456789 }
     heartbeat: secret
 
+# One UPS powers all eight machines and the switch, and its USB cable is in m93-watch. After two minutes on battery, the hosts
+# shut down in order, and they start again when mains power returns. Set each firmware's "AC Recovery" to "Power On".
+ups:
+  host: m93-watch
+  shutdownAfter: 2m
+
 # The two M93 serve DNS for optiplex.internal. Have the router's DHCP hand out their addresses.
 dns: {}
 
@@ -153,3 +159,6 @@ releases:
     address: 192.168.10.240
     volumes: { /config: 10Gi }
     memory: 2Gi
+
+# Not supported yet:
+# - A second UPS, and one that is reached over the network without a NUT server. No real UPS has been tested, only NUT's simulator.

@@ -1,6 +1,5 @@
-import { sharedFilesOf } from "../../components/shared-files";
-import { tiebreakerOf } from "../../components/storage/monitors";
-import { isNode, type Host, type Role, type Site } from "../../inventory/site";
+import { stagesOf } from "../../components/power/order";
+import { isNode, type Host, type Site } from "../../inventory/site";
 
 /** What is done at once; the next step waits for its end. */
 export type Step =
@@ -12,15 +11,6 @@ export type Step =
   /** Ceph leaves all data where they are, although disks are missing; or no longer. */
   | { readonly act: "hold data" | "release data" }
   | { readonly act: "await site" };
-
-/** In the order of switching off: each serves those before it. */
-const order: readonly Role[] = [
-  "monitoring",
-  "worker",
-  "storage",
-  "control-plane",
-  "load-balancer",
-];
 
 /** Switches hosts off that are on. @param entireSite the site is to end, so pods have nowhere to go */
 export function planOff(site: Site, hosts: readonly Host[], entireSite: boolean): Step[] {
@@ -72,27 +62,4 @@ function podSteps(act: "drain" | "admit pods to", site: Site, hosts: readonly Ho
 
 function isStorage({ roles }: Host): boolean {
   return roles.includes("storage");
-}
-
-/** Hosts that go off together, the first ones first. */
-function stagesOf(site: Site, hosts: readonly Host[]): Host[][] {
-  const stages = new Map<number, Host[]>();
-  for (const host of hosts) {
-    const rank = rankOf(site, host);
-    stages.set(rank, [...(stages.get(rank) ?? []), host]);
-  }
-  return [...stages].sort(([one], [other]) => one - other).map(([, stage]) => stage);
-}
-
-/** The host with the shared files and Ceph's tiebreaker count as storage, and a jump host stays until all behind it are off. */
-function rankOf(site: Site, host: Host): number {
-  const shares = sharedFilesOf(site).some(({ origin }) => origin?.host.name === host.name);
-  const votes = tiebreakerOf(site.hosts, site.storage)?.name === host.name;
-  const roles = shares || votes ? [...host.roles, "storage" as const] : host.roles;
-  const behind = site.hosts.filter(({ jump }) => jump?.name === host.name);
-  return Math.max(
-    0,
-    ...roles.map((role) => order.indexOf(role)),
-    ...behind.map((other) => rankOf(site, other) + 1),
-  );
 }

@@ -19,6 +19,7 @@ import { alerts } from "./topics/alerts";
 import { backups } from "./topics/backups";
 import { certificates } from "./topics/certificates";
 import { jobs } from "./topics/jobs";
+import { ups } from "./topics/ups";
 import { volumes } from "./topics/volumes";
 
 const { mesh, services, cluster, storage, pages } = healthTopics;
@@ -35,6 +36,7 @@ const topics = {
   jobs,
   certificates,
   backups,
+  ups,
   alerts,
 };
 

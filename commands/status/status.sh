@@ -87,4 +87,10 @@ report_jobs() {
   fact jobs "$found"
 }
 
+# Facts `inactive`: those of $units that are not running; and `variables` of $ups, or the `error` of asking for them.
+report_ups() {
+  for unit in $units; do systemctl --quiet is-active "$unit" || echo "$unit"; done | factf inactive
+  if said=$(timeout "$TIMEOUT" upsc "$ups" 2>&1); then fact variables "$said"; else fact error "$said"; fi
+}
+
 report_body() { body=$(curl -q -sf --globoff --noproxy '*' --max-time "$TIMEOUT" "$url") && fact body "$body"; }

@@ -4,6 +4,7 @@ import { scheduledJobs } from "../releases/jobs";
 import { graceSeconds } from "../releases/schedule";
 import { type Alert, heartbeatAlert } from "./alerts-schema";
 import { scrapedContainers } from "./targets";
+import { upsAlerts } from "./ups";
 
 /** Disks of the host itself. What cannot be written, such as a CD, is always full. */
 const free = `(node_filesystem_avail_bytes{fstype!~"tmpfs|ceph|nfs.*|fuse.*"} / node_filesystem_size_bytes and node_filesystem_readonly == 0)`;
@@ -140,6 +141,7 @@ export function renderAlerts(site: Site): string {
     ...(scheduledJobs(site.releases).length > 0 && jobAlerts),
     ...(site.monitoring?.heartbeat && heartbeatAlerts),
     ...(scrapedContainers(site).length > 0 && metricsAlerts),
+    ...(site.ups && upsAlerts),
   });
 }
 

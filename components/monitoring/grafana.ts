@@ -7,6 +7,7 @@ import { Packages } from "../../provider/kinds/packages/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256, bracketed } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
+import type { Dashboard } from "./dashboards";
 import { PackageSource } from "./kinds/package-source/resource";
 import { ports } from "../metrics-ports";
 import { grafanaPassword, renderGrafana, renderGrafanaUnit } from "./render-grafana";
@@ -14,6 +15,8 @@ import { grafanaPassword, renderGrafana, renderGrafanaUnit } from "./render-graf
 export interface GrafanaArgs {
   readonly host: Host;
   readonly managed: ManagedHost;
+  /** Besides those of every site. */
+  readonly moreDashboards: readonly Dashboard[];
   /** Of the user "admin"; secret. */
   readonly password: pulumi.Output<string>;
 }
@@ -54,7 +57,7 @@ export class Grafana extends pulumi.ComponentResource {
     // The package assigns everything in /etc/grafana to its group, and does so again on each upgrade.
     const own = { owner: "root:grafana", mode: "0640" };
     const onPackage = { parent: this, dependsOn: [packages] };
-    const texts = renderGrafana(host);
+    const texts = renderGrafana(host, args.moreDashboards);
     const files = Object.fromEntries(
       Object.entries(texts).map(([path, content]) => [path, { ...own, content }]),
     );

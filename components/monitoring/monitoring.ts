@@ -18,6 +18,7 @@ import { AlertRules } from "./kinds/alert-rules/resource";
 import { PodAccess } from "./pod-access";
 import { renderSecret, secretReceivers, secretsFolder } from "./receivers";
 import { scrapedContainers } from "./targets";
+import { upsDashboard } from "./ups";
 
 export interface MonitoringArgs {
   /** A site with a `monitoring` section. */
@@ -112,6 +113,7 @@ export class Monitoring extends pulumi.ComponentResource {
       const own = {
         host: monitoringHost!,
         managed,
+        moreDashboards: site.ups ? [upsDashboard] : [],
         password: pulumi.secret(args.grafanaPassword!),
       };
       this.grafana = new Grafana(`${name}-grafana`, own, { parent: this }).url;

@@ -28,9 +28,10 @@ ExecStartPre=-/bin/sh -c 'test ! -e ${data}/grafana.db || ${reset} <${grafanaPas
 
 /**
  * Files that Grafana reads when it starts, by path: the Prometheus data source and the dashboards.
+ * @param more dashboards that only some sites have
  * @see grafana.com, "Provision Grafana"; "Dashboard JSON model"
  */
-export function renderGrafana(host: Host): Record<string, string> {
+export function renderGrafana(host: Host, more: readonly Dashboard[] = []): Record<string, string> {
   const provisioning = "/etc/grafana/provisioning";
   const json = (value: object) => `${JSON.stringify(value, null, 1)}\n`;
   const url = `http://${inMesh(host, ports.prometheus)}`;
@@ -45,7 +46,7 @@ export function renderGrafana(host: Host): Record<string, string> {
       providers: [{ name: "Croft", folder: "Croft", options: { path: folder } }],
     }),
     ...Object.fromEntries(
-      dashboards.map((dashboard) => [
+      [...dashboards, ...more].map((dashboard) => [
         `${folder}/${dashboard.name}.json`,
         json(renderDashboard(dashboard)),
       ]),

@@ -19,7 +19,7 @@ export const POWER_OFF =
 /** Long enough for a power supply to discharge. */
 export const CYCLE_SECONDS = 10;
 /** How long a machine may still need to unmount its own disks after it has stopped answering. */
-const LAST_SECONDS = 15;
+export const LAST_SECONDS = 15;
 export const POLL_SECONDS = 5;
 /** Containers may take their time to stop, and servers to boot. Polling a silent machine takes up to ten seconds more. */
 export const MAX_POLLS = 60;

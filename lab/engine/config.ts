@@ -1,6 +1,7 @@
 import { parse, stringify } from "yaml";
 import { receiverSettings } from "../../components/monitoring/alerts-schema";
 import { secretSettings } from "../../components/releases/secrets";
+import { upsPasswordSetting } from "../../components/ups/schema";
 import { userPasswordSetting } from "../../components/web/access-schema";
 import type { Release } from "../../components/releases/schema";
 
@@ -22,7 +23,7 @@ const secrets = {
  * @param project text of Pulumi.<stack>.yaml, absent if the stack has none
  * @param own current text of the lab's file
  * @param inventory the one to use, relative to the project
- * @param declared its text; the secrets of its releases, users and receivers get fixed lab values
+ * @param declared its text; the secrets of its releases, users, receivers and UPS get fixed lab values
  */
 export function renderConfig(
   project: string | undefined,
@@ -46,8 +47,9 @@ export function renderConfig(
 
 /** The same in every lab, so that a recreated lab can still use its data. The inventory may have faults. */
 function declaredSecrets(inventory: string): Record<string, string> {
-  const { releases, web, monitoring } = (parse(inventory) ?? {}) as {
+  const { releases, web, monitoring, ups } = (parse(inventory) ?? {}) as {
     monitoring?: { alerts?: unknown } | null;
+    ups?: unknown;
     web?: { users?: unknown } | null;
     releases?: Record<string, Pick<Release, "secrets"> | null> | null;
   };
@@ -57,10 +59,12 @@ function declaredSecrets(inventory: string): Record<string, string> {
   const users = Array.isArray(web?.users) ? web.users.map(String) : [];
   const receivers = monitoring?.alerts ? Object.values(receiverSettings) : [];
   return Object.fromEntries(
-    [...settings.values(), ...users.map(userPasswordSetting), ...receivers].map((setting) => [
-      `croft:${setting}`,
-      `lab-${setting}`,
-    ]),
+    [
+      ...settings.values(),
+      ...users.map(userPasswordSetting),
+      ...receivers,
+      ...(ups ? [upsPasswordSetting] : []),
+    ].map((setting) => [`croft:${setting}`, `lab-${setting}`]),
   );
 }
 

@@ -8,7 +8,7 @@ import { Docker } from "./docker";
 import { existingHosts } from "./existing";
 import { ensureHosts } from "./hosts";
 import { ensureImage } from "./image";
-import { hostFacts, virtualIpIn } from "./inventory";
+import { hostFacts, twinUps, virtualIpIn } from "./inventory";
 import { twinServices, type TwinServices } from "./service-addresses";
 import { debianArchitecture, renderOverlay, type MirrorFacts } from "./overlay";
 import { planTwin, type TwinHost, type TwinPlan } from "./plan";
@@ -60,7 +60,7 @@ export class Twin {
     const plan = planTwin(stack, hostFacts(text), paths.disks, existing);
     const known = new Set(plan.hosts.map((host) => host.name));
     const strays = existing.filter((host) => !known.has(host.name));
-    const services = twinServices(text, plan.hosts[0]?.address);
+    const services = { ...twinServices(text, plan.hosts[0]?.address), ...twinUps(text) };
     return new Twin(plan, strays, paths, docker, virtualIpIn(text), services);
   }
 

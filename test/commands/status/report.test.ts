@@ -55,6 +55,7 @@ pages         ok  1 of 1 web app answering
 jobs          -   not in the inventory
 certificates  ok  the first expires in 80 days (${WEB_APP})
 backups       ok  4 of 4 hosts backed up, at most 8 hours ago
+ups           -   not in the inventory
 alerts        ok  0 firing, 0 silenced`);
 });
 

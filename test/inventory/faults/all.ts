@@ -32,6 +32,7 @@ import { cases as syntax } from "./syntax";
 import { cases as text } from "./text";
 import { cases as networkPolicies } from "./network-policies";
 import { cases as nfs } from "./nfs";
+import { cases as ups } from "./ups";
 import { cases as virtualDisks } from "./virtual-disks";
 import { cases as volumes } from "./volumes";
 import { cases as web } from "./web";
@@ -74,6 +75,7 @@ export const subjects = [
   power,
   backups,
   scripts,
+  ups,
   artifacts,
   homes,
 ];

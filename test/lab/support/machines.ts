@@ -39,6 +39,14 @@ export class Machines implements Hardware {
     if ((await this.stateOf(name)) !== "running") await startHost(docker, this.host(name), paths);
   }
 
+  /** When a machine went off, in milliseconds since 1970; undefined while it is on. */
+  async offSince(name: string): Promise<number | undefined> {
+    if ((await this.stateOf(name)) === "running") return undefined;
+    const { container } = this.host(name);
+    const time = await this.twin.docker.run("inspect", "-f", "{{.State.FinishedAt}}", container);
+    return Date.parse(time.trim());
+  }
+
   async erase(name: string): Promise<void> {
     await removeHost(this.twin.docker, this.host(name));
   }

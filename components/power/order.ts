@@ -1,0 +1,35 @@
+import type { Host, Role, Site } from "../../inventory/site";
+import { sharedFilesOf } from "../shared-files";
+import { tiebreakerOf } from "../storage/monitors";
+
+/** In the order of switching off: each serves those before it. */
+const order: readonly Role[] = [
+  "monitoring",
+  "worker",
+  "storage",
+  "control-plane",
+  "load-balancer",
+];
+
+/** Hosts that go off together, the first ones first. */
+export function stagesOf(site: Site, hosts: readonly Host[]): Host[][] {
+  const stages = new Map<number, Host[]>();
+  for (const host of hosts) {
+    const rank = rankOf(site, host);
+    stages.set(rank, [...(stages.get(rank) ?? []), host]);
+  }
+  return [...stages].sort(([one], [other]) => one - other).map(([, stage]) => stage);
+}
+
+/** The host with the shared files and Ceph's tiebreaker count as storage, and a jump host stays until all behind it are off. */
+function rankOf(site: Site, host: Host): number {
+  const shares = sharedFilesOf(site).some(({ origin }) => origin?.host.name === host.name);
+  const votes = tiebreakerOf(site.hosts, site.storage)?.name === host.name;
+  const roles = shares || votes ? [...host.roles, "storage" as const] : host.roles;
+  const behind = site.hosts.filter(({ jump }) => jump?.name === host.name);
+  return Math.max(
+    0,
+    ...roles.map((role) => order.indexOf(role)),
+    ...behind.map((other) => rankOf(site, other) + 1),
+  );
+}

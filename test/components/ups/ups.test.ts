@@ -1,0 +1,138 @@
+/** Who shuts down when, and what the hosts get for it. What NUT makes of these files is shown in test/lab/7-ups. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { stringify } from "yaml";
+import { planOff } from "../../../commands/power/plan";
+import { layers } from "../../../components/layers";
+import { planUps } from "../../../components/ups/plan";
+import { renderDriver, renderMonitor } from "../../../components/ups/render-nut";
+import { upsPasswordFaults } from "../../../components/ups/ups-shutdown";
+import { readSite } from "../../../inventory/read";
+import { twinUps } from "../../../lab/twin/inventory";
+import { ancestors } from "../../support/graph";
+import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
+
+const documentWith = (ups: object | undefined, stack = "optiplex") => ({
+  ...stackDocument(stack),
+  ups,
+});
+const planWith = (...args: Parameters<typeof documentWith>) =>
+  planUps(siteOf(documentWith(...args)))!;
+const namesIn = (stages: readonly (readonly { name: string }[])[]) =>
+  stages.map((stage) => stage.map(({ name }) => name).join(" "));
+
+test("the order is that of `power off`", () => {
+  const site = siteOf(documentWith({ server: "ups@nas" }));
+  const steps = planOff(site, site.hosts, true);
+  const stages = steps.flatMap((step) => (step.act === "shut down" ? [step.hosts] : []));
+  expect(namesIn(stages)).toEqual(["opti4 opti5 opti6", "opti1 opti2 opti3", "m93-edge m93-watch"]);
+  expect(planUps(site)!.stages).toEqual(stages);
+});
+
+test("the UPS's host goes last, whatever its roles", () =>
+  expect(namesIn(planWith({ host: "opti4" }).stages)).toEqual([
+    "opti5 opti6",
+    "opti1 opti2 opti3",
+    "m93-edge m93-watch",
+    "opti4",
+  ]));
+
+test("a rented server stays on", () => {
+  const site = siteOf(documentWith({ server: "ups@nas" }, "towers"));
+  const atHome = site.hosts.filter(({ facing }) => facing === "home");
+  expect(atHome.length).toBe(site.hosts.length - 1);
+  expect(planUps(site)!.hosts).toEqual(atHome);
+});
+
+test("hosts that the UPS does not power stay on, and then Ceph needs no flags", () => {
+  expect(planWith({ host: "m93-watch" }).flagHolders).toEqual(["opti4", "opti5", "opti6"]);
+  const { stages, flagHolders } = planWith({ host: "m93-watch", powers: ["opti1"] });
+  expect([namesIn(stages), flagHolders]).toEqual([["opti1", "m93-watch"], []]);
+});
+
+test("the time of a shutdown follows the longest stop timeout", () => {
+  expect(planWith({ host: "m93-watch" })).toMatchObject({
+    shutdownSeconds: 315,
+    neededSeconds: 435,
+  });
+  const releases = { slow: { image: "docker.io/library/mariadb:11.8.2", stopTimeout: "5m" } };
+  const slow = siteOf({ ...documentWith({ host: "m93-watch" }), releases });
+  expect(planUps(slow)).toMatchObject({ shutdownSeconds: 495, neededSeconds: 615 });
+});
+
+test("docs/ups.md has the figures of optiplex", () => {
+  const { shutdownSeconds } = planUps(siteOf(stackDocument("optiplex")))!;
+  expect(readFileSync("docs/ups.md", "utf8")).toContain(
+    `a shutdown takes up to ${shutdownSeconds} s`,
+  );
+});
+
+// Expected bytes from ups.conf(5) and NUT's docs/config-notes.txt, "Details about the configuration files".
+test("options of the driver stay text, and flags have no value", () => {
+  const options = { ondelay: -1, ignorelb: true, pollonly: false, desc: 'the "big" one #2' };
+  expect(renderDriver(planWith({ host: "opti4", options }).own!)).toBe(`[ups]
+driver = "usbhid-ups"
+port = "auto"
+offdelay = "60"
+ondelay = "-1"
+ignorelb
+desc = "the \\"big\\" one \\#2"
+`);
+});
+
+test("another driver gets no options that it might refuse", () =>
+  expect(planWith({ host: "opti4", driver: "apcsmart" }).own!.options).toEqual({}));
+
+test.each([
+  ["secret", '"secret"'],
+  ["a b#", String.raw`"\"a b\\\#\""`],
+  ["a\nSHUTDOWNCMD x", String.raw`"\"aSHUTDOWNCMD x\""`],
+])("the password %j is quoted for upsmon, and for the server if it needs that", (password, word) =>
+  expect(renderMonitor("ups@nas", { user: "me", password, role: "secondary" }).split("\n")[0]).toBe(
+    `MONITOR ups@nas 1 me ${word} secondary`,
+  ),
+);
+
+test.each([
+  [{ host: "opti4" }, 'run "openssl rand -hex 32 | pulumi config set --secret upsPassword"'],
+  [{ server: "ups@nas" }, "no password for the user monuser"],
+])("%j is refused without its secret", (ups, reason) =>
+  expect(upsPasswordFaults(siteOf(documentWith(ups)), () => undefined)).toEqual([
+    { path: "ups", reason: expect.stringContaining(reason) as string },
+  ]),
+);
+
+test("a twin gets NUT's simulator, without the options of the real driver", () => {
+  const text = stringify(documentWith({ host: "opti4", options: { vendorid: "051d" } }));
+  const overlay = { file: "twin.yaml", text: stringify(twinUps(text)) };
+  expect(readSite(layers, { inventory: { file: "stacks/test.yaml", text }, overlay }).ups).toEqual({
+    host: "opti4",
+    driver: "dummy-ups",
+    port: "/dev/null",
+    options: {},
+    afterSeconds: 120,
+  });
+});
+
+test("each host has only its own part, and monitoring knows the UPS only if there is one", async () => {
+  const { resources } = await recordingOf(documentWith({ host: "m93-watch" }));
+  const unitsOn = (host: string) =>
+    resources
+      .filter(({ type, name }) => type.endsWith(":Service") && name.startsWith(`ups-${host}.`))
+      .map(({ name }) => name.split(".")[1])
+      .sort();
+  expect(["opti1", "opti4", "m93-watch"].map(unitsOn)).toEqual([
+    ["monitor", "writing"],
+    ["monitor", "recovery", "writing"],
+    ["driver", "monitor", "server", "watch", "writing"],
+  ]);
+  // Broken by: upsmon first. On a low battery it would start a script that is not there yet.
+  expect([...ancestors(resources).get("croft:host:Service ups-opti1.monitor")!]).toEqual(
+    expect.arrayContaining(["croft:host:Files ups-opti1", "croft:host:Packages opti1"]),
+  );
+  expect(JSON.stringify(resources)).toMatch(
+    /UpsOnBattery[^]*croft-ups\.json|croft-ups\.json[^]*UpsOnBattery/,
+  );
+  const without = await recordingOf(documentWith(undefined));
+  expect(JSON.stringify(without.resources)).not.toMatch(/croft.ups|nut-client/);
+});
