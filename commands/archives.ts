@@ -36,7 +36,7 @@ export function parseArchives(json: string): Archive[] {
 }
 
 /** The newest archive whose time starts with `at`; undefined if there is none. */
-function lastOf<One extends Archive>(archives: readonly One[], at = ""): One | undefined {
+export function lastOf<One extends Archive>(archives: readonly One[], at = ""): One | undefined {
   return archives.filter(({ time }) => time.startsWith(at.replace("T", " "))).at(-1);
 }
 

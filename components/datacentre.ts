@@ -8,6 +8,7 @@ import { Backups } from "./backups/backups";
 import { passphraseFaults } from "./backups/plan";
 import { Builds } from "./builds/builds";
 import { withBuiltTags } from "./builds/tags";
+import { bucketKeyFaults } from "./backups/plan-copy";
 import { NameServers } from "./dns/name-servers";
 import { planExposure } from "./exposure";
 import { ManagedHost } from "./host/managed-host";
@@ -93,6 +94,7 @@ export class Datacentre extends pulumi.ComponentResource {
       ...upsPasswordFaults(site, stackSecret),
       ...dnsVariableFaults(site, Object.keys(dnsVariables)),
       ...passphraseFaults(site, args.backupPassphrase !== undefined),
+      ...bucketKeyFaults(site, stackSecret),
       ...grafanaFaults(site, args.grafanaPassword !== undefined),
       ...receiverFaults(site, (setting) => stackSecret?.(setting) !== undefined),
     ]);
@@ -162,6 +164,7 @@ export class Datacentre extends pulumi.ComponentResource {
           hosts,
           mesh,
           passphrase: args.backupPassphrase!,
+          stackSecret,
           startedAt: args.startedAt ?? "",
           ...(storage && { storage }),
         },

@@ -10,7 +10,8 @@ import { isMapping, type Position, positionKey, type Source } from "./source";
  */
 export function overlaid(inventory: Source, overlay: Source): Source {
   const positions = new Map(inventory.positions);
-  const value = merge(inventory.value, overlay.value, [], overlay.positions, positions);
+  const base = withoutBucket(inventory.value, overlay.value);
+  const value = merge(base, overlay.value, [], overlay.positions, positions);
   return { value, positions };
 }
 
@@ -58,6 +59,22 @@ function movesHosts({ hosts }: Record<string, unknown>): boolean {
   return (
     isMapping(hosts) &&
     Object.values(hosts).some((host) => isMapping(host) && Object.hasOwn(host, "address"))
+  );
+}
+
+/** Other machines, such as a twin's, must not put their backups into the site's bucket, where they would be the newest. */
+function withoutBucket(base: unknown, over: unknown): unknown {
+  if (!isMapping(base) || !isMapping(over) || !isMapping(base["backups"])) return base;
+  const backups = { ...base["backups"] };
+  if (changesAddresses(base, over)) delete backups["copyTo"];
+  return { ...base, backups };
+}
+
+function changesAddresses(base: Record<string, unknown>, over: Record<string, unknown>): boolean {
+  const addressOf = ({ hosts }: Record<string, unknown>, name: string) =>
+    isMapping(hosts) && isMapping(hosts[name]) ? hosts[name]["address"] : undefined;
+  return Object.keys(isMapping(base["hosts"]) ? base["hosts"] : {}).some(
+    (name) => ![undefined, addressOf(base, name)].includes(addressOf(over, name)),
   );
 }
 

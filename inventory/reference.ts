@@ -34,6 +34,8 @@ hosts:
   pi: { jump: nuc }
 \`\`\`
 
+An overlay that changes a host's \`address\` describes other machines, as the lab's does, so \`backups.copyTo\` is left out.
+
 `;
 
 /** docs/inventory.md: one table for each mapping of the schema, in the order of the file. */

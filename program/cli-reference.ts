@@ -23,6 +23,9 @@ export const environmentVariables = {
 
 const stackSecrets = {
   backupPassphrase: "Encrypts the [backups](backups.md). Keep a copy outside the site.",
+  bucketKeyId:
+    "Key ID for the bucket with the [copy of the backups](backup-copy.md). Keep a copy outside the site.",
+  bucketSecretKey: "The secret key that belongs to `bucketKeyId`. Keep a copy outside the site.",
   secretSeed:
     "The seed of all [`generated` secrets](applications.md#secrets) of releases. Never change it.",
   "croft:RELEASE.NAME": "The value of a release's [`given` secret](applications.md#secrets).",

@@ -113,6 +113,15 @@ ups:
   host: m93-watch
   shutdownAfter: 2m
 
+# Each night, Borg backs up every machine and both releases to m93-watch, which copies the backups to a bucket at Backblaze B2.
+backups:
+  to: m93-watch:/srv/backups
+  releases: { mosquitto: {}, home-assistant: {} }
+  copyTo:
+    endpoint: https://s3.eu-central-003.backblazeb2.com
+    region: eu-central-003
+    bucket: optiplex-backups
+
 # The two M93 serve DNS for optiplex.internal. Have the router's DHCP hand out their addresses.
 dns: {}
 

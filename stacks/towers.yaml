@@ -116,6 +116,11 @@ backups:
   to: /srv/home/backups
   # That includes one copy of the shared files. If the films are too large, write [/etc, /home, /srv/home/volumes].
   folders: [/]
+  # A copy that survives the loss of the home. The preview names the secrets for the bucket's keys.
+  copyTo:
+    endpoint: https://s3.eu-central-003.backblazeb2.com
+    region: eu-central-003
+    bucket: towers-backups
 
 # A chart of your own repository is `chart: https://charts.example.org/wiki`, with its `version`.
 releases:
@@ -140,5 +145,5 @@ releases:
     memory: 2Gi
 
 # Not supported yet:
-# - Leaving a folder out of the backup of a whole machine.
+# - Leaving a folder out of the backup of a whole machine, or a host out of the copy in the bucket.
 # - Ubuntu: everything has been tested on Debian 12 only.

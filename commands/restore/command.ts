@@ -3,6 +3,7 @@ import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
 import type { Command } from "../run";
 import { onSite } from "../site";
+import { fetchCopy, withFetchedCopy } from "./copy";
 import { restore, type RestoreArgs } from "./restore";
 import { restoreState } from "./state";
 
@@ -20,8 +21,14 @@ ${command("restore", "state --stack STACK [--at TIME]")}
 
 Fetches the stack's Pulumi state, as saved by \`${command("backup", "state")}\`, into restored/STACK in this project.
 
+${command("restore", "--fetch-copy --stack STACK [--at TIME] [--yes]")}
+
+Downloads the copy of the backups from the bucket of \`backups.copyTo\`, to a folder beside the site's repositories. If it is
+interrupted, run it again.
+
   --cluster    restore the Kubernetes cluster from its last etcd snapshot
   --at TIME    use the newest backup whose time starts with TIME, like 2026-11-30; by default the newest of all
+  --from-copy  read the downloaded copy instead of the site's repositories; the state comes directly from the bucket
   --to FOLDER  restore into this folder on the host instead of the original location
   --yes        do not ask for confirmation; for scripts`;
 
@@ -32,11 +39,23 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
     to: { type: "string" },
     release: { type: "string" },
     cluster: { type: "boolean" },
+    "fetch-copy": { type: "boolean" },
+    "from-copy": { type: "boolean" },
     ...yesOption,
   });
   const { at, to, release, cluster = false, yes = false } = values;
   const [host, path, ...more] = positionals;
   const others = [...positionals, ...(cluster ? ["--cluster"] : []), ...(to ? ["--to"] : [])];
+  if (values["fetch-copy"]) {
+    const rest = [
+      ...others,
+      ...(release ? ["--release"] : []),
+      ...(values["from-copy"] ? ["--from-copy"] : []),
+    ];
+    if (rest.length > 0)
+      throw new UsageError(`--fetch-copy only downloads the copy; leave out ${rest.join(" ")}`);
+    return { stack, ...(at !== undefined && { at }), fetchCopy: true, cluster, yes };
+  }
   if (release !== undefined && others.length > 0)
     throw new UsageError(
       `--release restores all its volumes in place; leave out ${others.join(" ")}`,
@@ -57,6 +76,7 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
     ...(at !== undefined && { at }),
     ...(to !== undefined && { to }),
     ...(release !== undefined && { release }),
+    ...(values["from-copy"] && { fromCopy: true }),
     cluster,
     yes,
   };
@@ -65,9 +85,10 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
 export const restoreCommand: Command<RestoreArgs> = {
   usage,
   parse: parseRestore,
-  work: onSite((args, context) =>
-    args.host === "state" && args.path === undefined
-      ? restoreState(args, context, context.project)
-      : restore(args, context),
-  ),
+  work: onSite(async (args, context) => {
+    if (args.fetchCopy) return fetchCopy(args, context);
+    if (args.host === "state" && args.path === undefined)
+      return restoreState(args, context, context.project);
+    return restore(args, args.fromCopy ? await withFetchedCopy(args.stack, context) : context);
+  }),
 };

@@ -32,6 +32,10 @@ export interface RestoreArgs {
   readonly release?: string;
   /** Restore the cluster instead of files. */
   readonly cluster: boolean;
+  /** Download the copy from the bucket, and restore nothing. @default absent */
+  readonly fetchCopy?: true;
+  /** Read the copy instead of the site's repositories. @default absent */
+  readonly fromCopy?: true;
   /** Do not ask for confirmation. */
   readonly yes: boolean;
 }

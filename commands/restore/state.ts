@@ -6,6 +6,7 @@ import { accessOf } from "../../provider/access";
 import { archiveScript, chosen, parseArchives, TIMEOUT_SECONDS } from "../archives";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
+import { readCopiedState } from "./copy";
 import type { RestoreArgs } from "./restore";
 
 const LIST = archiveScript("list_states");
@@ -13,30 +14,16 @@ const FETCH = archiveScript("fetch_state");
 
 /**
  * Writes a stack's state into a folder of the project, and prints how to import it. Needs nothing from the state: the host
- * may have been reinstalled, as long as the folder with the backups survived.
+ * may have been reinstalled, as long as the folder with the backups or their copy survived.
  * @throws UsageError
  */
 export async function restoreState(
-  { stack, at }: Pick<RestoreArgs, "stack" | "at">,
-  { site, session, say, askSecretly }: SiteContext,
+  { stack, at, fromCopy }: Pick<RestoreArgs, "stack" | "at" | "fromCopy">,
+  context: SiteContext,
   project: string,
 ): Promise<boolean> {
-  const plan = stateBackupPlan(planBackups(site));
-  if (plan === undefined)
-    throw new UsageError(`${stack} has no backups: its inventory has no \`backups\` section`);
-  const { host, repository } = plan;
-  const run = (text: string, vars = {}) =>
-    session.run(accessOf(host), { text, vars }, { timeoutSeconds: TIMEOUT_SECONDS });
-
-  const { facts } = await run(`[ -f ${passphraseFile} ] || fact reinstalled yes`);
-  if (facts["reinstalled"] !== undefined && askSecretly === undefined)
-    throw new UsageError(`${host.name} has no passphrase for its backups; run this in a terminal`);
-  const passphrase = facts["reinstalled"] && (await askSecretly!("Passphrase of the backups: "));
-  const vars = { repository, stack, passphrase: passphrase ?? "" };
-  const archives = parseArchives((await run(LIST, vars)).stdout);
-  const archive = chosen("the state", archives, at);
-  const files = (await run(FETCH, { ...vars, archive: archive.name })).facts;
-
+  const { say } = context;
+  const { archive, files } = await (fromCopy ? readCopiedState : readState)(stack, at, context);
   const folder = join("restored", stack);
   mkdirSync(join(project, folder), { recursive: true, mode: 0o700 });
   for (const [name, text] of Object.entries(files))
@@ -52,4 +39,27 @@ export async function restoreState(
   say(`  pulumi stack import --file ${folder}/state.json`);
   say("  pulumi preview");
   return true;
+}
+
+async function readState(
+  stack: string,
+  at: string | undefined,
+  { site, session, askSecretly }: SiteContext,
+) {
+  const plan = stateBackupPlan(planBackups(site));
+  if (plan === undefined)
+    throw new UsageError(`${stack} has no backups: its inventory has no \`backups\` section`);
+  const { host, repository } = plan;
+  const run = (text: string, vars = {}) =>
+    session.run(accessOf(host), { text, vars }, { timeoutSeconds: TIMEOUT_SECONDS });
+
+  const { facts } = await run(`[ -f ${passphraseFile} ] || fact reinstalled yes`);
+  if (facts["reinstalled"] !== undefined && askSecretly === undefined)
+    throw new UsageError(`${host.name} has no passphrase for its backups; run this in a terminal`);
+  const passphrase = facts["reinstalled"] && (await askSecretly!("Passphrase of the backups: "));
+  const vars = { repository, stack, passphrase: passphrase ?? "" };
+  const archives = parseArchives((await run(LIST, vars)).stdout);
+  const archive = chosen("the state", archives, at);
+  const files = (await run(FETCH, { ...vars, archive: archive.name })).facts;
+  return { archive, files };
 }

@@ -1,5 +1,6 @@
 # What hosts report about the data of applications, and about their backups.
 
+. ../../components/backups/live/bucket.sh
 . ../../components/releases/live/misplaced.sh
 . ../../provider/systemd.sh
 . ../../provider/waiting.sh

@@ -1,3 +1,4 @@
+import { bucketConstants } from "../../components/backups/live/bucket";
 import { backupConstants } from "../../components/backups/live/places";
 import { TIMEOUT_SECONDS } from "../../components/health/topic";
 import { nodeConstants } from "../../components/kubernetes/live/shell";
@@ -7,5 +8,6 @@ import { shellScripts } from "../../provider/shell-file";
 export const statusScript = shellScripts(__dirname, "status.sh", {
   ...nodeConstants,
   ...backupConstants,
+  ...bucketConstants,
   TIMEOUT: TIMEOUT_SECONDS,
 });

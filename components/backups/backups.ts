@@ -8,8 +8,11 @@ import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
+import type { StackSecret } from "../releases/secret-values";
 import type { CephStorage } from "../storage/ceph-storage";
+import { BucketCopy } from "./bucket-copy";
 import { HostBackup } from "./kinds/host-backup/resource";
+import { restoredFolder } from "./live/bucket";
 import {
   configuration,
   folderAt,
@@ -21,6 +24,7 @@ import {
   unit,
 } from "./live/places";
 import { type HostBackupPlan, planBackups, planReleaseBackups, stateBackupPlan } from "./plan";
+import { type CopyPlan, planCopy } from "./plan-copy";
 import {
   backupScript,
   renderBorgmatic,
@@ -43,6 +47,8 @@ export interface BackupsArgs {
   readonly storage?: CephStorage;
   /** A secret. */
   readonly passphrase: pulumi.Input<string>;
+  /** Has the keys of `backups.copyTo`. */
+  readonly stackSecret: StackSecret | undefined;
   /** When this run began. */
   readonly startedAt: string;
 }
@@ -51,7 +57,7 @@ export interface BackupsArgs {
  * Nightly backups of every host, and of the releases that are named.
  *
  * Creates, for each host: its configuration; unless it is the backup server itself, a key that opens its own repository and
- * nothing else; the repository; the timer.
+ * nothing else; the repository; the timer. With `copyTo`, also the BucketCopy.
  *
  * Delete keeps what has been backed up.
  */
@@ -65,6 +71,8 @@ export class Backups extends pulumi.ComponentResource {
     const { site, hosts, mesh } = args;
     const plans = planBackups(site);
     const ofReleases = planReleaseBackups(site);
+    const copy = planCopy(site);
+    const repositories: pulumi.Resource[] = [];
     for (const plan of plans) {
       const { host, server, repository, hostKey } = plan;
       const { access, ready } = hosts[host.name]!;
@@ -90,7 +98,7 @@ export class Backups extends pulumi.ComponentResource {
         },
         { parent: this, dependsOn: [...ready] },
       );
-      const keys = host === server ? [] : this.sshAccess(own, plan, hosts);
+      const keys = host === server ? [] : this.sshAccess(own, plan, hosts, copy);
       const backup = new HostBackup(
         own,
         {
@@ -114,6 +122,7 @@ export class Backups extends pulumi.ComponentResource {
           ],
         },
       );
+      repositories.push(backup);
       if (releases) this.ofReleases = { host, ready: backup };
       new Service(
         own,
@@ -129,14 +138,20 @@ export class Backups extends pulumi.ComponentResource {
         { parent: this, dependsOn: [backup] },
       );
     }
+    if (copy !== undefined) {
+      const secrets = { passphrase: args.passphrase, stackSecret: args.stackSecret! };
+      const host = hosts[copy.host.name]!;
+      new BucketCopy("bucket", { plan: copy, host, repositories, ...secrets }, { parent: this });
+    }
     this.registerOutputs({});
   }
 
-  /** The SSH key with which a host reaches its repository on the backup server. */
+  /** The SSH key with which a host reaches its repository on the backup server, and a downloaded copy of it. */
   private sshAccess(
     name: string,
     { host, server, repository }: HostBackupPlan,
     hosts: BackupsArgs["hosts"],
+    copy: CopyPlan | undefined,
   ): pulumi.Resource[] {
     const from = hosts[host.name]!;
     const key = new tls.PrivateKey(name, { algorithm: "ED25519" }, { parent: this });
@@ -153,13 +168,14 @@ export class Backups extends pulumi.ComponentResource {
     );
     if (server === undefined) return [file];
     const to = hosts[server.name]!;
+    const fetched = copy ? [`${restoredFolder(copy.folder)}/${host.name}`] : [];
     const authorized = new AuthorizedKey(
       name,
       {
         access: to.access,
         purpose: `croft-backups-${host.name}`,
         key: key.publicKeyOpenssh.apply((key) => key.trim()),
-        options: renderKeyOptions(host, folderAt(repository)),
+        options: renderKeyOptions(host, folderAt(repository), ...fetched),
       },
       { parent: this, dependsOn: [...to.ready] },
     );

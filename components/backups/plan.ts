@@ -132,7 +132,7 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
 }
 
 /** Hosts that have the repositories' folder locally, in name order. */
-function backupServers({ hosts }: Site, { host }: OwnFolder): readonly Host[] {
+export function backupServers({ hosts }: Site, { host }: OwnFolder): readonly Host[] {
   return host === undefined ? mountingHosts(hosts) : hosts.filter(({ name }) => name === host);
 }
 

@@ -81,8 +81,9 @@ export function renderKnownHosts(hostKey: string): string {
 }
 
 /** What the host's key may do on the backup server. @see sshd(8), "AUTHORIZED_KEYS FILE FORMAT"; borg-serve(1) */
-export function renderKeyOptions({ meshAddress }: Host, folder: string): string {
-  return `restrict,from="${meshAddress}",command="borg serve --restrict-to-repository ${folder}"`;
+export function renderKeyOptions({ meshAddress }: Host, ...folders: readonly string[]): string {
+  const limits = folders.map((folder) => `--restrict-to-repository ${folder}`).join(" ");
+  return `restrict,from="${meshAddress}",command="borg serve ${limits}"`;
 }
 
 /** The script that the unit runs. */

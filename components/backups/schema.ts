@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { shown } from "../../inventory/one-line";
 import { hostKey, withoutComment } from "../../inventory/schema/ssh-key";
-import { absolutePath, named, text } from "../../inventory/schema/texts";
+import { absolutePath, httpUrl, named, text } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { sortedEntries } from "../../inventory/sorted-entries";
 
@@ -13,6 +13,8 @@ export interface Backups {
   readonly keep: { readonly daily: number; readonly weekly: number; readonly monthly: number };
   /** In name order. @default absent: no release is backed up separately */
   readonly releases?: readonly ReleaseBackup[];
+  /** The S3 bucket that gets a copy of the repositories. @default absent: there is no copy */
+  readonly copyTo?: z.infer<typeof bucket>;
 }
 
 /** A release whose volumes are backed up separately. */
@@ -128,6 +130,30 @@ const release = z
   })
   .describe("Backup settings of one release. Write `{}` if no command has to run first.");
 
+const exampleEndpoint = "https://s3.eu-central-003.backblazeb2.com";
+const endpointUrl = httpUrl(exampleEndpoint, { path: true });
+
+const matching = (pattern: RegExp, what: string, example: string) =>
+  text((value) =>
+    pattern.test(value) ? undefined : `${shown(value)} is not ${what}; write one like ${example}`,
+  ).meta({ examples: [example] });
+
+const bucket = z.strictObject({
+  endpoint: text((value) => {
+    const reason = endpointUrl.safeParse(value).error?.issues[0]?.message;
+    if (reason !== undefined || new URL(value).pathname === "/") return reason;
+    return `${shown(value)} has a path, but the bucket has a field of its own; write ${new URL(value).origin}`;
+  })
+    .describe("URL of the S3 server, without the bucket.")
+    .meta({ examples: [exampleEndpoint] }),
+  bucket: matching(/^[a-z0-9][\w.-]{1,61}[a-z0-9]$/i, "a bucket's name", "my-backups").describe(
+    "Name of a bucket that exists. The copy goes into a folder with the site's name.",
+  ),
+  region: matching(/^[\w-]+$/, "a region", "eu-central-003")
+    .optional()
+    .describe("Region of the bucket, if its provider names one."),
+});
+
 const schema = z
   .strictObject({
     to: target
@@ -165,6 +191,12 @@ const schema = z
           "backup of a database is consistent, and is backed up before each upgrade.",
       )
       .meta({ examples: [{ wiki: {} }] }),
+    copyTo: bucket
+      .optional()
+      .describe(
+        "An S3 bucket that gets a copy of the repositories every day. Only for a `to` in the site. Its keys are secrets " +
+          "of the stack ([backup-copy.md](backup-copy.md)).",
+      ),
     keep: z
       .strictObject({
         daily: kept("days", 1, defaults.keep.daily),
@@ -196,6 +228,7 @@ export const backupsSection = section(
         weekly: backups.keep?.weekly ?? defaults.keep.weekly,
         monthly: backups.keep?.monthly ?? defaults.keep.monthly,
       },
+      ...(backups.copyTo && { copyTo: backups.copyTo }),
       ...(backups.releases && {
         releases: sortedEntries(backups.releases).map(([name, { before = {}, check }]) => ({
           name,

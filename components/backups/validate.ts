@@ -130,6 +130,19 @@ function hostKeyFindings({ inventory, isRefused }: Draft, needed: boolean): Find
     : [{ path: ["backups"], reason: missing }];
 }
 
+/** No host has the files of a repository on an external server. */
+function copyFindings({ inventory }: Draft): Finding[] {
+  const { to = "", repositories, copyTo } = inventory.backups ?? {};
+  if (copyTo === undefined || (repositories === undefined && !isUrl(to))) return [];
+  const reason =
+    "copies only repositories in this site, and these are on an external server already; remove this";
+  return [{ path: ["backups", "copyTo"], reason }];
+}
+
 export const backupsValidation: LayerValidation = {
-  findings: (draft) => [...backupsFindings(draft), ...releaseFindings(draft)],
+  findings: (draft) => [
+    ...backupsFindings(draft),
+    ...copyFindings(draft),
+    ...releaseFindings(draft),
+  ],
 };

@@ -96,6 +96,16 @@ const alerts: Readonly<Record<string, Alert>> = {
   },
 };
 
+const copyAlerts: Readonly<Record<string, Alert>> = {
+  BackupCopyOld: {
+    expr: "time() - croft_backup_copy_seconds > 2 * 86400",
+    for: "5m",
+    summary: "The backups have not been copied to the bucket for {{ humanizeDuration $value }}",
+    description:
+      "`pulumi preview` says why. `systemctl start croft-backup-copy` on {{ $labels.instance }} copies them now.",
+  },
+};
+
 const jobAlerts: Readonly<Record<string, Alert>> = {
   JobFailed: {
     expr: "max by (namespace, cronjob) (croft_job_failed) > 0",
@@ -142,6 +152,7 @@ export function renderAlerts(site: Site): string {
     ...(site.monitoring?.heartbeat && heartbeatAlerts),
     ...(scrapedContainers(site).length > 0 && metricsAlerts),
     ...(site.ups && upsAlerts),
+    ...(site.backups?.copyTo && copyAlerts),
   });
 }
 

@@ -50,6 +50,16 @@ test("a host that an overlay has elsewhere is not reached in its former way", ()
   expect(accessOf(gw!).address).toBe("10.77.0.10");
 });
 
+// Broken by: a twin that copies its backups into the real site's bucket.
+test("a site whose hosts an overlay has elsewhere has no bucket", () => {
+  const copyTo = { endpoint: "https://s3.example.com", bucket: "vault" };
+  const text = `${base}backups: { to: nas:/srv/backups, copyTo: ${JSON.stringify(copyTo)} }\n`;
+  const bucketWith = (overlay: string) =>
+    readSite(layers, { inventory: { file: "site.yaml", text }, ...over(overlay) }).backups?.copyTo;
+  expect(bucketWith("hosts: { gw: { address: 10.77.0.10 } }")).toBeUndefined();
+  expect(bucketWith("hosts: { gw: { ssh: home.example.org } }")).toEqual(copyTo);
+});
+
 // Broken by: cutting the power of a real machine when its twin is switched off, or asking MaaS about the twin.
 test("a host that an overlay has elsewhere has no outlet, and no MaaS", () => {
   const text = `${edited([

@@ -9,6 +9,7 @@ import { ensureGoBinary } from "../../lab/toolchain/go-build";
 import { cacheLock, ensureToolchain } from "../../lab/toolchain/toolchain";
 import { installPackages, isInstalled } from "../../lab/toolchain/workstation";
 import { run } from "../../lab/twin/run";
+import { ensureS3Server } from "../support/s3-server";
 
 /** One thing that the tests need. It throws if it cannot be had on this machine. */
 export type SetupStep = readonly [what: string, work: (progress: Progress) => Promise<unknown>];
@@ -31,6 +32,7 @@ const forTests = {
   nft: "nftables",
   ip: "iproute2",
   borg: "borgbackup",
+  rclone: "rclone",
   curl: "curl",
   gcc: "gcc",
   openssl: "openssl",
@@ -101,6 +103,7 @@ export const lintSetup: readonly SetupStep[] = [
 export const testSetup: readonly SetupStep[] = [
   ["the tests' packages", (progress) => ensurePackages(forTests, progress)],
   ["promtool", ensurePromtool],
+  ["an S3 server", ensureS3Server],
   ["Pulumi, helm and kubectl", (progress) => ensureToolchain(progress)],
   ["kubeadm, etcd and Kubernetes' control plane", ensureKubernetes],
 ];

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { test } from "vitest";
 import { cacheFolder } from "../../lab/paths";
 import { promtool } from "../run/setup";
+import { s3ServerBinary } from "./s3-server";
 import { cachedTool } from "./toolchain";
 
 const succeeds = (command: string, ...args: string[]) => spawnSync(command, args).status === 0;
@@ -26,6 +27,8 @@ const prerequisites = {
   dpkg: ["dpkg", () => existsSync("/usr/bin/dpkg")],
   zstd: ["zstd", () => succeeds("zstd", "--version")],
   borg: ["borgbackup", () => succeeds("borg", "-V")],
+  rclone: ["rclone", () => succeeds("rclone", "version")],
+  s3Server: ["an rclone that serves S3", () => existsSync(s3ServerBinary)],
   rsync: ["rsync", () => succeeds("rsync", "--version")],
   registry: ["docker-registry", () => succeeds("docker-registry", "--version")],
   buildah: [

@@ -21,6 +21,7 @@ import {
   parseSizes,
   releaseBackupFacts,
 } from "../volume-list";
+import { copyOf, copyQuestions } from "./backup-copy";
 import { drillsOf } from "./drills";
 
 const text = statusScript("report_backups");
@@ -34,14 +35,14 @@ const advice =
 export const backups: Topic = {
   questions(site, host) {
     const plan = planBackups(site).find((one) => one.host === host);
-    if (plan === undefined) return {};
+    if (plan === undefined) return copyQuestions(site, host);
     const ofReleases = planReleaseBackups(site);
     const releases = ofReleases?.by.host === host ? ofReleases.releases : [];
     const vars = {
       folders: plan.folders.join("\n"),
       releases: releases.map(({ name }) => name).join(" "),
     };
-    return { backup: { text, vars } };
+    return { backup: { text, vars }, ...copyQuestions(site, host) };
   },
 
   judge(survey) {
@@ -52,16 +53,18 @@ export const backups: Topic = {
       .map((time) => ageOf(time, survey));
     const hosts = counted(planBackups(survey.site).length, "host");
     const drills = drillsOf(survey);
+    const copy = copyOf(survey);
     const summary =
       ages.length === 0
         ? "none yet"
         : `${ages.length} of ${hosts} backed up, at most ${duration(Math.max(...ages))} ago`;
     return {
-      summary: summary + drills.summary,
+      summary: summary + copy.summary + drills.summary,
       notes: drills.notes,
       problems: [
         ...asked.flatMap(({ host, facts }) => backupProblems(host.name, facts, survey)),
         ...releaseProblems(survey),
+        ...copy.problems,
         ...drills.problems,
       ],
     };

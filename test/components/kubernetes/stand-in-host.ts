@@ -12,7 +12,7 @@ import { renderProbes, renderRun } from "../../../provider/ssh/script";
 /**
  * A folder in place of a node. Scripts run in the real shell, with their files below `etc`, `own`, `data`, `kubelet`,
  * `cgroup`, `cni`, `cni-state`, `containerd`, `net`, `flannel`, `ceph`, `ceph-log`, `ceph-etc`, `default`, `mesh`,
- * `systemd`, `local`, `ssh`, `haproxy`, `borgmatic`, `backups`, `sysctl`, `modules`, `apt` and `croft`, and with
+ * `systemd`, `local`, `ssh`, `haproxy`, `borgmatic`, `backups`, `metrics`, `sysctl`, `modules`, `apt` and `croft`, and with
  * stand-ins for commands. What the real commands make of their arguments is not proved.
  */
 export class StandInHost implements Session {
@@ -91,6 +91,7 @@ export class StandInHost implements Session {
         .replaceAll("/etc/haproxy", `${this.folder}/haproxy`)
         .replaceAll("/etc/borgmatic/croft", `${this.folder}/borgmatic`)
         .replaceAll("/var/lib/croft/backups", `${this.folder}/backups`)
+        .replaceAll("/var/lib/prometheus/node-exporter", `${this.folder}/metrics`)
         .replaceAll("/etc/sysctl.d", `${this.folder}/sysctl`)
         .replaceAll("/etc/modules-load.d", `${this.folder}/modules`)
         .replaceAll("/srv/croft-local", `${this.folder}/croft-local`)

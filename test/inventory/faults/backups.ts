@@ -3,6 +3,8 @@ import { faultCases } from "../support/cases";
 
 const section = (text: string) => [["\nreleases:\n", `\nbackups: ${text}\nreleases:\n`]] as const;
 
+const bucket = "endpoint: https://s3.example.com, bucket: vault";
+
 const urlOf = (user: string) => `ssh://${user}@${user}.repo.borgbase.com/./repo`;
 const entry = (host: string, user = host) =>
   `\n    ${host}: { url: ${urlOf(user)}, hostKey: ${hostKey("Z")} }`;
@@ -47,6 +49,37 @@ export const cases = faultCases("backups", [
     edits: section("{ to: ssh://u1@box.example.com/./home }"),
     faults: [
       "site.yaml:59:1 backups: is missing `hostKey`, the server's public key; add it as its provider publishes it",
+    ],
+  },
+  {
+    title: "a copy in a bucket",
+    edits: section(`{ to: nas:/srv/backups, copyTo: { ${bucket}, region: eu-central-003 } }`),
+    faults: [],
+  },
+  {
+    title: "a copy of an external server",
+    edits: section(
+      `\n  copyTo: { ${bucket} }\n  to: ssh://u1@box.example.com/./home\n  hostKey: ${hostKey("Z")}`,
+    ),
+    faults: [
+      "site.yaml:60:3 backups.copyTo: copies only repositories in this site, and these are on an external server already; remove this",
+    ],
+  },
+  {
+    title: "a copy of a provider's repositories",
+    edits: section(`\n  copyTo: { ${bucket} }${repositories(entry("nas"))}`),
+    faults: [
+      "site.yaml:60:3 backups.copyTo: copies only repositories in this site, and these are on an external server already; remove this",
+    ],
+  },
+  {
+    title: "a bucket in the endpoint, and a folder in the bucket",
+    edits: section(
+      "\n  to: nas:/srv/backups\n  copyTo:\n    endpoint: https://s3.example.com/vault\n    bucket: vault/home",
+    ),
+    faults: [
+      "site.yaml:62:15 backups.copyTo.endpoint: https://s3.example.com/vault has a path, but the bucket has a field of its own; write https://s3.example.com",
+      "site.yaml:63:13 backups.copyTo.bucket: vault/home is not a bucket's name; write one like my-backups",
     ],
   },
   { title: "whole machines", edits: section("{ to: nas:/srv/backups, folders: [/] }"), faults: [] },

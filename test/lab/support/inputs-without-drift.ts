@@ -296,6 +296,12 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     away: access,
   },
   "croft:builds:KeptImages": { access, deployed: builds },
+  "croft:backups:BackupBucket": {
+    access,
+    bucket: "stands in one file with the keys, whose difference shows in `secretKey`",
+    keyId: "stands in one file with the secret key, in which its difference shows",
+    secretKey: "on a site with a bucket, in 5-backup-copy",
+  },
   "croft:backups:HostBackup": {
     access,
     repository: backups,

@@ -1,0 +1,141 @@
+import {
+  bucketConstants,
+  isKey,
+  renderRclone,
+  restoredFolder,
+} from "../../components/backups/live/bucket";
+import { type CopyPlan, planCopy } from "../../components/backups/plan-copy";
+import { size } from "../../components/units";
+import { folderConstants } from "../../components/volumes/live/folders";
+import { command } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
+import { shellScripts } from "../../provider/shell-file";
+import { rows } from "../../provider/text";
+import { type Archive, chosen, lastOf, TIMEOUT_SECONDS } from "../archives";
+import { UsageError } from "../command-line";
+import { agreed } from "../run";
+import type { SiteContext } from "../site";
+import { type Copy, parseCopies } from "./copies";
+
+const script = shellScripts(__dirname, "copy.sh", { ...bucketConstants, ...folderConstants });
+
+const PROGRESS_SECONDS = 30;
+
+/** Reaches the host that copies the backups, and finds out what it has. @throws UsageError */
+async function openCopy(stack: string, { site, session }: SiteContext) {
+  const plan = planCopy(site);
+  if (plan === undefined)
+    throw new UsageError(
+      `${stack} has no copy in a bucket: its inventory has no \`backups.copyTo\``,
+    );
+  const restored = restoredFolder(plan.folder);
+  const run = (step: string, vars = {}, stdin = "") =>
+    session.run(
+      accessOf(plan.host),
+      { text: script(step), vars: { restored, ...vars } },
+      { timeoutSeconds: TIMEOUT_SECONDS, stdin, plainStdin: true },
+    );
+  const { facts } = await run("survey_fetched");
+  const fetched = (host: string) => facts[`fetched:${host}`];
+  return { plan, restored, run, fetched, isSetUp: facts["missing"] === undefined };
+}
+
+/** Downloads a copy of each host's repository to a folder beside the present ones. @throws UsageError */
+export async function fetchCopy(
+  { stack, at, yes }: { readonly stack: string; readonly at?: string; readonly yes: boolean },
+  context: SiteContext,
+): Promise<boolean> {
+  const { say } = context;
+  const { plan, restored, run, fetched, isSetUp } = await openCopy(stack, context);
+  if (!isSetUp)
+    throw new UsageError(
+      `${plan.host.name} has no keys for the bucket yet; run \`pulumi up\` first`,
+    );
+  const wanted = chooseCopies(plan, parseCopies((await run("list_bucket")).stdout), at, say);
+  say(`They are downloaded to ${plan.host.name}:${restored}, and replace earlier downloads there.`);
+  if (!yes && !(await agreed(context, "download them"))) return false;
+  for (const copy of wanted.filter(({ host, name }) => fetched(host) !== name)) {
+    const { host, series, name, files, bytes } = copy;
+    const partial = `${restored}/_${name}`;
+    const vars = { host, series, name, partial, mebibytes: String(Math.ceil(bytes / 2 ** 20)) };
+    say(`Downloading the copy of ${host}.`);
+    const timer = setInterval(
+      () => void report(plan, copy, partial, context),
+      PROGRESS_SECONDS * 1000,
+    );
+    await run("fetch_copy", vars, `${files.join("\n")}\n`).finally(() => clearInterval(timer));
+  }
+  say(`\`${command("restore", `--from-copy --stack ${stack}`)}\` lists the backups in the copy.`);
+  return true;
+}
+
+async function report({ host }: CopyPlan, copy: Copy, partial: string, context: SiteContext) {
+  const measure = { text: 'du -sb "$partial" | cut -f 1', vars: { partial } };
+  const answer = await context.session.probe(accessOf(host), measure).catch(() => undefined);
+  const bytes = Number(answer?.stdout);
+  if (bytes > 0)
+    context.say(bytes < copy.bytes ? `  ${size(bytes)} of ${size(copy.bytes)}` : "  verifying it");
+}
+
+/** Prints the choice. A rebuilt site may have copied its new, nearly empty repositories already, so it names the others. */
+function chooseCopies(
+  { sources }: CopyPlan,
+  all: readonly Copy[],
+  at: string | undefined,
+  say: SiteContext["say"],
+): Copy[] {
+  const known = all.filter(({ host }) => sources.some(({ name }) => name === host));
+  // Throws with the times that there are.
+  chosen("the bucket", [...new Map(known.map((one) => [one.time, one])).values()], at);
+  return sources.flatMap(({ name }) => {
+    const own = known.filter(({ host }) => host === name);
+    const copy = lastOf(own, at);
+    if (copy === undefined) say(`${name}: no copy${at === undefined ? "" : ` of ${at}`}`);
+    else say(`${name}: the copy of ${copy.time} UTC, ${size(copy.bytes)}`);
+    for (const { series, time, bytes } of new Map(own.map((one) => [one.series, one])).values())
+      if (series !== copy?.series)
+        say(`  --at "${time}" takes the last copy of another repository of it, ${size(bytes)}`);
+    return copy ?? [];
+  });
+}
+
+/** The same context, in which the downloaded copies are the site's repositories. @throws UsageError */
+export async function withFetchedCopy(stack: string, context: SiteContext): Promise<SiteContext> {
+  const { plan, restored, fetched } = await openCopy(stack, context);
+  if (!plan.sources.some(({ name }) => fetched(name) !== undefined))
+    throw new UsageError(
+      `the copy has not been downloaded; run \`${command("restore", `--fetch-copy --stack ${stack}`)}\` first`,
+    );
+  const backups = context.site.backups!;
+  const to = { ...backups.to, folder: restored };
+  return { ...context, site: { ...context.site, backups: { ...backups, to } } };
+}
+
+/** Reads a backup of the state from the bucket. The host needs nothing but Borg and rclone. @throws UsageError */
+export async function readCopiedState(
+  stack: string,
+  at: string | undefined,
+  context: SiteContext,
+): Promise<{ archive: Archive; files: Readonly<Record<string, string>> }> {
+  const { plan, run, isSetUp } = await openCopy(stack, context);
+  const secrets = isSetUp ? { config_with_keys: "", passphrase: "" } : await ask(plan, context);
+  const { stdout } = await run("list_copied_states", secrets);
+  const archives = rows(stdout)
+    .sort()
+    .map((file) => file.replace(/\.tar$/, ""))
+    .map((name) => ({ name, time: name.replace(/.*@/, "").replace("T", " ") }));
+  const archive = chosen("the state", archives, at);
+  const { facts } = await run("fetch_copied_state", { ...secrets, stack, archive: archive.name });
+  return { archive, files: facts };
+}
+
+async function ask({ host, bucket }: CopyPlan, { askSecretly }: SiteContext) {
+  if (askSecretly === undefined)
+    throw new UsageError(`${host.name} has no keys for the bucket; run this in a terminal`);
+  const keyId = (await askSecretly("Key ID of the bucket: ")).trim();
+  const secretKey = (await askSecretly("Secret key of the bucket: ")).trim();
+  if (![keyId, secretKey].every(isKey))
+    throw new UsageError("a key is empty, or has blanks or quotes; run this again");
+  const passphrase = await askSecretly("Passphrase of the backups: ");
+  return { config_with_keys: renderRclone(bucket, { keyId, secretKey }), passphrase };
+}
