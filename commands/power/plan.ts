@@ -1,4 +1,4 @@
-import { stagesOf } from "../../components/power/order";
+import { servesData, stagesOf } from "../../components/power/order";
 import { isNode, type Host, type Site } from "../../inventory/site";
 
 /** What is done at once; the next step waits for its end. */
@@ -6,21 +6,26 @@ export type Step =
   | { readonly act: "shut down" | "switch on"; readonly hosts: readonly Host[] }
   /** Pods move to other nodes, or may come back. */
   | { readonly act: "drain" | "admit pods to"; readonly hosts: readonly Host[] }
-  /** Virtual disks need Ceph to be unmounted, and their hosts may go off after it. */
-  | { readonly act: "unmount disks of"; readonly hosts: readonly Host[] }
+  /** Containers need the shared storage to stop cleanly, and mounts to be unmounted, also on hosts that go off after it. */
+  | { readonly act: "settle"; readonly hosts: readonly Host[] }
   /** Ceph leaves all data where they are, although disks are missing; or no longer. */
   | { readonly act: "hold data" | "release data" }
   | { readonly act: "await site" };
 
 /** Switches hosts off that are on. @param entireSite the site is to end, so pods have nowhere to go */
 export function planOff(site: Site, hosts: readonly Host[], entireSite: boolean): Step[] {
+  const stages = stagesOf(site, hosts);
+  const stored = stages.findIndex((stage) => stage.some((host) => servesData(site, host)));
+  const late = stored < 0 ? [] : stages.slice(stored + 1).flat();
   const disks = site.storage?.virtualDisks ?? [];
-  const diskHosts = hosts.filter(({ name }) => disks.some(({ host }) => host === name));
+  const writers = late.filter((one) => isNode(one) || disks.some(({ host }) => host === one.name));
   return [
     ...(entireSite ? [] : podSteps("drain", site, hosts)),
-    ...(diskHosts.length > 0 ? [{ act: "unmount disks of", hosts: diskHosts } as const] : []),
     ...(hosts.some(isStorage) ? [{ act: "hold data" } as const] : []),
-    ...stagesOf(site, hosts).map((stage) => ({ act: "shut down", hosts: stage }) as const),
+    ...stages.flatMap((stage, n): Step[] => [
+      ...(n === stored && writers.length > 0 ? [{ act: "settle", hosts: writers } as const] : []),
+      { act: "shut down", hosts: stage },
+    ]),
   ];
 }
 

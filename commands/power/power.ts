@@ -142,7 +142,8 @@ async function warnOfDowntime(
 
 function sentence(step: Step): string {
   switch (step.act) {
-    case "unmount disks of":
+    case "settle":
+      return `stop the containers and unmount the shared storage of ${listNames(step.hosts)}`;
     case "shut down":
     case "switch on":
     case "drain":

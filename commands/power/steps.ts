@@ -35,7 +35,7 @@ export async function perform(step: Step, context: PowerContext): Promise<boolea
     case "shut down":
       await forEach(step.hosts, context, (host) => settle(machineOf(host, context)));
       return forEach(step.hosts, context, (host) => shutDown(machineOf(host, context)));
-    case "unmount disks of":
+    case "settle":
       return forEach(step.hosts, context, (host) => settle(machineOf(host, context)));
     case "switch on":
       return forEach(step.hosts, context, (host) => switchOn(machineOf(host, context)));

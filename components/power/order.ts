@@ -21,11 +21,16 @@ export function stagesOf(site: Site, hosts: readonly Host[]): Host[][] {
   return [...stages].sort(([one], [other]) => one - other).map(([, stage]) => stage);
 }
 
-/** The host with the shared files and Ceph's tiebreaker count as storage, and a jump host stays until all behind it are off. */
-function rankOf(site: Site, host: Host): number {
+/** Storage hosts, the host with the shared files, and Ceph's tiebreaker. */
+export function servesData(site: Site, host: Host): boolean {
   const shares = sharedFilesOf(site).some(({ origin }) => origin?.host.name === host.name);
   const votes = tiebreakerOf(site.hosts, site.storage)?.name === host.name;
-  const roles = shares || votes ? [...host.roles, "storage" as const] : host.roles;
+  return host.roles.includes("storage") || shares || votes;
+}
+
+/** A jump host stays until all behind it are off. */
+function rankOf(site: Site, host: Host): number {
+  const roles = servesData(site, host) ? [...host.roles, "storage" as const] : host.roles;
   const behind = site.hosts.filter(({ jump }) => jump?.name === host.name);
   return Math.max(
     0,

@@ -16,11 +16,13 @@ const described = (steps: readonly Step[]) =>
   );
 const entireSite = { isOn: () => false, entireSite: true };
 
+// Broken by: stopping the pods of a control plane only in its turn, when their volumes are gone.
 test("each goes off before those that serve it, and back the other way round", () => {
   expect(described(planOff(site, hosts, true))).toEqual([
     "hold data",
     "shut down: watch",
     "shut down: work",
+    "settle: control",
     "shut down: store",
     "shut down: control",
     "shut down: balancer",
@@ -40,6 +42,7 @@ test("after a run that ended half-way, only the rest is done", () => {
   const isOn = ({ name }: { name: string }) => ["balancer", "control", "store"].includes(name);
   expect(described(planOff(site, hosts.filter(isOn), true))).toEqual([
     "hold data",
+    "settle: control",
     "shut down: store",
     "shut down: control",
     "shut down: balancer",
@@ -70,6 +73,7 @@ test("a jump host stays until all behind it are off, and one with shared files a
   const nfs = { host: "files", directory: "/srv/share", mountPoint: "/srv/home" };
   expect(described(planOff(smallSite({ hosts: all, nfs }), all, true))).toEqual([
     "shut down: node",
+    "settle: master",
     "shut down: files",
     "shut down: master",
     "shut down: gate",
