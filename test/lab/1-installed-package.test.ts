@@ -7,15 +7,14 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { installPackage } from "./support/package";
 import { LabSite } from "./support/site";
 
 const folder = mkdtempSync(join(tmpdir(), "croft-installed-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 beforeAll(() => {
-  execFileSync("npm", ["pack", "--ignore-scripts", "--pack-destination", folder]);
-  // Without their scripts, @pulumi's packages do not try to download plugins that the lab has.
-  execFileSync("npm", ["install", "--ignore-scripts", "./croft-0.1.0.tgz"], { cwd: folder });
+  installPackage(folder);
   execFileSync("npx", ["croft", "init", "other", "nuc=192.168.1.11"], { cwd: folder });
   cpSync("stacks/lab.yaml", join(folder, "stacks/lab.yaml"));
   cpSync("charts", join(folder, "charts"), { recursive: true });

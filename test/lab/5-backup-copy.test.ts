@@ -3,8 +3,6 @@
  * back with its data from a bucket outside the site. The test creates this twin, and removes it. Each test continues where the
  * one before has ended. Not proved here: a provider's S3 server, and several hosts.
  */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -16,6 +14,7 @@ import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
 import { LabSite } from "./support/site";
 import { lineOf } from "./support/steps";
+import { inTerminal } from "./support/terminal";
 
 const stack = "burnt";
 const { gateway } = twinNetwork(stack);
@@ -64,21 +63,6 @@ const status = () =>
   expect.poll(async () => (await croft("status")).said, { timeout: 180_000, interval: 2000 });
 const idOf = () => site.on("one", "grep '^id' /srv/backups/one/config");
 const seriesInBucket = () => readdirSync(join(server!.folder, stack, "one"));
-
-/** Runs a command in a terminal, and answers its questions. */
-async function inTerminal(args: readonly string[], answers: Record<string, string>) {
-  const line = ["node", ...croftLine(...args)].join(" ");
-  const child = spawn("script", ["-qec", line, "/dev/null"], { env: site.environment });
-  const open = new Map(Object.entries(answers));
-  let said = "";
-  child.stdout.on("data", (text: Buffer) => {
-    said += String(text);
-    for (const [question, answer] of open)
-      if (said.includes(question) && open.delete(question)) child.stdin.write(`${answer}\r`);
-  });
-  expect((await once(child, "close"))[0], said).toBe(0);
-  return said;
-}
 
 test("a site copies its backups and its state to the bucket", long, async () => {
   expect(await refusal()).toContain("run `pulumi config set --secret bucketKeyId`");
@@ -145,11 +129,12 @@ test(
     writeFileSync(paths.passphrase, stackPassphrase);
 
     await site.on("one", "apt-get update -q && apt-get install -qy borgbackup rclone");
-    const said = await inTerminal(["restore", "state", "--from-copy"], {
-      "Key ID of the bucket": keyId,
-      "Secret key of the bucket": secretKey,
-      "Passphrase of the backups": passphrase,
-    });
+    const line = ["node", ...croftLine("restore", "state", "--from-copy")].join(" ");
+    const said = await inTerminal(line, site.environment, [
+      ["Key ID of the bucket", keyId],
+      ["Secret key of the bucket", secretKey],
+      ["Passphrase of the backups", passphrase],
+    ]);
     expect(said).toContain(`pulumi stack import --file restored/${stack}/state.json`);
     expect(said).not.toContain(secretKey);
     // The lab keeps the stack's configuration in a folder of its own.

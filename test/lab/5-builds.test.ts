@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { writeFiles } from "../support/contexts";
+import { installPackage } from "./support/package";
 import { LabSite } from "./support/site";
 import type { Step } from "./support/steps";
 import { answerOf, baseImage, toyApp, toyDockerfile, toyInventory } from "./support/toy";
@@ -35,10 +36,8 @@ function declare({ more = {}, withWorker = false, releases = {}, sections = {} }
 let site: LabSite;
 beforeAll(async () => {
   mkdirSync(project);
-  execFileSync("npm", ["pack", "--ignore-scripts", "--pack-destination", project]);
+  installPackage(project);
   process.chdir(project);
-  // Without their scripts, @pulumi's packages do not try to download plugins that the lab has.
-  execFileSync("npm", ["install", "--ignore-scripts", "./croft-0.1.0.tgz"]);
   execFileSync("npx", ["croft", "init", stack, "one=192.168.1.11"]);
   // LabSite starts the commands from here.
   symlinkSync("node_modules/croft/dist", "dist");

@@ -12,6 +12,7 @@ import { stringify } from "yaml";
 import { twinNetwork } from "../../lab/twin/plan";
 import { exampleOf } from "../support/library-examples";
 import { guestbook, mosquitto } from "./support/applications";
+import { installPackage } from "./support/package";
 import { LabSite } from "./support/site";
 import { statusOf } from "./support/status";
 
@@ -86,9 +87,8 @@ const install = (...what: string[]) =>
 
 let site: LabSite;
 beforeAll(async () => {
-  execFileSync("npm", ["pack", "--silent", "--ignore-scripts", "--pack-destination", folder]);
+  installPackage(folder);
   process.chdir(folder);
-  install("./croft-0.1.0.tgz");
   execFileSync("npx", ["croft", "init", stack, `pi1=${address}`]);
   // LabSite starts the commands from here.
   symlinkSync("node_modules/croft/dist", "dist");

@@ -1,0 +1,29 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { expect } from "vitest";
+
+/**
+ * Runs a shell text in a terminal, and expects it to succeed.
+ * @param answers each is typed when its question appears, in this order
+ * @returns all that the terminal has shown
+ */
+export async function inTerminal(
+  text: string,
+  environment: NodeJS.ProcessEnv,
+  answers: readonly (readonly [question: string, answer: string])[],
+): Promise<string> {
+  const child = spawn("script", ["-qec", text, "/dev/null"], {
+    env: { ...environment, SHELL: "/bin/bash" },
+  });
+  const open = [...answers];
+  let [said, answeredUpTo] = ["", 0];
+  child.stdout.on("data", (chunk: Buffer) => {
+    said += String(chunk);
+    if (open[0] === undefined || !said.includes(open[0][0], answeredUpTo)) return;
+    answeredUpTo = said.length;
+    child.stdin.write(`${open.shift()![1]}\r`);
+  });
+  expect((await once(child, "close"))[0], said.slice(-6000)).toBe(0);
+  expect(open, "questions that were not asked").toEqual([]);
+  return said;
+}
