@@ -41,7 +41,13 @@ export class LabSite {
   private constructor(
     readonly environment: NodeJS.ProcessEnv,
     readonly stack: string,
+    private readonly project?: string,
   ) {}
+
+  /** The same hosts and state, with all commands but the lab's own running in another project's folder. */
+  in(project: string): LabSite {
+    return new LabSite(this.environment, this.stack, project);
+  }
 
   /** For the lab's own commands only, before there are hosts. */
   static unopened(stack = "lab"): LabSite {
@@ -91,6 +97,7 @@ export class LabSite {
     try {
       const { stdout, stderr } = await execute(program, [...args], {
         env: this.environment,
+        cwd: this.project,
         maxBuffer: 1 << 28,
         timeout: timeoutSeconds * 1000,
       });
@@ -105,7 +112,7 @@ export class LabSite {
   /** Runs a lab command on this stack: `npm run lab -- COMMAND --stack STACK ARGS`. */
   async lab(command: string, ...args: readonly string[]): Promise<string> {
     const argv = ["dist/lab/main.js", command, "--stack", this.stack, ...args];
-    const done = await this.run("node", argv, 900);
+    const done = await new LabSite(this.environment, this.stack).run("node", argv, 900);
     if (done.code !== 0) throw new Error(`${argv.join(" ")}: exit ${done.code}\n${tail(done)}`);
     return done.stdout;
   }

@@ -1,0 +1,155 @@
+/**
+ * A site that a released version has converged is taken over by this one, in the same folder, as after a `git pull`. The old
+ * program is built from the repository's history; hosts and mirror are those of this version's lab. The test creates a twin for each
+ * version, and removes it. Not proved here: several nodes, NFS, and the lock files that the old versions wrote.
+ */
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { stringify } from "yaml";
+import { twinNetwork } from "../../lab/twin/plan";
+import { guestbook } from "./support/applications";
+import { bookOn } from "./support/book";
+import { eventually, LabSite } from "./support/site";
+
+const stack = "released";
+const at = (n: number) => ({
+  address: twinNetwork(stack).gateway.replace(/\d+$/, String(n)),
+  mesh: `10.66.0.${n}`,
+});
+const long = { timeout: 3_600_000 };
+
+const visits = {
+  namespace: "visits",
+  chart: "charts/visits",
+  expose: { port: 8080, nodePort: 30080 },
+  values: { replicas: 1 },
+};
+const backups = { to: "gate:/srv/backups", folders: ["/srv/home"] };
+const sinceVolumes = {
+  kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
+  volumes: { class: "shared" },
+  web: { domain: "home.internal", certificates: "own" },
+  monitoring: {},
+  backups,
+};
+
+/** Each has the versions that were its defaults, and the sections that it knew. */
+const released = [
+  { commit: "16216da", ceph: "18.2.7", sections: { kubernetes: { version: "v1.36.2" } } },
+  { commit: "0be9962", ceph: "18.2.7", sections: sinceVolumes },
+  {
+    commit: "1f7d07b2",
+    ceph: "20.2.4",
+    sections: {
+      ...sinceVolumes,
+      backups: { ...backups, releases: { book: {} } },
+      releases: { visits, book: guestbook },
+    },
+  },
+];
+
+describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) => {
+  const hasBackups = "backups" in sections;
+  const hasDatabase = "releases" in sections;
+  const inventory = {
+    site: stack,
+    classes: {
+      gate: {
+        architecture: "amd64",
+        roles: ["load-balancer", ...(hasBackups ? ["monitoring"] : [])],
+      },
+      node: { architecture: "amd64", roles: ["control-plane", "worker", "storage"] },
+    },
+    hosts: {
+      gate: { class: "gate", ...at(10) },
+      one: { class: "node", ...at(11), disks: ["/dev/disk/by-id/croft-one-disk0"] },
+    },
+    mesh: { kind: "wireguard", network: "10.66.0.0/24" },
+    storage: {
+      version: ceph,
+      replicas: 1,
+      filesystem: {
+        name: "home",
+        mountPoint: "/srv/home",
+        directories: { visits: { owner: 65532 } },
+      },
+    },
+    releases: { visits },
+    ...sections,
+  };
+
+  let project: string;
+  let site: LabSite;
+  const { must, rows } = bookOn(() => site, stack);
+  const visit = async () => {
+    const page = await eventually("the web app", 300, () =>
+      site.fetch(`http://${at(10).address}:8080/`),
+    );
+    return Number(/visit <b>(\d+)<\/b>/.exec(page)![1]);
+  };
+  /** What would differ if the mesh, the cluster or Ceph were created anew. */
+  const identity = () =>
+    site.on(
+      "one",
+      `wg show wg0 public-key; sha256sum /etc/kubernetes/pki/ca.crt; ls /var/lib/ceph
+      kubectl --kubeconfig /etc/kubernetes/admin.conf get namespace kube-system visits -o jsonpath={..uid}`,
+    );
+
+  beforeAll(async () => {
+    project = mkdtempSync(join(tmpdir(), "croft-released-"));
+    const build = `git archive ${commit} | tar -xC "$0" && cd "$0" && npm ci --ignore-scripts && npm run prepare`;
+    execFileSync("bash", ["-o", "pipefail", "-c", build, project]);
+    LabSite.declare(stack, stringify(inventory, { aliasDuplicateObjects: false }));
+    cpSync(`stacks/${stack}.yaml`, join(project, `stacks/${stack}.yaml`));
+    site = (await LabSite.bare(stack)).in(project);
+    await site.up();
+  }, long.timeout);
+  afterAll(async () => {
+    await LabSite.remove(stack);
+    rmSync(project, { recursive: true });
+  });
+
+  function updateCroft(): void {
+    rmSync(project, { recursive: true });
+    mkdirSync(project);
+    for (const path of ["Pulumi.yaml", "package.json", "charts", "dist", "provider", "stacks"])
+      cpSync(path, join(project, path), { recursive: true });
+    symlinkSync(resolve("node_modules"), join(project, "node_modules"));
+  }
+
+  let backedUpVisits: number;
+
+  test("is taken over as its preview shows, with its data and its identity", async () => {
+    backedUpVisits = await visit();
+    if (hasDatabase) await rows("in the backup");
+    if (hasBackups) await site.on("one", "systemctl start croft-backup");
+    const expectedRows = hasDatabase && (await rows("after the backup"));
+    const [count, before] = [await visit(), await identity()];
+
+    updateCroft();
+    const shown = await site.preview();
+    const lines = shown.map(({ op, kind, name }) => `${op} ${kind.split(":").at(-1)!} ${name}\n`);
+    await expect(lines.join("")).toMatchFileSnapshot(`../golden/upgrades/${commit}.txt`);
+    expect(new Set(await site.up())).toEqual(new Set(shown));
+    await site.quiet(300);
+    expect([await visit(), await identity()]).toEqual([count + 1, before]);
+    // The application logs in with its generated secret.
+    if (hasDatabase) expect(await rows()).toEqual(expectedRows);
+  });
+
+  if (hasBackups)
+    test("restores the files of its old backup", async () => {
+      await must("restore", "one", "/srv/home/visits", "--to", "/var/tmp/old", "--yes");
+      const count = await site.on("one", "find /var/tmp/old -name count -exec cat {} +");
+      expect(Number(count)).toBe(backedUpVisits);
+    });
+
+  if (hasDatabase)
+    test("restores a release from its old backup", async () => {
+      await must("restore", "--release", "book", "--yes");
+      expect(await rows()).toEqual(["in the backup"]);
+    });
+});
