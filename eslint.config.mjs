@@ -15,8 +15,6 @@ const allowed = {
   components: site,
   // It has the host keys of a new site confirmed.
   "commands/init": [...site, "commands/*$", "commands/trust"],
-  // It writes the previous versions into the inventory and the lock file.
-  "commands/rollback": [...site, "commands/*$", "commands/update/write-versions"],
   // They restore a release's volumes, and one of them writes its versions.
   "commands/rollback": [...site, "commands/*$", "commands/restore", "commands/update"],
   "commands/drill": [...site, "commands/*$", "commands/restore"],

@@ -1,0 +1,47 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+
+const pages = [
+  "README.md",
+  "CONTRIBUTING.md",
+  ...readdirSync("docs").flatMap((name) => (name.endsWith(".md") ? [`docs/${name}`] : [])),
+];
+const textOf = (page: string) => readFileSync(page, "utf8");
+const proseOf = (page: string) => textOf(page).replace(/^ *```[^]*?^ *```/gm, "");
+
+/** As GitHub derives them from the headings. */
+const anchorsOf = (page: string) =>
+  [...proseOf(page).matchAll(/^#+ (.*)/gm)].map(([, heading]) =>
+    heading!
+      .toLowerCase()
+      .replace(/[^\w -]/g, "")
+      .replaceAll(" ", "-"),
+  );
+
+test("every link leads to a file and a heading that exist", () => {
+  const broken = pages.flatMap((page) =>
+    [...proseOf(page).matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)/g)]
+      .filter(([, file, anchor]) => {
+        const target = file ? join(dirname(page), file) : page;
+        return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+      })
+      .map(([link]) => `${page}: ${link}`),
+  );
+  expect(broken).toEqual([]);
+});
+
+test("every command and option is in the CLI reference, which is generated from the code", () => {
+  const sections = textOf("docs/cli.md").split(/^### croft /m);
+  const unknown = pages.flatMap((page) =>
+    [...textOf(page).matchAll(/npx croft ([a-z]+)([^`\n#|&]*)/g)]
+      .filter(([, command, rest]) => {
+        const heading = command === "rehearse" ? "lab" : command;
+        const usage = sections.find((section) => section.startsWith(`${heading}\n`));
+        const options = rest!.split(" -- ")[0]!.match(/--[a-z-]+/g) ?? [];
+        return !usage || options.some((option) => option !== "--help" && !usage.includes(option));
+      })
+      .map(([line]) => `${page}: ${line}`),
+  );
+  expect(unknown).toEqual([]);
+});
