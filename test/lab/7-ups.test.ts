@@ -5,7 +5,6 @@
  * The test does both.
  */
 import { readFileSync } from "node:fs";
-import { loadavg } from "node:os";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { machine, writePart } from "../../bench/page";
@@ -175,11 +174,15 @@ async function goOff(...order: readonly string[]): Promise<number[]> {
 const figures: string[] = [];
 
 /** Does what the UPS and the firmware would, and expects the site back with all its rows. */
-async function recovers(outage: string, shutdownMs: number, ...hosts: readonly string[]) {
+async function recovers(
+  outage: string,
+  [signal, off]: [number, number],
+  ...hosts: readonly string[]
+) {
   const began = Date.now();
   await site.lab("fault", "start", ...hosts);
   const found = await eventually("the guestbook", 1200, () => rows().catch(() => undefined));
-  const seconds = [shutdownMs, Date.now() - began].map((ms) => `${Math.round(ms / 1000)} s`);
+  const seconds = [off - signal, Date.now() - began].map((ms) => `${Math.round(ms / 1000)} s`);
   const confirmed = await committed();
   expect(confirmed.filter((row) => !found.includes(row))).toEqual([]);
   // Broken by: a storage host that goes off before the database has stopped.
@@ -188,13 +191,11 @@ async function recovers(outage: string, shutdownMs: number, ...hosts: readonly s
   expect(log).not.toMatch(/crash recovery/i);
 
   await expect.poll(cephFlags, patiently).toEqual([]);
-  expect(await site.on("store", "journalctl -b -1 -o cat -u croft-ups-shutdown")).toContain(
-    "Ceph leaves all data where they are",
-  );
+  // Containers share the kernel's boot ID, so the journal knows no earlier boot.
+  const steps = `journalctl --since @${Math.floor(signal / 1000) - 1} -o cat -u croft-ups-shutdown`;
+  expect(await site.on("store", steps)).toContain("Ceph leaves all data where they are");
   await site.quiet(600);
-  figures.push(
-    `| ${outage} | ${seconds.join(" | ")} | ${confirmed.length} | ${loadavg()[1]!.toFixed(0)} |`,
-  );
+  figures.push(`| ${outage} | ${seconds.join(" | ")} | ${confirmed.length} |`);
 }
 
 test("a long outage that ends during the shutdown, with one host dead", long, async () => {
@@ -222,7 +223,7 @@ exec /usr/local/lib/dummy-ups "$@"
   const [, one, watch] = (await goOff("store", "one", "watch")) as [number, number, number];
   // Waiting for the dead host would alone take the 150 seconds that containers and mounts are given.
   expect(watch - began).toBeLessThan(200_000);
-  await recovers("on battery for too long", watch - began, ...Object.keys(roles));
+  await recovers("on battery for too long", [began, watch], ...Object.keys(roles));
   const [told, running] = (await site.on("watch", "cat /var/lib/told")).trim().split(" ");
   expect([Number(told) > one, running]).toEqual([true, "0"]);
 });
@@ -287,7 +288,7 @@ test("somebody else's NUT server shuts the site down at low battery", long, asyn
   const [, , one] = await goOff("watch", "store", "one");
   expect(await machines.offSince("spare")).toBeUndefined();
   await site.on("spare", `${reports("OL")}; sleep 5; systemctl restart nut-server`);
-  await recovers("low battery at another NUT server", one! - began, "one", "store", "watch");
+  await recovers("low battery at another NUT server", [began, one!], "one", "store", "watch");
 
   await writePart(
     "Power outages",
@@ -296,10 +297,10 @@ test("somebody else's NUT server shuts the site down at low battery", long, asyn
 One host has Kubernetes with a web app and MariaDB, one has Ceph with the database's files, and one has the monitoring. A fourth is
 dead in the first outage, and is the NUT server in the second. The shutdown lasts from NUT's signal until the last host is off, and
 the recovery from the start of the hosts until the web app answers from its database. The hosts are containers, so the recovery
-includes no firmware and no kernel. Other work ran on the machine meanwhile, which the load average shows.
+includes no firmware and no kernel.
 
-| outage | shutdown | recovery | rows committed, all of them intact | load average |
-| --- | --- | --- | --- | --- |
+| outage | shutdown | recovery | rows committed, all of them intact |
+| --- | --- | --- | --- |
 ${figures.join("\n")}
 `,
   );
