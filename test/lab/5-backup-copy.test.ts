@@ -104,7 +104,7 @@ test("a copy that fails for days is in the status, and has an alert", long, asyn
     "one: the backups have not been copied to the bucket for 3 days; the last copy to the bucket has failed: the bucket refuses the keys",
   );
   // It is pending for five minutes before it fires.
-  const alerts = `curl -s --noproxy '*' ${await site.output("prometheus")}/api/v1/alerts`;
+  const alerts = `curl -s --noproxy '*' ${await site.output("prometheus")}api/v1/alerts`;
   await expect
     .poll(() => site.on("one", alerts), { timeout: 180_000, interval: 5000 })
     .toContain("The backups have not been copied to the bucket for 3d");
