@@ -109,9 +109,10 @@ test("the site goes off in order, but not what is elsewhere", async () => {
   ]);
   expect(room.lines).toEqual([
     "1. tell Ceph to leave all data where they are",
-    "2. shut down store",
-    "3. shut down node",
-    "4. shut down gate",
+    "2. stop the containers and unmount the shared storage of node",
+    "3. shut down store",
+    "4. shut down node",
+    "5. shut down gate",
     "You have to switch on gate by hand, since the inventory has no `power` for that.",
     "Ceph: leaves all data where they are",
     "store: off, without power",
