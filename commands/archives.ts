@@ -55,7 +55,7 @@ export async function describeArchive(
 export async function inspectArchive(
   { host, repository }: HostBackupPlan,
   archive: Archive,
-  { session }: SiteContext,
+  { session, site }: SiteContext,
 ): Promise<{ description: string[]; versions: Versions }> {
   const script = {
     text: archiveScript("describe_archive"),
@@ -66,9 +66,19 @@ export async function inspectArchive(
   });
   const { stats, comment } = (JSON.parse(stdout) as ArchiveInfo).archives[0];
   const { problem, versions } = parseComment(comment);
+  // Croft 0.1.0 read the CephFS through ceph-fuse's object cache, which misses what was written with O_DIRECT.
+  const mayBeStale =
+    site.storage !== undefined &&
+    archive.name.startsWith(releaseSeries) &&
+    Object.keys(versions).length === 0;
   const description = [
     `The backup has ${counted(stats.nfiles, "file")} with ${size(stats.original_size)}.`,
     ...(problem ? [`It is not clean: ${problem}.`] : []),
+    ...(mayBeStale
+      ? [
+          `Croft 0.1.0 has made it, so it may be corrupt if it has a database that ran on ${host.name}.`,
+        ]
+      : []),
   ];
   return { description, versions };
 }

@@ -27,6 +27,10 @@ const visits = {
   expose: { port: 8080, nodePort: 30080 },
   values: { replicas: 1 },
 };
+// With O_DIRECT, the old version's backup would be corrupt, as docs/upgrading.md says.
+const { db } = guestbook.programs;
+const buffered = { ...db, command: [...db.command, "--innodb-data-file-buffering=ON"] };
+const book = { ...guestbook, programs: { ...guestbook.programs, db: buffered } };
 const backups = { to: "gate:/srv/backups", folders: ["/srv/home"] };
 const sinceVolumes = {
   kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
@@ -46,7 +50,7 @@ const released = [
     sections: {
       ...sinceVolumes,
       backups: { ...backups, releases: { book: {} } },
-      releases: { visits, book: guestbook },
+      releases: { visits, book },
     },
   },
 ];
@@ -149,7 +153,9 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
 
   if (hasDatabase)
     test("restores a release from its old backup", async () => {
-      await must("restore", "--release", "book", "--yes");
+      expect(await must("restore", "--release", "book", "--yes")).toContain(
+        "Croft 0.1.0 has made it, so it may be corrupt if it has a database that ran on one.",
+      );
       expect(await rows()).toEqual(["in the backup"]);
     });
 });
