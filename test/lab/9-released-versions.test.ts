@@ -21,12 +21,8 @@ const at = (n: number) => ({
 });
 const long = { timeout: 3_600_000 };
 
-const visits = {
-  namespace: "visits",
-  chart: "charts/visits",
-  expose: { port: 8080, nodePort: 30080 },
-  values: { replicas: 1 },
-};
+const chart = { namespace: "visits", chart: "charts/visits", values: { replicas: 1 } };
+const visits = { ...chart, page: { name: "visits", service: "visits", port: 80 } };
 // With O_DIRECT, the old version's backup would be corrupt, as docs/upgrading.md says.
 const { db } = guestbook.programs;
 const buffered = { ...db, command: [...db.command, "--innodb-data-file-buffering=ON"] };
@@ -38,6 +34,7 @@ const sinceVolumes = {
   web: { domain: "home.internal", certificates: "own" },
   monitoring: {},
   backups,
+  releases: { visits },
 };
 
 /** Each has the versions that were its defaults, and the sections that it knew. */
@@ -57,7 +54,7 @@ const released = [
 
 describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) => {
   const hasBackups = "backups" in sections;
-  const hasDatabase = "releases" in sections;
+  const hasDatabase = "releases" in sections && "book" in sections.releases;
   const inventory = {
     site: stack,
     classes: {
@@ -81,7 +78,7 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
         directories: { visits: { owner: 65532 } },
       },
     },
-    releases: { visits },
+    releases: { visits: { ...chart, expose: { port: 80, nodePort: 30080 } } },
     ...sections,
   };
 
@@ -90,7 +87,9 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
   const { must, rows } = bookOn(() => site, stack);
   const visit = async () => {
     const page = await eventually("the web app", 300, () =>
-      site.fetch(`http://${at(10).address}:8080/`),
+      site
+        .on("gate", `curl -sf --noproxy '*' -m 5 http://${at(11).mesh}:30080/`)
+        .catch(() => undefined),
     );
     return Number(/visit <b>(\d+)<\/b>/.exec(page)![1]);
   };
