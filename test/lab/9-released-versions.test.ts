@@ -123,12 +123,11 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
     symlinkSync(resolve("node_modules"), join(project, "node_modules"));
   }
 
-  let backedUpVisits: number;
-
   test("is taken over as its preview shows, with its data and its identity", async () => {
-    backedUpVisits = await visit();
+    await site.on("one", "echo in the backup >/srv/home/visits/note");
     if (hasDatabase) await rows("in the backup");
     if (hasBackups) await site.on("one", "systemctl start croft-backup");
+    await site.on("one", "echo after the backup >/srv/home/visits/note");
     const expectedRows = hasDatabase && (await rows("after the backup"));
     const [count, before] = [await visit(), await identity()];
 
@@ -138,7 +137,10 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
     await expect(lines.join("")).toMatchFileSnapshot(`../golden/upgrades/${commit}.txt`);
     expect(new Set(await site.up())).toEqual(new Set(shown));
     await site.quiet(300);
-    expect([await visit(), await identity()]).toEqual([count + 1, before]);
+    expect(await identity()).toBe(before);
+    // The probes of monitoring count as visits too.
+    expect(await visit()).toBeGreaterThan(count);
+    expect(await site.on("one", "cat /srv/home/visits/note")).toBe("after the backup\n");
     // The application logs in with its generated secret.
     if (hasDatabase) expect(await rows()).toEqual(expectedRows);
   });
@@ -146,8 +148,9 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
   if (hasBackups)
     test("restores the files of its old backup", async () => {
       await must("restore", "one", "/srv/home/visits", "--to", "/var/tmp/old", "--yes");
-      const count = await site.on("one", "find /var/tmp/old -name count -exec cat {} +");
-      expect(Number(count)).toBe(backedUpVisits);
+      expect(await site.on("one", "find /var/tmp/old -name note -exec cat {} +")).toBe(
+        "in the backup\n",
+      );
     });
 
   if (hasDatabase)

@@ -65,6 +65,7 @@ test("only a site with jobs has their exporter, alerts and rights", () => {
   const stored = (more: object) => {
     const site = siteOf({
       ...stackDocument("optiplex"),
+      backups: undefined,
       releases: { a: { image: "a:1", ...more } },
     });
     const host = site.hosts.find(({ roles }) => roles.includes("monitoring"))!;
@@ -112,7 +113,7 @@ test.runIf(has("promtool"))("a failed and a missed run fire, and a late one does
     ],
   };
   const releases = { a: { image: "a:1", schedule: "@daily" } };
-  const site = siteOf({ ...stackDocument("optiplex"), releases });
+  const site = siteOf({ ...stackDocument("optiplex"), releases, backups: undefined });
   writeFileSync(join(folder, "rules.yml"), renderAlerts(site));
   writeFileSync(
     join(folder, "tests.yml"),

@@ -56,7 +56,7 @@ test("the time of a shutdown follows the longest stop timeout", () => {
     neededSeconds: 435,
   });
   const releases = { slow: { image: "docker.io/library/mariadb:11.8.2", stopTimeout: "5m" } };
-  const slow = siteOf({ ...documentWith({ host: "m93-watch" }), releases });
+  const slow = siteOf({ ...documentWith({ host: "m93-watch" }), releases, backups: undefined });
   expect(planUps(slow)).toMatchObject({ shutdownSeconds: 495, neededSeconds: 615 });
 });
 
