@@ -28,7 +28,11 @@ describe.each<[string, Command<unknown>, string]>([
   ["maas", maasCommand, "write one of --stack, --yes"],
   ["picture", pictureCommand, "write one of --stack, --to"],
   ["power", powerCommand, "write one of --stack, --yes"],
-  ["restore", restoreCommand, "write one of --at, --cluster, --release, --stack, --to, --yes"],
+  [
+    "restore",
+    restoreCommand,
+    "write one of --at, --cluster, --fetch-copy, --from-copy, --release, --stack, --to, --yes",
+  ],
   ["trust", trustCommand, "write one of --fingerprint, --replace, --stack"],
 ])("%s", (name, command, advice) => {
   test("has help", async () => {

@@ -78,8 +78,8 @@ export const cases = faultCases("backups", [
       "\n  to: nas:/srv/backups\n  copyTo:\n    endpoint: https://s3.example.com/vault\n    bucket: vault/home",
     ),
     faults: [
-      "site.yaml:62:15 backups.copyTo.endpoint: https://s3.example.com/vault has a path, but the bucket has a field of its own; write https://s3.example.com",
-      "site.yaml:63:13 backups.copyTo.bucket: vault/home is not a bucket's name; write one like my-backups",
+      "site.yaml:62:5 backups.copyTo.endpoint: https://s3.example.com/vault has a path, but the bucket has a field of its own; write https://s3.example.com",
+      "site.yaml:63:5 backups.copyTo.bucket: vault/home is not a bucket's name; write one like my-backups",
     ],
   },
   { title: "whole machines", edits: section("{ to: nas:/srv/backups, folders: [/] }"), faults: [] },
