@@ -101,6 +101,8 @@ describe.each(["its tarball", "a Git URL"])("Croft installed from %s", long, (so
 
   test("brings up the site, and a second preview is empty", async () => {
     symlinkSync(join(paths.pulumiHome, "plugins"), join(home, ".pulumi/plugins"));
+    // Pulumi takes the home directory from the user database.
+    environment["PULUMI_HOME"] = join(home, ".pulumi");
     environment["PULUMI_CONFIG_PASSPHRASE"] = "a passphrase";
     environment["PULUMI_SKIP_UPDATE_CHECK"] = "true";
     const afterwards = `pulumi preview --expect-no-changes\nnpx croft status --stack home`;

@@ -13,7 +13,8 @@ export async function inTerminal(
   answers: readonly (readonly [question: string, answer: string])[],
 ): Promise<string> {
   const child = spawn("script", ["-qec", text, "/dev/null"], {
-    env: { ...environment, SHELL: "/bin/bash" },
+    // Programs do not ask this kind of terminal for its colours, and so wait for no answer.
+    env: { ...environment, SHELL: "/bin/bash", TERM: "screen" },
   });
   const open = [...answers];
   let [said, answeredUpTo] = ["", 0];
