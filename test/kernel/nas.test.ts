@@ -1,22 +1,24 @@
 /**
- * One machine with Debian's own kernel plays both a NAS and the host that mounts it, by Croft's kinds and units. Expects a lab
- * that is up (`npm run lab`), for its network. Not proved here: a maker's NAS, and the engine's part.
+ * One machine with Debian's own kernel plays both a NAS and the host that mounts it, by Croft's kinds and units. The test creates a
+ * twin for its network, and removes it. Not proved here: a maker's NAS, and the engine's part.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { kind } from "../../components/nfs/kinds/nas-export/kind";
 import type { NasExportInputs } from "../../components/nfs/kinds/nas-export/resource";
 import { planNfs } from "../../components/nfs/plan";
 import { renderAutomount, renderMount, renderRemote } from "../../components/nfs/render";
-import { VirtualMachine } from "../../lab/machine/machine";
+import type { VirtualMachine } from "../../lab/machine/machine";
 import { projectRoot, stackPaths } from "../../lab/paths";
-import { stderrProgress } from "../../lab/progress";
-import { twinNetwork } from "../../lab/twin/plan";
 import { HostSession } from "../../provider/ssh/host-session";
 import { Pool } from "../../provider/ssh/pool";
 import { Probes } from "../../provider/ssh/probes";
+import { addressIn, inventoryOf } from "../lab/support/own-site";
+import { LabSite } from "../lab/support/site";
 import { smallSite } from "../support/site";
+import { startMachine } from "./support/site";
 
-const address = "10.77.0.53";
+const stack = "nas";
+const address = addressIn(stack, 53);
 const [directory, mountPoint] = ["/volume1/home", "/srv/home"];
 const plan = planNfs(
   smallSite({
@@ -25,7 +27,7 @@ const plan = planNfs(
   }),
 )!;
 
-const paths = stackPaths(projectRoot(), "lab");
+const paths = stackPaths(projectRoot(), stack);
 const pool = new Pool({ CROFT_SSH_KEY: paths.sshKey });
 const session = new HostSession(pool, new Probes(pool), {
   waitForHost: true,
@@ -39,11 +41,9 @@ const sh = async (text: string) =>
   (await session.run(inputs.access, { text: `set -e\n${text}` })).stdout.trim();
 
 beforeAll(async () => {
-  machine = await VirtualMachine.start(
-    { name: "pi", address, architecture: "amd64", network: twinNetwork("lab"), disks: [] },
-    paths,
-    stderrProgress(),
-  );
+  LabSite.declare(stack, inventoryOf(stack, { idle: [] }));
+  await LabSite.bare(stack);
+  machine = await startMachine(stack, { name: "pi", number: 53 });
   const access = { host: "pi", address, port: 22, user: "root", hostKey: machine.hostKey };
   inputs = { access, nas: "nas", remote: renderRemote(plan), mountPoint };
   await machine.sh(`set -e
@@ -57,6 +57,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await pool.close();
   await machine?.remove();
+  await LabSite.remove(stack);
 });
 
 /** Restarts the server. By default it would take no new file for 90 seconds. @see rpc.nfsd(8) */

@@ -4,9 +4,7 @@
  * DNS, load balancers, service addresses, charts.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { VirtualMachine } from "../../lab/machine/machine";
-import { projectRoot, stackPaths } from "../../lab/paths";
-import { stderrProgress } from "../../lab/progress";
+import type { VirtualMachine } from "../../lab/machine/machine";
 import { quote } from "../../provider/shell-file";
 import { LabSite } from "../lab/support/site";
 import { connections, server } from "./support/connections";
@@ -16,10 +14,10 @@ import {
   guest,
   internet,
   nas,
-  network,
   solo,
   stack,
 } from "./support/policy-site";
+import { startMachine } from "./support/site";
 
 let site: LabSite;
 let machine: VirtualMachine;
@@ -44,13 +42,7 @@ beforeAll(async () => {
   // The lab creates a container for each host that it finds in the inventory.
   declareSite({ networkPolicies: true });
   site = await LabSite.bare(stack);
-  const facts = { name: "machine", address: guest, network, disks: [] };
-  const paths = stackPaths(projectRoot(), stack);
-  machine = await VirtualMachine.start(
-    { ...facts, architecture: "amd64" },
-    paths,
-    stderrProgress(),
-  );
+  machine = await startMachine(stack, { name: "machine", number: 50 });
   declare(true);
   await site.up();
   // Writes the kubeconfig.

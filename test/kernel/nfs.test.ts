@@ -1,6 +1,6 @@
 /**
- * Two machines with Debian's own kernel share a folder, by the files and units that Croft writes. Expects a lab that is up
- * (`npm run lab`), for its network. Not proved here: the mesh between them, and that `pulumi up` puts all of it in place.
+ * Two machines with Debian's own kernel share a folder, by the files and units that Croft writes. The test creates a twin
+ * for its network, and removes it. Not proved here: the mesh between them, and that `pulumi up` puts all of it in place.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { planNfs } from "../../components/nfs/plan";
@@ -12,28 +12,21 @@ import {
   renderServerDropIn,
   unitOf,
 } from "../../components/nfs/render";
-import { VirtualMachine } from "../../lab/machine/machine";
-import { projectRoot, stackPaths } from "../../lab/paths";
-import { stderrProgress } from "../../lab/progress";
-import { twinNetwork } from "../../lab/twin/plan";
-import { eventually } from "../lab/support/site";
+import type { VirtualMachine } from "../../lab/machine/machine";
+import { addressIn, inventoryOf } from "../lab/support/own-site";
+import { eventually, LabSite } from "../lab/support/site";
 import { nodes, smallSite } from "../support/site";
+import { startMachine } from "./support/site";
 
+const stack = "nfs";
 const mountPoint = "/srv/home";
-const [files, user] = ["10.77.0.51", "10.77.0.52"];
+const [files, user] = [addressIn(stack, 51), addressIn(stack, 52)];
 const hosts = nodes("files", "user").map((host, n) => ({
   ...host,
   meshAddress: [files, user][n]!,
 }));
 const nfs = { host: "files", directory: "/srv/share", mountPoint };
 const plan = planNfs(smallSite({ hosts, nfs }))!;
-
-const start = (name: string, address: string) =>
-  VirtualMachine.start(
-    { name, address, architecture: "amd64", network: twinNetwork("lab"), disks: [] },
-    stackPaths(projectRoot(), "lab"),
-    stderrProgress(),
-  );
 
 const put = (path: string, text: string) =>
   `mkdir -p '${path.slice(0, path.lastIndexOf("/"))}' && cat >'${path}' <<'END'\n${text}END\n`;
@@ -43,10 +36,12 @@ const install = (name: string) =>
 let server: VirtualMachine;
 let client: VirtualMachine;
 beforeAll(async () => {
+  LabSite.declare(stack, inventoryOf(stack, { idle: [] }));
+  await LabSite.bare(stack);
   // Each is there for the end as soon as it has started, even if the other does not.
   await Promise.all([
-    start("files", files).then((machine) => (server = machine)),
-    start("user", user).then((machine) => (client = machine)),
+    startMachine(stack, { name: "files", number: 51 }).then((machine) => (server = machine)),
+    startMachine(stack, { name: "user", number: 52 }).then((machine) => (client = machine)),
   ]);
   await server.sh(
     "set -e\n" +
@@ -67,6 +62,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await client?.remove();
   await server?.remove();
+  await LabSite.remove(stack);
 });
 
 const lines = async () => Number(await client.sh(`cat ${mountPoint}/ticks 2>/dev/null | wc -l`));

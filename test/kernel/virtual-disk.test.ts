@@ -1,19 +1,17 @@
 /**
- * A disk from the lab's Ceph, on two virtual machines without a role. Expects a converged lab (`npm run lab`). Not proved
+ * A disk from Ceph, on two virtual machines without a role. The test creates the site, and removes it. Not proved
  * here: a disk on a storage host, and pods on one.
  */
-import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { VirtualMachine } from "../../lab/machine/machine";
-import { projectRoot, stackPaths } from "../../lab/paths";
-import { stderrProgress } from "../../lab/progress";
-import { twinNetwork } from "../../lab/twin/plan";
+import type { VirtualMachine } from "../../lab/machine/machine";
+import { inventoryOf } from "../lab/support/own-site";
 import { eventually, LabSite } from "../lab/support/site";
 import { lineOf, type Step } from "../lab/support/steps";
+import { startMachine, storageHosts, storageOf } from "./support/site";
 
-const inventory = "stacks/lab.yaml";
-const before = readFileSync(inventory, "utf8");
+const stack = "disks";
+const before = inventoryOf(stack, storageHosts, { storage: storageOf(stack) });
 const unit = "croft-disk-vault.service";
 const image = "virtual-disks/vault/vault";
 const folder = "/etc/croft/disks/vault";
@@ -23,12 +21,6 @@ let site: LabSite;
 let one: VirtualMachine;
 let two: VirtualMachine;
 
-function start(name: string, address: string): Promise<VirtualMachine> {
-  const facts = { name, address, network: twinNetwork("lab"), disks: [] };
-  const paths = stackPaths(projectRoot(), "lab");
-  return VirtualMachine.start({ ...facts, architecture: "amd64" }, paths, stderrProgress());
-}
-
 function declare(host: string, size: string, offline?: string): void {
   const document = parseDocument(before);
   document.setIn(["classes", "machine"], { architecture: "amd64" });
@@ -36,12 +28,12 @@ function declare(host: string, size: string, offline?: string): void {
     facts: { name, address },
     hostKey,
   } of [one, two]) {
-    const mesh = address.replace("10.77", "10.66");
+    const mesh = address.replace(/.*\./, "10.66.0.");
     const state = name === offline ? { state: "offline" } : {};
     document.setIn(["hosts", name], { class: "machine", address, mesh, hostKey, ...state });
   }
   document.setIn(["storage", "virtualDisks"], { vault: { size, host, mountPoint: "/srv/vault" } });
-  writeFileSync(inventory, document.toString());
+  LabSite.declare(stack, document.toString());
 }
 
 const ceph = (text: string) => site.on("node1", `cephadm shell -- bash -ec '${text}'`);
@@ -60,14 +52,17 @@ const until = (machine: VirtualMachine, text: string) =>
   eventually(`${machine.facts.name}: ${text}`, 900, () => machine.sh(text).catch(() => undefined));
 
 beforeAll(async () => {
-  site = await LabSite.open();
-  [one, two] = await Promise.all([start("one", "10.77.0.51"), start("two", "10.77.0.52")]);
+  LabSite.declare(stack, before);
+  site = await LabSite.raise(stack);
+  await Promise.all([
+    startMachine(stack, { name: "one", number: 51 }).then((machine) => (one = machine)),
+    startMachine(stack, { name: "two", number: 52 }).then((machine) => (two = machine)),
+  ]);
 });
 
 afterAll(async () => {
-  writeFileSync(inventory, before);
-  if ((await site.preview()).length > 0) await site.up();
   await Promise.all([one?.remove(), two?.remove()]);
+  await LabSite.remove(stack);
 });
 
 test("a host gets its disk, leaves it clean at a shutdown, and has it again after the boot", async () => {
@@ -141,8 +136,8 @@ test("that host does not get it back when it returns, even while nobody has it",
   await site.quiet(600);
 });
 
-test("without its lines nothing is left, since the lab's `erase` has the site's name", async () => {
-  writeFileSync(inventory, before);
+test("without its lines nothing is left, since `erase` has the site's name", async () => {
+  LabSite.declare(stack, before);
   await site.up();
   expect(await one.sh(traces)).toBe("");
   expect(await ceph("ceph osd pool ls; ceph auth ls | grep ^client")).not.toContain("disk");

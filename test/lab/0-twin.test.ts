@@ -1,6 +1,6 @@
 /**
  * The twin's own guarantees: hosts look like plain Debian servers, and a fault lasts until it is undone. The effect of
- * a power cut on the site is tested in 4-power-cut. CROFT_LAB_STACK=NAME uses another stack than the lab's, with three
+ * a power cut on the site is tested in 4-bulk-deletion. CROFT_LAB_STACK=NAME uses another stack than the lab's, with three
  * hosts or more.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";

@@ -4,6 +4,7 @@
  */
 import { beforeAll, expect, test } from "vitest";
 import { expectLockedCeph } from "./support/ceph-images";
+import { visitsIn } from "./support/served";
 import { eventually, LabSite } from "./support/site";
 
 let site: LabSite;
@@ -11,13 +12,11 @@ beforeAll(async () => {
   site = await LabSite.open();
 });
 
-const visits = (page: string): number => Number(/visit <b>(\d+)<\/b>/.exec(page)?.[1]);
-
 test("the web app counts its visits through the load balancer", async () => {
   const url = await site.output("page");
   const first = await eventually("the web app", 60, () => site.fetch(url));
   const second = await eventually("the web app again", 60, () => site.fetch(url));
-  expect(visits(second)).toBe(visits(first) + 1);
+  expect(visitsIn(second)).toBe(visitsIn(first) + 1);
 });
 
 test("the visit count is on CephFS, and every node sees the same", async () => {

@@ -1,7 +1,4 @@
-/**
- * Kinds that change a whole host, tested on the lab's load balancer or on CROFT_TEST_HOST=STACK/HOST, with objects of
- * their own that are removed afterwards.
- */
+/** Kinds that change a whole host, on a site of one host that the test creates and removes. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { HostAccess } from "../../provider/access";
 import type { Session } from "../../provider/kind";
@@ -18,7 +15,7 @@ let access: HostAccess;
 const sh = async (text: string) => (await session.probe(access, { text })).stdout.trim();
 
 beforeAll(async () => {
-  const host = await TestHost.open();
+  const host = await TestHost.raise();
   ({ access } = host);
   ({ session } = host.engine());
 });
@@ -191,9 +188,6 @@ describe("Service", () => {
     expect(await live(masked)).toEqual(masked);
     await serviceKind.update(session, masked, enabled, ["enablement"]);
     expect(await live(enabled)).toEqual(enabled);
-    // Its record goes too, since a later test checks this host for leftovers.
-    const record = `/var/lib/croft/services/${masked.unit}.json`;
-    await session.run(access, { text: `systemctl start ${masked.unit} && rm ${record}` });
   });
 
   test("delete removes what was written, and can be repeated", async () => {

@@ -1,6 +1,7 @@
 /**
  * Applying the previous inventory again restores the previous site: after a change in every layer, each resource and
- * each host is as it was. Not proved here: a newer Kubernetes, which cannot be downgraded (9-kubernetes-upgrade).
+ * each host is as it was. Not proved here: a newer Kubernetes, which cannot be downgraded (9-kubernetes-upgrade), and
+ * sections that the lab's site does not have, which their own tests remove again.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -85,15 +86,18 @@ async function readHost(host: string): Promise<HostState> {
   };
 }
 
-test("a change in every layer touches every kind that it can", async () => {
+test("a change in every layer touches every kind of the site that it can", async () => {
   writeFileSync(inventory, widened(before));
   await site.lab("hosts");
   const steps = await site.preview();
-  const kinds = [...(await loadKinds()).keys()];
-  const touched = kinds.filter((kind) => steps.some((step) => step.kind === kind));
-  expect([...touched, ...Object.keys(leftAlone)].sort()).toEqual([...kinds].sort());
   expect((await site.up()).map(lineOf)).toEqual(steps.map(lineOf));
   expect(await site.preview()).toEqual([]);
+  const ours = await loadKinds();
+  const kinds = new Set((await site.resources()).map(({ kind }) => kind));
+  const untouched = [...kinds].filter(
+    (it) => ours.has(it) && !steps.some(({ kind }) => kind === it),
+  );
+  expect(untouched.sort()).toEqual(Object.keys(leftAlone).sort());
 });
 
 test("the previous inventory restores every resource", async () => {

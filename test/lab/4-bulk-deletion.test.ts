@@ -8,7 +8,7 @@
  * and losses without any copy, like the data of all monitors.
  */
 import { beforeAll, expect, test } from "vitest";
-import { powerCut, served, theWebApp } from "./support/served";
+import { powerCut, served, theWebApp, visitsIn } from "./support/served";
 import { LabSite } from "./support/site";
 import { blows } from "./support/bulk-deletions";
 
@@ -35,8 +35,9 @@ for (const { title, host, command, shown } of blows.filter(({ title }) => wanted
     await served(site);
   });
 
-test("after a power cut of all hosts, nothing is missing", async () => {
+test("after a power cut of all hosts, the web app keeps counting, and nothing has drifted", async () => {
+  const before = visitsIn(await theWebApp(site, 60));
   await powerCut(site);
-  await theWebApp(site, 300);
+  expect(visitsIn(await theWebApp(site, 300))).toBe(before + 1);
   await site.quiet(180);
 });

@@ -17,11 +17,12 @@ import { parseLock, renderLock } from "../../artifacts/lock";
 import { twinNetwork } from "../../lab/twin/plan";
 import { PrivateRegistry, type PushedImage } from "../support/private-registry";
 import { book } from "./support/data-site";
+import { addressIn } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
 
 const stack = "upgrades";
 const { gateway } = twinNetwork(stack);
-const node = gateway.replace(/\d+$/, "11");
+const node = addressIn(stack, 11);
 const inventory = `stacks/${stack}.yaml`;
 const folder = mkdtempSync(join(tmpdir(), "croft-upgrades-"));
 const lock = join(folder, "lock.yaml");

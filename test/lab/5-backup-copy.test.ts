@@ -12,6 +12,7 @@ import { twinNetwork } from "../../lab/twin/plan";
 import { ensureS3Server, S3Server } from "../support/s3-server";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
+import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { lineOf } from "./support/steps";
 import { inTerminal } from "./support/terminal";
@@ -24,7 +25,7 @@ const passphrase = "correct horse battery staple";
 const long = { timeout: 2_400_000 };
 
 function declare(copyTo?: object): void {
-  const address = gateway.replace(/\d+$/, "11");
+  const address = addressIn(stack, 11);
   const inventory = {
     site: stack,
     classes: { box: { architecture: "amd64", roles: ["control-plane", "worker", "monitoring"] } },

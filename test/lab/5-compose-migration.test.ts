@@ -11,13 +11,13 @@ import { stringify } from "yaml";
 import { machine, writePart } from "../../bench/page";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { projectRoot, stackPaths } from "../../lab/paths";
-import { twinNetwork } from "../../lab/twin/plan";
 import { mirrorRegistry, nameOldMachine } from "./support/old-machine";
+import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 
 const stack = "moving";
 const paths = stackPaths(projectRoot(), stack);
-const address = twinNetwork(stack).gateway.replace(/\d+$/, "11");
+const address = addressIn(stack, 11);
 const inventory = {
   site: stack,
   classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },

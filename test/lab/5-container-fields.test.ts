@@ -7,6 +7,7 @@ import { stringify } from "yaml";
 import { twinNetwork } from "../../lab/twin/plan";
 import { login, PrivateRegistry } from "../support/private-registry";
 import { labImage } from "./support/images";
+import { addressIn } from "./support/own-site";
 import { found } from "./support/secrets";
 import { LabSite } from "./support/site";
 
@@ -15,7 +16,7 @@ const { gateway } = twinNetwork(stack);
 const inventory = {
   site: stack,
   classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
-  hosts: { solo: { class: "box", address: gateway.replace(/\d+$/, "11"), mesh: "10.66.0.11" } },
+  hosts: { solo: { class: "box", address: addressIn(stack, 11), mesh: "10.66.0.11" } },
   mesh: { kind: "wireguard", network: "10.66.0.0/24" },
   kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
 };

@@ -14,11 +14,12 @@ import { twinNetwork } from "../../lab/twin/plan";
 import { withBrowser } from "./support/browser";
 import { FeedServer } from "./support/feed-server";
 import { mirrorRegistry, nameOldMachine } from "./support/old-machine";
+import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 
 const stack = "docker";
 const { gateway } = twinNetwork(stack);
-const address = gateway.replace(/\d+$/, "11");
+const address = addressIn(stack, 11);
 const domain = "home.internal";
 const inventory = {
   site: stack,

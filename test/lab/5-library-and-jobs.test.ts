@@ -12,13 +12,14 @@ import { stringify } from "yaml";
 import { twinNetwork } from "../../lab/twin/plan";
 import { exampleOf } from "../support/library-examples";
 import { guestbook, mosquitto } from "./support/applications";
+import { addressIn } from "./support/own-site";
 import { installPackage } from "./support/package";
 import { LabSite } from "./support/site";
 import { statusOf } from "./support/status";
 
 const stack = "library";
 const { gateway } = twinNetwork(stack);
-const address = gateway.replace(/\d+$/, "11");
+const address = addressIn(stack, 11);
 const checkout = process.cwd();
 const folder = mkdtempSync(join(tmpdir(), "croft-library-"));
 const patiently = { timeout: 240_000, interval: 3000 };

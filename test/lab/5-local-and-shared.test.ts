@@ -7,15 +7,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { twinNetwork } from "../../lab/twin/plan";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
 import { shellRelease } from "./support/data-site";
 import { nameOldMachine } from "./support/old-machine";
+import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 
 const stack = "mixed";
-const address = twinNetwork(stack).gateway.replace(/\d+$/, "11");
+const address = addressIn(stack, 11);
 const claim = "book/db-var-lib-mysql";
 const folder = mkdtempSync(join(tmpdir(), "croft-mixed-"));
 const long = { timeout: 2_400_000 };

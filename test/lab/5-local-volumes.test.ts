@@ -6,13 +6,13 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { twinNetwork } from "../../lab/twin/plan";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
+import { addressIn } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
 
 const stack = "pair";
-const addressOf = (last: number) => twinNetwork(stack).gateway.replace(/\d+$/, String(last));
+const addressOf = (last: number) => addressIn(stack, last);
 const claim = "book/db-var-lib-mysql";
 const folder = `/srv/croft-local/${claim}`;
 const long = { timeout: 2_400_000 };

@@ -15,12 +15,13 @@ import { alertServices, botToken } from "../support/alert-services";
 import { freePorts } from "../support/free-ports";
 import { withBrowser } from "./support/browser";
 import { labImage } from "./support/images";
+import { addressesIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { statusOf } from "./support/status";
 
 const stack = "watched";
 const { gateway } = twinNetwork(stack);
-const at = (n: number) => ({ address: gateway.replace(/\d+$/, String(n)), mesh: `10.66.0.${n}` });
+const at = (n: number) => addressesIn(stack, n);
 const servicesPort = 8089;
 const patiently = { timeout: 240_000, interval: 2000 };
 

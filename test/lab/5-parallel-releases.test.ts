@@ -7,13 +7,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { twinNetwork } from "../../lab/twin/plan";
 import { counter, labImage } from "./support/images";
+import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { executed, resourceOf } from "./support/steps";
 
 const stack = "abreast";
-const address = twinNetwork(stack).gateway.replace(/\d+$/, "11");
+const address = addressIn(stack, 11);
 const helm = "kubernetes:helm.sh/v3:Release";
 const long = { timeout: 2_400_000 };
 const folder = mkdtempSync(join(tmpdir(), "croft-abreast-"));

@@ -10,13 +10,14 @@ import { stringify } from "yaml";
 import { twinNetwork } from "../../lab/twin/plan";
 import { labImage } from "./support/images";
 import { brokerAnswers } from "./support/mqtt";
+import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { statusOf } from "./support/status";
 
 const stack = "routes";
 const { gateway } = twinNetwork(stack);
-const node = gateway.replace(/\d+$/, "11");
-const brokerAddress = gateway.replace(/\d+$/, "241");
+const node = addressIn(stack, 11);
+const brokerAddress = addressIn(stack, 241);
 
 /** The example application. It serves /livez and /readyz, and counts a visit at /. */
 const app = (name: string, directory: string, page: object) => ({

@@ -1,46 +1,38 @@
-/** A class's package, and a script that uses it, from their first run to their removal. */
-import { readFileSync, writeFileSync } from "node:fs";
+/** A class's package, and a script that uses it, from their first run to their removal, on a site of one host. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { parseDocument } from "yaml";
+import { inventoryOf, raiseOwnSite } from "./support/own-site";
 import { LabSite } from "./support/site";
 import type { Step } from "./support/steps";
 
-const inventory = "stacks/lab.yaml";
-const before = readFileSync(inventory, "utf8");
+const stack = "scripted";
+const roles = { one: [] };
 
 let site: LabSite;
 beforeAll(async () => {
-  site = await LabSite.open();
+  site = await raiseOwnSite(stack, roles);
 });
-afterAll(async () => {
-  writeFileSync(inventory, before);
-  await site.on("gate", "dpkg --purge tree; rm -f /root/ran");
-});
+afterAll(() => LabSite.remove(stack));
 
 const commands = (steps: readonly Step[]) =>
   steps.filter(({ kind }) => kind.startsWith("command:")).map(({ op, name }) => `${op} ${name}`);
 
 test("a script runs once, as a unit, after the packages of its class", async () => {
-  const document = parseDocument(before);
-  document.setIn(["classes", "gate", "packages"], ["tree"]);
-  document.set("scripts", {
-    note: {
-      classes: ["gate"],
-      create:
-        "tree --version\ngrep -q 'croft-.*service' /proc/self/cgroup\necho made >>/root/ran\n",
-      delete: "echo removed >>/root/ran",
-    },
-  });
-  writeFileSync(inventory, document.toString());
-  expect(commands(await site.up())).toEqual(["create note@gate"]);
-  expect(await site.on("gate", "cat /root/ran")).toBe("made\n");
+  const classes = { box: { architecture: "amd64", packages: ["tree"] } };
+  const note = {
+    classes: ["box"],
+    create: "tree --version\ngrep -q 'croft-.*service' /proc/self/cgroup\necho made >>/root/ran\n",
+    delete: "echo removed >>/root/ran",
+  };
+  LabSite.declare(stack, inventoryOf(stack, roles, { classes, scripts: { note } }));
+  expect(commands(await site.up())).toEqual(["create note@one"]);
+  expect(await site.on("one", "cat /root/ran")).toBe("made\n");
   expect(await site.preview()).toEqual([]);
 });
 
 test("without its lines it is undone, and nothing of it stays", async () => {
-  writeFileSync(inventory, before);
-  expect(commands(await site.up())).toEqual(["delete note@gate"]);
+  LabSite.declare(stack, inventoryOf(stack, roles));
+  expect(commands(await site.up())).toEqual(["delete note@one"]);
   const left = "cat /root/ran; find /var/lib/croft/scripts /var/lib/croft/on-removal -mindepth 1";
-  expect(await site.on("gate", left)).toBe("made\nremoved\n");
+  expect(await site.on("one", left)).toBe("made\nremoved\n");
   expect(await site.preview()).toEqual([]);
 });

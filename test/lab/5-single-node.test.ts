@@ -8,12 +8,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { twinNetwork } from "../../lab/twin/plan";
 import { guestbook } from "./support/applications";
+import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 
 const stack = "smallest";
-const address = twinNetwork(stack).gateway.replace(/\d+$/, "11");
+const address = addressIn(stack, 11);
 const inventory = {
   site: stack,
   classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },

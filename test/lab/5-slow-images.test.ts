@@ -1,55 +1,48 @@
-/** A release whose image takes longer than Helm waits, and one whose image does not exist. Each takes over five minutes. */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+/** A release whose image takes longer than Helm waits, and one whose image does not exist, on a site of one node. Each takes over five minutes. */
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { parseDocument } from "yaml";
 import { versions } from "../../artifacts/versions";
 import { helmSecondsOf } from "../../components/releases/slow-images";
+import { addressIn, inventoryOf, kubernetes, raiseOwnSite } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
 
-const inventory = "stacks/lab.yaml";
-const before = readFileSync(inventory, "utf8");
+const stack = "slow";
+const roles = { one: ["control-plane", "worker"] };
 const chart = ".lab/slow-chart";
 /** Some 50 MB, which no node of a site without `web` uses. */
 const image = `docker.io/library/traefik:v${versions.traefik}`;
-const crictl = "crictl -r unix:///run/containerd/containerd.sock";
-const free = "nft delete table inet slow-line 2>/dev/null || true";
+const free = "nft delete table inet slow-line";
 
 const pod = `apiVersion: v1
 kind: Pod
 metadata: { name: "slow-{{ .Values.image | sha256sum | trunc 6 }}" }
 spec:
-  nodeName: node3
   containers: [{ name: main, image: "{{ .Values.image }}", args: [--global.checknewversion=false] }]
 `;
 
 function declare(values: object): void {
-  const document = parseDocument(before);
-  document.setIn(["releases", "slow"], { namespace: "slow", chart, values });
-  writeFileSync(inventory, document.toString());
+  const releases = { slow: { namespace: "slow", chart, values } };
+  LabSite.declare(stack, inventoryOf(stack, roles, { kubernetes, releases }));
 }
 
 let site: LabSite;
 beforeAll(async () => {
-  site = await LabSite.open();
+  site = await raiseOwnSite(stack, roles, { kubernetes });
   mkdirSync(`${chart}/templates`, { recursive: true });
   writeFileSync(`${chart}/Chart.yaml`, "apiVersion: v2\nname: slow\nversion: 1.0.0\n");
   writeFileSync(`${chart}/templates/pod.yaml`, pod);
 });
 afterAll(async () => {
-  await site.on("node3", free);
-  writeFileSync(inventory, before);
-  await site.up();
-  await site.run("kubectl", ["delete", "namespace", "slow"]);
+  await LabSite.remove(stack);
   rmSync(chart, { recursive: true });
 });
 
 test("the run waits for an image that comes over a slow line", async () => {
   await site.on(
-    "node3",
-    `${crictl} images | awk '/traefik/ { print $3 }' | xargs -r ${crictl} rmi
-    nft 'add table inet slow-line; add chain inet slow-line in { type filter hook input priority 0; };
-      add rule inet slow-line in ip saddr 10.77.0.1 tcp sport 8481 limit rate over 60 kbytes/second drop'`,
+    "one",
+    `nft 'add table inet slow-line; add chain inet slow-line in { type filter hook input priority 0; };
+      add rule inet slow-line in ip saddr ${addressIn(stack, 1)} tcp sport 8481 limit rate over 60 kbytes/second drop'`,
   );
   declare({ image });
   const up = site.tryUp();
@@ -58,7 +51,7 @@ test("the run waits for an image that comes over a slow line", async () => {
     return (await site.on("workstation", "helm list -n slow --failed -q")) || undefined;
   });
   await pause(15_000);
-  await site.on("node3", free);
+  await site.on("one", free);
   const { code, output } = await up;
   expect(code, output).toBe(0);
   expect(await site.on("workstation", "kubectl -n slow get pods")).toMatch(/1\/1 +Running/);

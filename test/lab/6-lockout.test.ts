@@ -1,10 +1,10 @@
 /**
  * Changes that lock Croft out, on purpose. Each fails, and within 90 seconds the host accepts logins again and has its
- * old state, without help from outside. CROFT_TEST_HOST=STACK/HOST uses another host than the lab's balancer. Not
- * proved here: boot loaders.
+ * old state, without help from outside. The test creates a site of one host, and removes it. Not proved
+ * here: boot loaders.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import type { HostAccess } from "../../provider/access";
 import { guardOfLogin } from "../../provider/guard/guard";
 import { STORE } from "../../provider/guard/revert";
@@ -40,7 +40,7 @@ ls -A /var/lib/croft/guard 2>/dev/null | grep -vxE 'revert|reverted|lock'
 `;
 
 beforeAll(async () => {
-  host = await TestHost.open();
+  host = await TestHost.raise();
   ({ access } = host);
   byUser = { ...access, user: "croft" };
   workstation = await host.sh('set -- $SSH_CONNECTION; echo "$1"');
@@ -53,9 +53,6 @@ beforeAll(async () => {
       chmod 0440 /etc/sudoers.d/croft`,
   });
 });
-afterAll(() =>
-  host.engine().session.run(access, { text: "userdel --remove croft; rm /etc/sudoers.d/croft" }),
-);
 
 /** Seconds until the host lets a new engine in, which knows nothing of the one that broke it. */
 async function back(began: number, by: HostAccess): Promise<number> {

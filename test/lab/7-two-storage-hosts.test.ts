@@ -6,15 +6,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { machine, writePart } from "../../bench/page";
-import { twinNetwork } from "../../lab/twin/plan";
+import { addressesIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { startWriting } from "./support/writing";
 
 const stack = "pair";
-const at = (n: number) => ({
-  address: twinNetwork(stack).gateway.replace(/\d+$/, String(n)),
-  mesh: `10.66.0.${n}`,
-});
+const at = (n: number) => addressesIn(stack, n);
 const tower = (name: string, n: number) => ({
   class: "tower",
   ...at(n),

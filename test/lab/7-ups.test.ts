@@ -10,17 +10,14 @@ import { stringify } from "yaml";
 import { machine, writePart } from "../../bench/page";
 import type { Report } from "../../commands/status/report";
 import { upsDashboard } from "../../components/monitoring/ups";
-import { twinNetwork } from "../../lab/twin/plan";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
 import { Machines } from "./support/machines";
+import { addressesIn } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
 
 const stack = "outage";
-const at = (n: number) => ({
-  address: twinNetwork(stack).gateway.replace(/\d+$/, String(n)),
-  mesh: `10.66.0.${n}`,
-});
+const at = (n: number) => addressesIn(stack, n);
 const roles = {
   one: ["control-plane", "worker"],
   store: ["storage"],

@@ -19,12 +19,12 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { cacheFolder, stackPaths } from "../../lab/paths";
-import { twinNetwork } from "../../lab/twin/plan";
+import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { inTerminal } from "./support/terminal";
 
 const stack = "machines";
-const addressOf = (n: number) => twinNetwork(stack).gateway.replace(/\d+$/, String(n));
+const addressOf = (n: number) => addressIn(stack, n);
 const paths = stackPaths(process.cwd(), stack);
 const long = { timeout: 3_600_000 };
 

@@ -9,16 +9,13 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { twinNetwork } from "../../lab/twin/plan";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
+import { addressesIn } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
 
 const stack = "released";
-const at = (n: number) => ({
-  address: twinNetwork(stack).gateway.replace(/\d+$/, String(n)),
-  mesh: `10.66.0.${n}`,
-});
+const at = (n: number) => addressesIn(stack, n);
 const long = { timeout: 3_600_000 };
 
 const chart = { namespace: "visits", chart: "charts/visits", values: { replicas: 1 } };

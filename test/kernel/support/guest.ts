@@ -1,61 +1,73 @@
-import { readFileSync, writeFileSync } from "node:fs";
 import { expect } from "vitest";
 import { parse, parseDocument } from "yaml";
 import { statedIn, versionsOf } from "../../../artifacts/stated";
 import type { Architecture } from "../../../inventory/site";
-import { VirtualMachine } from "../../../lab/machine/machine";
+import type { VirtualMachine } from "../../../lab/machine/machine";
 import { ensureWorkerArtifacts } from "../../../lab/mirror/fill";
-import { projectRoot, stackPaths } from "../../../lab/paths";
 import { stderrProgress } from "../../../lab/progress";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { addressIn, inventoryOf, kubernetes } from "../../lab/support/own-site";
 import { eventually, LabSite } from "../../lab/support/site";
+import { startMachine, storageHosts, storageOf } from "./site";
 
-const inventory = "stacks/lab.yaml";
+const stack = "guest";
 
-/** A virtual machine with a kernel of its own, as one more host of the lab's converged site. */
+/** The site without the machine. Only node1 is in the cluster. */
+const inventory = inventoryOf(
+  stack,
+  { ...storageHosts, node1: ["control-plane", "worker", "storage"] },
+  {
+    kubernetes,
+    storage: storageOf(stack),
+    releases: { visits: { namespace: "visits", chart: "charts/visits", values: { replicas: 1 } } },
+  },
+);
+
+/** A virtual machine with a kernel of its own, and a small site that it joins. */
 export class Guest {
   readonly name = "machine";
-  readonly address = "10.77.0.50";
+  readonly address = addressIn(stack, 50);
   readonly mesh = "10.66.0.50";
 
   private constructor(
     readonly site: LabSite,
     readonly machine: VirtualMachine,
     private readonly architecture: Architecture,
-    /** The inventory without it. */
-    private readonly before: string,
   ) {}
 
   /** @param disks serial numbers of its disks beside the first */
-  static async start(architecture: Architecture, disks: readonly string[] = []): Promise<Guest> {
-    const site = await LabSite.open();
-    await site.quiet(300);
-    const facts = { name: "machine", address: "10.77.0.50", network: twinNetwork("lab"), disks };
-    const paths = stackPaths(projectRoot(), "lab");
-    const machine = await VirtualMachine.start({ ...facts, architecture }, paths, stderrProgress());
-    return new Guest(site, machine, architecture, readFileSync(inventory, "utf8"));
+  static async start(architecture: Architecture, disks: readonly string[]): Promise<Guest> {
+    LabSite.declare(stack, inventory);
+    const site = await LabSite.raise(stack);
+    const machine = await startMachine(stack, { name: "machine", number: 50, architecture, disks });
+    return new Guest(site, machine, architecture);
+  }
+
+  /** Removes the machine and the site, also after {@link start} has failed. */
+  static async remove(guest: Guest | undefined): Promise<void> {
+    await guest?.machine.remove();
+    await LabSite.remove(stack);
   }
 
   /** Writes it into the inventory. It faces the internet, and therefore has a firewall. @param own more about the host */
   declare(own: object = {}): void {
     const { name, address, mesh, architecture } = this;
     const { hostKey } = this.machine;
-    const document = parseDocument(this.before);
+    const document = parseDocument(inventory);
     document.setIn(["classes", name], { architecture, facing: "internet" });
     document.setIn(["hosts", name], { class: name, address, mesh, hostKey, ...own });
-    writeFileSync(inventory, document.toString());
+    LabSite.declare(stack, document.toString());
   }
 
   /** Writes it into the inventory as a worker, whose programs the mirror then has for its processor. */
   async declareWorker(): Promise<void> {
-    const stated = versionsOf(statedIn(parse(this.before)));
+    const stated = versionsOf(statedIn(parse(inventory)));
     await ensureWorkerArtifacts(this.architecture, stated, stderrProgress());
     this.declare({ roles: ["worker"] });
   }
 
   /** Takes it out of the inventory. */
   undeclare(): void {
-    writeFileSync(inventory, this.before);
+    LabSite.declare(stack, inventory);
   }
 
   /** `pulumi up`, with time for an emulated processor. */
@@ -78,14 +90,7 @@ export class Guest {
     await machine.sh("systemctl stop open-port");
   }
 
-  /** Takes it out of the site, whatever a failed test has left of it, and removes it. */
-  async remove(): Promise<void> {
-    this.undeclare();
-    await this.up();
-    await this.machine.remove();
-  }
-
-  /** Whether a host of the lab reaches the port that {@link expectMesh} opens. */
+  /** Whether a host of the site reaches the port that {@link expectMesh} opens. */
   private async answers(to: string): Promise<boolean> {
     const fetch = `curl -s --max-time 10 -o /dev/null http://${to}:8099 && echo yes || echo no`;
     return (await this.site.on("node1", fetch)) === "yes\n";

@@ -1,15 +1,14 @@
 import { stringify } from "yaml";
-import { twinNetwork } from "../../../lab/twin/plan";
 import { labImage } from "../../lab/support/images";
+import { addressIn } from "../../lab/support/own-site";
 import { LabSite } from "../../lab/support/site";
 import { server } from "./connections";
 
 export const stack = "policies";
-export const network = twinNetwork(stack);
 /** The container, which is the control plane and a worker. It also has the addresses `nas` and `internet`. */
-export const solo = network.gateway.replace(/\d+$/, "11");
+export const solo = addressIn(stack, 11);
 /** The virtual machine, which is the worker that enforces. */
-export const guest = network.gateway.replace(/\d+$/, "50");
+export const guest = addressIn(stack, 50);
 export const nas = "192.168.77.5";
 /** @see RFC 5737 */
 export const internet = "203.0.113.10";

@@ -8,19 +8,19 @@ import { Guest } from "./guest";
 /** In a folder of the pod's user. */
 const saved = "/srv/home/visits/saved-at-reboot";
 
-/** The tests of a virtual machine as one more worker of the lab's cluster. */
+/** Serial numbers of the machine's disks. */
+const disks = ["partitions", "lvm", "filesystem"];
+const pathOf = (disk: string) => `/dev/disk/by-id/virtio-${disk}`;
+
+/** The tests of a virtual machine that joins a cluster as a worker, and leaves it. */
 export function workerTests(architecture: Architecture): void {
   let guest: Guest;
 
   beforeAll(async () => {
-    guest = await Guest.start(architecture);
+    guest = await Guest.start(architecture, disks);
   });
 
-  afterAll(async () => {
-    await guest?.site.run("kubectl", ["delete", "deployment", "guest", "--ignore-not-found"]);
-    await guest?.remove();
-    await guest?.site.on("node1", `rm -f ${saved}`);
-  });
+  afterAll(() => Guest.remove(guest));
 
   const kubectl = (words: string) => guest.site.on("workstation", `kubectl ${words}`);
 
@@ -92,7 +92,37 @@ export function workerTests(architecture: Architecture): void {
     await guest.machine.reboot();
     expect(await guest.site.on("node1", `cat ${saved}`)).toBe("saved\n");
     expect(await visit()).toBeGreaterThan(before);
+    expect(await guest.machine.sh("findmnt -no FSTYPE /srv/home")).toBe("ceph");
+    expect(await guest.machine.sh("sysctl -n net.bridge.bridge-nf-call-iptables")).toBe("1");
     await guest.expectMesh();
     await guest.site.quiet(900);
+  });
+
+  test("disks with data are refused, with the commands that free them", async () => {
+    const { site, machine } = guest;
+    await machine.sh(
+      `echo ',,L' | sfdisk --quiet ${pathOf("partitions")} && udevadm settle &&
+      mkfs.ext4 -q ${pathOf("partitions")}-part1 && mkfs.ext4 -q ${pathOf("filesystem")} &&
+      vgcreate --quiet old ${pathOf("lvm")} && lvcreate --quiet --extents 100%FREE --name home old &&
+      mkfs.ext4 -q /dev/old/home && mount /dev/old/home /mnt`,
+    );
+    guest.declare({ roles: ["worker", "storage"], disks: disks.map(pathOf) });
+    const refused = await site.run("pulumi", ["preview", "--non-interactive"]);
+    const said = `${refused.stdout}\n${refused.stderr}`;
+    expect(refused.code, said).not.toBe(0);
+    for (const disk of disks) expect(said).toContain(`${pathOf(disk)} is not empty`);
+    const commands = [...said.matchAll(/to discard its data, run: (.*)/g)].map(([, text]) => text!);
+    for (const command of new Set(commands)) await machine.sh(command);
+    const accepted = await site.run("pulumi", ["preview", "--non-interactive"]);
+    expect(accepted.code, `${accepted.stdout}\n${accepted.stderr}`.slice(-4000)).toBe(0);
+  });
+
+  test("it leaves, and the site is as before", async () => {
+    await kubectl("delete deployment guest");
+    guest.undeclare();
+    await guest.up();
+    await guest.site.quiet(600);
+    const left = "ip -o link show type wireguard; findmnt -no TARGET -t ceph; true";
+    expect(await guest.machine.sh(left)).toBe("");
   });
 }

@@ -7,12 +7,13 @@ import { stringify } from "yaml";
 import { twinNetwork } from "../../../lab/twin/plan";
 import { certifiedFor } from "../../support/certificate";
 import { labImage } from "./images";
+import { addressIn } from "./own-site";
 import { LabSite } from "./site";
 
 export const stack = "access";
 export const domain = "apps.test";
 export const { gateway } = twinNetwork(stack);
-const at = (n: number) => gateway.replace(/\d+$/, String(n));
+const at = (n: number) => addressIn(stack, n);
 export const addresses = { router: at(2), gate: at(10), node: at(11), edge: at(20), phone: at(50) };
 
 const app = (name: string, page: object) => ({

@@ -5,12 +5,11 @@ import type { HostAccess } from "../../../provider/access";
 import { HostSession } from "../../../provider/ssh/host-session";
 import { Pool } from "../../../provider/ssh/pool";
 import { Probes } from "../../../provider/ssh/probes";
+import { raiseOwnSite } from "./own-site";
 import { LabSite } from "./site";
 
-/**
- * The host that is broken on purpose: "STACK/HOST". A stack with one plain host is created faster than the whole lab.
- */
-const [STACK = "", NAME = ""] = (process.env["CROFT_TEST_HOST"] ?? "lab/gate").split("/");
+const stack = "plain";
+const host = "plain";
 
 /** One engine's view of a host: its own pool, and the progress that was reported. */
 export interface Engine {
@@ -22,18 +21,19 @@ export interface Engine {
 
 /** A twin host that is changed through the provider's own kinds, and broken from outside. */
 export class TestHost {
-  constructor(
+  private constructor(
     private readonly site: LabSite,
     readonly access: HostAccess,
   ) {}
 
-  static async open(): Promise<TestHost> {
-    const site = await LabSite.open(STACK);
+  /** Creates a site of one host without a role, which is removed after the test file. */
+  static async raise(): Promise<TestHost> {
+    const site = await raiseOwnSite(stack, { [host]: [] });
     const overlay = parse(readFileSync(site.environment["CROFT_OVERLAY"] ?? "", "utf8")) as {
       hosts: Record<string, Omit<HostAccess, "host">>;
     };
-    const { address, port, user, hostKey } = overlay.hosts[NAME]!;
-    return new TestHost(site, { host: NAME, address, port, user, hostKey });
+    const { address, port, user, hostKey } = overlay.hosts[host]!;
+    return new TestHost(site, { host, address, port, user, hostKey });
   }
 
   /** An engine's session, as an operation has it; closed after the test file. */
@@ -52,7 +52,7 @@ export class TestHost {
 
   /** Runs `npm run lab -- fault VERB`. */
   fault(...args: readonly string[]): Promise<string> {
-    return this.site.lab("fault", ...args, NAME, "--stack", STACK);
+    return this.site.lab("fault", ...args, host);
   }
 
   /** What a shell text prints, through a separate connection. */
@@ -67,4 +67,7 @@ export class TestHost {
 }
 
 const engines: Pool[] = [];
-afterAll(() => Promise.all(engines.map((pool) => pool.close())));
+afterAll(async () => {
+  await Promise.all(engines.map((pool) => pool.close()));
+  await LabSite.remove(stack);
+});

@@ -19,6 +19,9 @@ export async function theWebApp(site: LabSite, seconds: number): Promise<string>
   return eventually("the web app", seconds, () => site.fetch(url));
 }
 
+/** The count in a response of the web app. */
+export const visitsIn = (page: string): number => Number(/visit <b>(\d+)<\/b>/.exec(page)?.[1]);
+
 /** All hosts lose power at once and get it back. */
 export async function powerCut(site: LabSite): Promise<void> {
   const hosts = ["gate", ...nodes];

@@ -51,7 +51,5 @@ export function widened(inventory: string): string {
 export const leftAlone: Readonly<Record<string, string>> = {
   "croft:storage:CephClient": "the site's own key, made once",
   "croft:storage:CephHealth": "asks Ceph and changes nothing",
-  "croft:storage:CephMetrics":
-    "on a site with monitoring only, and the same for any number of hosts",
   "croft:storage:CephService": "runs on the first hosts by name, and a fourth is none of them",
 };

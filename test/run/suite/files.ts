@@ -3,7 +3,13 @@ import { join } from "node:path";
 
 /** These create their own sites, and get the machine to themselves. All other files expect the converged lab. */
 export const withOwnSite: ReadonlySet<string> = new Set([
+  "kernel/arm64",
+  "kernel/nas",
   "kernel/network-policies",
+  "kernel/nfs",
+  "kernel/virtual-disk",
+  "kernel/worker",
+  "lab/2-host-kinds",
   "lab/4-maas",
   "lab/5-application-upgrades",
   "lab/5-backup-copy",
@@ -17,10 +23,14 @@ export const withOwnSite: ReadonlySet<string> = new Set([
   "lab/5-logs-and-metrics",
   "lab/5-parallel-releases",
   "lab/5-routes-and-clients",
+  "lab/5-scripts",
   "lab/5-single-node",
+  "lab/5-slow-images",
   "lab/6-32-bit-userland",
   "lab/6-interruptions",
   "lab/6-killed-engine",
+  "lab/6-lockout",
+  "lab/6-transient-units",
   "lab/7-access",
   "lab/7-firewall",
   "lab/7-ipv6-mesh",

@@ -11,7 +11,9 @@ const files = suiteFiles(".");
 
 test("the files that create a site are listed, and come after those that use the lab", () => {
   const creating = files.filter((file) =>
-    /\b(Lab|Mesh)Site\.(raise|bare)\(/.test(readFileSync(`test/${file}.test.ts`, "utf8")),
+    /\b((LabSite|TestHost)\.(raise|bare)|raiseOwnSite|MeshSite\.make|workerTests)\(/.test(
+      readFileSync(`test/${file}.test.ts`, "utf8"),
+    ),
   );
   expect(creating.filter((file) => !withOwnSite.has(file))).toEqual([]);
   expect(new Set(files.slice(-withOwnSite.size))).toEqual(withOwnSite);
@@ -22,8 +24,8 @@ test("a word selects files, and one that matches none is refused", () => {
   expect(filesMatching(files, ["kernel/n", "5-web"])).toEqual([
     "lab/5-web",
     "kernel/nas",
-    "kernel/nfs",
     "kernel/network-policies",
+    "kernel/nfs",
   ]);
   expect(() => filesMatching(files, ["5-wep"])).toThrow('no test file has "5-wep" in its name');
 });
