@@ -16,6 +16,8 @@ const hosts = ["gate", "node1", "node2", "node3"];
 
 let site: LabSite;
 let rows: unknown;
+/** Kinds of the changed site without a step. */
+let untouched: string[];
 let machines: readonly HostState[];
 beforeAll(async () => {
   site = await LabSite.open();
@@ -86,7 +88,7 @@ async function readHost(host: string): Promise<HostState> {
   };
 }
 
-test("a change in every layer touches every kind of the site that it can", async () => {
+test("a change in every layer is applied as its preview shows", async () => {
   writeFileSync(inventory, widened(before));
   await site.lab("hosts");
   const steps = await site.preview();
@@ -94,10 +96,7 @@ test("a change in every layer touches every kind of the site that it can", async
   expect(await site.preview()).toEqual([]);
   const ours = await loadKinds();
   const kinds = new Set((await site.resources()).map(({ kind }) => kind));
-  const untouched = [...kinds].filter(
-    (it) => ours.has(it) && !steps.some(({ kind }) => kind === it),
-  );
-  expect(untouched.sort()).toEqual(Object.keys(leftAlone).sort());
+  untouched = [...kinds].filter((it) => ours.has(it) && !steps.some(({ kind }) => kind === it));
 });
 
 test("the previous inventory restores every resource", async () => {
@@ -118,3 +117,6 @@ test.each(hosts)("%s is as it was, except for packages, which stay", async (host
   const foreign = await site.on(host, `set -- ${added.join(" ")}${OF_NO_PACKAGE}`);
   expect(foreign).toBe("");
 });
+
+test("the change has touched every kind of the site that it can", () =>
+  expect(untouched.sort()).toEqual(Object.keys(leftAlone).sort()));

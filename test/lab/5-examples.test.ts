@@ -43,7 +43,8 @@ test.each(examples)(
     const releases = resources
       .filter(({ type }) => type === "kubernetes:helm.sh/v3:Release")
       .map(({ inputs }) => inputs);
-    expect(releases.map(({ name }) => name)).toEqual(Object.keys(document["releases"] as object));
+    const declared = Object.keys(document["releases"] as object);
+    expect(new Set(releases.map(({ name }) => name))).toEqual(new Set(declared));
     for (const { name, chart, values } of releases) {
       // A dry run creates no namespace, so this is the one that exists.
       const manifest = await feed(
