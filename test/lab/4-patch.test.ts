@@ -169,10 +169,10 @@ test("it stops at a host that does not come back, continues there, and the web a
     "Patching",
     `Measured by \`npx vitest run --project lab test/lab/4-patch\` on ${machine()}.
 
-${hosts.length} hosts got a few small packages and restarted, while a page was loaded twice a second. The time includes more than a
-minute for which the first host stayed off. Containers start sooner than machines.
+${hosts.length} hosts got a few small packages and rebooted, while a web app was requested twice a second. The time includes more than a
+minute for which the first host stayed off. Containers boot faster than physical machines.
 
-| \`npx croft patch\` | longest gap between two pages: nodes | the only balancer |
+| \`npx croft patch\` | longest gap while a node reboots | while the only load balancer reboots |
 | --- | --- | --- |
 | ${seconds.toFixed(0)} s | ${longestGap(false)} | ${longestGap(true)} |
 `,

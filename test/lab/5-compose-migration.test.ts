@@ -207,13 +207,13 @@ test("a copy into the running release asks first, and holds it still", long, asy
     "Migrating from Docker Compose",
     `Measured by \`npx vitest run --project lab test/lab/5-compose-migration\` on ${machine()}.
 
-A page with a MariaDB of ${figures.size}, on one host. Downloads come from the lab's mirror.
+A web app with a MariaDB of ${figures.size}, on one host. Downloads come from the lab's mirror.
 
-| pause | time |
+| downtime | time |
 | --- | --- |
-| the only machine: from stopping the old containers until the page answers, with the first \`pulumi up\` | ${figures.migration} |
+| on the same machine: from stopping the old containers until the app answers, including the first \`pulumi up\` | ${figures.migration} |
 | of that, the second \`import --data\` | ${figures.secondCopy} |
-| a site that runs: from the start of a repeated \`import --data\` until the page answers | ${since(begin)} |
+| on a running site: from the start of a repeated \`import --data\` until the app answers | ${since(begin)} |
 `,
   );
 });

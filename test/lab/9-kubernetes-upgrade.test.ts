@@ -69,9 +69,9 @@ test.each([
       `Upgrading Kubernetes to ${step}`,
       `Measured by \`npx vitest run --project lab test/lab/9-kubernetes-upgrade\` on ${machine()}.
 
-From ${describeVersions(from)} to ${describeVersions(to)}, with three control planes that also run the pods. The page was loaded twice a second.
+From ${describeVersions(from)} to ${describeVersions(to)}, with three control planes that also run the pods. The web app was requested twice a second.
 
-| \`pulumi up\` | longest time between two answers of the page | loads without an answer |
+| \`pulumi up\` | longest gap between two responses | failed requests |
 | --- | --- | --- |
 | ${seconds.toFixed(0)} s | ${gap.toFixed(1)} s | ${lost} of ${loads} |
 `,

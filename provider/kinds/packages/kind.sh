@@ -6,7 +6,8 @@
 #   " (open to others)" follows, as after a damaged disk or a chmod in the wrong folder. Its content is not compared.
 # - "lost NAME user USER": the package's user in $users ("NAME USER" per line) or the user's group does not exist.
 read_packages() {
-  dpkg-query -W -f '${db:Status-Status} ${Package} ${Version} ${db:Status-Want}\n' 2>/dev/null | names="dpkg $names" awk '
+  # Without the pattern, it would leave out a package that is on hold and not installed.
+  dpkg-query -W -f '${db:Status-Status} ${Package} ${Version} ${db:Status-Want}\n' '*' 2>/dev/null | names="dpkg $names" awk '
     BEGIN { split(ENVIRON["names"], list); for (i in list) asked[list[i]] }
     $1 == "installed" && $2 in asked { print $2, $3 }
     $NF == "hold" && $2 in asked && $2 != "dpkg" { print "hold", $2 }
