@@ -23,7 +23,8 @@ const visits = { ...chart, page: { name: "visits", service: "visits", port: 80 }
 // With O_DIRECT, the old version's backup would be corrupt, as docs/upgrading.md says.
 const { db } = guestbook.programs;
 const buffered = { ...db, command: [...db.command, "--innodb-data-file-buffering=ON"] };
-const book = { ...guestbook, programs: { ...guestbook.programs, db: buffered } };
+const expose = { port: 8000, service: "guestbook", servicePort: 8080 };
+const book = { ...guestbook, expose, programs: { ...guestbook.programs, db: buffered } };
 const backups = { to: "gate:/srv/backups", folders: ["/srv/home"] };
 const sinceVolumes = {
   kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
