@@ -3,6 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { sshArguments } from "../../../lab/twin/ssh";
+import { Twin } from "../../../lab/twin/twin";
 import {
   changes,
   executed,
@@ -36,8 +38,11 @@ export interface Existing {
   readonly inputs: Readonly<Record<string, unknown>>;
 }
 
-/** The lab's site, used only with what a person has: the lab's commands, the Pulumi CLI and curl. */
+/** The lab's site, used only with what a person has: the lab's commands, the Pulumi CLI, ssh and curl. */
 export class LabSite {
+  /** The arguments of ssh, by host. */
+  private readonly logins = new Map<string, readonly string[]>();
+
   private constructor(
     readonly environment: NodeJS.ProcessEnv,
     readonly stack: string,
@@ -119,12 +124,20 @@ export class LabSite {
 
   /** Runs a shell text on a host as root, or on the "workstation" in the lab's environment. */
   async on(host: string, text: string): Promise<string> {
-    if (host === "workstation") {
-      const done = await this.run("bash", ["-c", text], 180);
-      if (done.code !== 0) throw new Error(`${text}: exit ${done.code}\n${tail(done)}`);
-      return done.stdout;
+    const done = await (host === "workstation"
+      ? this.run("bash", ["-c", text], 180)
+      : this.run("ssh", [...(await this.loginTo(host)), text], 900));
+    if (done.code !== 0) throw new Error(`${host}: ${text}: exit ${done.code}\n${tail(done)}`);
+    return done.stdout;
+  }
+
+  /** What `lab shell` would find out each time. That takes it a second of CPU time, which tests that poll would take from the hosts. */
+  private async loginTo(host: string): Promise<readonly string[]> {
+    if (!this.logins.has(host)) {
+      const twin = await Twin.existing(this.stack);
+      this.logins.set(host, sshArguments(twin.paths, twin.host(host)));
     }
-    return this.lab("shell", host, "--", text);
+    return this.logins.get(host)!;
   }
 
   /** The steps of a plain preview that change something. */
