@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { suiteFiles } from "./run/suite/files";
 
 const pages = [
   "README.md",
@@ -44,4 +45,10 @@ test("every command and option is in the CLI reference, which is generated from 
       .map(([line]) => `${page}: ${line}`),
   );
   expect(unknown).toEqual([]);
+});
+
+test("the lab's page names every file of the suite", () => {
+  const page = textOf("docs/lab.md");
+  const names = suiteFiles(".").map((file) => file.replace(/^lab\//, ""));
+  expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
