@@ -35,9 +35,9 @@ const sinceVolumes = {
   releases: { visits },
 };
 
-/** Each has the Ceph and the containerd that were its defaults, and the sections that it knew. */
+/** Each has the versions that were its defaults, and the sections that it knew. */
 const released = [
-  { commit: "16216da", ceph: "18.2.7", sections: { kubernetes: { version: "v1.36.8" } } },
+  { commit: "16216da", ceph: "18.2.7", sections: { kubernetes: { version: "v1.36.2" } } },
   { commit: "0be9962", ceph: "18.2.7", sections: sinceVolumes },
   {
     commit: "1f7d07b2",
