@@ -65,7 +65,7 @@ const breaks: readonly Break[] = [
         "dpkg --remove --force-depends chrony >/dev/null 2>&1; mkdir /root/sources && mv /etc/apt/sources.list.d/* /root/sources/; rm -rf /var/lib/apt/lists/*",
       ),
     mend: () => site.on("one", "mv /root/sources/* /etc/apt/sources.list.d/; rmdir /root/sources"),
-    error: /one: exit code 100: E: .*(Unable to locate package|no installation candidate)/,
+    error: /one: .*E: .*chrony.*\n\s*Correct the name .* apt sources/,
   },
 ];
 

@@ -107,6 +107,14 @@ test("an installation that other packages prevent names them", async () => {
   await expect(installing).rejects.toThrow(/librados2 .* 18\.2\.4/);
 });
 
+test("a package that no source has is named once, with what to correct", async () => {
+  const unknown = "echo 'E: Unable to locate package curl' >&2; exit 100";
+  const installing = install({ "apt-get": `case $* in *install*) ${unknown} ;; esac` });
+  await expect(installing).rejects.toThrow(
+    /^[^\n]*Unable to locate package curl\nCorrect the name .* apt sources\.\s*$/,
+  );
+});
+
 /** What a kill leaves of an upgrade to a version with another configuration file, which somebody had edited. */
 const unpacked = {
   "root/var/lib/dpkg/status":

@@ -126,6 +126,17 @@ done_anyway() {
   done
 }
 
+# Lists may name versions that the archive has replaced since; updating them fixes that.
+install_patiently() {
+  if patiently attempt "$@" 2>/dev/null || done_anyway "$@"; then return; fi
+  refresh
+  if patiently attempt "$@" || done_anyway "$@"; then return; fi
+  if grep -qE 'Unable to locate package|has no installation candidate' "$work/said"; then
+    echo "Correct the name if the inventory lists this package, and otherwise the host's apt sources." >&2
+  fi
+  return 1
+}
+
 half_configured() { dpkg-query -W -f '${db:Status-Status} ${Package}\n' | sed -n 's/^half-configured //p'; }
 
 # Installs $wanted ("NAME" or "NAME=VERSION", separated by spaces), reinstalls $torn, and releases the holds on $held.
@@ -142,8 +153,6 @@ install_packages() {
   flock 9
   readable || restore_record
   options='-q -y -o Dpkg::Use-Pty=0'
-  # Lists may name versions that the archive has replaced since; updating them fixes that.
-  install() { patiently attempt "$@" || done_anyway "$@" || { refresh; patiently attempt "$@" || done_anyway "$@"; }; }
   if [ -n "$wanted" ]; then
     # dpkg refuses all work while a stat override names a deleted user or group. The package that creates the user
     # restores the override.
@@ -166,8 +175,8 @@ install_packages() {
     then
       refresh
     fi
-    if [ -n "$torn" ]; then install --reinstall $torn; fi
-    install $wanted
+    if [ -n "$torn" ]; then install_patiently --reinstall $torn; fi
+    install_patiently $wanted
     fact unfinished "$(half_configured)"
   fi
   if [ -n "$held" ]; then patiently apt-mark unhold $held; fi
