@@ -76,6 +76,9 @@ export function planStorage(site: Site): StoragePlan | undefined {
       "global/osd_pool_default_min_size": String(minimumCopies),
       "global/osd_pool_default_size": String(copies),
       "global/public_network": site.mesh.network,
+      // Ceph 20 looks for stray daemons when its manager starts, and then every 30 minutes. A new cluster's first host has not
+      // been added by then, and would be reported for that long.
+      "mgr/mgr/cephadm/stray_daemon_check_interval": "60",
       // By default, cephadm pulls the image's tag again and deploys one of the digests that it finds. That bypasses the lock
       // file, and the digest may be that of a single architecture.
       "mgr/mgr/cephadm/use_repo_digest": "false",

@@ -35,6 +35,13 @@ test("options: new and changed ones are set, undeclared ones removed, and the re
   ]);
 });
 
+test("an option that Ceph 18 does not know is forced", () => {
+  const name = "mgr/cephadm/stray_daemon_check_interval";
+  expect(configCommands({}, { [`mgr/${name}`]: "60" }).map(({ command }) => command)).toEqual([
+    { prefix: "config set", who: "mgr", name, value: "60", force: true },
+  ]);
+});
+
 // Broken by: checking only the declared level, which a more specific one overrides.
 test("an option that overrides a declared one is removed", () => {
   const declared = { "global/a": "1", "osd/b": "2" };

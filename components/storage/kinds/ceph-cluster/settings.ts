@@ -14,6 +14,9 @@ export function splitOption(key: string): { who: string; name: string } {
   return { who: key.slice(0, at), name: key.slice(at + 1) };
 }
 
+/** Ceph 18 stores such an option only if it is forced to. It takes effect with the upgrade. */
+const isUnknownToCeph18 = (key: string) => key.endsWith("/stray_daemon_check_interval");
+
 /** Changes one set of options into another: sets what is new or differs, and resets what is gone to its default. */
 export function configCommands(
   olds: Readonly<Record<string, string>>,
@@ -26,7 +29,8 @@ export function configCommands(
       return { to: "mon", command: { prefix: "config rm", ...splitOption(key) } };
     }),
     ...set.map(([key, value]): CephCommand => {
-      return { to: "mon", command: { prefix: "config set", ...splitOption(key), value } };
+      const force = isUnknownToCeph18(key) ? { force: true } : {};
+      return { to: "mon", command: { prefix: "config set", ...splitOption(key), value, ...force } };
     }),
   ];
 }
