@@ -63,7 +63,11 @@ export class MeshSite {
   /** Number of answered lines on each connection so far; undefined for a connection that broke. */
   async heard(): Promise<(number | undefined)[]> {
     const counts = this.hosts.map(async (host) => {
-      const said = await this.on(host, "systemctl is-active croft-talk; cat /run/croft-talk");
+      // The file exists only from the first answer on.
+      const said = await this.on(
+        host,
+        "systemctl is-active croft-talk; cat /run/croft-talk || echo 0",
+      );
       const [state, count] = said.trim().split("\n");
       return state === "active" ? Number(count) : undefined;
     });
