@@ -56,13 +56,19 @@ export function lastToLeave(
   return quorum.includes(stays) ? quorum.find((host) => host !== stays) : undefined;
 }
 
+/**
+ * cephadm deploys the daemons of all services one after another, so on slow hosts the last one waits minutes for its turn.
+ * A daemon that systemd has given up on ends the wait at once.
+ */
+const placementTimeoutSeconds = 900;
+
 /** Waits until exactly the declared hosts run it, so that what depends on the service finds it complete. */
 async function awaitPlacement(session: Session, inputs: CephServiceInputs): Promise<void> {
   const { members } = inputs;
   const { facts } = await until(
     session,
     members,
-    300,
+    placementTimeoutSeconds,
     (now) => (lastToLeave(now, inputs) === undefined ? pendingPlacement(now, inputs) : undefined),
     (now) => (now === undefined ? [] : missingDaemons(now, inputs)),
   );
