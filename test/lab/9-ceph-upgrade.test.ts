@@ -117,7 +117,7 @@ test("Ceph goes on when the run that upgrades it is killed, and the next run fol
     "Upgrading Ceph",
     `Measured by \`npx vitest run --project lab test/lab/9-ceph-upgrade\` on ${machine()}.
 
-From ${old} to ${today} on ${nodes.length} hosts, while files of 64 KiB were written one after another.
+From ${old} to ${today} on ${nodes.length} hosts, while files of 64 KiB were written one after another. The run was killed half-way and started again; the time covers both.
 
 | \`pulumi up\` | files written, all of them intact | longest time for one |
 | --- | --- | --- |
