@@ -14,17 +14,17 @@ import { type Document, documentOf, labWithWorker, recordingOf } from "../suppor
 
 const tried = new Set(allTamperings.flatMap(inputsOf).map(({ kind, input }) => `${kind} ${input}`));
 const still = new Set(
-  Object.entries(inputsWithoutDrift).flatMap(([kind, onChange]) =>
-    Object.keys(onChange).map((input) => `${kind} ${input}`),
+  Object.entries(inputsWithoutDrift).flatMap(([kind, inputs]) =>
+    Object.keys(inputs).map((input) => `${kind} ${input}`),
   ),
 );
-const onChange = async () =>
+const allInputs = async () =>
   [...(await loadKinds()).values()].flatMap(({ type, onChange }) =>
     Object.keys(onChange).map((input) => `${type} ${input}`),
   );
 
 test("every input of every kind has a case, or a reason to have none", async () => {
-  const without = (await onChange()).filter((input) => !tried.has(input) && !still.has(input));
+  const without = (await allInputs()).filter((input) => !tried.has(input) && !still.has(input));
   expect(without).toEqual([]);
 });
 
@@ -33,7 +33,7 @@ test("no input has both a case and a reason to have none", () => {
 });
 
 test("no case and no reason is about an unknown input", async () => {
-  const known = new Set(await onChange());
+  const known = new Set(await allInputs());
   const ours = [...tried, ...still].filter((input) => input.startsWith("croft:"));
   expect(ours.filter((input) => !known.has(input))).toEqual([]);
 });

@@ -51,7 +51,7 @@ const drifts = Number(process.env["CROFT_DRIFTS"] ?? 200);
 const together = 20;
 
 test.skipIf(wanted !== undefined)(
-  `${drifts} random drifts of single onChange are shown, and nothing else; seed ${seed}`,
+  `${drifts} random drifts of single fields are shown, and nothing else; seed ${seed}`,
   async () => {
     const random = new Random(seed);
     for (let left = drifts; left > 0;) {

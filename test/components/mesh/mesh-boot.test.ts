@@ -21,8 +21,8 @@ test("a name that does not resolve costs only the path to its peer, until it doe
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   mkdirSync(join(folder, "wg0.d"));
   const peer = (name: string, endpoint: string) => {
-    const onChange = { publicKey: `${name}=`, endpoint, allowedIps: [], keepaliveSeconds: 0 };
-    writeFileSync(join(folder, "wg0.d", `${name}.conf`), renderPeerFile(onChange));
+    const fields = { publicKey: `${name}=`, endpoint, allowedIps: [], keepaliveSeconds: 0 };
+    writeFileSync(join(folder, "wg0.d", `${name}.conf`), renderPeerFile(fields));
   };
   peer("a", "pi4.lan:51999");
   peer("b", "192.168.1.2:51999");

@@ -1,6 +1,6 @@
 import { ceph } from "./tamperings/storage/ceph";
 
-/** One command that changes many onChange at once, like an `rm -rf` in the wrong window. */
+/** One command that changes many resources at once, like an `rm -rf` in the wrong window. */
 export interface Blow {
   readonly title: string;
   /** A host, or "workstation" for commands that run there. */

@@ -183,7 +183,7 @@ const ways: Readonly<Record<string, Ways>> = {
   ],
 };
 
-/** Up to `most` drifts of single onChange, each of a different resource. */
+/** Up to `most` drifts of single fields, each of a different resource. */
 export function randomDrifts(
   resources: readonly Existing[],
   most: number,

@@ -52,7 +52,7 @@ export function gone(kind: string, name: string): Row {
   return { kind, name, fields: [], op: "create" };
 }
 
-/** The onChange that a case makes drift: the properties with which its paths begin. */
+/** The inputs that a case makes drift: the properties with which its paths begin. */
 export function inputsOf({ rows }: Tampering): { kind: string; input: string }[] {
   return rows.flatMap(({ kind, fields }) =>
     fields.map((path) => ({ kind, input: topLevel(path) })),
