@@ -117,7 +117,10 @@ test("containers reach each other by name, also one without ports that shares a 
 test("the status probes the web apps over HTTPS", async () => {
   const { layers, problems } = await statusOf(site);
   expect(layers, problems.join("\n")).toMatchObject({
-    pages: { state: "ok", summary: expect.stringMatching(/^([2-9]) of \1 pages/) as unknown },
+    pages: {
+      state: "ok",
+      summary: expect.stringMatching(/^([2-9]) of \1 web apps answering/) as unknown,
+    },
     certificates: { state: "ok" },
   });
 });
