@@ -2,7 +2,10 @@
 import { expect, test, vi } from "vitest";
 import type { HostAccess } from "../../../provider/access";
 import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { purgeRefusal } from "../../../components/storage/kinds/ceph-host/give-up";
+import {
+  purgeOfflineOsds,
+  purgeRefusal,
+} from "../../../components/storage/kinds/ceph-host/give-up";
 import { kind as hostKind } from "../../../components/storage/kinds/ceph-host/kind";
 import { settled } from "../../../components/storage/live/settled";
 import { kind as osdKind } from "../../../components/storage/kinds/ceph-osd/kind";
@@ -97,6 +100,24 @@ test("a dead host leaves the cluster together with its OSDs", async () => {
     { prefix: "orch host rm", hostname: "node3", offline: true, force: true },
     { prefix: "config rm" },
   ]);
+});
+
+// Broken by: judging by one read, which may fall into the restart of OSDs that follows a change of the monitors.
+test("the removal of a dead host waits for an OSD that is restarting", async () => {
+  let reads = 0;
+  class Restarting extends Storage {
+    override async probe(host: HostAccess) {
+      const answer = await super.probe(host);
+      const osds = osdDump.osds.map((osd, id) => (id === 0 ? { ...osd, up: 0 } : osd));
+      const restarting = JSON.stringify({ ...documents, status, osdDump: { ...osdDump, osds } });
+      return ++reads === 1 ? { ...answer, stdout: restarting } : answer;
+    }
+  }
+  const session = new Restarting();
+  const progress = vi.spyOn(session, "progress");
+  await purgeOfflineOsds(session, members.slice(0, 2), "node3");
+  expect(progress).toHaveBeenCalledWith(expect.stringContaining("waiting for osd.0 of node1"));
+  expect(session.commands()).toContainEqual(expect.objectContaining({ prefix: "osd purge" }));
 });
 
 // Broken by: trusting the inventory alone, which may call a host offline that only the workstation cannot reach.

@@ -1,5 +1,5 @@
-import { answering, ceph, type CephCommand, refreshDaemons } from "../../live/commands";
-import { drainRefusal } from "../../live/drain";
+import { ceph, type CephCommand, refreshDaemons } from "../../live/commands";
+import { drainRefusal, factsForDrain } from "../../live/drain";
 import type { ClusterFacts, OsdFacts } from "../../live/facts";
 import type { Members } from "../../live/read-cluster";
 import { untilCopied } from "../../live/space";
@@ -38,7 +38,7 @@ export async function purgeOfflineOsds(
   members: Members,
   hostname: string,
 ): Promise<void> {
-  const { facts } = await answering(session, members);
+  const facts = await factsForDrain(session, members, ({ machine }) => machine === hostname);
   const refusal = purgeRefusal(facts, hostname);
   if (refusal !== undefined) throw new Error(refusal);
   const ids = osdsOn(hostname, facts).map(({ id }) => id);

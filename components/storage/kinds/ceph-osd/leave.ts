@@ -1,5 +1,5 @@
-import { answering, ceph, type CephCommand } from "../../live/commands";
-import { drainRefusal } from "../../live/drain";
+import { ceph, type CephCommand } from "../../live/commands";
+import { drainRefusal, factsForDrain } from "../../live/drain";
 import type { Members } from "../../live/read-cluster";
 import { untilCopied } from "../../live/space";
 import type { Session } from "../../../../provider/kind";
@@ -15,7 +15,7 @@ export async function leave(
   id: number,
   zap: boolean,
 ): Promise<void> {
-  const { facts } = await answering(session, members);
+  const facts = await factsForDrain(session, members, (one) => one.id === id);
   const osd = facts.osds.find((one) => one.id === id);
   if (osd === undefined) return;
   const refusal = drainRefusal(facts, [osd]);
