@@ -142,10 +142,12 @@ RUN exit 1
   });
 
   test("a failed build has its last lines in the error, and pushes nothing", async () => {
+    // buildah relays stdout and stderr through separate pipes, so their order is fixed only between steps.
     const context = withShell({
       Dockerfile: `FROM scratch
 COPY root /
-RUN i=0; while [ $i -lt 50 ]; do echo line $((i += 1)); done; echo no such module >&2; exit 3
+RUN i=0; while [ $i -lt 50 ]; do echo line $((i += 1)); done
+RUN echo no such module >&2; exit 3
 `,
     });
     const error = await built("broken", context).catch((it: Error) => it.message);
