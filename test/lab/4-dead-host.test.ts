@@ -54,6 +54,8 @@ test("it leaves etcd, Kubernetes and Ceph when the inventory no longer has it", 
   expect(stdout).not.toContain("node3");
   expect(await ceph("osd tree")).not.toMatch(/node3|down/);
   expect(await ceph("mon dump")).not.toContain("node3");
+  // Broken by: a first manager that keeps the number of replicas of the bootstrap.
+  expect(await ceph("health detail")).not.toContain("TOO_FEW_OSDS");
   const page = await site.output("page");
   await eventually("the web app", 60, () => site.fetch(page));
 });

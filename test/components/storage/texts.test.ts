@@ -74,6 +74,10 @@ test("the initial settings are the global ones", () => {
   );
 });
 
+// Broken by: passing them to the bootstrap. With fewer replicas, the first manager would warn of too few OSDs.
+test("the defaults of pools are not in the bootstrap's file", () =>
+  expect(renderSettings({ "global/osd_pool_default_size": "3" })).toBe("[global]\n"));
+
 test("labels: only differences are changed", () => {
   const commands = labelCommands("node9", ["_admin", "old"], ["_admin", "new"]);
   expect(commands.map(({ command }) => command)).toEqual([

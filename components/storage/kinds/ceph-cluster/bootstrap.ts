@@ -62,10 +62,14 @@ async function surveyHost(session: Session, access: HostAccess): Promise<Found> 
   return { access, clusters: rows(stdout), begun: facts["begun"] ?? "", osds };
 }
 
-/** Options that must be set before the first daemon starts: the global ones, in the format of ceph.conf. */
+/**
+ * Options that must be set before the first daemon starts: the global ones, in the format of ceph.conf. The first manager
+ * keeps running with this file, which overrides the configuration database. The defaults of pools are therefore left out, since
+ * they change with `storage.replicas`.
+ */
 export function renderSettings(config: Readonly<Record<string, string>>): string {
   const lines = Object.entries(config)
-    .filter(([key]) => key.startsWith("global/"))
+    .filter(([key]) => key.startsWith("global/") && !key.startsWith("global/osd_pool_default_"))
     .map(([key, value]) => `${key.slice("global/".length)} = ${value}\n`)
     .sort();
   return `[global]\n${lines.join("")}`;
