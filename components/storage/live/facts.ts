@@ -133,6 +133,8 @@ export interface ClusterFacts {
   /** False if no manager answers for the orchestrator: hosts and services are then unknown. */
   readonly orchestrated: boolean;
   readonly hosts: readonly OrchestratedHost[];
+  /** Daemons that the orchestrator has not reconfigured since the last change of the monitor map: "osd.2". */
+  readonly outdatedDaemons: readonly string[];
   /** Service name to its specification, as `orch ls --export` has it. */
   readonly services: Readonly<Record<string, unknown>>;
   /** The orchestrator's own SSH key: hash of the private key, text of the public one. */

@@ -79,6 +79,9 @@ export function parseFacts(text: string): ClusterFacts {
       labels: [...h.labels].sort(),
       maintenance: /^maintenance$/i.test(h.status ?? ""),
     })),
+    outdatedDaemons: Object.entries<string>(raw.configuredAt ?? {})
+      .filter(([, time]) => Date.parse(time) < Date.parse(raw.monDump.modified))
+      .map(([daemon]) => daemon),
     services: Object.fromEntries(
       specifications(raw.services ?? "").map((spec: any) => [
         spec.service_name ?? spec.service_type,

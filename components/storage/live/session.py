@@ -147,6 +147,12 @@ def configuration():
     return (ask("mon", "config generate-minimal-conf") or "") + ("\n" + extra.strip() + "\n" if extra else "")
 
 
+def configured_at(hosts):
+    """When cephadm began to write each daemon's current configuration. It records this after the daemon's restart."""
+    records = [json.loads(stored("host." + host["hostname"]) or "{}") for host in hosts]
+    return {name: it.get("last_config") for record in records for name, it in record.get("daemon_config_deps", {}).items()}
+
+
 def read(with_manager=True):
     """Prints everything that the kinds read, as one JSON document, so that one round trip serves them all.
 
@@ -201,6 +207,7 @@ def read(with_manager=True):
         "orchestrator": orchestrator,
         "services": services,
         "hosts": hosts,
+        "configuredAt": configured_at(hosts or []),
     }
     print(json.dumps(found, default=str))
 

@@ -120,6 +120,33 @@ test("the removal of a dead host waits for an OSD that is restarting", async () 
   expect(session.commands()).toContainEqual(expect.objectContaining({ prefix: "osd purge" }));
 });
 
+// Broken by: ending once the monitors are in place, or waiting for the OSD of the dead host too.
+test("a change of the monitors ends only after cephadm has restarted the running OSDs", async () => {
+  const at = (time: string) => `2026-01-01T${time}:00.123456Z`;
+  const stageOf = (configured: string, up: number) =>
+    JSON.stringify({
+      ...documents,
+      status,
+      osdDump: { ...osdDump, osds: osdDump.osds.map((osd, id) => (id ? osd : { ...osd, up })) },
+      monDump: { modified: at("12:00") },
+      configuredAt: { "osd.0": at(configured), "osd.1": at("12:01"), "osd.2": at("11:00") },
+    });
+  const outdated = stageOf("11:00", 1);
+  const stages = [outdated, stageOf("12:02", 0), stageOf("12:02", 1)];
+  class Reconfiguring extends Storage {
+    override async probe(host: HostAccess) {
+      const isAwake = this.ran.some(({ stdin }) => stdin.includes("orch ps"));
+      return { ...(await super.probe(host)), stdout: isAwake ? stages.shift()! : outdated };
+    }
+  }
+  const session = new Reconfiguring();
+  const progress = vi.spyOn(session, "progress");
+  const declared = monitors("node1", "node2", "node3");
+  await serviceKind.update(session, declared, declared, ["specification"]);
+  expect(progress.mock.calls).toEqual([["waiting for cephadm to reconfigure osd.0"]]);
+  expect(stages).toEqual([]);
+});
+
 // Broken by: trusting the inventory alone, which may call a host offline that only the workstation cannot reach.
 test("a host is not purged while it is running or its copies are needed", () => {
   expect(purgeRefusal(facts, "node3")).toContain("its osd.2 is running");

@@ -6,6 +6,7 @@ import { readCluster, noManager } from "../../live/read-cluster";
 import { type Needed, stoppedDaemons } from "../../live/stopped-daemons";
 import { electionCommands, neverLeading } from "./election";
 import { hostsRunning } from "./living";
+import { awaitReconfiguredOsds } from "./reconfiguration";
 import type { CephServiceInputs } from "./resource";
 import { dead, listed, removal, restart } from "./restart";
 import { liveSpecification } from "./specification";
@@ -156,6 +157,7 @@ export const kind: Kind<CephServiceInputs> = {
     if (respecify) await ceph(session, members, [apply(news)]);
     await awaitPlacement(session, news);
     await restrictLeaders(session, news);
+    if (news.service === "mon") await awaitReconfiguredOsds(session, members);
   },
 
   async delete(session, { members, service }) {
