@@ -120,23 +120,30 @@ test("the removal of a dead host waits for an OSD that is restarting", async () 
   expect(session.commands()).toContainEqual(expect.objectContaining({ prefix: "osd purge" }));
 });
 
-// Broken by: ending once the monitors are in place, or waiting for the OSD of the dead host too.
-test("a change of the monitors ends only after cephadm has restarted the running OSDs", async () => {
+/** The cluster after its monitor map changed at noon, by when osd.0 was last configured and whether it is up. */
+function stageOf(configured: string, up: number): string {
   const at = (time: string) => `2026-01-01T${time}:00.123456Z`;
-  const stageOf = (configured: string, up: number) =>
-    JSON.stringify({
-      ...documents,
-      status,
-      osdDump: { ...osdDump, osds: osdDump.osds.map((osd, id) => (id ? osd : { ...osd, up })) },
-      monDump: { modified: at("12:00") },
-      configuredAt: { "osd.0": at(configured), "osd.1": at("12:01"), "osd.2": at("11:00") },
-    });
-  const outdated = stageOf("11:00", 1);
-  const stages = [outdated, stageOf("12:02", 0), stageOf("12:02", 1)];
+  return JSON.stringify({
+    ...documents,
+    status,
+    osdDump: { ...osdDump, osds: osdDump.osds.map((osd, id) => (id ? osd : { ...osd, up })) },
+    monDump: { modified: at("12:00") },
+    configuredAt: { "osd.0": at(configured), "osd.1": at("12:01"), "osd.2": at("11:00") },
+  });
+}
+
+test.each([
+  // Broken by: ending once the monitors are in place, or waiting for the OSD of the dead host too.
+  ["has not begun", stageOf("11:00", 1)],
+  // Broken by: reading which OSDs run only after the change.
+  ["is under way", stageOf("12:02", 0)],
+])("a change of the monitors waits for a restart of an OSD that %s", async (_, changed) => {
+  const stages = [changed, stageOf("12:02", 0), stageOf("12:02", 1)];
   class Reconfiguring extends Storage {
     override async probe(host: HostAccess) {
-      const isAwake = this.ran.some(({ stdin }) => stdin.includes("orch ps"));
-      return { ...(await super.probe(host)), stdout: isAwake ? stages.shift()! : outdated };
+      const hasRun = (prefix: string) => this.ran.some(({ stdin }) => stdin.includes(prefix));
+      const asleep = hasRun("orch apply") ? changed : text;
+      return { ...(await super.probe(host)), stdout: hasRun("orch ps") ? stages.shift()! : asleep };
     }
   }
   const session = new Reconfiguring();

@@ -6,7 +6,7 @@ import { readCluster, noManager } from "../../live/read-cluster";
 import { type Needed, stoppedDaemons } from "../../live/stopped-daemons";
 import { electionCommands, neverLeading } from "./election";
 import { hostsRunning } from "./living";
-import { awaitReconfiguredOsds } from "./reconfiguration";
+import { awaitReconfiguredOsds, runningOsds } from "./reconfiguration";
 import type { CephServiceInputs } from "./resource";
 import { dead, listed, removal, restart } from "./restart";
 import { liveSpecification } from "./specification";
@@ -149,6 +149,7 @@ export const kind: Kind<CephServiceInputs> = {
     const missing = hosts.filter((host) => !olds.hosts.includes(host));
     const stopped = members.filter(({ host, offline }) => missing.includes(host) && !offline);
     if (stopped.length > 0) await restart(session, news, stopped);
+    const osds = news.service === "mon" ? await runningOsds(session, members) : [];
     // Before monitors leave: one of those that stay must be able to lead.
     await restrictLeaders(session, news);
     if (news.service === "mon") await removeDeadMonitors(session, news);
@@ -157,7 +158,7 @@ export const kind: Kind<CephServiceInputs> = {
     if (respecify) await ceph(session, members, [apply(news)]);
     await awaitPlacement(session, news);
     await restrictLeaders(session, news);
-    if (news.service === "mon") await awaitReconfiguredOsds(session, members);
+    if (news.service === "mon") await awaitReconfiguredOsds(session, members, osds);
   },
 
   async delete(session, { members, service }) {
