@@ -21,6 +21,8 @@ export async function startWriting(site: LabSite, host: string, occasion: string
     host,
     `mkdir ${notes} && systemd-run --quiet --unit=${name} bash -c '${WRITE}' ${name}`,
   );
+  // A fault that came before the first file would not interrupt a writer.
+  await site.on(host, `timeout 120 sh -c 'until [ -s ${notes}/times ]; do sleep 0.2; done'`);
   return {
     count: async () => Number(await site.on(host, `wc -l <${notes}/times`)),
     async stop() {
