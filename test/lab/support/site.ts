@@ -8,6 +8,7 @@ import { Twin } from "../../../lab/twin/twin";
 import {
   changes,
   executed,
+  lineOf,
   type Remark,
   type ReportedRemark,
   type ReportedStep,
@@ -190,10 +191,13 @@ export class LabSite {
     }));
   }
 
-  /** @throws Error if no preview is empty within this time */
+  /** @throws Error with the steps of the last preview, if none is empty within this time */
   async quiet(seconds: number): Promise<void> {
-    const ask = async () => ((await this.preview()).length === 0 ? true : undefined);
-    await eventually("an empty preview", seconds, ask);
+    let steps: readonly Step[] = [];
+    const ask = async () => ((steps = await this.preview()).length === 0 ? true : undefined);
+    await eventually("an empty preview", seconds, ask).catch(({ message }: Error) => {
+      throw new Error([message, ...steps.map(lineOf)].join("\n"));
+    });
   }
 
   /** Response body of a URL; undefined if there is none. */
