@@ -118,7 +118,8 @@ export class LabSite {
   /** Runs a lab command on this stack: `npm run lab -- COMMAND --stack STACK ARGS`. */
   async lab(command: string, ...args: readonly string[]): Promise<string> {
     const argv = ["dist/lab/main.js", command, "--stack", this.stack, ...args];
-    const done = await new LabSite(this.environment, this.stack).run("node", argv, 900);
+    // `up` and `hosts` first build what the cache lacks, such as another version of Kubernetes.
+    const done = await new LabSite(this.environment, this.stack).run("node", argv, 2400);
     if (done.code !== 0) throw new Error(`${argv.join(" ")}: exit ${done.code}\n${tail(done)}`);
     return done.stdout;
   }
