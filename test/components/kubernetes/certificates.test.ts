@@ -10,6 +10,7 @@ import {
   reconfigure,
   restoreAuthorities,
 } from "../../../components/kubernetes/kinds/control-plane/repairing";
+import { renewCertificates } from "../../../components/kubernetes/kinds/control-plane/renewing";
 import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
 import {
   certificateExpiries,
@@ -30,6 +31,7 @@ import {
   others,
   running,
 } from "./node-inputs";
+import { kubeconfigPhase } from "./stand-in-kubeadm";
 import { StandInHost } from "./stand-in-host";
 
 const end = Date.parse(new X509Certificate(authority).validTo);
@@ -247,13 +249,30 @@ test("the kubelet's bootstrap kubeconfig has the API's name, the declared CA and
     users: [{ user: { token: "abcdef.0123456789abcdef" } }],
   }));
 
+/** Runs the renewal of a control plane whose admin.conf and scheduler.conf have no certificate. */
+async function renewKubeconfigs(host: StandInHost): Promise<void> {
+  const facts = { certificates: "", servers: "# admin.conf\n# scheduler.conf\n" };
+  const session = new FakeSession({ node3: { ...running(others)["node3"], ...facts } });
+  await renewCertificates(session, inputs);
+  for (const { script, stdin } of session.ran) await host.run(inputs.access, script, { stdin });
+}
+
 // Broken by: moving only files out of the way. If a container was started without its kubeconfig, containerd has
 // created a directory.
 test("a directory in place of a kubeconfig is moved out of the way of the new one", async () => {
-  const made = "echo new >/etc/kubernetes/scheduler.conf";
-  const host = new StandInHost({}, { "etc/scheduler.conf/kept": "" });
-  const text = onNode(`renew() { ${made}; }\nregenerate "$etc/scheduler.conf" renew`);
-  await host.run(access("a"), { text });
-  expect(host.text("etc/scheduler.conf")).toBe("new\n");
+  const commands = { kubeadm: kubeconfigPhase, crictl: "" };
+  const host = new StandInHost(commands, { "etc/scheduler.conf/kept": "", "own/member": "digest" });
+  await renewKubeconfigs(host);
+  expect(host.text("etc/scheduler.conf")).toBe("new scheduler\n");
   expect(host.text("etc/scheduler.conf.off/kept")).toBe("");
+});
+
+// Broken by: removing the empty file that the kubelet has created, before kubeadm writes the new one.
+test("a scheduler that restarts during the renewal gets its kubeconfig", async () => {
+  const containerStart = "[ -e $host/etc/scheduler.conf ] || mkdir $host/etc/scheduler.conf";
+  const commands = { kubeadm: `${containerStart}\n${kubeconfigPhase}`, crictl: "" };
+  const host = new StandInHost(commands, { "etc/scheduler.conf": "", "own/member": "digest" });
+  await renewKubeconfigs(host);
+  expect(host.text("etc/admin.conf")).toBe("new admin\n");
+  expect(host.text("etc/scheduler.conf")).toBe("new scheduler\n");
 });

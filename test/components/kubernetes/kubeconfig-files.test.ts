@@ -14,6 +14,7 @@ import {
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { authority, controlPlaneInputs, nodeInputs } from "./node-inputs";
+import { kubeconfigPhase } from "./stand-in-kubeadm";
 import { StandInHost } from "./stand-in-host";
 
 const own = "10.66.0.13:6443";
@@ -202,17 +203,16 @@ const astray = (kubeadm: string) => {
   );
 };
 
-test("a kubeconfig that leads elsewhere is recreated", async () => {
-  const host = astray('[ ! -e $host/etc/scheduler.conf ] && echo "$*" >$host/etc/scheduler.conf');
+// Broken by: removing the old file first. A scheduler that starts in that moment leaves a directory in its place.
+test("a kubeconfig that leads elsewhere is replaced, and is never missing", async () => {
+  const host = astray(`[ -f $host/etc/scheduler.conf ] || exit 1\n${kubeconfigPhase}`);
   await restoreKubeconfigs(host, controlPlaneInputs);
-  expect(host.text("etc/scheduler.conf")).toMatch(/^init phase kubeconfig scheduler --config /);
-  expect(host.text("etc/scheduler.conf.old")).toBe(undefined);
+  expect(host.text("etc/scheduler.conf")).toBe("new scheduler\n");
 });
 
 // Broken by: removing it before kubeadm has made another. The scheduler would be down, and show a missing certificate.
 test("a kubeconfig that kubeadm could not recreate stays as it was", async () => {
-  const host = astray("echo half >$host/etc/scheduler.conf; echo no luck >&2; exit 1");
+  const host = astray(`${kubeconfigPhase}\necho no luck >&2; exit 1`);
   await expect(restoreKubeconfigs(host, controlPlaneInputs)).rejects.toThrow("no luck");
   expect(host.text("etc/scheduler.conf")).toContain("proxy-url");
-  expect(host.text("etc/scheduler.conf.old")).toBe(undefined);
 });

@@ -49,14 +49,21 @@ receive_authorities() {
   done
 }
 
-# kubeadm keeps an existing kubeconfig even if it points to another server, so the file has to be out of the way.
+# `issue_kubeconfig FILE`: kubeadm keeps an existing kubeconfig, so it writes to an empty directory. The live file is
+# replaced atomically: if a container started while it was missing, containerd would create a directory in its place.
+issue_kubeconfig() {
+  scratch
+  kubeadm_step init phase kubeconfig "${1%.conf}" --kubeconfig-dir "$tmp" --config $TRANSIENT_CONFIG_FILE
+  put 600 "$etc/$1" <"$tmp/$1"
+}
+
 recreate_kubeconfigs() {
   on_node
   receive_files
   own_server
   for name in $names; do
     progress "recreating $name"
-    regenerate "$etc/$name" kubeadm_step init phase kubeconfig "${name%.conf}" --config $TRANSIENT_CONFIG_FILE
+    issue_kubeconfig "$name"
     case $name in admin.conf) ;; *) restart_pod "kube-${name%.conf}" ;; esac
   done
   rm -f $TRANSIENT_CONFIG_FILE
@@ -113,20 +120,22 @@ renew_certificates() {
   touch "$own/renewing"
   step() { kubeadm_step "$@" --config $TRANSIENT_CONFIG_FILE; }
   progress "renewing certificates"
-  # kubeadm keeps existing files, even one without a certificate (on which it then fails) or with another identity's. If a
-  # container was started without its file, containerd has created a directory of that name.
+  # kubeadm keeps existing files, even one without a certificate (on which it then fails) or with another identity's.
   for f in $useless; do
-    for path in "$etc/$f" "$etc/pki/$f"; do
-      aside "$path"
-      rm -f "$path"
-    done
+    case $f in
+      super-admin.conf) rm -f "$etc/$f" ;;
+      *.conf) issue_kubeconfig "$f" ;;
+      *.crt)
+        aside "$etc/pki/$f"
+        rm -f "$etc/pki/$f"
+        ;;
+    esac
   done
   # kubeadm renews only existing certificates, and fails on a certificate without its key or a key without its certificate.
   missing=
   for f in $SERVER_CERTIFICATES; do
     case $f in
-      *.conf) [ -s "$etc/$f" ] || step init phase kubeconfig "${f%.conf}" ;;
-      *)
+      *.crt)
         [ -s "$etc/pki/$f" ] && [ -s "$etc/pki/${f%.crt}.key" ] && continue
         rm -f "$etc/pki/$f" "$etc/pki/${f%.crt}.key"
         missing=yes
