@@ -1,4 +1,4 @@
-import { noObjectCache } from "../components/storage/live/client-files";
+import { fuseArguments, invalidateCallback } from "../components/storage/live/fuse-options";
 import { LabSite } from "../test/lab/support/site";
 import { machine, median, say, writePart } from "./page";
 
@@ -9,10 +9,14 @@ const mount = "/mnt/croft-bench";
 /** Options of ceph-fuse that might keep it from serving stale data. The first is Ceph's default. */
 const candidates = [
   "--client_oc=true",
-  noObjectCache.argument,
+  "--client_oc=false",
+  fuseArguments,
   "--client_oc_size=0",
   "--client_debug_force_sync_read=true",
 ];
+
+/** Overrides the monitors' value. A later argument overrides this one. */
+const cephDefault = `--${invalidateCallback}=true`;
 
 /** Makes the next read of `file` ask ceph-fuse, and not the kernel's page cache. */
 const uncached = "dd if=file iflag=nocache count=0 status=none";
@@ -25,6 +29,8 @@ const checks = {
   "after a plain write": `echo old | dd of=file conv=fsync status=none
     python3 -c 'import os; f = os.open("file", os.O_RDWR); os.pwrite(f, b"new", 0)
 os.posix_fadvise(f, 0, 0, os.POSIX_FADV_DONTNEED); os.write(1, os.pread(f, 3, 0))'`,
+  "after another client's write": `echo old >shared; cat shared >/dev/null
+    echo new | dd of=/srv/home/bench/shared conv=notrunc,fsync status=none; head -c 3 shared`,
 };
 
 const jobs = {
@@ -32,6 +38,7 @@ const jobs = {
   "100 files": "for n in $(seq 100); do head -c 8192 /dev/zero >small$n; done; sync small*",
   "100 commits": "dd if=/dev/zero of=journal bs=4k count=100 oflag=dsync status=none",
   "500 appends": "dd if=/dev/zero of=log bs=4k count=500 conv=fsync status=none",
+  "500 rereads": "for n in $(seq 5); do cat small* >/dev/null; done",
 };
 
 /** `npm run bench -- mounts`: which options of ceph-fuse read what was written, and what they cost. The lab must be up. */
@@ -68,7 +75,8 @@ export async function mounts(): Promise<void> {
     `Measured by \`npm run bench -- mounts\` on ${machine()}.
 
 One host mounts the CephFS with each option in turn, ${ROUNDS} times. Times are medians, relative to Ceph's default in the first row.
-Every job writes, and ends when the OSDs have its data; commits and appends have 4 KiB each. Croft uses \`${noObjectCache.argument}\`.
+A job that writes ends when the OSDs have its data; commits and appends have 4 KiB each. The last job opens and reads the 100 files
+five times. Croft uses \`${fuseArguments}\`.
 
 ${table.join("\n")}
 `,
@@ -82,7 +90,7 @@ function script(option: string): string {
     `begun=$(date +%s.%N); ${job}; date +%s.%N | awk -v begun="$begun" '{ print $1 - begun }'`;
   return `set -e
     mkdir -p ${mount} /srv/home/bench
-    ceph-fuse --conf ${own}/ceph.conf --keyring ${own}/keyring --id home --client_fs home -r /bench ${option} ${mount} >/dev/null 2>&1
+    ceph-fuse --conf ${own}/ceph.conf --keyring ${own}/keyring --id home --client_fs home -r /bench ${cephDefault} ${option} ${mount} >/dev/null 2>&1
     trap 'cd /; umount ${mount}; rm -rf /srv/home/bench; rmdir ${mount}' EXIT
     cd ${mount}
     ${Object.values(checks)

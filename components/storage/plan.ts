@@ -1,4 +1,5 @@
 import { type Host, mountingHosts, type Site, withRole } from "../../inventory/site";
+import { invalidateCallback } from "./live/fuse-options";
 import { disallowedLeaders, monitorsAmong, tiebreakerOf } from "./monitors";
 
 /** Where the daemons of a service run, by host name, sorted. */
@@ -72,6 +73,9 @@ export function planStorage(site: Site): StoragePlan | undefined {
       ...(tiebreaker && { "mon/mon_osd_min_up_ratio": "0.000000" }),
       // Clients name their region when they create a bucket, unless it is us-east-1, and a gateway knows only its own.
       ...(storage.objects && { "global/rgw_relaxed_region_enforcement": "true" }),
+      // The monitors pass this on to mounts that were started without it: those of laptops, of hosts that were off, and of the
+      // hosts that take over pods while CephRemount drains another.
+      [`client/${invalidateCallback}`]: "false",
       "global/mon_allow_pool_delete": "false",
       "global/osd_pool_default_min_size": String(minimumCopies),
       "global/osd_pool_default_size": String(copies),

@@ -1,4 +1,5 @@
-import { noObjectCache, renderConfiguration, renderKeyring } from "./live/client-files";
+import { renderConfiguration, renderKeyring } from "./live/client-files";
+import { fuseSection } from "./live/fuse-options";
 import type { ServicePlan } from "./plan";
 
 /** Text by path under /etc/ceph/. */
@@ -15,7 +16,7 @@ export function renderClientFiles(
   monitors: readonly string[],
 ): ClientFiles {
   return {
-    "ceph.conf": renderConfiguration(fsid, monitors) + noObjectCache.section,
+    "ceph.conf": renderConfiguration(fsid, monitors) + fuseSection,
     [`ceph.client.${client}.keyring`]: renderKeyring(`client.${client}`, key),
   };
 }

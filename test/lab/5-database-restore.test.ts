@@ -19,16 +19,6 @@ const replicas = () => data.kubectl("-n slow get deployment slow -o jsonpath={.s
 const stopped = () =>
   eventually("the stop of slow", 240, async () => (await replicas()) === "0" || undefined);
 
-// Broken by: ceph-fuse's object cache.
-test("a host reads what it has written with O_DIRECT", async () => {
-  const read = await data.site.on(
-    "node1",
-    `cd /srv/home; echo old | dd of=direct bs=64k conv=sync,fsync status=none; cat direct >/dev/null
-    echo new | dd of=direct bs=16k oflag=direct conv=sync,notrunc,fsync status=none; head -c 3 direct; rm direct`,
-  );
-  expect(read).toBe("new");
-});
-
 test("the status lists a release without a backup, with its size", async () => {
   expect(await data.attention(/^release slow$/)).toEqual([
     expect.stringMatching(

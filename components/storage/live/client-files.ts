@@ -30,14 +30,3 @@ export function grantCommand(...grant: Parameters<typeof renderGrant>): CephComm
 
 /** The unit that mounts a CephFS on a managed host. */
 export const mountUnit = (filesystem: string): string => `croft-cephfs-${filesystem}.service`;
-
-/**
- * A write with O_DIRECT, as by MariaDB, bypasses ceph-fuse's object cache and leaves the old bytes in it. Other readers on that
- * machine, such as a backup, then get these. docs/benchmarks.md has the cost of disabling the cache, and the settings that
- * do not help.
- */
-export const noObjectCache = {
-  /** For managed hosts, where the command line then shows what a running mount uses. */
-  argument: "--client_oc=false",
-  section: "[client]\nclient_oc = false\n",
-};

@@ -1,4 +1,4 @@
-/** The order in which hosts get a mount without ceph-fuse's object cache. A tampering case of the lab runs it on real hosts. */
+/** The order in which hosts get a mount with Croft's options of ceph-fuse. test/lab/9-moving-databases runs it on real hosts. */
 import { expect, test } from "vitest";
 import { kind } from "../../../components/storage/kinds/ceph-remount/kind";
 import { renderClientFiles } from "../../../components/storage/render";
@@ -9,7 +9,11 @@ import { recordingOf, stackDocument } from "../../support/stacks";
 import { access, FakeSession } from "../kubernetes/fake-session";
 
 const ready = { member: "yes", ready: "yes" };
-const hosts = { a: { ...ready, cached: "yes" }, b: ready, c: { ...ready, cached: "yes" } };
+const hosts = {
+  a: { ...ready, object_cache: "yes", page_cache: "yes" },
+  b: ready,
+  c: { ...ready, page_cache: "yes" },
+};
 const inputs = {
   filesystem: "home",
   mountPoint: "/srv/home",
@@ -17,6 +21,7 @@ const inputs = {
   nodes: ["a", "b", "c", "off"],
   controlPlanes: [access("b")],
   withObjectCache: [],
+  withPageCache: [],
 };
 
 /** Each script's function, with the node that it is about. */
@@ -26,34 +31,57 @@ const steps = ({ ran }: FakeSession) =>
       `${script.text.trimEnd().split("\n").at(-1)} ${script.vars?.["node"] ?? host}`,
   );
 
-test("hosts with the cache are named, and are drained and remounted one after another", async () => {
+test("hosts with an unsafe cache are named, and are drained and remounted one after another", async () => {
   const session = new FakeSession(hosts);
-  expect((await kind.read(session, inputs))?.inputs.withObjectCache).toEqual(["a", "c"]);
+  expect((await kind.read(session, inputs))?.inputs).toEqual({
+    ...inputs,
+    withObjectCache: ["a"],
+    withPageCache: ["a", "c"],
+  });
   expect(await kind.warn!(session, inputs)).toEqual([
     expect.stringMatching(/^a, c: .* drains one host at a time/),
   ]);
   await kind.create(session, inputs);
-  expect(steps(session)).toEqual(
-    ["a", "c"].flatMap((node) => [
+  expect(steps(session)).toEqual([
+    "await_option c",
+    ...["a", "c"].flatMap((node) => [
       ...["await_backups", "move_pods", "remount", "admit_pods"].map((step) => `${step} ${node}`),
       "await_pods b",
     ]),
-  );
+  ]);
 });
 
-test("a host that cannot be drained keeps its mount and its pods, and the next does not begin", async () => {
-  class Blocked extends FakeSession {
+/** A session in which the script with this function fails. */
+function failingAt(step: string, message: string): FakeSession {
+  class Failing extends FakeSession {
     override async run(to: HostAccess, script: Script) {
       const answer = await super.run(to, script);
-      if (script.text.endsWith("move_pods\n")) throw new Error("disruption budget");
+      if (script.text.endsWith(`${step}\n`)) throw new Error(message);
       return answer;
     }
   }
-  const session = new Blocked(hosts);
+  return new Failing(hosts);
+}
+
+test("no host is drained while another would serve its stale pages", async () => {
+  const session = failingAt("await_option", "timed out");
+  await expect(kind.create(session, inputs)).rejects.toThrow(
+    /^no host was drained, .* on c; run `systemctl restart croft-cephfs-home.service` there.*timed out/,
+  );
+  expect(steps(session)).toEqual(["await_option c"]);
+});
+
+test("a host that cannot be drained keeps its mount and its pods, and the next does not begin", async () => {
+  const session = failingAt("move_pods", "disruption budget");
   await expect(kind.create(session, inputs)).rejects.toThrow(
     /^a cannot be drained; .*reboot a.*disruption budget/,
   );
-  expect(steps(session)).toEqual(["await_backups a", "move_pods a", "admit_pods a"]);
+  expect(steps(session)).toEqual([
+    "await_option c",
+    "await_backups a",
+    "move_pods a",
+    "admit_pods a",
+  ]);
 });
 
 test("nodes are settled before it, and releases and Borg's cache come after it", async () => {
@@ -63,12 +91,13 @@ test("nodes are settled before it, and releases and Borg's cache come after it",
   });
   const before = (name: string) => [...ancestors(resources).get(name)!];
   const remount = `${kind.type} storage-home`;
+  expect(before(remount)).toContain("croft:storage:CephCluster storage");
   expect(before(remount)).toContain("croft:kubernetes:ControlPlane kubernetes-node3");
   expect(before("kubernetes:helm.sh/v3:Release releases-visits")).toContain(remount);
   expect(before("croft:backups:HostBackup backups-node1")).toContain(remount);
 });
 
-test("a laptop mounts without the object cache too", () =>
+test("a laptop mounts with the same options", () =>
   expect(renderClientFiles("home.laptop", "key", "id", ["10.9.8.1"])["ceph.conf"]).toMatch(
-    /\n\[client\]\nclient_oc = false\n$/,
+    /\n\[client\]\nclient_oc = false\nfuse_use_invalidate_cb = false\n$/,
   ));

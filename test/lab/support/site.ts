@@ -133,8 +133,8 @@ export class LabSite {
     return done.stdout;
   }
 
-  /** What `lab shell` would find out each time. That takes it a second of CPU time, which tests that poll would take from the hosts. */
-  private async loginTo(host: string): Promise<readonly string[]> {
+  /** The arguments of ssh. `lab shell` needs a second of CPU time for them, which tests that poll would take from the hosts. */
+  async loginTo(host: string): Promise<readonly string[]> {
     if (!this.logins.has(host)) {
       const twin = await Twin.existing(this.stack);
       this.logins.set(host, sshArguments(twin.paths, twin.host(host)));

@@ -51,6 +51,6 @@ export function widened(inventory: string): string {
 export const leftAlone: Readonly<Record<string, string>> = {
   "croft:storage:CephClient": "the site's own key, made once",
   "croft:storage:CephHealth": "asks Ceph and changes nothing",
-  "croft:storage:CephRemount": "acts only on mounts that 0.1.0 has made",
+  "croft:storage:CephRemount": "acts only on mounts that 0.1.0 or 0.2.0 has made",
   "croft:volumes:VolumesPlace": "refuses another location, and changes nothing",
 };

@@ -1,6 +1,7 @@
 import { bracketed } from "../../../../provider/text";
 import { meshInterfaces } from "../../../mesh/live/names";
-import { noObjectCache, renderConfiguration, renderKeyring } from "../../live/client-files";
+import { renderConfiguration, renderKeyring } from "../../live/client-files";
+import { fuseArguments } from "../../live/fuse-options";
 import type { CephMountInputs } from "./resource";
 
 function folder({ filesystem }: CephMountInputs): string {
@@ -48,7 +49,7 @@ export function renderUnit(driver: "kernel" | "fuse", inputs: CephMountInputs): 
           "Type=exec",
           clear,
           `ExecStart=/usr/bin/ceph-fuse -f --conf ${folder(inputs)}/ceph.conf --keyring ${folder(inputs)}/keyring` +
-            ` --id ${client} --client_fs ${filesystem} ${noObjectCache.argument} ${mountPoint} -o noatime`,
+            ` --id ${client} --client_fs ${filesystem} ${fuseArguments} ${mountPoint} -o noatime`,
           `ExecStopPost=-/bin/umount --lazy --quiet ${mountPoint}`,
         ];
   return [

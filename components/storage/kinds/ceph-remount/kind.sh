@@ -1,13 +1,21 @@
 . ../../../../provider/waiting.sh
 . ../../../kubernetes/live/node/node.sh
 
-# Fact `cached`, if the unit's process is a ceph-fuse that has its object cache.
+# Facts `object_cache` and `page_cache`, if the unit's process is a ceph-fuse that was started without the option against it.
 read_remount() {
   command_line=$(tr '\000' ' ' 2>/dev/null <"/proc/$(systemctl show -P MainPID "$unit")/cmdline")
-  case $command_line in
-    *" $NO_OBJECT_CACHE "*) ;;
-    *ceph-fuse*) fact cached yes ;;
-  esac
+  case $command_line in *ceph-fuse*) ;; *) return 0 ;; esac
+  case $command_line in *" $NO_OBJECT_CACHE "*) ;; *) fact object_cache yes ;; esac
+  case $command_line in *" $NO_INVALIDATE_CALLBACK "*) ;; *) fact page_cache yes ;; esac
+}
+
+drops_pages() {
+  pid=$(systemctl show -P MainPID "$unit")
+  [ "$(python3 -c "$READ_OPTION" /run/ceph/ceph-client.*."$pid".*.asok "$INVALIDATE_CALLBACK" 2>/dev/null)" = false ]
+}
+
+await_option() {
+  await 60 "ceph-fuse to get $INVALIDATE_CALLBACK = false from the monitors" drops_pages
 }
 
 is_mounted() { within 5 findmnt --mountpoint "$mount" >/dev/null && within 5 find "$mount" -maxdepth 1 -mindepth 1 -quit; }

@@ -1,19 +1,24 @@
 import type { HostAccess } from "../../../../provider/access";
 import type { Kind, Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import { shellFile, shellScripts } from "../../../../provider/shell-file";
 import { backupConstants, longestBackupSeconds } from "../../../backups/live/places";
 import { changeNode } from "../../../kubernetes/live/node/drain";
 import { readyControlPlane } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
-import { mountUnit, noObjectCache } from "../../live/client-files";
+import { mountUnit } from "../../live/client-files";
+import { disablingArgument, invalidateCallback, objectCache } from "../../live/fuse-options";
 import type { CephRemountInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh", {
   ...nodeConstants,
   ...backupConstants,
-  NO_OBJECT_CACHE: noObjectCache.argument,
+  NO_OBJECT_CACHE: disablingArgument(objectCache),
+  NO_INVALIDATE_CALLBACK: disablingArgument(invalidateCallback),
+  INVALIDATE_CALLBACK: invalidateCallback,
+  READ_OPTION: shellFile(__dirname, "read-option.py"),
 });
 const READ = script("read_remount");
+const AWAIT_OPTION = script("await_option");
 const AWAIT_BACKUPS = script("await_backups");
 const REMOUNT = script("remount");
 const UNREADY = script("read_unready");
@@ -28,25 +33,29 @@ export const kind: Kind<CephRemountInputs> = {
     nodes: "silent",
     controlPlanes: "silent",
     withObjectCache: "update",
+    withPageCache: "update",
   },
   onlyChecks: true,
   id: ({ filesystem }) => filesystem,
   sentence: (verb, { mountPoint }) =>
     verb === "delete"
       ? `leave the mounts of ${mountPoint} as they are`
-      : `remount ${mountPoint} where ceph-fuse has its object cache`,
+      : `remount ${mountPoint} where ceph-fuse can serve stale data`,
 
   async read(reader, declared) {
-    const cached = await cachedHosts(reader, declared);
-    return { inputs: { ...declared, withObjectCache: cached.map(({ host }) => host) } };
+    const mounts = await outdatedMounts(reader, declared);
+    const withObjectCache = namesOf(mounts.filter((one) => one.hasObjectCache));
+    const withPageCache = namesOf(mounts.filter((one) => one.keepsPages));
+    return { inputs: { ...declared, withObjectCache, withPageCache } };
   },
 
   async warn(reader, declared) {
-    const names = (await cachedHosts(reader, declared)).map(({ host }) => host);
+    const names = namesOf(await outdatedMounts(reader, declared));
     if (names.length === 0) return [];
     return [
-      `${names.join(", ")}: ceph-fuse has its object cache, which can give backups stale data. \`pulumi up\` drains one host at a ` +
-        `time and mounts ${declared.mountPoint} again. Make new backups of your releases afterwards`,
+      `${names.join(", ")}: ceph-fuse was started with a cache that can give databases and backups stale data. \`pulumi up\` drains ` +
+        `one host at a time and mounts ${declared.mountPoint} again. Afterwards, check your databases and make new backups, as ` +
+        "docs/upgrading.md describes",
     ];
   },
 
@@ -55,17 +64,51 @@ export const kind: Kind<CephRemountInputs> = {
   delete: () => Promise.resolve(),
 };
 
+interface RunningMount {
+  readonly access: HostAccess;
+  readonly hasObjectCache: boolean;
+  readonly keepsPages: boolean;
+}
+
+const namesOf = (mounts: readonly RunningMount[]) => mounts.map(({ access }) => access.host);
+
 /** A host that is declared offline is remounted once it is back. */
-async function cachedHosts(reader: Reader, inputs: CephRemountInputs): Promise<HostAccess[]> {
+async function outdatedMounts(reader: Reader, inputs: CephRemountInputs): Promise<RunningMount[]> {
   const online = inputs.hosts.filter(({ offline }) => offline !== true);
   const vars = { unit: mountUnit(inputs.filesystem) };
-  const answers = await Promise.all(online.map((host) => reader.probe(host, { text: READ, vars })));
-  return online.filter((_, at) => "cached" in answers[at]!.facts);
+  const mounts = await Promise.all(
+    online.map(async (access) => {
+      const { facts } = await reader.probe(access, { text: READ, vars });
+      return { access, hasObjectCache: "object_cache" in facts, keepsPages: "page_cache" in facts };
+    }),
+  );
+  return mounts.filter((one) => one.hasObjectCache || one.keepsPages);
+}
+
+/**
+ * A drain moves databases to hosts that still have their old mount. Those must drop their stale pages first, which they do once
+ * CephCluster's option has reached them. Cordoning them instead would leave the first host's pods with no place to go.
+ */
+async function awaitOption(session: Session, access: HostAccess, unit: string) {
+  try {
+    await session.run(access, { text: AWAIT_OPTION, vars: { unit } });
+  } catch (error) {
+    throw new Error(
+      `no host was drained, because a database could read stale data on ${access.host}; run ` +
+        `\`systemctl restart ${unit}\` there, which also restarts its containers that use the CephFS, and run ` +
+        `\`pulumi up\` again: ${(error as Error).message}`,
+      { cause: error },
+    );
+  }
 }
 
 async function remountAll(session: Session, inputs: CephRemountInputs): Promise<void> {
   const vars = { unit: mountUnit(inputs.filesystem), mount: inputs.mountPoint };
-  for (const access of await cachedHosts(session, inputs)) {
+  const mounts = await outdatedMounts(session, inputs);
+  // The first is remounted before any pod moves to it.
+  for (const { access, keepsPages } of mounts.slice(1))
+    if (keepsPages) await awaitOption(session, access, vars.unit);
+  for (const { access } of mounts) {
     const options = { timeoutSeconds: longestBackupSeconds };
     const remount = () => session.run(access, { text: REMOUNT, vars }, options);
     // Also before the drain, so that no pod waits for a long backup.

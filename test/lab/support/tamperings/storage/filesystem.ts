@@ -209,14 +209,19 @@ export const filesystemTamperings: readonly Tampering[] = [
     },
   },
   {
-    title: "a ceph-fuse that runs with its object cache",
+    title: "a ceph-fuse that runs with Ceph's default caches",
     host: "node2",
     command: `unit=/etc/systemd/system/croft-cephfs-home.service
-      sed -i.kept 's/ --client_oc=false//' $unit && systemctl daemon-reload && systemctl restart croft-cephfs-home.service &&
+      sed -i.kept 's/ --client_oc=false --fuse_use_invalidate_cb=false//' $unit && systemctl daemon-reload && systemctl restart croft-cephfs-home.service &&
       mv $unit.kept $unit && systemctl daemon-reload && until findmnt /srv/home; do sleep 1; done && sleep 40`,
-    rows: [row("croft:storage:CephRemount", "storage-home", "withObjectCache[0]")],
+    rows: [
+      row("croft:storage:CephRemount", "storage-home", "withObjectCache[0]", "withPageCache[0]"),
+    ],
     alone: "its repair drains the host",
-    proof: { command: "pgrep -cf '^/usr/bin/ceph-fuse .*client_oc=false'", prints: "1" },
+    proof: {
+      command: "pgrep -cf '^/usr/bin/ceph-fuse .*client_oc=false --fuse_use_invalidate_cb=false'",
+      prints: "1",
+    },
   },
   {
     title: "CephFS that will not be mounted at boot",
