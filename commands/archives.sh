@@ -12,6 +12,12 @@ describe_archive() {
   borg info --lock-wait 600 --json "$repository::$archive"
 }
 
+# Prints the version of the files cache that a host's backup was made with. Exit code 1 means that it has no such note.
+print_cache_version() {
+  use_borg
+  borg extract --lock-wait 600 --stdout "$repository::$archive" "${CACHE_VERSION_NOTE#/}" || [ $? = 1 ]
+}
+
 # Prints, as JSON, what restoring $path from $archive would change.
 survey_path() {
   use_borg

@@ -1,6 +1,7 @@
 import { parseComment } from "../components/backups/live/archive-comment";
 import {
   backupConstants,
+  cephfsCacheVersion,
   longestBackupSeconds,
   releaseSeries,
   stateNote,
@@ -8,6 +9,7 @@ import {
 } from "../components/backups/live/places";
 import type { HostBackupPlan } from "../components/backups/plan";
 import type { Versions } from "../components/releases/versions";
+import { isWithin } from "../inventory/validate/mounts";
 import { accessOf } from "../provider/access";
 import { shellScripts } from "../provider/shell-file";
 import { UsageError } from "./command-line";
@@ -65,22 +67,44 @@ export async function inspectArchive(
     timeoutSeconds: TIMEOUT_SECONDS,
   });
   const { stats, comment } = (JSON.parse(stdout) as ArchiveInfo).archives[0];
-  const { problem, versions } = parseComment(comment);
-  // Croft 0.1.0 read the CephFS through ceph-fuse's object cache, which misses what was written with O_DIRECT.
+  const { problem, versions, cacheVersion } = parseComment(comment);
   const mayBeStale =
     site.storage !== undefined &&
     archive.name.startsWith(releaseSeries) &&
-    Object.keys(versions).length === 0;
+    cacheVersion < cephfsCacheVersion;
+  // Croft 0.1.0 recorded no versions. It read through ceph-fuse's object cache, which misses what was written with O_DIRECT.
+  const warning =
+    Object.keys(versions).length === 0
+      ? `Croft 0.1.0 has made it, so it may be corrupt if it has a database that ran on ${host.name}.`
+      : staleWarning;
   const description = [
     `The backup has ${counted(stats.nfiles, "file")} with ${size(stats.original_size)}.`,
     ...(problem ? [`It is not clean: ${problem}.`] : []),
-    ...(mayBeStale
-      ? [
-          `Croft 0.1.0 has made it, so it may be corrupt if it has a database that ran on ${host.name}.`,
-        ]
-      : []),
+    ...(mayBeStale ? [warning] : []),
   ];
   return { description, versions };
+}
+
+const staleWarning =
+  "It is older than this site's present CephFS mount options, so it may have stale data in files that were changed in place on " +
+  'the CephFS, such as databases. See "From 0.2.0" in docs/upgrading.md.';
+
+/** That warning for a path in a host's backup, if it applies. */
+export async function stalePathWarnings(
+  { host, repository, readsCephfs }: HostBackupPlan,
+  archive: Archive,
+  path: string,
+  { session, site }: SiteContext,
+): Promise<string[]> {
+  if (!readsCephfs) return [];
+  const { mountPoint } = site.storage!.filesystem;
+  if (!isWithin(path, mountPoint) && !isWithin(mountPoint, path)) return [];
+  const { stdout } = await session.run(
+    accessOf(host),
+    { text: archiveScript("print_cache_version"), vars: { repository, archive: archive.name } },
+    { timeoutSeconds: TIMEOUT_SECONDS },
+  );
+  return Number(stdout) < cephfsCacheVersion ? [staleWarning] : [];
 }
 
 /** Output of `borg info --json`. */

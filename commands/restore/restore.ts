@@ -9,6 +9,7 @@ import {
   archivesOf,
   chosen,
   describeArchive,
+  stalePathWarnings,
   TIMEOUT_SECONDS,
 } from "../archives";
 import { UsageError } from "../command-line";
@@ -140,6 +141,7 @@ async function restorePath(
   if (changed > first.length) say(`  and ${changed - first.length} more`);
   say("  Files that the backup does not have stay.");
   for (const line of await describeArchive(plan, archive, context)) say(`  ${line}`);
+  for (const line of await stalePathWarnings(plan, archive, path, context)) say(`  ${line}`);
   if (!yes && !(await agreed(context, "restore it"))) return false;
   const { stderr } = await session.run(
     accessOf(host),

@@ -14,6 +14,7 @@ import { BucketCopy } from "./bucket-copy";
 import { HostBackup } from "./kinds/host-backup/resource";
 import { restoredFolder } from "./live/bucket";
 import {
+  cephfsCacheVersion,
   configuration,
   folderAt,
   knownHosts,
@@ -107,7 +108,7 @@ export class Backups extends pulumi.ComponentResource {
           keeper: server !== undefined && hosts[server.name]!.access,
           passphrase: pulumi.secret(args.passphrase),
           lastUp: plan === stateBackupPlan(plans) ? args.startedAt : "",
-          cacheVersion: plan.readsCephfs ? 1 : 0,
+          cacheVersion: plan.readsCephfs ? cephfsCacheVersion : 0,
         },
         {
           parent: this,

@@ -64,7 +64,8 @@ run_before() {
 
 # `copy_volumes ARCHIVE SECONDS`, which it waits for the repository at most. live/archive-comment.ts reads the comment.
 copy_volumes() {
-  borg create --lock-wait "$2" --comment "$(printf '%s\n' "$problem" "$versions")" --compression auto,zstd "$repository::$1" $folders
+  comment=$(printf '%s\n' "$problem" "$versions" "cache-version $(cat "$CACHE_VERSION_NOTE" 2>/dev/null || echo 0)")
+  borg create --lock-wait "$2" --comment "$comment" --compression auto,zstd "$repository::$1" $folders
 }
 
 api_ready() { bounded get --raw /readyz >/dev/null 2>&1; }

@@ -5,6 +5,7 @@ import type { Backups } from "./schema";
 import {
   alias,
   backupConstants,
+  cacheVersionNote,
   configuration,
   home,
   knownHosts,
@@ -24,13 +25,14 @@ import type { HostBackupPlan } from "./plan";
  * @see borgmatic/config/schema.yaml of borgmatic 1.5.20, 1.7.7 and 2.1.10
  */
 export function renderBorgmatic(
-  { repository, folders, exclude }: HostBackupPlan,
+  { repository, folders, exclude, readsCephfs }: HostBackupPlan,
   keep: Backups["keep"],
 ): string {
   return stringify({
     location: {
       repositories: [repository],
-      source_directories: folders,
+      // The note tells `restore` whether the backup may have stale data.
+      source_directories: readsCephfs ? [...folders, cacheVersionNote] : folders,
       exclude_caches: true,
       exclude_patterns: exclude.map((folder) => `pp:${folder}`),
     },

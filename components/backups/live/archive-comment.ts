@@ -1,8 +1,10 @@
 /**
- * The comment of a release's archive has a line "version KEY VALUE" for each version that the release ran. Any other line says
- * why the backup is not clean. Older archives have no versions.
+ * The comment of a release's archive has a line "version KEY VALUE" for each version that the release ran, and a line
+ * "cache-version N" with the version of Borg's files cache. Any other line says why the backup is not clean. Older archives lack
+ * the last or both of these.
  */
 const prefix = "version ";
+const cacheLine = /^cache-version (\d+)$/m;
 
 /** Values are encoded, since Borg takes braces in a comment for placeholders. The same encoding leaves an image as it is. */
 export function versionLines(versions: Readonly<Record<string, string>>): string {
@@ -12,7 +14,7 @@ export function versionLines(versions: Readonly<Record<string, string>>): string
 }
 
 export function parseComment(comment = "") {
-  const lines = comment.split("\n");
+  const lines = comment.replace(cacheLine, "").split("\n");
   const pairs = lines
     .filter((line) => line.startsWith(prefix))
     .map((line) => line.slice(prefix.length).split(" ").map(decodeURI));
@@ -22,5 +24,6 @@ export function parseComment(comment = "") {
       .join(" ")
       .trim(),
     versions: Object.fromEntries(pairs) as Record<string, string>,
+    cacheVersion: Number(cacheLine.exec(comment)?.[1] ?? 0),
   };
 }

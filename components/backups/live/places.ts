@@ -23,6 +23,15 @@ export const drillsFolder = `${home}/drills`;
 /** Records which `up` the last backup of the state followed. */
 export const stateNote = `${home}/state`;
 
+/** Has the version of Borg's files cache, from the moment when the cache of the version before was discarded. */
+export const cacheVersionNote = `${home}/cache-version`;
+
+/**
+ * That version on a host with the CephFS. Earlier caches, and the backups that were made with them, may have data that ceph-fuse
+ * served stale: from its object cache before version 1, and from the page cache in version 1.
+ */
+export const cephfsCacheVersion = 2;
+
 /** The script that the unit runs. */
 export const backupScriptPath = "/usr/local/lib/croft/backup.sh";
 
@@ -57,6 +66,7 @@ export const backupConstants = {
   BACKUP_HOME: home,
   BACKUP_SECONDS: backupSeconds,
   BACKUP_UNIT: unit,
+  CACHE_VERSION_NOTE: cacheVersionNote,
   CLUSTER_ONLY: "/run/croft-backup-cluster-only",
   DRILLS_FOLDER: drillsFolder,
   PASSPHRASE_FILE: passphrase,

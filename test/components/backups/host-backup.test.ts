@@ -6,6 +6,7 @@ import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { kind } from "../../../components/backups/kinds/host-backup/kind";
 import type { HostBackupInputs } from "../../../components/backups/kinds/host-backup/resource";
 import { access } from "../../provider/support/world";
+import { has } from "../../support/prerequisites";
 import { StandInHost } from "../kubernetes/stand-in-host";
 
 let folder: string;
@@ -107,6 +108,28 @@ test("Borg's files cache is discarded once, and its other caches stay", async ()
   await kind.create(host, news);
   expect(host.text(paths[0]!)).toBe("new\n");
 });
+
+// Broken by: leaving the copy of the cache in Borg's open transaction, which its next command rolls back to.
+test.runIf(has("borg"))(
+  "the real Borg reads every file again, also after an interrupted backup",
+  async () => {
+    const host = new StandInHost({ systemctl: "exit 1" });
+    const sh = async (text: string) => {
+      const setUp = `export HOME=/var/lib/croft/backups BORG_PASSPHRASE=first BORG_REPO=${folder}; cd; `;
+      return (await host.run(access, { text: setUp + text })).stdout;
+    };
+    // "A" is for a file that Borg reads, and "U" for one that it takes from its cache.
+    const backUp = (name: string) =>
+      sh(`borg create --list ::${name} old newest >log 2>&1 && grep ' old$' log`);
+    await kind.create(host, declared);
+    await sh("echo a >old; sleep 0.1; echo b >newest");
+    expect([await backUp("1"), await backUp("2")]).toEqual(["A old\n", "U old\n"]);
+    await sh(`borg create --content-from-command ::3 -- sh -c 'head -c 20M /dev/urandom; exit 1'
+    ls .cache/borg/*/txn.active`);
+    await kind.update(host, declared, { ...declared, cacheVersion: 2 }, ["cacheVersion"]);
+    expect(await backUp("4")).toBe("A old\n");
+  },
+);
 
 test("a state that was not backed up after the last run is reported", async () => {
   const host = new StandInHost(healthy);

@@ -12,7 +12,7 @@ read_backup() {
     factf repository <"$HOME/repository"
     if [ -f "$HOME/done" ]; then fact newest "$(stat -c %Y "$HOME/done")"; fi
     if [ -f "$STATE_NOTE" ]; then factf state <"$STATE_NOTE"; fi
-    if [ -f "$HOME/cache-version" ]; then factf cache_version <"$HOME/cache-version"; fi
+    if [ -f "$CACHE_VERSION_NOTE" ]; then factf cache_version <"$CACHE_VERSION_NOTE"; fi
     fact since "$(stat -c %Y "$HOME/repository")"
     fact now "$(date +%s)"
     if systemctl -q is-failed "$BACKUP_UNIT"; then
@@ -62,14 +62,17 @@ apply_backup() {
   printf '%s' "$repository" | put 0600 "$HOME/repository"
 }
 
-# Under Borg's lock, since a running backup writes its cache back when it ends.
+# Under Borg's lock, since a running backup writes its cache back when it ends. An interrupted one has left a copy, which
+# Borg puts back and therefore expects to exist.
 discard_files_cache() {
   use_borg
   set -eu
-  [ "$(cat "$HOME/cache-version" 2>/dev/null || echo 0)" != "$cache_version" ] || return 0
+  [ "$(cat "$CACHE_VERSION_NOTE" 2>/dev/null || echo 0)" != "$cache_version" ] || return 0
   if ls "$HOME"/.cache/borg/*/files* >/dev/null 2>&1; then
     progress "discarding Borg's files cache"
-    borg with-lock --lock-wait "$LONGEST_BACKUP" "$repository" sh -c 'rm -f "$HOME"/.cache/borg/*/files*'
+    borg with-lock --lock-wait "$LONGEST_BACKUP" "$repository" sh -ec '
+      rm -f "$HOME"/.cache/borg/*/files*
+      truncate --no-create --size 0 "$HOME"/.cache/borg/*/txn.active/files*'
   fi
-  printf '%s' "$cache_version" | put 0600 "$HOME/cache-version"
+  printf '%s' "$cache_version" | put 0600 "$CACHE_VERSION_NOTE"
 }

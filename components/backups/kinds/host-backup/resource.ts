@@ -11,10 +11,7 @@ export interface HostBackupInputs {
   readonly passphrase: string;
   /** When the last `up` began, for the one host that also has the backups of the state; "" for the others. */
   readonly lastUp: string;
-  /**
-   * Borg's files cache is discarded when this changes, so that the next backup reads every file again. 1 on a host with the
-   * CephFS, whose cache may name chunks that ceph-fuse's object cache served stale; 0 elsewhere.
-   */
+  /** Borg's files cache is discarded when this changes, so that the next backup reads every file again. 0 without the CephFS. */
   readonly cacheVersion: number;
 }
 
