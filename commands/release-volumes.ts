@@ -11,7 +11,7 @@ import { type SharedFiles, sharedFilesOf } from "../components/shared-files";
 import { folderConstants } from "../components/volumes/live/folders";
 import { localFolder } from "../components/volumes/live/local-disk";
 import { workerOf } from "../components/volumes/local";
-import { volumesDirectory } from "../components/volumes/plan";
+import { claimFolder } from "../components/volumes/plan";
 import { type Host, isNode, type Site, withRole } from "../inventory/site";
 import { didYouMean } from "../inventory/suggest";
 import { accessOf, type HostAccess } from "../provider/access";
@@ -77,7 +77,7 @@ export function placeOfLocal(site: Site, host: string, namespace: string, claim:
 
 /** Of a volume that is not local. */
 export function placeOfClaim(site: Site, namespace: string, claim: string): Place {
-  const folder = `${volumesDirectory(site)}/${namespace}/${claim}/data`;
+  const folder = claimFolder(site, `${namespace}/${claim}`);
   return { ...placeOfPath(site, folder, site.hosts.find(isNode)?.name), claim };
 }
 

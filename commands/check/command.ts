@@ -5,6 +5,7 @@ import { outOfSupport } from "../../artifacts/support";
 import { withBuiltTags } from "../../components/builds/tags";
 import { layers } from "../../components/layers";
 import { imageWarnings } from "../../components/releases/images";
+import { sharedWriterWarnings } from "../../components/releases/shared-writers";
 import { lockFaults } from "../../components/validate-lock";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
@@ -53,6 +54,7 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
     validateLock(site, artifacts);
     for (const text of imageWarnings(site, artifacts)) say(`warning: ${text}`);
   }
+  for (const text of sharedWriterWarnings(site)) say(`warning: ${text}`);
   for (const text of outOfSupport(site, new Date().toISOString().slice(0, 10)))
     say(`warning: ${text}`);
   say(`${renderSummary(site)}\n`);

@@ -3,7 +3,7 @@ import { planReleaseBackups } from "../../components/backups/plan";
 import { isWithin } from "../../components/releases/containers";
 import type { Release } from "../../components/releases/schema";
 import { localFolder } from "../../components/volumes/live/local-disk";
-import { volumesDirectory } from "../../components/volumes/plan";
+import { claimFolder } from "../../components/volumes/plan";
 import type { Host, Site } from "../../inventory/site";
 import { rows, words } from "../../provider/text";
 import { declaredLocations } from "../locations";
@@ -136,7 +136,7 @@ function listClaims(survey: Survey): Volume[] {
   return rows(facts["claims"]).map((row) => {
     const [name = "", state] = words(row);
     const [namespace = "", claim = ""] = name.split("/");
-    const folder = `${volumesDirectory(site)}/${name}/data`;
+    const folder = claimFolder(site, name);
     const used = state === "used" && (inCluster?.includes(name) ?? true);
     const near = site.releases.filter((one) => one.namespace === namespace);
     const charts = near.filter(({ programs }) => programs === undefined);

@@ -87,3 +87,8 @@ export function volumesArtifactFaults(site: Site, sources: ArtifactSources): Com
 export function claimsVolumes({ programs = [] }: Site["releases"][number]): boolean {
   return programs.some(({ volumes }) => volumes.some((volume) => "claim" in volume));
 }
+
+/** The folder with the files of a claim that is not local. @param claim "NAMESPACE/NAME" */
+export function claimFolder(site: Site, claim: string): string {
+  return `${volumesDirectory(site)}/${claim}/data`;
+}

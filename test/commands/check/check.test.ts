@@ -67,6 +67,14 @@ test("the README's inventory is valid", () => {
   expect(stdout).toContain("Traefik for films.home.internal");
 });
 
+test("it warns of pods that write to one CephFS volume from several hosts", () => {
+  const lab = parse(readFileSync(join(root, "stacks/lab.yaml"), "utf8")) as Document;
+  const wiki = { image: "x.invalid/wiki:1", replicas: 2, volumes: { "/data": "1Gi" } };
+  const { status, stdout } = checkOwn({ ...lab, releases: { wiki } }, undefined);
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/^warning: the pods of wiki\/wiki can write to .* the same `host`$/m);
+});
+
 test("a site with host keys and a complete lock file passes", () => {
   const { status, stdout } = checkOwn(trio, renderLock(lock));
   expect([status, stdout.trim().split("\n").at(-1)]).toEqual([
