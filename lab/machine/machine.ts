@@ -70,6 +70,11 @@ export class VirtualMachine {
     return machine;
   }
 
+  /** The arguments of ssh. Of several values of an option, it takes the first. */
+  get login(): readonly string[] {
+    return ["-o", "ConnectTimeout=60", ...sshArguments(this.paths, this.facts)];
+  }
+
   /** Runs a shell script as root. @returns its output @throws Error if it fails */
   async sh(text: string): Promise<string> {
     return (await this.ssh(text, false, COMMAND_SECONDS)).stdout.trim();
@@ -90,9 +95,7 @@ export class VirtualMachine {
   }
 
   private ssh(text: string, allowFailure: boolean, timeoutSeconds = 300): Promise<RunResult> {
-    // Of several values of an option, ssh takes the first.
-    const args = ["-o", "ConnectTimeout=60", ...sshArguments(this.paths, this.facts), text];
-    return run("ssh", args, { allowFailure, timeoutSeconds });
+    return run("ssh", [...this.login, text], { allowFailure, timeoutSeconds });
   }
 
   /** Waits until the system has started. @param before id of the previous boot */

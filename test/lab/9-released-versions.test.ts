@@ -3,15 +3,13 @@
  * program is built from the repository's history; hosts and mirror are those of this version's lab. The test creates a twin for each
  * version, and removes it. Not proved here: several nodes, NFS, and the lock files that the old versions wrote.
  */
-import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
 import { addressesIn } from "./support/own-site";
+import { expectUpgradeSteps, releasedProject, updateCroft } from "./support/released";
 import { eventually, LabSite } from "./support/site";
 
 const stack = "released";
@@ -100,11 +98,8 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
     );
 
   beforeAll(async () => {
-    project = mkdtempSync(join(tmpdir(), "croft-released-"));
-    const build = `git archive ${commit} | tar -xC "$0" && cd "$0" && npm ci --ignore-scripts && npm run prepare`;
-    execFileSync("bash", ["-o", "pipefail", "-c", build, project]);
     LabSite.declare(stack, stringify(inventory, { aliasDuplicateObjects: false }));
-    cpSync(`stacks/${stack}.yaml`, join(project, `stacks/${stack}.yaml`));
+    project = releasedProject(commit, stack);
     site = (await LabSite.bare(stack)).in(project);
     await site.up();
   }, long.timeout);
@@ -112,14 +107,6 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
     await LabSite.remove(stack);
     rmSync(project, { recursive: true });
   });
-
-  function updateCroft(): void {
-    rmSync(project, { recursive: true });
-    mkdirSync(project);
-    for (const path of ["Pulumi.yaml", "package.json", "charts", "dist", "provider", "stacks"])
-      cpSync(path, join(project, path), { recursive: true });
-    symlinkSync(resolve("node_modules"), join(project, "node_modules"));
-  }
 
   test("is taken over as its preview shows, with its data and its identity", async () => {
     await site.on("one", "echo in the backup >/srv/home/visits/note");
@@ -129,10 +116,9 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
     const expectedRows = hasDatabase && (await rows("after the backup"));
     const [count, before] = [await visit(), await identity()];
 
-    updateCroft();
+    updateCroft(project);
     const shown = await site.preview();
-    const lines = shown.map(({ op, kind, name }) => `${op} ${kind.split(":").at(-1)!} ${name}\n`);
-    await expect(lines.join("")).toMatchFileSnapshot(`../golden/upgrades/${commit}.txt`);
+    await expectUpgradeSteps(commit, shown);
     expect(new Set(await site.up())).toEqual(new Set(shown));
     await site.quiet(300);
     expect(await identity()).toBe(before);

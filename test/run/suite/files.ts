@@ -4,6 +4,7 @@ import { join } from "node:path";
 /** These create their own sites, and get the machine to themselves. All other files expect the converged lab. */
 export const withOwnSite: ReadonlySet<string> = new Set([
   "kernel/arm64",
+  "kernel/cephfs-consistency",
   "kernel/nas",
   "kernel/network-policies",
   "kernel/nfs",
@@ -41,6 +42,7 @@ export const withOwnSite: ReadonlySet<string> = new Set([
   "lab/9-ceph-upgrade",
   "lab/9-first-site",
   "lab/9-kubernetes-upgrade",
+  "lab/9-moving-databases",
   "lab/9-released-versions",
 ]);
 

@@ -54,9 +54,15 @@ def append(name: str, letter: str) -> None:
     plain(name, letter, os.O_APPEND)
 
 
-def mapped(name: str, letter: str) -> None:
+def mapped(name: str, letter: str, sync: bool = False) -> None:
     with opened(name, os.O_RDWR) as file, mmap.mmap(file, 0) as memory:
         memory[:PAGE] = encode(letter)
+        if sync:
+            memory.flush()
+
+
+def msynced(name: str, letter: str) -> None:
+    mapped(name, letter, sync=True)
 
 
 def truncate(name: str, letters: str) -> None:

@@ -13,6 +13,7 @@ const writes = {
   plain: inPlace,
   direct: inPlace,
   mapped: inPlace,
+  msynced: inPlace,
   backdated: inPlace,
   append: { written: ["b", "c"], contents: ["aaaab", "aaaabc"] },
   truncate: whole("aaa", "aa"),
@@ -37,15 +38,18 @@ async function missedWrites(writer: FileClient, reader: FileClient, read: Read):
       const expected = write === "rename" && read === "read_held" ? "aaaa" : contents[round];
       if ((await reader.call(read, file)) !== expected) missed.add(write);
     }
+    if (read === "read_held" && (await reader.call("read", file)) !== contents.at(-1))
+      missed.add(`${write} (even if opened again)`);
   }
   return [...missed];
 }
 
 /** The writes of another host that an open file may miss, by the reader's driver. */
 const documentedLimits = {
-  libfuse2: ["plain", "direct", "mapped", "backdated", "truncate", "rewrite"],
+  libfuse2: ["plain", "direct", "mapped", "msynced", "backdated", "truncate", "rewrite"],
   libfuse3: ["backdated"],
-  kernel: [],
+  // The first read finds the file empty, whichever driver has written it.
+  kernel: ["rewrite"],
 } satisfies Record<string, Write[]>;
 
 /** A machine that has the CephFS at /srv/home. */
@@ -96,7 +100,10 @@ export function consistencyTests(own: Mounter, other: Mounter): void {
     const driver = await driverOf(own);
     const missed = await missedWrites(...(await clientsOn(other, own)), "read_held");
     console.log(`An open file on ${driver} has missed: ${missed.join(", ") || "nothing"}`);
-    expect(documentedLimits[driver]).toEqual(expect.arrayContaining(missed));
+    // While another host has the file open, the kernel's driver sends mapped pages only at msync or with its periodic writeback.
+    const unsent =
+      (await driverOf(other)) === "kernel" ? ["mapped", "mapped (even if opened again)"] : [];
+    expect([...documentedLimits[driver], ...unsent]).toEqual(expect.arrayContaining(missed));
   });
 
   // A backup opens the files of a running database, and each open makes the kernel drop their pages.

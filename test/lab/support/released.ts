@@ -1,0 +1,31 @@
+/** A project's folder with a released version of Croft, which is built from the repository's history. */
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { expect } from "vitest";
+import type { Step } from "./steps";
+
+/** @returns a temporary folder with that version and the stack's inventory */
+export function releasedProject(commit: string, stack: string): string {
+  const project = mkdtempSync(join(tmpdir(), "croft-released-"));
+  const build = `git archive ${commit} | tar -xC "$0" && cd "$0" && npm ci --ignore-scripts && npm run prepare`;
+  execFileSync("bash", ["-o", "pipefail", "-c", build, project]);
+  cpSync(`stacks/${stack}.yaml`, join(project, `stacks/${stack}.yaml`));
+  return project;
+}
+
+/** Puts this version into that folder, as `git pull` and a build would. */
+export function updateCroft(project: string): void {
+  rmSync(project, { recursive: true });
+  mkdirSync(project);
+  for (const path of ["Pulumi.yaml", "package.json", "charts", "dist", "provider", "stacks"])
+    cpSync(path, join(project, path), { recursive: true });
+  symlinkSync(resolve("node_modules"), join(project, "node_modules"));
+}
+
+/** Compares the first preview after an upgrade from that commit with its golden file. */
+export async function expectUpgradeSteps(commit: string, steps: readonly Step[]): Promise<void> {
+  const lines = steps.map(({ op, kind, name }) => `${op} ${kind.split(":").at(-1)!} ${name}\n`);
+  await expect(lines.join("")).toMatchFileSnapshot(resolve(`test/golden/upgrades/${commit}.txt`));
+}
