@@ -29,37 +29,50 @@ check_repository() {
   if [ $? = 1 ]; then fact gone yes; fi
 }
 
+# The host keeps its passphrase until the declared one opens the repository: no other copy of the old one may exist.
 apply_backup() {
   use_borg
   set -eu
   mkdir -p "$HOME"
   chmod 0700 "$HOME"
-  rm -f "$HOME/repository"
-  if [ -f "$PASSPHRASE_FILE" ] && ! printf '%s' "$passphrase" | cmp -s - "$PASSPHRASE_FILE"; then
-    # Borg asks for the old one and twice for the new one, if its environment has none. This fails if somebody has only
-    # edited the file: the repository then has the declared passphrase already.
-    { cat "$PASSPHRASE_FILE"; printf '\n%s\n%s\n' "$passphrase" "$passphrase"; } |
-      BORG_DISPLAY_PASSPHRASE=no env -u BORG_PASSCOMMAND setsid -w borg key change-passphrase "$repository" >/dev/null 2>&1 || :
-  fi
-  printf '%s' "$passphrase" | put 0600 "$PASSPHRASE_FILE"
+  printf '%s' "$passphrase" | put 0600 "$work/.passphrase"
+  export BORG_PASSCOMMAND="cat $work/.passphrase"
   if ! output=$(borg init --encryption repokey-blake2 --make-parent-dirs "$repository" 2>&1); then
     case $output in
       *"already exists"*) ;;
       *"Permission denied"*)
         printf '%s\n%s\n' "the server refuses this host's key; add it to the authorized_keys there:" "$(ssh-keygen -y -f "$SSH_KEY")" >&2
         exit 1 ;;
-      *) printf '%s\n' "$output" >&2; exit 1 ;;
+      *) fail_with_output ;;
     esac
   fi
-  if ! output=$(borg list --last 1 "$repository" 2>&1 >/dev/null); then
-    case $output in
-      *"is incorrect"*) echo "$repository was encrypted with another passphrase; set backupPassphrase to that one" >&2 ;;
-      *"is newer than repository"*) printf '%s\n' "$OLDER" >&2 ;;
-      *) printf '%s\n' "$output" >&2 ;;
-    esac
-    exit 1
+  progress "opening the repository; a running backup gets $LOCK_WAIT_SECONDS s to finish"
+  if ! output=$(borg list --lock-wait "$LOCK_WAIT_SECONDS" --last 1 "$repository" 2>&1 >/dev/null); then
+    case $output in *"is incorrect"*) [ -f "$PASSPHRASE_FILE" ] ;; *) false ;; esac || fail_with_output
+    output=$(change_passphrase 2>&1) || fail_with_output
   fi
+  put 0600 "$PASSPHRASE_FILE" <"$work/.passphrase"
   printf '%s' "$repository" | put 0600 "$HOME/repository"
+}
+
+# Borg asks for the old passphrase and twice for the new one, if its environment has none.
+change_passphrase() {
+  { cat "$PASSPHRASE_FILE"; printf '\n%s\n%s\n' "$passphrase" "$passphrase"; } |
+    BORG_DISPLAY_PASSPHRASE=no env -u BORG_PASSCOMMAND setsid -w \
+      borg key change-passphrase --lock-wait "$LOCK_WAIT_SECONDS" "$repository"
+}
+
+# Explains Borg's `$output`, and exits.
+fail_with_output() {
+  case $output in
+    *"is incorrect"* | *"maximum password retries"*)
+      echo "$repository was encrypted with another passphrase; set backupPassphrase to that one" ;;
+    *"acquire the lock"*"(timeout)"*)
+      echo "$repository is locked by a backup, restore or copy, and keeps its passphrase; run \`pulumi up\` again when that has ended" ;;
+    *"is newer than repository"*) printf '%s\n' "$OLDER" ;;
+    *) printf '%s\n' "$output" ;;
+  esac >&2
+  exit 1
 }
 
 # Under Borg's lock, since a running backup writes its cache back when it ends. An interrupted one has left a copy, which

@@ -20,11 +20,15 @@ import type { HostBackupInputs } from "./resource";
  */
 const OLDER = `its repository is older than the one that it knows; if you have put an older copy there, accept it as root on that host with \`rm -rf ${home}/.cache/borg ${home}/.config/borg/security/*/manifest-timestamp && systemctl start ${unit}\``;
 
+/** Enough for a nightly backup with few changes. A first one may hold Borg's lock for days, which no run should wait for. */
+const LOCK_WAIT_SECONDS = 120;
+
 const script = shellScripts(__dirname, "kind.sh", {
   ...backupConstants,
   STATE_NOTE: stateNote,
   SSH_KEY: sshKey,
   LONGEST_BACKUP: longestBackupSeconds,
+  LOCK_WAIT_SECONDS,
   OLDER,
 });
 const READ = script("read_backup");
@@ -107,7 +111,11 @@ async function apply(
   session: Session,
   { access, repository, passphrase }: HostBackupInputs,
 ): Promise<void> {
-  await session.run(access, { text: APPLY, vars: { repository, passphrase } });
+  await session.run(
+    access,
+    { text: APPLY, vars: { repository, passphrase } },
+    { timeoutSeconds: 300 + 2 * LOCK_WAIT_SECONDS },
+  );
 }
 
 async function discardCache(
