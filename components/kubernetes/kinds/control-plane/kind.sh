@@ -107,6 +107,29 @@ restore_manifests() {
   done
 }
 
+# Fact `expired`: this host's etcd has a certificate that the other members refuse.
+read_etcd_expiry() {
+  on_node
+  for name in peer server; do
+    file=$etc/pki/etcd/$name.crt
+    if [ -s "$file" ] && ! openssl x509 -checkend 0 -in "$file" >/dev/null 2>&1; then fact expired yes; break; fi
+  done
+}
+
+# etcd reads its certificates anew for each connection, so this restarts nothing. The file `renewing` leaves the rest to
+# this host's own update.
+#
+# See etcd.io, "Transport security model", section "Notes for TLS authentication"
+renew_etcd_certificates() {
+  on_node
+  touch "$own/renewing"
+  for name in peer server healthcheck-client; do
+    kubeadm_step certs renew "etcd-$name" --config "$own/kubeadm.yaml"
+  done
+  # A member that was locked out needs a moment to reconnect. Without a quorum, it stays unhealthy for now.
+  if runs etcd; then await 15 etcd serves etcd 2>/dev/null || :; fi
+}
+
 # kubeadm's procedure for expired certificates: renews all of them with the CAs on this host, then restarts
 # every static pod, since not all of them reload the files. Nothing here needs the API, so a cluster that was off until
 # its certificates expired recovers as well. The file `renewing` stays until the last pod uses the new ones, so that the

@@ -1,3 +1,4 @@
+import type { HostAccess } from "../../../../provider/access";
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { dueCertificates } from "../../live/node/certificates";
@@ -16,6 +17,8 @@ const script = shellScripts(__dirname, "kind.sh", {
   STATIC_PODS: staticPods,
 });
 const renew = { text: script("renew_certificates") };
+const readExpiry = { text: script("read_etcd_expiry") };
+const renewEtcd = { text: script("renew_etcd_certificates") };
 
 /**
  * Renews the certificates of this control plane and restarts the servers that use them.
@@ -25,6 +28,8 @@ export async function renewCertificates(
   session: Session,
   inputs: ControlPlaneInputs,
 ): Promise<void> {
+  // A peer that fails here reports that in its own update.
+  await Promise.allSettled(inputs.peers.map((peer) => renewExpiredEtcd(session, peer)));
   await mayPause(session, inputs);
   const expiries = expiriesOf(
     await probeControlPlane(session, inputs),
@@ -44,4 +49,14 @@ export async function renewCertificates(
     },
     { timeoutSeconds: 900, stdin: transientConfigLines(inputs.configuration) },
   );
+}
+
+/**
+ * A restarted member cannot connect to peers with expired certificates, and their own updates wait until it is healthy. So
+ * their etcd certificates are renewed ahead of their turn.
+ */
+async function renewExpiredEtcd(session: Session, peer: HostAccess): Promise<void> {
+  if (peer.offline || !(await session.probe(peer, readExpiry)).facts["expired"]) return;
+  session.progress(`renewing the expired etcd certificates of ${peer.host}`);
+  await session.run(peer, renewEtcd);
 }
