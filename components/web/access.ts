@@ -15,9 +15,10 @@ export function homeNetworks({ hosts, mesh }: Site): string[] {
   return [...new Set([...privateNetworks, mesh.network, ...links])];
 }
 
-/** Whether `from: home` applies to any web app of a release, or to those that will be added. */
+/** Whether `from: home` applies to any web app, or to those of releases that will be added. */
 export function usesFromHome({ web, releases }: Site): boolean {
-  return [{}, ...releases.flatMap(({ pages }) => pages)].some((page) => !isPublicWebApp(web, page));
+  const routes = [{}, ...releases.flatMap(({ pages }) => pages), ...(web?.pages ?? [])];
+  return routes.some((route) => !isPublicWebApp(web, route));
 }
 
 /** What a site or a draft says about its connection to the internet. */

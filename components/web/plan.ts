@@ -8,6 +8,7 @@ import type { Release } from "../releases/schema";
 import { homeNetworks, usesFromHome } from "./access";
 import type { Authentication } from "./access-schema";
 import { logins, providersManual } from "./dns-providers";
+import { isRestricted, priorityOf } from "./priority";
 import type { Acme, OutsideWebApp, Web } from "./schema";
 
 /** What is needed to issue the certificate of a host name. */
@@ -36,6 +37,8 @@ export interface WebAppPlan {
   readonly from: Audience;
   /** @default absent: it has none */
   readonly login?: Login;
+  /** The priority of its routers in Traefik. */
+  readonly priority: number;
   /** Its place in the inventory: "releases.wiki.page". */
   readonly at: string;
 }
@@ -58,6 +61,8 @@ export interface WebPlan {
   readonly balancers: readonly string[];
   /** In the releases' order. */
   readonly pages: readonly WebAppPlan[];
+  /** The restricted routes of releases from charts, which may bring an Ingress of their own. */
+  readonly guarded: readonly Route[];
   /** One for each host name of `pages`. */
   readonly certified: readonly CertifiedApp[];
   /** @default absent: Traefik reads no files */
@@ -85,10 +90,13 @@ export function planWeb(site: Site): WebPlan | undefined {
     virtualHosts.length > 0 && virtualHosts.every(({ roles }) => roles.includes(role));
   const { authentication } = web;
   const readsFiles = (web.pages ?? authentication) !== undefined || usesFromHome(site);
+  const routes = site.releases.flatMap((release) => routesOf(release, web));
+  const charts = site.releases.filter(({ programs }) => programs === undefined);
   return {
     front: (usesVirtualIp ? address : undefined) ?? entryHost.address,
     balancers: balancers.map(({ meshAddress }) => meshAddress),
-    pages: site.releases.flatMap((release) => routesOf(release, web)),
+    pages: routes.map((route) => ({ ...route, priority: priorityOf(route, routes) })),
+    guarded: charts.flatMap((release) => routesOf(release, web)).filter(isRestricted),
     certified: certifiedApps(site.releases, web.domain),
     ...(readsFiles && {
       outside: {
@@ -111,7 +119,7 @@ function hostId({ name, pages }: Release, page: Page): string {
 
 const fullId = (release: string, { name, path = "" }: Page) => `${release}.${name}${path}`;
 
-function routesOf(release: Release, web: Web): WebAppPlan[] {
+function routesOf(release: Release, web: Web): Omit<WebAppPlan, "priority">[] {
   const { name, namespace, pages } = release;
   return pages.map((page, index) => ({
     id: page.path === undefined ? hostId(release, page) : fullId(name, page),

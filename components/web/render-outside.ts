@@ -1,6 +1,7 @@
 import { stringify } from "yaml";
 import type { Authentication } from "./access-schema";
 import type { OutsidePlan } from "./plan";
+import { isRestricted, priorityOf } from "./priority";
 import { outsideRoutes, traefik } from "./render";
 import { exemptPattern, middlewaresOf } from "./render-access";
 
@@ -29,7 +30,7 @@ export function renderOutside({ pages, home }: OutsidePlan, authentication?: Aut
   };
 }
 
-/** By name. That of the exempt paths has the longer rule, so it ranks higher. */
+/** By name. That of the exempt paths ranks higher. */
 function routersOf(app: App, authentication: Authentication | undefined): [string, object][] {
   const { name, host, login } = app;
   const router = (condition: string, middlewares: readonly string[]) => ({
@@ -37,6 +38,7 @@ function routersOf(app: App, authentication: Authentication | undefined): [strin
     entryPoints: ["https"],
     rule: `Host(\`${host}\`)${condition}`,
     service: name,
+    ...(isRestricted(app) && { priority: priorityOf(app, [app]) + (condition ? 1 : 0) }),
     ...(middlewares.length > 0 && { middlewares }),
   });
   const own: [string, object] = [name, router("", middlewaresOf(app, authentication))];

@@ -143,9 +143,13 @@ export function certificateName({ id }: CertifiedApp): string {
 /** The prefix of the annotations that configure the routers of an Ingress. */
 export const routerAnnotation = "traefik.ingress.kubernetes.io/router";
 
-/** By default, a router's priority is the length of its rule. This is that of the rule for a route's prefix. */
-export const priorityOf = ({ host, path = "" }: Route): number =>
-  `Host("${host}") && PathPrefix("${path}/")`.length;
+/** The paths of an Ingress for a route. Traefik compares a prefix by characters, so "/api" would match /apis too. */
+export function ingressPaths<Backend>({ path }: Route, backend: Backend) {
+  return [
+    ...(path === undefined ? [] : [{ path, pathType: "Exact", backend }]),
+    { path: `${path ?? ""}/`, pathType: "Prefix", backend },
+  ];
+}
 
 const backendOf = ({ service, port }: WebAppPlan) => ({
   service: { name: service, port: { number: port } },
@@ -173,17 +177,11 @@ export function renderIngress(
   authentication?: Authentication,
 ) {
   const { namespace, host, path } = app;
-  const backend = backendOf(app);
-  // Traefik compares a prefix by characters, so "/api" would match /apis too.
-  const paths = [
-    ...(path === undefined ? [] : [{ path, pathType: "Exact", backend }]),
-    { path: `${path ?? ""}/`, pathType: "Prefix", backend },
-  ];
+  const paths = ingressPaths(app, backendOf(app));
   const middlewares = middlewaresOf(app, authentication);
   // The rule for the exact path is shorter than that for "/", so it cannot have the default priority.
   const annotations =
-    (path !== undefined || middlewares.length > 0) &&
-    routerAnnotations(middlewares, priorityOf(app));
+    (path !== undefined || middlewares.length > 0) && routerAnnotations(middlewares, app.priority);
   return {
     metadata: { name: ingressName(app), namespace, ...(annotations && { annotations }) },
     spec: {
@@ -201,7 +199,7 @@ export function renderIngress(
 export function renderExemptIngress(app: WebAppPlan, authentication: Authentication | undefined) {
   const { namespace, host, login } = app;
   const annotations = {
-    ...routerAnnotations(middlewaresOf(app, authentication, true), priorityOf(app) + 1),
+    ...routerAnnotations(middlewaresOf(app, authentication, true), app.priority + 1),
     [`${routerAnnotation}.pathmatcher`]: "PathRegexp",
   };
   // Kubernetes demands a slash at the beginning, which is here repeated zero times.

@@ -2,6 +2,7 @@ import { DaemonSet } from "@pulumi/kubernetes/apps/v1/daemonSet";
 import { ConfigMap } from "@pulumi/kubernetes/core/v1/configMap";
 import { Namespace } from "@pulumi/kubernetes/core/v1/namespace";
 import { Secret } from "@pulumi/kubernetes/core/v1/secret";
+import { Service } from "@pulumi/kubernetes/core/v1/service";
 import { ServiceAccount } from "@pulumi/kubernetes/core/v1/serviceAccount";
 import type { Release } from "@pulumi/kubernetes/helm/v3/release";
 import { Ingress } from "@pulumi/kubernetes/networking/v1/ingress";
@@ -31,6 +32,7 @@ import {
   traefik,
   wildcardName,
 } from "./render";
+import { renderFallback } from "./render-fallback";
 import { renderOutside } from "./render-outside";
 
 export interface WebArgs {
@@ -55,7 +57,8 @@ export interface WebArgs {
  * Creates: Traefik on every worker, with its RBAC objects and its IngressClass; the site's CA with a certificate and a
  * Secret for each host name, or else the AcmeCertificates; an Ingress for each entry of a release's `page`, and a second one
  * if paths are exempt from its login; a ConfigMap with the routes to the other web apps and the home's networks; a Secret
- * with the login; an Ingress for the other web apps' certificates, or for the wildcard.
+ * with the login; an Ingress for the other web apps' certificates, or for the wildcard; a fallback Ingress and its Service, if
+ * a release from a chart has a restricted route.
  *
  * Delete removes the ingress routes and keeps the releases.
  */
@@ -109,6 +112,13 @@ export class Web extends pulumi.ComponentResource {
       ...within,
       dependsOn: [account, binding, ingressClass, ...files],
     });
+
+    if (plan.guarded.length > 0) {
+      const { service, ingress } = renderFallback(plan);
+      const backend = new Service(`${name}.fallback`, service, inNamespace);
+      // It depends on no release, so that it is in place while they are installed.
+      new Ingress(`${name}.fallback`, ingress, { ...within, dependsOn: [backend] });
+    }
 
     const { acme, pages, certified } = plan;
     const { releases } = args;

@@ -36,22 +36,50 @@ test.each([
       [`${router}.middlewares`]: middlewares,
       // Broken by: a private route on port 80, where every client has the balancer's address.
       [`${router}.entrypoints`]: "https",
-      [`${router}.priority`]: "44",
+      [`${router}.priority`]: "1000000000000044",
     },
   );
 });
 
-test("exempt paths lose only the login, and rank between their route and a longer one", () => {
+test("exempt paths lose only the login, and rank just above their route", () => {
   const site = siteWith({ from: "home", forwardAuth }, { login: { except: ["/api"] } });
   const { pages, authentication } = planWeb(site)!;
   expect(renderExemptIngress(pages[0]!, authentication).metadata.annotations).toEqual({
     [`${router}.middlewares`]: "home@file,anonymous@file",
     [`${router}.entrypoints`]: "https",
-    [`${router}.priority`]: "45",
+    [`${router}.priority`]: "1000000000000045",
     [`${router}.pathmatcher`]: "PathRegexp",
   });
-  const longer = renderIngress({ ...pages[0]!, path: "/a" }, undefined).metadata.annotations!;
-  expect(longer[`${router}.priority`]).toBe("46");
+});
+
+// Broken by: default priorities, with which a chart's Ingress ties or wins.
+test("restricted routes and those below them outrank foreign Ingresses, and no others do", () => {
+  const route = (name: string, path: string, from: string) => ({ name, path, from, port: 80 });
+  const page = [
+    route("a", "/", "internet"),
+    route("a", "/x", "home"),
+    route("a", "/x/y", "internet"),
+    route("a", "/xy", "internet"),
+    route("b", "/x/y", "internet"),
+  ];
+  const site = siteOf({ ...documentWith({}), releases: { notes: { image: "a:1", page } } });
+  const priorities = planWeb(site)!.pages.map(({ priority }) => priority);
+  expect(priorities).toEqual([40, 1e15 + 42, 1e15 + 44, 43, 44]);
+});
+
+// Broken by: leaving the host to the chart's Ingress until the release is ready.
+test("a chart's restricted route has a fallback that does not wait for the release", async () => {
+  const visits = { chart: "charts/visits", page: { name: "visits", service: "visits", port: 80 } };
+  const recording = await recordingOf({ ...documentWith({ from: "home" }), releases: { visits } });
+  const { inputs, dependsOn } = recording.one(
+    "kubernetes:networking.k8s.io/v1:Ingress",
+    "web.fallback",
+  );
+  expect(inputs).toMatchObject({
+    metadata: { annotations: { [`${router}.priority`]: "1000000000000000" } },
+    spec: { rules: [{ host: "visits.example.org", http: { paths: [{ path: "/" }] } }] },
+  });
+  expect(dependsOn).toEqual(["kubernetes:core/v1:Service web.fallback"]);
 });
 
 test("an exempt path opens no other", () => {
@@ -101,6 +129,10 @@ test("a rented server passes on no private address, unless the client is in the 
   expect(rules({ from: "home" })).toEqual([
     "    tcp-request connection set-src ipv4(192.0.0.8) if { src 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 fc00::/7 10.69.0.0/24 } !{ dst 10.69.0.20 }",
   ]);
+  // Broken by: looking only at the routes of releases.
+  const pages = { router: "http://192.168.1.1" };
+  expect(rules({ pages })).toEqual(rules({ from: "home" }));
+  expect(rules({ pages, fromInternet: ["router"] })).toBeNull();
 });
 
 test("`from` and `login` change no Service of a release", () => {

@@ -68,7 +68,7 @@ test.each(["a", "a".repeat(63)])(
     const host = `${name}.example.org`;
     const { annotations } = renderChallengeRoute({
       ...planWeb(certified)!,
-      pages: [{ ...page, host, from: "internet" }],
+      pages: [{ ...page, host, from: "internet", priority: 0 }],
     }).ingress.metadata;
     const priority = Number(annotations["traefik.ingress.kubernetes.io/router.priority"]);
     const proof = `/.well-known/acme-challenge/${"t".repeat(43)}`;

@@ -25,6 +25,7 @@ const site = smallSite({ web: { domain: "home.internal" }, releases: [wiki] });
 const page = {
   id: "wiki",
   at: "releases.wiki.page",
+  priority: 45,
   release: "wiki",
   namespace: "notes",
   host: "read.home.internal",
@@ -39,6 +40,7 @@ test("web apps are behind the first balancer, or the first worker on a site with
   expect(planWeb(site)).toEqual({
     front: "192.0.2.11",
     balancers: ["10.9.8.11", "10.9.8.12"],
+    guarded: [],
     pages: [page],
     certified,
   });

@@ -63,6 +63,7 @@ test("an app outside the cluster is reachable only from home, unless it is opene
   expect(http.routers).toEqual({
     files: { entryPoints, rule: "Host(`files.example.org`)", service: "files" },
     router: {
+      priority: 1e15 + 45,
       entryPoints,
       rule: "Host(`router.example.org`)",
       service: "router",
