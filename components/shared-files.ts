@@ -34,8 +34,9 @@ function ofNfs(site: Site): SharedFiles[] {
   const plan = planNfs(site);
   if (plan === undefined) return [];
   const { server, directory, mountPoint, clients, bound } = plan;
-  const hosts = site.hosts.filter((host) =>
-    host === server ? bound || directory === mountPoint : clients.includes(host),
+  const hosts = site.hosts.filter(
+    (host) =>
+      [...bound, ...clients].includes(host) || (host === server && directory === mountPoint),
   );
   const source = `${plan.source.name}:${directory}`;
   const origin = server && { host: server, directory };

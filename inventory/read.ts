@@ -12,6 +12,7 @@ import { schemaFindings } from "./schema-findings";
 import { inventory as schema } from "./schema/inventory";
 import type { Site } from "./site";
 import { isMapping, locate, type Source, type SourceText } from "./source";
+import { overlaidAsTwin } from "./twin/overlay";
 
 /** The texts of an inventory, and a way to check the charts it names. */
 export interface Texts {
@@ -52,7 +53,7 @@ export interface Examination {
 
 /** @throws InventoryError when a text cannot be read at all */
 export function examine(layers: readonly LayerValidation[], texts: Texts): Examination {
-  const { source, faults: unreadable } = sourceOf(texts);
+  const { source, faults: unreadable, twin } = sourceOf(texts);
   const files = [texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];
   // A partly parsed file is missing values that were written, and faults about those would mislead.
   if (unreadable.length > 0) throw new InventoryError(inReadingOrder(unreadable, files));
@@ -62,13 +63,19 @@ export function examine(layers: readonly LayerValidation[], texts: Texts): Exami
   const draft = draftOf(meant.value, refused);
   const cross = crossFindings(draft, {
     layers,
+    isTwin: twin !== undefined,
     isOverlaid: (path) => isFromOverlay(source, path),
     chartAt: texts.chartAt ?? (() => "chart"),
     written: [...source.positions].flatMap(([key, { written: text }]) =>
       text === undefined ? [] : [{ path: JSON.parse(key) as Path, text }],
     ),
   });
-  const all = [...meant.findings, ...withFittingExamples(refused, draft), ...cross];
+  const all = [
+    ...meant.findings,
+    ...withFittingExamples(refused, draft),
+    ...cross,
+    ...(twin ?? []),
+  ];
   const located = (findings: readonly Finding[]) =>
     inReadingOrder(
       findings.map((finding) => locate(source, finding)),
@@ -81,7 +88,14 @@ export function examine(layers: readonly LayerValidation[], texts: Texts): Exami
   return { source, draft, faults, warnings };
 }
 
-function sourceOf({ inventory, overlay }: Texts): { source: Source; faults: readonly Fault[] } {
+interface Merged {
+  readonly source: Source;
+  readonly faults: readonly Fault[];
+  /** What the twin changes or lacks. @default absent: the overlay is not a twin's */
+  readonly twin?: readonly Finding[];
+}
+
+function sourceOf({ inventory, overlay }: Texts): Merged {
   const base = parseYaml(inventory, "`site`, `classes`, `hosts` and `mesh`");
   if (overlay === undefined) return base;
   const over = parseYaml(overlay, "one key");
@@ -91,5 +105,8 @@ function sourceOf({ inventory, overlay }: Texts): { source: Source; faults: read
       "must be a mapping; write what differs just as in the inventory, for example under `hosts:`";
     faults.push({ file: overlay.file, line: 1, column: 1, path: "", reason });
   }
-  return { source: faults.length > 0 ? base.source : overlaid(base.source, over.source), faults };
+  if (faults.length > 0) return { source: base.source, faults };
+  const twin = overlaidAsTwin(base.source, over.source);
+  if (twin !== undefined) return { source: twin.source, faults, twin: twin.findings };
+  return { source: overlaid(base.source, over.source), faults };
 }

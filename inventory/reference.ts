@@ -34,7 +34,8 @@ hosts:
   pi: { jump: nuc }
 \`\`\`
 
-An overlay that changes a host's \`address\` describes other machines, as the lab's does, so \`backups.copyTo\` is left out.
+An overlay that changes a host's \`address\` describes other machines, so \`backups.copyTo\` is left out. The lab's overlay has the
+field \`twinNetwork\`, which leaves out [every outside endpoint](lab.md#a-twin-and-the-real-world).
 
 `;
 

@@ -64,16 +64,14 @@ export class NfsShare extends pulumi.ComponentResource {
         on(server.name, []),
       );
     const unit = unitOf(mountPoint, "mount");
-    const bound =
-      server && service && plan.bound
-        ? [
-            new Service(
-              `${name}-${server.name}`,
-              { access: hosts[server.name]!.access, unit, unitText: renderBind(plan) },
-              on(server.name, [service]),
-            ),
-          ]
-        : [];
+    const bound = plan.bound.map(
+      ({ name: host }) =>
+        new Service(
+          `${name}-${host}`,
+          { access: hosts[host]!.access, unit, unitText: renderBind(plan) },
+          on(host, service ? [service] : []),
+        ),
+    );
     const mounts = plan.clients.map(({ name: client }) => {
       const { access } = hosts[client]!;
       const after = server && service ? [service, ...mesh.between([client, server.name])] : [];

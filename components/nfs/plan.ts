@@ -1,4 +1,5 @@
 import { type Host, isNode, type Site } from "../../inventory/site";
+import { twinNasFolder } from "../../inventory/twin/folders";
 
 export interface NfsPlan {
   /** The machine that has the files, and the address at which clients reach it. */
@@ -9,8 +10,8 @@ export interface NfsPlan {
   readonly mountPoint: string;
   /** Hosts that mount it over the network, in name order. */
   readonly clients: readonly Host[];
-  /** Whether the server has it at the mount point too: if it is one of those that need it, and it is not there already. */
-  readonly bound: boolean;
+  /** Hosts that have the directory themselves, and bind it to the mount point: the server, or a twin's hosts in place of a NAS. */
+  readonly bound: readonly Host[];
 }
 
 /** @returns undefined for a site without an `nfs` section */
@@ -19,8 +20,9 @@ export function planNfs({ hosts, neighbours, nfs }: Site): NfsPlan | undefined {
   const { directory, mountPoint } = nfs;
   const nas = neighbours?.find(({ name }) => name === nfs.host);
   if (nas !== undefined) {
-    const clients = hosts.filter(({ facing }) => facing === "home");
-    return { source: nas, directory, mountPoint, clients, bound: false };
+    const atHome = hosts.filter(({ facing }) => facing === "home");
+    const [clients, bound] = directory === twinNasFolder ? [[], atHome] : [atHome, []];
+    return { source: nas, directory, mountPoint, clients, bound };
   }
   const nodes = hosts.filter(isNode);
   const users = nodes.length > 0 ? nodes : hosts;
@@ -32,6 +34,6 @@ export function planNfs({ hosts, neighbours, nfs }: Site): NfsPlan | undefined {
     directory,
     mountPoint,
     clients: users.filter((host) => !isServer(host)),
-    bound: users.some(isServer) && directory !== mountPoint,
+    bound: directory === mountPoint ? [] : users.filter(isServer),
   };
 }

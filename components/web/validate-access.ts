@@ -5,13 +5,14 @@ import { type DraftLogin, type DraftPage, draftPages } from "../releases/page-sc
 import { hasWayIn } from "./access";
 
 /** Faults of `from` and of logins, and warnings about web apps that are public without saying so. */
-export function accessFindings(draft: Draft): Finding[] {
+export function accessFindings(draft: Draft, isTwin: boolean): Finding[] {
   const { web, releases = {} } = draft.inventory;
   if (web === undefined) return [];
   const pages = Object.entries(releases).flatMap(([name, release]) => draftPages(name, release));
   const outside = Object.entries(web.logins ?? {});
   return [
-    ...audienceFindings(draft, pages),
+    // A twin has neither the public addresses nor the ACME challenges that show the real site's way in.
+    ...audienceFindings(draft, pages).filter(({ warning }) => warning || !isTwin),
     ...pages.flatMap(({ login, at, path }) => loginFindings(draft, login, [...at, "login"], path)),
     ...outside.flatMap(
       ([name, login]) =>

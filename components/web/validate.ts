@@ -1,4 +1,9 @@
-import { type LayerValidation, type Listener, tcp } from "../../inventory/validate/contract";
+import {
+  type LayerValidation,
+  type Listener,
+  tcp,
+  type ValidationContext,
+} from "../../inventory/validate/contract";
 import { workerFindings } from "../../inventory/validate/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import { type Finding, pathText } from "../../inventory/fault";
@@ -75,7 +80,7 @@ function duplicateFindings({ inventory, isRefused }: Draft): Finding[] {
   });
 }
 
-function webFindings(draft: Draft): Finding[] {
+function webFindings(draft: Draft, { isTwin }: ValidationContext): Finding[] {
   const { inventory } = draft;
   // If there are releases, their validation reports the same.
   const isAlone = "web" in inventory && Object.keys(inventory.releases ?? {}).length === 0;
@@ -84,7 +89,7 @@ function webFindings(draft: Draft): Finding[] {
     ...certificateFindings(draft),
     ...resolverFindings(draft),
     ...outsideFindings(draft),
-    ...accessFindings(draft),
+    ...accessFindings(draft, isTwin),
     ...sectionFindings(draft),
     ...duplicateFindings(draft),
   ];

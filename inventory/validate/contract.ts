@@ -18,6 +18,8 @@ export type ChartPlace = "chart" | "absent" | "unreadable" | "no-chart";
 /** What validators need besides the draft. */
 export interface ValidationContext {
   readonly isOverlaid: (path: Path) => boolean;
+  /** Whether the inventory is read for a twin, without its outside endpoints. */
+  readonly isTwin: boolean;
   readonly chartAt: (path: string) => ChartPlace;
   readonly written: readonly Written[];
   /** The validation of every layer. */

@@ -7,6 +7,7 @@ import { ensureDaemon, findDaemon, hasContainers, stopDaemon } from "../twin/dae
 import { detachDisks } from "../twin/disks";
 import { Docker } from "../twin/docker";
 import { ownerToRemove } from "../twin/existing";
+import { removeFirewall } from "../twin/firewall";
 import { twinNetwork } from "../twin/plan";
 import { restoreLimits } from "../twin/limits";
 import { anyHosts, removeHosts } from "../twin/remove";
@@ -35,6 +36,7 @@ async function remove({ stack, progress }: CommandInput): Promise<void> {
   if (docker !== undefined) {
     await removeHosts(docker, stack, progress);
   }
+  await removeFirewall(twinNetwork(stack));
   await detachDisks(stackPaths(owner, stack).disks);
   const paths = stackPaths(projectRoot(), stack);
   rmSync(paths.folder, { recursive: true, force: true });

@@ -15,6 +15,7 @@ const needs: readonly Need[] = [
   ["losetup", "mount"],
   ["ip", "iproute2"],
   ["iptables", "iptables"],
+  ["nft", "nftables"],
   ["vde_switch", "vde-switch"],
   ["wirefilter", "vde-wirefilter"],
   ["gcc", "gcc"],

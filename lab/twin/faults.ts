@@ -16,6 +16,7 @@ export class Faults {
   /** Restores the power. Returns when the hosts answer on SSH. */
   async start(...hosts: readonly TwinHost[]): Promise<void> {
     const { docker, paths } = this.twin;
+    await this.twin.ensureFirewall();
     // All are started before any is waited for, as after a power cut.
     await Promise.all(hosts.map((host) => startHost(docker, host, paths)));
     await Promise.all(hosts.map((host) => waitForSsh(docker, host, paths)));

@@ -2,13 +2,14 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync, chmodSync 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { twinNasFolder } from "../../inventory/twin/folders";
 import { projectRoot, type StackPaths } from "../paths";
 import type { Progress } from "../progress";
 import { grantable } from "./capabilities";
 import { ensureDisks, renderDiskTable } from "./disks";
 import type { Docker } from "./docker";
 import { ensureHostKey, ensureWorkstationKey, writeKnownHosts } from "./keys";
-import type { TwinHost, TwinNetwork, TwinPlan } from "./plan";
+import { nasVolumeOf, type TwinHost, type TwinNetwork, type TwinPlan } from "./plan";
 import { TWIN_FOLDER } from "./recipe";
 import { resolverText } from "./resolver";
 import { sshArguments } from "./ssh";
@@ -43,7 +44,8 @@ export async function ensureHosts(
     const state = await containerState(docker, host);
     if (state === undefined) {
       progress(`hosts: creating ${host.name} (${host.address})`);
-      await docker.run("volume", "create", `--label=${STACK_LABEL}=${plan.stack}`, host.varVolume);
+      for (const volume of [host.varVolume, nasVolumeOf(plan.stack)])
+        await docker.run("volume", "create", `--label=${STACK_LABEL}=${plan.stack}`, volume);
       await docker.run(
         ...createArguments(host, plan, image, readFileSync("/proc/self/status", "utf8")),
       );
@@ -148,6 +150,7 @@ export function createArguments(
     "--pids-limit=-1",
     // The root is an overlay, and overlays cannot be stacked: container runtimes inside need a plain file system.
     `--volume=${host.varVolume}:/var`,
+    `--volume=${nasVolumeOf(plan.stack)}:${twinNasFolder}`,
     "--stop-signal=SIGRTMIN+3", // systemd's signal for an orderly halt
     image,
     `${TWIN_FOLDER}/init`,

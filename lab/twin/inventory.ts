@@ -4,7 +4,6 @@ import type { HostFacts } from "./plan";
 interface Shape {
   readonly hosts?: Record<string, HostShape | null>;
   readonly kubernetes?: { readonly address?: unknown } | null;
-  readonly ups?: { readonly host?: unknown; readonly driver?: unknown } | null;
 }
 interface HostShape {
   readonly address?: unknown;
@@ -33,13 +32,6 @@ export function hostFacts(text: string): HostFacts[] {
 export function virtualIpIn(text: string): string | undefined {
   const address = (parse(text) as Shape | null)?.kubernetes?.address;
   return isText(address) ? address : undefined;
-}
-
-/** The overlay for a UPS that is plugged into a host: NUT's simulator, which reports mains power if its file is empty. */
-export function twinUps(text: string): { ups?: { driver: string; port: string } } {
-  const ups = (parse(text) as Shape | null)?.ups;
-  const driver = "dummy-ups";
-  return isText(ups?.host) && ups.driver !== driver ? { ups: { driver, port: "/dev/null" } } : {};
 }
 
 function isText(value: unknown): value is string {

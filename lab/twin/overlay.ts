@@ -49,6 +49,7 @@ export function renderOverlay(
     `# Written by the lab for its twin of stack ${plan.stack}; every "up" rewrites it.\n` +
     stringify(
       {
+        twinNetwork: plan.network.subnet,
         hosts,
         ...services,
         ...(kubernetes && { kubernetes }),

@@ -45,6 +45,9 @@ export interface TwinPlan {
 /** Name of the volume for a host's /var. */
 export const varVolumeOf = (stack: string, host: string): string => `croft-${stack}-${host}-var`;
 
+/** Name of the volume that all hosts share in place of a NAS. */
+export const nasVolumeOf = (stack: string): string => `croft-${stack}-nas`;
+
 /** File that stores a host's disk. @param index position among the host's sorted disk ids */
 export const diskFile = (folder: string, host: string, index: number): string =>
   join(folder, `${host}-disk${index}.img`);

@@ -1,15 +1,19 @@
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { parse } from "yaml";
+import { pathText } from "../../inventory/fault";
 import { readInventory } from "../../inventory/project";
 import { command } from "../../inventory/suggest";
+import { isolate } from "../../inventory/twin/endpoints";
 import { projectRoot, stackPaths, type StackPaths } from "../paths";
 import type { Progress } from "../progress";
 import { ensureDaemon, findDaemon } from "./daemon";
 import { Docker } from "./docker";
 import { existingHosts } from "./existing";
+import { ensureFirewall } from "./firewall";
 import { ensureHosts } from "./hosts";
 import { ensureImage } from "./image";
-import { hostFacts, twinUps, virtualIpIn } from "./inventory";
-import { twinServices, type TwinServices } from "./service-addresses";
+import { hostFacts, virtualIpIn } from "./inventory";
+import { twinServices } from "./service-addresses";
 import { debianArchitecture, renderOverlay, type MirrorFacts } from "./overlay";
 import { planTwin, type TwinHost, type TwinPlan } from "./plan";
 import { removeHost } from "./remove";
@@ -22,8 +26,8 @@ export class Twin {
     readonly strays: readonly TwinHost[],
     readonly paths: StackPaths,
     readonly docker: Docker,
-    private readonly virtualIp: string | undefined,
-    private readonly services: TwinServices,
+    /** The text of the inventory. */
+    private readonly inventory: string,
   ) {}
 
   /**
@@ -60,8 +64,7 @@ export class Twin {
     const plan = planTwin(stack, hostFacts(text), paths.disks, existing);
     const known = new Set(plan.hosts.map((host) => host.name));
     const strays = existing.filter((host) => !known.has(host.name));
-    const services = { ...twinServices(text, plan.hosts[0]?.address), ...twinUps(text) };
-    return new Twin(plan, strays, paths, docker, virtualIpIn(text), services);
+    return new Twin(plan, strays, paths, docker, text);
   }
 
   /**
@@ -71,6 +74,10 @@ export class Twin {
   async up(progress: Progress, serve?: (gateway: string) => Promise<MirrorFacts>): Promise<void> {
     mkdirSync(this.paths.folder, { recursive: true, mode: 0o700 });
     const image = await ensureImage(this.docker, progress);
+    await this.ensureFirewall();
+    const names = this.plan.hosts.map(({ name }) => name);
+    const { changes } = isolate(parse(this.inventory), this.plan.network.subnet, names);
+    for (const { path, reason } of changes) progress(`twin: ${pathText(path)} ${reason}`);
     const hostKeys = await ensureHosts(
       this.docker,
       image,
@@ -85,13 +92,18 @@ export class Twin {
       this.plan,
       hostKeys,
       architecture,
-      this.virtualIp,
+      virtualIpIn(this.inventory),
       mirror,
-      this.services,
+      twinServices(this.inventory, this.plan.hosts[0]?.address),
     );
     // Renamed into place, since a preview may be reading it right now.
     writeFileSync(`${this.paths.overlay}.new`, text);
     renameSync(`${this.paths.overlay}.new`, this.paths.overlay);
+  }
+
+  /** Blocks the way to the real site. It must precede the start of any host. */
+  ensureFirewall(): Promise<void> {
+    return ensureFirewall(this.plan.network, parse(this.inventory));
   }
 
   /** Whether the inventory has a host of this name. */

@@ -134,6 +134,7 @@ test("the overlay only says how hosts and mirror are reached", () => {
   expect(renderOverlay(plan, keys, "arm64", "192.168.1.5", mirror)).toBe(
     [
       '# Written by the lab for its twin of stack lab; every "up" rewrites it.',
+      "twinNetwork: 10.77.0.0/24",
       "hosts:",
       "  gw:",
       "    address: 10.77.0.101",

@@ -26,7 +26,7 @@ const plan = planNfs(site)!;
 
 test("all nodes have the directory, and only those", () => {
   expect(plan.clients.map(({ name }) => name)).toEqual(["node2"]);
-  expect(plan.bound).toBe(true);
+  expect(plan.bound).toEqual([plan.server]);
   expect(renderExports(plan)).toBe("/srv/share 10.9.8.22(rw,no_subtree_check,no_root_squash)\n");
 });
 
@@ -53,16 +53,16 @@ test("monitoring counts the directory's disk once", () => {
 
 test("a server that is no node, or has the directory in that place already, mounts nothing", () => {
   const outside = smallSite({ nfs: { ...nfs, host: "gate1" } });
-  expect(planNfs(outside)).toMatchObject({ bound: false, clients: nodes("node1", "node2") });
+  expect(planNfs(outside)).toMatchObject({ bound: [], clients: nodes("node1", "node2") });
   const there = smallSite({ nfs: { ...nfs, directory: nfs.mountPoint } });
-  expect(planNfs(there)!.bound).toBe(false);
+  expect(planNfs(there)!.bound).toEqual([]);
 });
 
 test("on a site without a cluster, every host has it", () => {
   const hosts = [host("nas", 41, []), host("tv", 42, [])];
   const { kubernetes, ...plain } = smallSite({ hosts, nfs: { ...nfs, host: "nas" } });
   expect(kubernetes).toBeDefined();
-  expect(planNfs(plain)).toMatchObject({ bound: true, clients: [hosts[1]] });
+  expect(planNfs(plain)).toMatchObject({ bound: [hosts[0]], clients: [hosts[1]] });
 });
 
 // Expected names from `systemd-escape --path --suffix=mount`.

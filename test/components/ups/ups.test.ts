@@ -7,8 +7,8 @@ import { layers } from "../../../components/layers";
 import { planUps } from "../../../components/ups/plan";
 import { renderDriver, renderMonitor } from "../../../components/ups/render-nut";
 import { upsPasswordFaults } from "../../../components/ups/ups-shutdown";
+import { twinOverlay } from "../../support/twin-overlay";
 import { readSite } from "../../../inventory/read";
-import { twinUps } from "../../../lab/twin/inventory";
 import { ancestors } from "../../support/graph";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 
@@ -104,7 +104,7 @@ test.each([
 
 test("a twin gets NUT's simulator, without the options of the real driver", () => {
   const text = stringify(documentWith({ host: "opti4", options: { vendorid: "051d" } }));
-  const overlay = { file: "twin.yaml", text: stringify(twinUps(text)) };
+  const overlay = { file: "twin.yaml", text: twinOverlay(text) };
   expect(readSite(layers, { inventory: { file: "stacks/test.yaml", text }, overlay }).ups).toEqual({
     host: "opti4",
     driver: "dummy-ups",

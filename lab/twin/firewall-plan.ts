@@ -1,0 +1,94 @@
+import { statedIn } from "../../artifacts/stated";
+import { registryOf } from "../../inventory/image-reference";
+import { realMachines } from "../../inventory/twin/endpoints";
+import type { TwinNetwork } from "./plan";
+
+export interface Endpoint {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** What the hosts of a twin may connect to, besides their own network and the internet. */
+export interface FirewallPlan {
+  /** The real site's machines, which may have public addresses. */
+  readonly blocked: readonly string[];
+  /** Resolvers, package mirrors and registries, which may be in the home network. */
+  readonly allowed: readonly Endpoint[];
+}
+
+/**
+ * @param inventory as data; it may have faults
+ * @param resolvers the hosts' resolv.conf @param sources their apt sources
+ */
+export function planFirewall(
+  inventory: unknown,
+  network: TwinNetwork,
+  resolvers: string,
+  sources: string,
+): FirewallPlan {
+  const { dns, registries } = (inventory ?? {}) as {
+    dns?: { upstream?: unknown } | null;
+    registries?: object | null;
+  };
+  const nameServers = [resolvers.match(/(?<=^nameserver )\S+/gm) ?? [], dns?.upstream ?? []].flat();
+  const images = statedIn(inventory).releases?.flatMap(({ programs = [] }) => programs) ?? [];
+  const hosts = [...Object.keys(registries ?? {}), ...images.map(({ image }) => registryOf(image))];
+  const urls = [...(sources.match(/https?:\/\/\S+/g) ?? []), ...hosts.map((it) => `https://${it}`)];
+  return {
+    blocked: realMachines(inventory, network.subnet),
+    allowed: [
+      ...nameServers.map((host) => ({ host: String(host), port: 53 })),
+      ...[...new Set(urls)].filter((url) => URL.canParse(url)).map(endpointOf),
+    ],
+  };
+}
+
+function endpointOf(url: string): Endpoint {
+  const { hostname, port, protocol } = new URL(url);
+  return { host: hostname, port: Number(port || (protocol === "http:" ? 80 : 443)) };
+}
+
+/** Networks that are not routed on the internet. A twin has no IPv6 route. @see RFC 6890 */
+const localNetworks = [
+  "10.0.0.0/8",
+  "100.64.0.0/10",
+  "169.254.0.0/16",
+  "172.16.0.0/12",
+  "192.168.0.0/16",
+  "198.18.0.0/15",
+];
+
+/** Removes the twin's table. It is added first, since deleting a table that does not exist fails. */
+export const renderNoFirewall = ({ bridge }: TwinNetwork): string =>
+  `add table ip ${bridge}\ndelete table ip ${bridge}\n`;
+
+/**
+ * Rules for the workstation, where nothing that runs on a host can remove them. The input hook is for a workstation that is
+ * itself one of the site's machines.
+ * @param plan with IPv4 addresses in place of names
+ */
+export function renderFirewall(network: TwinNetwork, { blocked, allowed }: FirewallPlan): string {
+  const { bridge, subnet } = network;
+  const rules = [
+    `oifname "${bridge}" accept`,
+    `ip daddr ${subnet} accept`,
+    "ct direction reply accept",
+    ...allowed.map(
+      ({ host, port }) => `ip daddr ${host} meta l4proto { tcp, udp } th dport ${port} accept`,
+    ),
+    ...[...localNetworks, ...blocked].map(
+      (it) => `ip daddr ${it} reject with icmp type admin-prohibited`,
+    ),
+  ];
+  const hook = (name: string) =>
+    `  chain ${name} { type filter hook ${name} priority -10; iifname "${bridge}" jump twin; }`;
+  return [
+    `${renderNoFirewall(network)}table ip ${bridge} {`,
+    "  chain twin {",
+    ...[...new Set(rules)].map((rule) => `    ${rule}`),
+    "  }",
+    hook("forward"),
+    hook("input"),
+    "}\n",
+  ].join("\n");
+}
