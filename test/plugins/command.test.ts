@@ -1,8 +1,10 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { runLocally } from "../../lab/plugins/command/local-run";
 import { COMMAND } from "../../lab/plugins/command/provider";
+import { runOf } from "../../lab/plugins/command/run";
 import { packageVersion } from "../../lab/plugins/package-version";
 import { ASSET_SIGNATURE, SIGNATURE_KEY, UNKNOWN } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
@@ -66,9 +68,20 @@ describe("a local command", () => {
     expect((await update({ dir: folder }))["stdout"]).toBe("kept");
   });
 
-  test("a failure reports the exit code and the output, but not the command", async () => {
-    const failing = command.create(LOCAL, { create: "echo said; : secret-word; exit 3" });
-    await expect(failing).rejects.toThrow(/^the command exited with 3:\nsaid$/);
+  test("a failure reports the command and all its output, even without logging", async () => {
+    const create = "printf %05000d 0; exit 3";
+    await expect(command.create(LOCAL, { create, logging: "none" })).rejects.toThrow(
+      `the command "${create}" exited with 3:\n${"0".repeat(5000)}`,
+    );
+  });
+
+  test("cancelling kills the command without warning, and waits for its children", async () => {
+    const cancel = new AbortController();
+    const call = { signal: cancel.signal, progress: () => cancel.abort() };
+    const text = "trap 'echo warned' TERM; (echo started; sleep 1; echo survived) & wait";
+    await expect(runLocally(runOf(call, text, {}, {}), {})).rejects.toThrow(
+      /was killed by SIGKILL:\nstarted\nsurvived$/,
+    );
   });
 
   test("inputs cause an update, triggers a replacement", async () => {
@@ -148,22 +161,28 @@ describe.runIf(has("sshd"))("a command over SSH", () => {
     expect(existsSync(join(folder, "never"))).toBe(false);
   });
 
-  test("a host with another key is refused, and not retried", async () => {
-    const wrong = { ...connection, hostKey: sshd.otherKey, dialErrorLimit: -1 };
+  test("a host with another key is refused", async () => {
+    const wrong = { ...connection, hostKey: sshd.otherKey };
     const inputs = { connection: wrong, create: `touch ${folder}/never` };
     await expect(command.create(REMOTE, inputs)).rejects.toThrow(
       "its host key is not the pinned one",
     );
   });
 
-  test("a wrong user key is not retried", async () => {
+  test("a wrong user key is retried", async () => {
+    const log = join(folder, "sshd.log");
+    const { port, hostKey } = await Sshd.start({ log, config: ["LogLevel VERBOSE"] });
     const wrong = {
       ...connection,
+      port,
+      hostKey,
       privateKey: readFileSync(join(sshd.folder, "other"), "utf8"),
-      dialErrorLimit: -1,
     };
     await expect(command.create(REMOTE, { connection: wrong, create: "true" })).rejects.toThrow(
       /root@127.0.0.1: All configured authentication methods failed/,
+    );
+    await vi.waitFor(() =>
+      expect(readFileSync(log, "utf8").match(/Failed publickey/g)).toHaveLength(3),
     );
   });
 

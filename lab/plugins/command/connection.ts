@@ -11,7 +11,7 @@ export interface Connection {
   readonly privateKey?: string;
   readonly privateKeyPassword?: string;
   readonly agentSocketPath?: string;
-  /** Attempts before giving up; -1 for no limit. */
+  /** Retries before giving up; -1 for no limit. */
   readonly dialErrorLimit?: number;
   /** Seconds; 0 for no limit. */
   readonly perDialTimeout?: number;
@@ -28,30 +28,26 @@ export const CONNECTION_DEFAULTS = {
   perDialTimeout: 15,
 };
 
-/**
- * Connects, and retries while the host does not answer. Wrong credentials and wrong host keys fail at once: trying them ten
- * times, as the original does, can trigger a server's lockout.
- */
+/** Connects. Like the original, it retries every failure, including wrong credentials and a wrong host key. */
 export async function connect(connection: Connection, signal: AbortSignal): Promise<Client> {
-  const { dialErrorLimit } = { ...CONNECTION_DEFAULTS, ...connection };
+  const { dialErrorLimit, proxy } = { ...CONNECTION_DEFAULTS, ...connection };
+  const hop = proxy === undefined ? undefined : await connect(proxy, signal);
   for (let failures = 1; ; failures++) {
     try {
-      return await connectOnce(connection, signal);
+      return await connectOnce(connection, hop);
     } catch (error) {
-      const final = error instanceof RefusedError || signal.aborted;
-      if (final || (dialErrorLimit >= 0 && failures >= Math.max(dialErrorLimit, 1))) throw error;
+      if (signal.aborted || (dialErrorLimit >= 0 && failures > dialErrorLimit)) {
+        hop?.end();
+        throw error;
+      }
       const milliseconds = Math.min(100 * 1.5 ** failures, 5000);
       await pause(milliseconds, undefined, { signal }).catch(() => undefined);
     }
   }
 }
 
-/** Wrong credentials or a wrong host key: trying again is pointless. */
-class RefusedError extends Error {}
-
-async function connectOnce(connection: Connection, signal: AbortSignal): Promise<Client> {
-  const { host, port, user, perDialTimeout, proxy } = { ...CONNECTION_DEFAULTS, ...connection };
-  const hop = proxy === undefined ? undefined : await connect(proxy, signal);
+async function connectOnce(connection: Connection, hop: Client | undefined): Promise<Client> {
+  const { host, port, user, perDialTimeout } = { ...CONNECTION_DEFAULTS, ...connection };
   const client = new Client();
   let wrongKey = false;
   const config: ConnectConfig = {
@@ -72,11 +68,10 @@ async function connectOnce(connection: Connection, signal: AbortSignal): Promise
   };
   return new Promise((resolve, reject) => {
     const fail = (error: Error & { level?: string }): void => {
-      hop?.end();
       if (wrongKey) {
-        reject(new RefusedError(`${host}: its host key is not the pinned one`));
+        reject(new Error(`${host}: its host key is not the pinned one`));
       } else if (error.level === "client-authentication") {
-        reject(new RefusedError(`${user}@${host}: ${error.message}`));
+        reject(new Error(`${user}@${host}: ${error.message}`));
       } else {
         reject(new Error(`${host}:${port}: ${error.message}`));
       }

@@ -8,7 +8,7 @@ export interface Place {
   readonly dir?: string;
 }
 
-/** Runs a command on the workstation. @throws Error with the end of its output */
+/** Runs a command on the workstation. @throws Error with the command and its output */
 export function runLocally(
   run: Run,
   { interpreter = ["/bin/sh", "-c"], dir }: Place,
@@ -18,15 +18,12 @@ export function runLocally(
     const child = spawn(executable, [...args, run.command], {
       stdio: "pipe",
       env: { ...process.env, ...run.environment, ...run.optional },
-      // Its own process group, so that an abort also kills what the command has started.
-      detached: true,
       ...(dir === undefined ? {} : { cwd: dir }),
     });
     const stdout = new Collector((text) => run.line("stdout", text));
     const stderr = new Collector((text) => run.line("stderr", text));
-    const end = (): void => {
-      if (child.pid !== undefined) process.kill(-child.pid, "SIGTERM");
-    };
+    // As in the original: the command cannot clean up, and its children live on and are awaited while they hold its pipes.
+    const end = (): void => void child.kill("SIGKILL");
     run.signal.addEventListener("abort", end, { once: true });
     child.stdout.on("data", (chunk: Buffer) => stdout.add(chunk));
     child.stderr.on("data", (chunk: Buffer) => stderr.add(chunk));
@@ -39,7 +36,9 @@ export function runLocally(
       if (code === 0) {
         resolve(output);
       } else {
-        reject(failure(code === null ? `was killed by ${signal}` : `exited with ${code}`, output));
+        reject(
+          failure(run, code === null ? `was killed by ${signal}` : `exited with ${code}`, output),
+        );
       }
     });
   });

@@ -2,18 +2,13 @@ import type { Client, ClientChannel } from "ssh2";
 import { Collector, failure, type Output, type Run } from "./run";
 
 /**
- * Runs a command over SSH, in the user's login shell.
- * @throws Error with the end of its output, or when the server's AcceptEnv does not allow a variable of `environment`
+ * Runs a command over SSH, in the user's login shell. As in the original, cancelling does not stop it once it has started.
+ * @throws Error with the command and its output, or when the server's AcceptEnv does not allow a variable of `environment`
  */
 export async function runRemotely(client: Client, run: Run): Promise<Output> {
   const channel = await open(client, run);
   const stdout = new Collector((text) => run.line("stdout", text));
   const stderr = new Collector((text) => run.line("stderr", text));
-  const end = (): void => {
-    channel.signal("TERM");
-    channel.close();
-  };
-  run.signal.addEventListener("abort", end, { once: true });
   return new Promise((resolve, reject) => {
     let ending: { code: number | null; signal?: string } | undefined;
     channel.on("data", (chunk: Buffer) => stdout.add(chunk));
@@ -22,16 +17,19 @@ export async function runRemotely(client: Client, run: Run): Promise<Output> {
       ending = { code, ...(signal === undefined ? {} : { signal }) };
     });
     channel.on("close", () => {
-      run.signal.removeEventListener("abort", end);
       const output = { stdout: stdout.text(), stderr: stderr.text() };
       if (ending?.code === 0) {
         resolve(output);
       } else if (ending === undefined) {
-        reject(failure("lost its connection before it exited", output));
+        reject(failure(run, "lost its connection before it exited", output));
       } else {
         const { code, signal } = ending;
         reject(
-          failure(code === null ? `was killed by SIG${signal}` : `exited with ${code}`, output),
+          failure(
+            run,
+            code === null ? `was killed by SIG${signal}` : `exited with ${code}`,
+            output,
+          ),
         );
       }
     });

@@ -82,16 +82,8 @@ export class Collector {
   }
 }
 
-/** Maximum length of the output that an error repeats, counted from the end. */
-const ERROR_TAIL = 4000;
-
-/**
- * Why a run failed: how it ended and the end of its output. The original also prints the command itself, which is left out
- * here since it may contain secrets.
- */
-export function failure(ending: string, output: Output): Error {
+/** Why a run failed. Like the original, it repeats the command and all its output, whatever `logging` says. */
+export function failure({ command }: Run, ending: string, output: Output): Error {
   const printed = [output.stdout, output.stderr].filter((text) => text !== "").join("\n");
-  return new Error(
-    `the command ${ending}${printed === "" ? "" : `:\n${printed.slice(-ERROR_TAIL)}`}`,
-  );
+  return new Error(`the command ${JSON.stringify(command)} ${ending}:\n${printed}`);
 }
