@@ -1,5 +1,5 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { UNKNOWN } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
 import { KEY, LOCAL, REQUEST, run, SELF, TlsBench } from "./support/tls";
@@ -145,6 +145,7 @@ test("certificates: every change replaces them, and so does the early renewal wh
   });
   const early = { ...inputs, earlyRenewalHours: 87_600 };
   const state = { id: "1", olds: cert, oldInputs: inputs, news: early };
+  expect((await ask(early)).replaces).toContain("readyForRenewal");
   const updated = await bench.tls.update(SELF, state);
   expect(updated["earlyRenewalHours"]).toBe(87_600);
   const due = await bench.tls.diff(SELF, { olds: updated, oldInputs: early, news: early });
@@ -152,6 +153,24 @@ test("certificates: every change replaces them, and so does the early renewal wh
   expect((await bench.tls.read(SELF, "1", early, updated)).outputs["readyForRenewal"]).toBe(true);
   expect((await bench.tls.read(SELF, "1", inputs, cert)).outputs).toEqual(cert);
 });
+
+test.each([
+  [721, []],
+  [720, ["readyForRenewal"]],
+  [-1, ["readyForRenewal"]],
+])(
+  "with %i hours left, a refresh keeps a certificate and the diff replaces %j",
+  async (hours, replaces) => {
+    const news = { ...(await authority({ algorithm: "ED25519" })).inputs, earlyRenewalHours: 720 };
+    const { id, outputs } = await bench.tls.create(SELF, news);
+    onTestFinished(() => void vi.useRealTimers());
+    vi.setSystemTime(Date.parse(String(outputs["validityEndTime"])) - hours * 3_600_000);
+    const read = await bench.tls.read(SELF, id, news, outputs);
+    expect(read.id).toBe(id);
+    const diff = await bench.tls.diff(SELF, { olds: read.outputs, oldInputs: news, news });
+    expect(diff.replaces).toEqual(replaces);
+  },
+);
 
 test("a certificate authority's key must belong to its certificate", async () => {
   const [one, other] = [

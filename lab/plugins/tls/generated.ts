@@ -1,5 +1,5 @@
 import { detailedDiff } from "../../../provider/grpc/detailed-diff";
-import { containsUnknown, UNKNOWN } from "../../../provider/grpc/sentinels";
+import { UNKNOWN } from "../../../provider/grpc/sentinels";
 import type { Properties } from "../../../provider/grpc/wire";
 import type { StandInResource } from "../stand-in";
 import { inputFaults, withDefaults, type InputRules } from "./inputs";
@@ -37,7 +37,7 @@ export function generatedResource(generated: Generated): StandInResource {
       );
       const outputs = { ...olds, ...pick(filled(news), inPlace) };
       const inputDiff = diffs.size > 0;
-      if (!inputDiff && !containsUnknown(news) && renewal?.due(outputs, new Date()) === true) {
+      if (renewal?.due(outputs, new Date()) === true) {
         diffs.set("readyForRenewal", "update-replace");
       }
       return { diffs, inputDiff };
