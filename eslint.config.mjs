@@ -21,7 +21,7 @@ const allowed = {
   "commands/*": [...site, "commands/*$"],
   "program/croft": ["program", "commands/run"],
   "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],
-  "program/start": ["program", "provider/grpc/plain-structs"],
+  "program/start": ["program"],
   program: [],
   sdk: [...site, "program"],
   index: ["program", "sdk"],
@@ -72,7 +72,7 @@ const laterLayers = {
   "loadbalancer/plan": ["ports/exposed-ports", "storage/objects", "web/access"],
   "dns/plan": ["web/plan"],
   // It is a process of its own, which reads the inventory as strictly as the Pulumi program does.
-  "scripts/main": ["layers"],
+  "scripts/worker": ["layers"],
   // These steps start a backup first, or wait for one that is running.
   "kubernetes/live/membership/leaving": ["backups/live/places"],
   "kubernetes/live/upgrade/upgrading": ["backups/live/places"],

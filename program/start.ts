@@ -1,11 +1,8 @@
 /**
  * Halves the program's start-up time. It must be imported before the SDK. Everything also works without it.
  */
-import { createRequire } from "node:module";
 import { setFlagsFromString } from "node:v8";
-import { usePlainStructs } from "../provider/grpc/plain-structs";
 import { loadLate } from "./late";
-import { withoutStacks } from "./stacks";
 
 // The program ends before V8's optimising compiler has earned its cost.
 setFlagsFromString("--no-opt");
@@ -22,13 +19,3 @@ for (const unused of [
   loadLate(unused, sdk);
 // Its messages in sixty languages. English, which it speaks by itself, is not among them.
 loadLate("zod/v4/locales", __filename);
-
-// These stacks are needed to find a leaking promise.
-if (!process.env["PULUMI_DEBUG_PROMISE_LEAKS"]) {
-  const tracking = createRequire(sdk)("./runtime/debuggable") as {
-    debuggablePromise: () => unknown;
-  };
-  tracking.debuggablePromise = withoutStacks(tracking.debuggablePromise);
-}
-
-usePlainStructs();

@@ -4,7 +4,6 @@ import { ResourceProviderService } from "@pulumi/pulumi/proto/provider_grpc_pb";
 import { EngineLog, GRPC_OPTIONS } from "./engine";
 import type { ProviderHandlers } from "./handlers";
 import { watchParent } from "./parent";
-import { usePlainStructs } from "./plain-structs";
 import { providerService } from "./service";
 
 /** A running server; tests drive it by its port. */
@@ -45,7 +44,6 @@ export async function listen(handlers: ProviderHandlers): Promise<Serving> {
 export async function serve(handlers: ProviderHandlers): Promise<void> {
   // A plugin mostly waits, and V8's optimising compiler would take a quarter of its processor time.
   setFlagsFromString("--no-opt");
-  usePlainStructs();
   const serving = await listen(handlers);
   // The engine passes its address as the first argument. Old engines do so only here, new ones also in the handshake.
   const address = process.argv[2];

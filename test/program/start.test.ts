@@ -40,10 +40,3 @@ test("the Automation API still loads", () => {
   const text = `return pulumi.automation.LocalWorkspace.name`;
   expect(program(text)).toBe("LocalWorkspace");
 });
-
-test("the SDK tracks a promise without its stack, and other errors keep theirs", () => {
-  const text = `const promise = Promise.resolve();
-    await require("@pulumi/pulumi/runtime/debuggable").debuggablePromise(promise, "");
-    return ["_debugId" in promise, typeof promise._debugStackTrace, new Error("no disk").stack.includes(" at ")]`;
-  expect(program(text)).toEqual([true, "undefined", true]);
-});
