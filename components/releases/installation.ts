@@ -3,8 +3,12 @@ import * as pulumi from "@pulumi/pulumi";
 import { Slots } from "../../provider/ssh/slots";
 import { KubernetesApi } from "../kubernetes/live/api/api";
 import { credentialsOf } from "../kubernetes/live/api/kubeconfig";
+import { prepareAdoption } from "./adoption";
+import type { Revised } from "./changes";
 import { type Crash, crashesOf, describeCrash } from "./crashes";
-import { getFrom } from "./kinds/release-objects/record";
+import { skippedAfterOutage } from "./kinds/release-objects/outage";
+import { getFrom, recordsOf } from "./kinds/release-objects/record";
+import { unreadyPods } from "./kinds/release-objects/unready";
 import { rollbackAdvice, type UpgradePlan } from "./live/upgrade/plan";
 import { readRecord } from "./live/upgrade/record";
 import { SlowImages } from "./slow-images";
@@ -22,6 +26,8 @@ export interface Installation {
   /** Seconds that Helm waits in one attempt. */
   readonly timeout: number;
   readonly upgrade: UpgradePlan;
+  /** As declared. */
+  readonly revision: pulumi.OutputInstance<Revised>;
   /** @default absent: it takes its turn when its prerequisite is done */
   readonly turn?: Turn | undefined;
 }
@@ -34,13 +40,15 @@ export interface Turn {
 }
 
 /**
- * What the program does while Helm runs: it limits how many releases are installed at a time, shows the logs of containers
- * that crash, and has the engine retry after slow image pulls. None of this can be in a provider, since Helm's is not ours.
+ * What the program does while Helm runs: it limits how many releases are installed at a time, shows why pods are not
+ * ready, adopts a release that the state lacks, and has the engine retry after slow image pulls. None of this can be in a provider, since Helm's is not ours.
  *
  * The limit is not made of dependencies, because the engine skips whatever depends on a failed resource.
  */
 export class Installations {
   private readonly slots: Slots;
+  /** Why pods were last found not ready, by release. After a timeout, Helm deletes the workloads that an upgrade has added. */
+  private readonly unreadyPods = new Map<string, readonly string[]>();
 
   /** @param secrets what is masked in logs */
   constructor(
@@ -81,13 +89,11 @@ export class Installations {
 
     // An older Pulumi has no such hooks, and the release must do without. Only the response to the hook's registration shows
     // that, and the SDK keeps it private. The SDK reads the hooks once the dependencies have resolved.
-    const onError: pulumi.ErrorHook[] = [];
-    const hook = this.errorHook(one);
-    const { __registered: registered } = hook as unknown as { __registered: Promise<void> };
-    const answered = registered.then(
-      () => onError.push(hook),
-      () => undefined,
-    );
+    const hooks = { onError: [] as pulumi.ErrorHook[], beforeCreate: [] as pulumi.ResourceHook[] };
+    const answered = Promise.all([
+      addIfRegistered(hooks.onError, this.errorHook(one)),
+      addIfRegistered(hooks.beforeCreate, this.createHook(one)),
+    ]);
     const { begun, end } = one.turn ?? this.turnAfter([prerequisite]);
     const dependsOn = Promise.all([answered, begun, valueOf(prerequisite.urn)]).then(() => {
       // A release that crashes holds Helm until the timeout, but starts nothing more.
@@ -96,13 +102,13 @@ export class Installations {
     });
     const helm = create({
       // As a plain option, the list would be copied while it is still empty.
-      transformations: [({ props, opts }) => ({ props, opts: { ...opts, hooks: { onError } } })],
+      transformations: [({ props, opts }) => ({ props, opts: { ...opts, hooks } })],
       dependsOn,
     });
     return helm;
   }
 
-  /** Shows each new crash, until the engine is done with the release. */
+  /** Shows each new crash, or else why a pod is not ready, until the engine is done with the release. */
   private async watch(one: Installation, helm: pulumi.Resource, onCrash: () => void) {
     // The engine answers with the URN whether the release was unchanged, installed, skipped or has failed.
     const done = valueOf(helm.urn).then(() => true);
@@ -110,7 +116,14 @@ export class Installations {
     const interval = () => pause(intervalSeconds * 1000, false, { ref: false });
     const shown = new Set<string>();
     while (!(await Promise.race([done, interval()]))) {
-      for (const crash of await this.crashes(one)) {
+      const crashes = await this.crashes(one);
+      const reasons = await this.unready(one);
+      if (reasons.length > 0) this.unreadyPods.set(one.release, reasons);
+      for (const reason of crashes.length === 0 ? reasons : []) {
+        if (!shown.has(reason)) progress(one, reason);
+        shown.add(reason);
+      }
+      for (const crash of crashes) {
         onCrash();
         if (shown.has(describeCrash(crash))) continue;
         shown.add(describeCrash(crash));
@@ -121,11 +134,23 @@ export class Installations {
     }
   }
 
+  private createHook(one: Installation): pulumi.ResourceHook {
+    return new pulumi.ResourceHook(`${one.resourceName} create`, async ({ newInputs }) => {
+      // The plugin has replaced the inputs by the old ones, of which there are none.
+      if (newInputs?.["chart"] === undefined) throw new Error(skippedAfterOutage(one.release));
+      const declared = { ...one, ...(await valueOf(one.revision)) };
+      const refusal = await this.ask((api) => prepareAdoption(api, declared), undefined);
+      if (refusal !== undefined) throw new Error(refusal);
+    });
+  }
+
   private errorHook(one: Installation): pulumi.ErrorHook {
     const images = new SlowImages(one.namespace, one.timeout, (text) => progress(one, text));
     return new pulumi.ErrorHook(one.resourceName, async ({ errors: [latest = ""] }) => {
       if (/timed out|deadline/.test(latest)) {
         if (await this.ask((api) => images.shouldRetry(getFrom(api)), false)) return true;
+        for (const reason of this.unreadyPods.get(one.release) ?? [])
+          await pulumi.log.error(reason, subjectOf(one));
         for (const crash of await this.crashes(one))
           await pulumi.log.error(describeCrash(crash), subjectOf(one));
       }
@@ -145,6 +170,13 @@ export class Installations {
     return this.ask((api) => crashesOf(api, namespace, release, secrets), []);
   }
 
+  private unready({ namespace, release }: Installation): Promise<string[]> {
+    return this.ask(async (api) => {
+      const { newest } = await recordsOf(api, namespace, release);
+      return newest === undefined ? [] : unreadyPods(getFrom(api), newest);
+    }, []);
+  }
+
   /** @param fallback the result if the API does not answer: Helm's error is then the one to show */
   private async ask<T>(question: (api: KubernetesApi) => Promise<T>, fallback: T): Promise<T> {
     const api = new KubernetesApi(credentialsOf(await valueOf(pulumi.output(this.kubeconfig))));
@@ -154,7 +186,14 @@ export class Installations {
   }
 }
 
-function valueOf<T>(output: pulumi.Output<T>): Promise<T> {
+function addIfRegistered<Hook>(hooks: Hook[], hook: Hook): Promise<unknown> {
+  return (hook as { __registered: Promise<void> }).__registered.then(
+    () => hooks.push(hook),
+    () => undefined,
+  );
+}
+
+function valueOf<T>(output: pulumi.OutputInstance<T>): Promise<T> {
   return new Promise((resolve) => output.apply(resolve));
 }
 

@@ -138,6 +138,7 @@ export class Releases extends pulumi.ComponentResource {
         namespace: plan.namespace,
         timeout,
         upgrade,
+        revision: pulumi.output({ values, versions }),
         turn,
       };
       const inputs = {
@@ -146,6 +147,8 @@ export class Releases extends pulumi.ComponentResource {
         createNamespace: true,
         chart: plan.chart,
         values,
+        // Given no values, Helm would keep those of the previous revision.
+        ...(Object.keys(values).length === 0 && { resetValues: true }),
         // Helm's plugin only compares declared inputs with the last ones. This one changes
         // if somebody else created a revision.
         description: objects.description,

@@ -188,12 +188,24 @@ describe.runIf(has("controlPlane"))("a Helm release", () => {
     return (await client.diff(RELEASE, { olds, oldInputs: inputs, news })).paths.sort();
   }
 
-  test("an existing release is adopted, with the declared values", async () => {
+  test("an existing release cannot be created", async () => {
     helm("install", "hi", chart, "--create-namespace", "--set", "greeting=old");
-    const { outputs } = await client.create(RELEASE, inputs);
-    expect(outputs["status"]).toMatchObject({ revision: 2, status: "deployed" });
-    expect(values()).toEqual(inputs["values"]);
-    await client.delete(RELEASE, "greetings/hi", inputs, outputs);
+    await expect(client.create(RELEASE, { ...inputs, replace: true })).rejects.toThrow(
+      "cannot re-use a name that is still in use",
+    );
+    helm("uninstall", "hi");
+  });
+
+  test("rejected credentials count as an unreachable cluster", async () => {
+    const refused = await StandInClient.start(kubernetesStandIn());
+    await refused.configure({
+      kubeconfig: plane.kubeconfig("wrong"),
+      skipUpdateUnreachable: "true",
+    });
+    const outputs = { ...inputs, status: { status: "deployed", revision: 1 } };
+    expect((await refused.read(RELEASE, "greetings/hi", inputs, outputs)).outputs).toEqual(outputs);
+    await expect(refused.create(RELEASE, inputs)).rejects.toThrow("unreachable: Unauthorized");
+    await refused.stop();
   });
 
   // Broken by: trusting the engine, which keeps the previous inputs after a failed update.
@@ -203,9 +215,7 @@ describe.runIf(has("controlPlane"))("a Helm release", () => {
     const states = { id: "greetings/hi", olds: outputs, oldInputs: inputs };
     await expect(
       client.update(RELEASE, { ...states, news: { ...failing, timeout: 3 } }),
-    ).rejects.toThrow(
-      /failed to initialize completely: .*; pod hi-[a-z0-9-]+: is not scheduled yet/,
-    );
+    ).rejects.toThrow(/failed to initialize completely: [^;]*(deadline|timed out)[^;]*$/);
     const left = await client.read(RELEASE, "greetings/hi", inputs, {
       ...outputs,
       __inputs: failing,
@@ -262,7 +272,9 @@ describe.runIf(has("controlPlane"))("a Helm release", () => {
     expect((await lost.read(RELEASE, "greetings/hi", inputs, outputs)).outputs).toEqual(outputs);
     await lost.configure({ kubeconfig, deleteUnreachable: "true" });
     expect((await lost.read(RELEASE, "greetings/hi", inputs, outputs)).id).toBe("");
-    await lost.delete(RELEASE, "greetings/hi", inputs, outputs);
+    await expect(lost.delete(RELEASE, "greetings/hi", inputs, outputs)).rejects.toThrow(
+      "unreachable",
+    );
     await lost.stop();
   });
 });

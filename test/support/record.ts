@@ -84,9 +84,13 @@ class RecordingMonitor extends MockMonitor {
     });
   }
 
-  /** The SDK's mocks claim to support such hooks, and lack this. Nothing fails here, so none is ever called. */
+  /** The SDK's mocks claim to support such hooks, and lack these two methods. None is ever called. */
   registerErrorHook(_request: unknown, callback: (error: null) => void): void {
     callback(null);
+  }
+
+  registerResourceHook(request: unknown, callback: (error: null) => void): void {
+    this.registerErrorHook(request, callback);
   }
 
   private labelOf(urn: string): string {
@@ -150,6 +154,9 @@ export async function record(
   settings.setMockOptions(monitor, "croft", stack, preview);
   let outputs: Record<string, unknown> = {};
   const secretOutputs: string[] = [];
+  // The SDK takes a stack trace of every promise, and vitest's formatter would map each one to the sources.
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = String;
   await pulumi.runtime.runInPulumiStack(async () => {
     try {
       for (const [name, value] of Object.entries((program() as object | undefined) ?? {})) {
@@ -162,6 +169,7 @@ export async function record(
     }
   });
   await registrations();
+  Error.prepareStackTrace = prepareStackTrace;
   if (thrown.length > 0) throw thrown[0];
   const { recorded, duplicates } = monitor;
   faults.push(...duplicates.map((label) => `used twice: ${label}`));

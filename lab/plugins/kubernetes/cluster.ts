@@ -29,6 +29,16 @@ export class Cluster {
     return this.connection;
   }
 
+  /** Why the API's schema cannot be loaded. That needs valid credentials, but not etcd. */
+  async failure(): Promise<string | undefined> {
+    try {
+      await this.api().request("GET", "/openapi/v3");
+      return undefined;
+    } catch (error) {
+      return (error as Error).message;
+    }
+  }
+
   objects(): ObjectClient {
     this.client ??= new ObjectClient(this.api(), this.namespace());
     return this.client;

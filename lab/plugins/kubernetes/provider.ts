@@ -6,6 +6,7 @@ import { ObjectResource } from "./objects/object-resource";
 import { objectKind } from "./objects/tokens";
 import { ReleaseResource } from "./release/release";
 import { settingsFaults, settingsOf } from "./settings";
+import { unreachableResource } from "./unreachable";
 
 /**
  * `kubernetes`: Helm releases and plain objects of every kind. Charts and YAML as components, patches and rendering to a
@@ -15,21 +16,24 @@ export function kubernetesStandIn(): StandIn {
   let configured = new Cluster(settingsOf({}));
   const cluster = (): Cluster => configured;
   const release = new ReleaseResource(cluster);
+  /** Why the cluster could not be used when the plugin was configured. */
+  let failure: string | undefined;
   const resource = (type: string): StandInResource | undefined => {
-    if (type === "kubernetes:helm.sh/v3:Release") {
-      return release;
-    }
+    const isRelease = type === "kubernetes:helm.sh/v3:Release";
     const kind = objectKind(type);
-    return kind === undefined ? undefined : new ObjectResource(kind, cluster);
+    const found = isRelease ? release : kind && new ObjectResource(kind, cluster);
+    if (found === undefined || failure === undefined) return found;
+    return unreachableResource(found, configured.settings, failure, isRelease);
   };
   return {
     name: "kubernetes",
     version: packageVersion("@pulumi/kubernetes"),
     checkConfig: (news) => ({ inputs: news, failures: settingsFaults(news) }),
     diffConfig,
-    configure(config) {
+    async configure(config) {
       configured.close();
       configured = new Cluster(settingsOf(config));
+      failure = await configured.failure();
     },
     resource,
     close: () => configured.close(),

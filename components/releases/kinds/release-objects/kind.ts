@@ -9,8 +9,9 @@ import type { Versions } from "../../versions";
 import { awaitWork, runningWork } from "./busy";
 import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";
+import { noteAvailability, refuseSkippedEdit } from "./outage";
 import { policyWarnings } from "./policies";
-import { forget, getFrom, type Records, recordsOf } from "./record";
+import { forget, forgetUninstalled, getFrom, type Records, recordsOf } from "./record";
 import { repair } from "./repair";
 import type { ReleaseObjectsInputs } from "./resource";
 import { addedValues, descriptionOf, insteadOf } from "./revision";
@@ -51,6 +52,7 @@ export const kind: Kind<ReleaseObjectsInputs> = {
 
   async read(_reader, declared) {
     const seen = await readRelease(declared);
+    noteAvailability(declared, "api" in seen && !seen.isDetour);
     if ("reasons" in seen) {
       const reasons = seen.reasons.map(({ message }) => message);
       return { inputs: { ...declared, comparison: `unknown: ${reasons.join("; ")}` } };
@@ -73,7 +75,10 @@ export const kind: Kind<ReleaseObjectsInputs> = {
   create: (session, inputs) => restore(session, inputs, inputs.values),
 
   /** Compares everything again: earlier steps of this run may have corrected some of it. */
-  update: (session, olds, news) => restore(session, news, olds.values),
+  async update(session, olds, news) {
+    refuseSkippedEdit(olds, news);
+    return restore(session, news, olds.values);
+  },
 
   async delete() {},
 };
@@ -128,7 +133,7 @@ async function restore(
     while (seen.pending !== undefined) {
       const { revision, status } = seen.pending;
       session.progress(`deleting the record of ${status} revision ${revision}`);
-      await forget(api, seen.pending);
+      await (isUninstalled(status) ? forgetUninstalled : forget)(api, seen.pending);
       if (isUninstalled(status)) uninstalled ??= revision;
       seen = await find(api, inputs);
     }
@@ -205,6 +210,8 @@ interface Found extends Records {
 interface Seen extends Found {
   /** The caller has to close it. */
   readonly api: KubernetesApi;
+  /** Whether the kubeconfig's own server has failed, so that this is another. */
+  readonly isDetour: boolean;
 }
 
 async function find(
@@ -237,7 +244,7 @@ async function readRelease(
     async (server): Promise<Seen | { reason: Error }> => {
       const api = new KubernetesApi(credentials, server, serverName);
       try {
-        return { api, ...(await find(api, inputs)) };
+        return { api, isDetour: server !== credentials.server, ...(await find(api, inputs)) };
       } catch (error) {
         api.close();
         if (expected.some((kind) => error instanceof kind)) return { reason: error as Error };

@@ -1,3 +1,4 @@
+import { gzipSync } from "node:zlib";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import {
   type Get,
@@ -54,4 +55,27 @@ export async function recordsOf(
  */
 export async function forget(api: KubernetesApi, { path }: Revision): Promise<void> {
   await api.request({ method: "DELETE", path });
+}
+
+/**
+ * Like `forget`, for an uninstalled revision. The release is still in the state, so the plugin will upgrade it, and Helm upgrades
+ * only a release that has a record. So the last record is kept, as a failed revision.
+ */
+export async function forgetUninstalled(api: KubernetesApi, revision: Revision): Promise<void> {
+  const stored = await storedRelease(getFrom(api), revision);
+  if (stored === undefined) return;
+  const all = await listRevisions(getFrom(api), stored.namespace, stored.name);
+  if (all.length > 1) return forget(api, revision);
+  const status = "failed";
+  const release = gzipSync(JSON.stringify({ ...stored, info: { ...stored.info, status } }));
+  const body = {
+    metadata: { labels: { status } },
+    stringData: { release: release.toString("base64") },
+  };
+  await api.request({
+    method: "PATCH",
+    path: revision.path,
+    type: "application/merge-patch+json",
+    body,
+  });
 }

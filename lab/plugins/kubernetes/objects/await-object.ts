@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { OperationCall } from "../../../../provider/grpc/handlers";
-import { UnreachableError, type ClusterApi } from "../cluster-api";
+import { ApiError, type ClusterApi } from "../cluster-api";
 import type { Manifest } from "./manifest";
 import type { ObjectClient } from "./object-client";
 import { readiness, type Surroundings } from "./readiness";
@@ -80,7 +80,7 @@ async function pollObject(
   try {
     return await client.request("GET", object);
   } catch (error) {
-    if (error instanceof UnreachableError) return last;
+    if (!(error instanceof ApiError) || error.status >= 500) return last;
     throw error;
   }
 }

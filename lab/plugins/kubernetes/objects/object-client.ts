@@ -33,7 +33,7 @@ export class ObjectClient {
 
   /**
    * @returns undefined if the object does not exist
-   * @throws ApiError (404 for a kind that the cluster does not have), UnreachableError
+   * @throws ApiError (404 for a kind that the cluster does not have), or Error if there is no answer
    */
   async request(
     verb: Verb,

@@ -18,7 +18,7 @@ import { containsUnknown } from "../../../../provider/grpc/sentinels";
 import type { Properties } from "../../../../provider/grpc/wire";
 import type { StandInResource } from "../../stand-in";
 import type { Cluster } from "../cluster";
-import { ApiError, UnreachableError } from "../cluster-api";
+import { ApiError } from "../cluster-api";
 import { withoutIgnored } from "../ignored";
 import { applyObject, createObject } from "./apply";
 import { awaitGone, awaitReady, timeoutOf } from "./await-object";
@@ -91,21 +91,16 @@ export class ObjectResource implements StandInResource {
     return { id, outputs };
   }
 
-  async read({ id, inputs, outputs, log }: ReadCall): Promise<ReadAnswer> {
+  async read({ id, inputs, outputs }: ReadCall): Promise<ReadAnswer> {
     const [namespace, name] = id.includes("/") ? id.split("/") : [undefined, id];
     const metadata = { name: name ?? id, ...(namespace === undefined ? {} : { namespace }) };
     const { apiVersion, kind } = { ...this.kind, ...inputs } as ObjectKind;
-    const { settings } = this.cluster();
     let live: Manifest | undefined;
     try {
       live = await this.cluster().objects().request("GET", { apiVersion, kind, metadata });
     } catch (error) {
       if (error instanceof ApiError && error.status === 404) return undefined;
-      if (!(error instanceof UnreachableError)) throw error;
-      if (settings.deleteUnreachable) return undefined;
-      if (!settings.skipUpdateUnreachable) throw error;
-      log("warning", `${error.message}; showing the last known state of ${kind} ${id}`);
-      return { id, inputs, outputs };
+      throw error;
     }
     if (live === undefined) {
       return undefined;
@@ -142,7 +137,6 @@ export class ObjectResource implements StandInResource {
   }
 
   async delete(call: DeleteCall): Promise<void> {
-    const { settings } = this.cluster();
     const object = toManifest({ ...this.kind, ...call.outputs });
     const annotations = annotationsOf(object.metadata);
     const propagation = annotations["pulumi.com/deletionPropagationPolicy"] ?? "foreground";
@@ -159,8 +153,7 @@ export class ObjectResource implements StandInResource {
       }
     } catch (error) {
       if (error instanceof ApiError && error.status === 404) return;
-      if (!(error instanceof UnreachableError && settings.deleteUnreachable)) throw error;
-      call.log("warning", `${error.message}; ${call.id} is removed from the state only`);
+      throw error;
     }
   }
 

@@ -34,6 +34,8 @@ export interface ReleaseInputs {
   readonly disableWebhooks: boolean;
   readonly forceUpdate: boolean;
   readonly renderSubchartNotes: boolean;
+  readonly replace: boolean;
+  readonly resetValues: boolean;
   readonly reuseValues: boolean;
   readonly skipAwait: boolean;
   readonly skipCrds: boolean;
@@ -59,32 +61,39 @@ export function chartFlags(inputs: ReleaseInputs): string[] {
 }
 
 /**
- * Arguments of the command that both installs and upgrades. Values are passed on standard input, so that no secret appears
- * in a process list. Values of earlier revisions are dropped unless `reuseValues` is set.
- *
- * @param first the release does not exist yet: `disableWebhooks` then decides about hooks, as in the original
+ * Values are passed on standard input, so that no secret appears in a process list.
+ * @see pulumi-kubernetes, provider/pkg/provider/helm_release.go: helmCreate and helmUpdate
  */
-export function applyArguments(inputs: ReleaseInputs, first: boolean): string[] {
+export function applyArguments(verb: "install" | "upgrade", inputs: ReleaseInputs): string[] {
   const wait = !inputs.skipAwait || inputs.atomic;
+  const own = {
+    install: [
+      ...flag("--replace", inputs.replace),
+      ...flag("--create-namespace", inputs.createNamespace),
+      ...flag("--no-hooks", inputs.disableWebhooks),
+    ],
+    upgrade: [
+      ...["--history-max", String(inputs.maxHistory ?? 0)],
+      ...flag("--reuse-values", inputs.reuseValues),
+      ...flag("--reset-values", inputs.resetValues),
+      ...flag("--cleanup-on-fail", inputs.cleanupOnFail),
+      ...flag("--force", inputs.forceUpdate),
+      ...flag("--no-hooks", inputs.disableCRDHooks),
+    ],
+  };
   return [
-    "upgrade",
+    verb,
     inputs.name,
     inputs.chart,
-    "--install",
     ...["--namespace", inputs.namespace],
     ...["--values", "-"],
     ...["--timeout", `${timeoutSeconds(inputs)}s`],
-    ...["--history-max", String(inputs.maxHistory ?? 0)],
-    inputs.reuseValues ? "--reuse-values" : "--reset-values",
+    ...own[verb],
     ...flag("--wait", wait),
     ...flag("--wait-for-jobs", wait && inputs.waitForJobs),
     ...flag("--atomic", inputs.atomic),
-    ...flag("--cleanup-on-fail", inputs.cleanupOnFail),
-    ...flag("--create-namespace", inputs.createNamespace),
     ...flag("--dependency-update", inputs.dependencyUpdate),
     ...flag("--disable-openapi-validation", inputs.disableOpenapiValidation),
-    ...flag("--no-hooks", first ? inputs.disableWebhooks : inputs.disableCRDHooks),
-    ...flag("--force", inputs.forceUpdate),
     ...flag("--render-subchart-notes", inputs.renderSubchartNotes),
     ...flag("--skip-crds", inputs.skipCrds),
     ...flag("--take-ownership", inputs.takeOwnership),

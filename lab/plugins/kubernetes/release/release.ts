@@ -12,9 +12,7 @@ import { InitFailedError } from "../../../../provider/grpc/init-failed-error";
 import { secret } from "../../../../provider/grpc/sentinels";
 import type { Properties } from "../../../../provider/grpc/wire";
 import type { StoredRelease } from "../../../../components/kubernetes/live/api/helm-records";
-import { unreadyPods } from "../../../../components/releases/kinds/release-objects/unready";
 import type { StandInResource } from "../../stand-in";
-import { UnreachableError } from "../cluster-api";
 import type { Cluster } from "../cluster";
 import { withoutIgnored } from "../ignored";
 import {
@@ -34,13 +32,9 @@ import {
   liveOutputs,
   omit,
   preview,
-  sealed,
   splitId,
 } from "./release-state";
-import { getFrom, newestRelease } from "./stored-release";
-
-/** Releases often change right after the cluster itself, and its balancer may need a moment to notice. */
-const READY_MILLISECONDS = 60_000;
+import { newestRelease } from "./stored-release";
 
 /** `kubernetes:helm.sh/v3:Release`, through the helm binary. Reads come directly from Helm's own records. */
 export class ReleaseResource implements StandInResource {
@@ -66,26 +60,15 @@ export class ReleaseResource implements StandInResource {
     if (call.preview) {
       return { id: "", outputs: preview(call.inputs) };
     }
-    await this.ready(call);
     const id = idOf(inputs);
-    const outputs = await this.apply(call, inputs, call.inputs, id);
+    const outputs = await this.apply("install", call, inputs, call.inputs, id);
     return { id, outputs };
   }
 
   async read(call: ReadCall): Promise<ReadAnswer> {
     const { id, inputs, outputs } = call;
     const [namespace, name] = splitId(id);
-    const { settings } = this.cluster();
-    let live: StoredRelease | undefined;
-    try {
-      live = await newestRelease(this.cluster().api(), namespace, name);
-    } catch (error) {
-      if (!(error instanceof UnreachableError) || Object.keys(outputs).length === 0) throw error;
-      if (settings.deleteUnreachable) return undefined;
-      if (!settings.skipUpdateUnreachable) throw error;
-      call.log("warning", `${error.message}; showing the last known state of release ${id}`);
-      return { id, inputs, outputs: sealed(outputs) };
-    }
+    const live = await newestRelease(this.cluster().api(), namespace, name);
     if (live === undefined) {
       return undefined;
     }
@@ -106,29 +89,19 @@ export class ReleaseResource implements StandInResource {
     if (call.preview) {
       return { outputs: preview(call.news) };
     }
-    await this.ready(call);
-    const outputs = await this.apply(call, inputs, call.news, call.id);
+    const outputs = await this.apply("upgrade", call, inputs, call.news, call.id);
     return { outputs };
   }
 
   async delete(call: Parameters<StandInResource["delete"]>[0]): Promise<void> {
     const inputs = withZeros({ ...call.outputs, ...call.inputs }) as unknown as ReleaseInputs;
-    try {
-      await this.cluster()
-        .api()
-        .ready(READY_MILLISECONDS / 4, call.signal);
-    } catch (error) {
-      if (!(error instanceof UnreachableError && this.cluster().settings.deleteUnreachable))
-        throw error;
-      call.log("warning", `${error.message}; release ${call.id} is removed from the state only`);
-      return;
-    }
     call.progress(`helm uninstall ${inputs.name}`);
     await this.helm(call, inputs, uninstallArguments(inputs));
   }
 
-  /** Installs or upgrades, depending on what exists: an earlier run may have been killed after helm had finished. */
+  /** A failure reaches the state, and the error hooks, only if Helm has recorded a revision for it. */
   private async apply(
+    verb: "install" | "upgrade",
     call: OperationCall,
     inputs: ReleaseInputs,
     declared: Properties,
@@ -137,22 +110,22 @@ export class ReleaseResource implements StandInResource {
     const { namespace, name } = inputs;
     const api = this.cluster().api();
     const before = await newestRelease(api, namespace, name);
-    call.progress(`helm ${before === undefined ? "install" : "upgrade"} ${name}`);
+    call.progress(`helm ${verb} ${name}`);
     let failure: Error | undefined;
     try {
-      const args = applyArguments(inputs, before === undefined);
+      const args = applyArguments(verb, inputs);
       await this.helm(call, inputs, args, JSON.stringify(inputs.values));
     } catch (error) {
       failure = error as Error;
     }
     const after =
       failure === undefined ? await newestRelease(api, namespace, name) : await this.left(inputs);
-    if (after === undefined) {
+    if (after === undefined || after.version === before?.version) {
       throw failure ?? new Error(`helm succeeded, but release ${id} does not exist`);
     }
     const outputs = { ...declared, ...liveOutputs(after, {}), __inputs: secret(declared) };
     if (failure !== undefined) {
-      const reason = [failure.message, ...(await this.unready(after))].join("; ");
+      const reason = failure.message;
       const message = `Helm release "${id}" failed to initialize completely: ${reason}`;
       const reasons = [reason];
       throw new InitFailedError(message, {
@@ -165,15 +138,6 @@ export class ReleaseResource implements StandInResource {
     return outputs;
   }
 
-  /** Why the pods of a failed run are not ready; empty if that cannot be determined. */
-  private async unready(left: StoredRelease): Promise<string[]> {
-    try {
-      return await unreadyPods(getFrom(this.cluster().api()), left);
-    } catch {
-      return [];
-    }
-  }
-
   /** What a failed run has left; undefined if that cannot be determined. */
   private async left({ namespace, name }: ReleaseInputs): Promise<StoredRelease | undefined> {
     try {
@@ -181,10 +145,6 @@ export class ReleaseResource implements StandInResource {
     } catch {
       return undefined;
     }
-  }
-
-  private ready(call: OperationCall): Promise<void> {
-    return this.cluster().api().ready(READY_MILLISECONDS, call.signal);
   }
 
   private helm(
