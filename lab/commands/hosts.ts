@@ -14,7 +14,7 @@ import type { Progress } from "../progress";
 import { withFileLock } from "../toolchain/file-lock";
 import { requireGoFor } from "../toolchain/go-build";
 import { goBinary } from "../toolchain/go-binaries";
-import { ensureToolchain } from "../toolchain/toolchain";
+import { ensureToolchain, ensureWireguardGo } from "../toolchain/toolchain";
 import { ensureWorkstation } from "../toolchain/workstation";
 import { raiseLimits } from "../twin/limits";
 import type { MirrorFacts } from "../twin/overlay";
@@ -56,6 +56,7 @@ export async function raiseHosts(
   await ensureWorkstation(progress);
   const building = withForecast(progress);
   const bin = await ensureToolchain(building);
+  await ensureWireguardGo(building);
   const content = await ensureMirror(
     building,
     versionsOf(statedIn(stated)),

@@ -241,14 +241,20 @@ const list: readonly GoBinary[] = [
     stamps: { "main.version": versions.pauseImage },
     origin: "lab/mirror/images/pause",
   },
-  {
-    name: "local-path-provisioner",
-    version: versions.localPathProvisioner,
-    module: "lab/mirror/images/local-path-provisioner",
-    packages: ["."],
-    stamps: {},
-    origin: "lab/mirror/images/local-path-provisioner",
-  },
+  simple(
+    "local-path-provisioner",
+    versions.localPathProvisioner,
+    "local-path-provisioner",
+    "github.com/rancher/local-path-provisioner",
+    "",
+    "main.VERSION",
+  ),
+  simple(
+    "wireguard-go",
+    "0.0.0-20261024220952-b3bc704ef0ee",
+    "wireguard-go",
+    "golang.zx2c4.com/wireguard",
+  ),
   {
     name: "visits",
     version: versions.visits,

@@ -22,7 +22,14 @@ export interface Tool {
 const { pulumi, helm } = workstationVersions;
 const pulumiRelease = `https://github.com/pulumi/pulumi/releases/download/v${pulumi}`;
 const helmRelease = `https://get.helm.sh/helm-v${helm}-linux-amd64.tar.gz`;
-const kubectlRelease = `https://dl.k8s.io/release/v${versions.kubernetes}/bin/linux/amd64/kubectl`;
+const etcd = versions.etcdImage.replace(/-\d+$/, "");
+const etcdRelease = `https://github.com/etcd-io/etcd/releases/download/v${etcd}`;
+
+function kubernetesTool(name: string): Tool {
+  const version = versions.kubernetes;
+  const url = `https://dl.k8s.io/release/v${version}/bin/linux/amd64/${name}`;
+  return { name, version, release: { url, checksum: `${url}.sha256` }, binaries: [name] };
+}
 
 /** What `npm run lab env` puts on PATH. */
 export const tools: readonly Tool[] = [
@@ -49,10 +56,20 @@ export const tools: readonly Tool[] = [
     },
     binaries: ["helm"],
   },
+  kubernetesTool("kubectl"),
+];
+
+/** What the integration tests run on the workstation. */
+export const servers: readonly Tool[] = [
+  ...["kubeadm", "kube-apiserver", "kube-controller-manager"].map(kubernetesTool),
   {
-    name: "kubectl",
-    version: versions.kubernetes,
-    release: { url: kubectlRelease, checksum: `${kubectlRelease}.sha256` },
-    binaries: ["kubectl"],
+    name: "etcd",
+    version: etcd,
+    release: {
+      url: `${etcdRelease}/etcd-v${etcd}-linux-amd64.tar.gz`,
+      checksum: `${etcdRelease}/SHA256SUMS`,
+      members: { etcd: `etcd-v${etcd}-linux-amd64/etcd` },
+    },
+    binaries: ["etcd"],
   },
 ];

@@ -54,7 +54,10 @@ async function fromRelease(tool: Tool, upstream: Upstream, progress: Progress): 
 async function fromModules(tool: Tool, progress: Progress): Promise<Files> {
   const files: Files = {};
   for (const name of tool.binaries)
-    Object.assign(files, paths(await ensureGoBinary(goBinary(name), architecture, progress)));
+    Object.assign(
+      files,
+      paths(await ensureGoBinary(goBinary(name, tool.version), architecture, progress)),
+    );
   return launched(files);
 }
 
@@ -71,7 +74,7 @@ async function fromCache(tool: Tool): Promise<Files | undefined> {
   if (released !== undefined) return paths(released);
   const files: Files = {};
   for (const name of tool.binaries) {
-    const entry = await knownGoBinary(goBinary(name), architecture);
+    const entry = await knownGoBinary(goBinary(name, tool.version), architecture);
     if (entry === undefined) return undefined;
     Object.assign(files, paths(entry));
   }
@@ -112,11 +115,28 @@ function link(folder: string, files: Files): void {
  * @returns path of the folder: pulumi, its language host, helm and kubectl
  * @throws Error when something can be neither downloaded nor built
  */
-export async function ensureToolchain(progress: Progress): Promise<string> {
-  const bin = join(cacheFolder(), "bin");
+export function ensureToolchain(progress: Progress): Promise<string> {
+  return ensureTools(tools, join(cacheFolder(), "bin"), progress);
+}
+
+/** Links these tools into a folder, after downloading or building them. @returns that folder */
+export async function ensureTools(
+  wanted: readonly Tool[],
+  folder: string,
+  progress: Progress,
+): Promise<string> {
   await withFileLock(cacheLock(), async () => {
     const upstream = new Upstream();
-    for (const tool of tools) link(bin, await ensureTool(tool, upstream, progress));
+    for (const tool of wanted) link(folder, await ensureTool(tool, upstream, progress));
   });
-  return bin;
+  return folder;
+}
+
+/** Upstream publishes no binary of it. @returns its path */
+export async function ensureWireguardGo(progress: Progress): Promise<string> {
+  const binary = goBinary("wireguard-go");
+  const { folder } =
+    (await knownGoBinary(binary, architecture)) ??
+    (await withFileLock(cacheLock(), () => ensureGoBinary(binary, architecture, progress)));
+  return join(folder, binary.name);
 }

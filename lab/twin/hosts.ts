@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { twinNasFolder } from "../../inventory/twin/folders";
 import { projectRoot, type StackPaths } from "../paths";
 import type { Progress } from "../progress";
+import { ensureWireguardGo } from "../toolchain/toolchain";
 import { grantable } from "./capabilities";
 import { ensureDisks, renderDiskTable } from "./disks";
 import type { Docker } from "./docker";
@@ -81,7 +82,7 @@ export async function startHost(docker: Docker, host: TwinHost, paths: StackPath
   const isNew = (await containerState(docker, host)) === "created";
   const root = mkdtempSync(join(tmpdir(), "croft-host-"));
   try {
-    const put = (path: string, content: string, mode: number) => {
+    const put = (path: string, content: string | Buffer, mode: number) => {
       const target = join(root, path);
       mkdirSync(join(target, ".."), { recursive: true });
       writeFileSync(target, content);
@@ -94,6 +95,11 @@ export async function startHost(docker: Docker, host: TwinHost, paths: StackPath
       0o644,
     );
     if (isNew) {
+      put(
+        `${TWIN_FOLDER}/wireguard-go`,
+        readFileSync(await ensureWireguardGo(() => undefined)),
+        0o755,
+      );
       const hostKey = await ensureHostKey(paths, host);
       const workstation = await ensureWorkstationKey(paths);
       put("/etc/ssh/ssh_host_ed25519_key.pub", `${hostKey.publicKey}\n`, 0o644);

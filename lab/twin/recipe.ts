@@ -78,6 +78,7 @@ export const FILES = [
     target: "/usr/lib/systemd/system/chrony.service.d/twin.conf",
     mode: "644",
   },
+  { source: "wireguard.conf", target: "/usr/lib/systemd/system.conf.d/twin.conf", mode: "644" },
 ] as const;
 
 /**

@@ -125,7 +125,7 @@ test("the lab can build all that a site on any of its Kubernetes versions needs"
 
 test("what the other host binaries depend on has one version in all, so that it is compiled once", () => {
   // Pulumi needs later versions, and its language host and the old plugin are years older. MetalLB and metrics-server
-  // have those of Kubernetes. Miniflux, kube-network-policies and VictoriaLogs are built as their authors pin them.
+  // have those of Kubernetes. The others in this list are built as their authors pin them.
   const apart = [
     "pulumi",
     "pulumi-language-nodejs",
@@ -135,6 +135,8 @@ test("what the other host binaries depend on has one version in all, so that it 
     "miniflux",
     "kube-network-policies",
     "victoria-logs",
+    "local-path-provisioner",
+    "wireguard-go",
   ];
   const several = Object.keys(versioned).map((name) => `${name}-`);
   const required = readdirSync(modules)

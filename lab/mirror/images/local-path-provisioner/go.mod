@@ -1,3 +1,0 @@
-module croft.local/local-path-provisioner
-
-go 1.26.0
