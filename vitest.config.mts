@@ -1,5 +1,26 @@
+import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
 import { SkippedReporter } from "./test/run/skipped-reporter.mjs";
+
+const files = readdirSync("test", { recursive: true, encoding: "utf8" })
+  .filter((file) => file.endsWith(".test.ts") && !/^(lab|kernel)\//.test(file))
+  .map((file) => `test/${file}`);
+
+const containing = (pattern: RegExp) =>
+  files.filter((file) => pattern.test(readFileSync(file, "utf8")));
+
+/** An integration test is one that asks for a prerequisite with `has(...)` or `needs(...)`. */
+const integration = containing(/support\/prerequisites"/);
+/** These replace modules, so they cannot share them with other files. */
+const mocking = containing(/\bvi\.mock\(/).filter((file) => !integration.includes(file));
+
+/** A worker for each core, where the default leaves one free. */
+const onWorkstation = {
+  pool: "forks",
+  maxWorkers: "100%",
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
+} as const;
 
 export default defineConfig({
   test: {
@@ -8,16 +29,15 @@ export default defineConfig({
       {
         test: {
           name: "unit",
-          include: ["test/**/*.test.ts"],
-          exclude: ["test/lab/**", "test/kernel/**"],
-          pool: "forks",
-          // Half of the files wait for an engine or an sshd: a worker for each core, where the default leaves one free.
-          // Two engines at a time take longer each.
-          maxWorkers: "100%",
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
+          include: files.filter((file) => ![...integration, ...mocking].includes(file)),
+          setupFiles: ["test/run/each-file.ts"],
+          ...onWorkstation,
+          // Loading the modules anew for each file takes longer than the tests.
+          isolate: false,
         },
       },
+      { test: { name: "unit-isolated", include: mocking, ...onWorkstation } },
+      { test: { name: "integration", include: integration, ...onWorkstation } },
       {
         // One file after another on the same hosts: each leaves the site as it found it.
         test: {

@@ -30,8 +30,11 @@ export function withPart(page: string, title: string, text: string): string {
 }
 
 /** Writes one part of docs/benchmarks.md. */
-export async function writePart(title: string, text: string): Promise<void> {
-  const path = join(packageRoot(), "docs", "benchmarks.md");
+export async function writePart(
+  title: string,
+  text: string,
+  path = join(packageRoot(), "docs", "benchmarks.md"),
+): Promise<void> {
   const page = existsSync(path) ? readFileSync(path, "utf8") : HEAD;
   const options = { ...(await resolveConfig(path)), filepath: path };
   writeFileSync(path, await format(withPart(page, title, text), options));

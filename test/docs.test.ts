@@ -49,6 +49,6 @@ test("every command and option is in the CLI reference, which is generated from 
 
 test("the lab's page names every file of the suite", () => {
   const page = textOf("docs/lab.md");
-  const names = suiteFiles(".").map((file) => file.replace(/^lab\//, ""));
+  const names = suiteFiles.map(({ name }) => name).map((file) => file.replace(/^lab\//, ""));
   expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });

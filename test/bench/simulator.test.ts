@@ -7,6 +7,9 @@ import { HostSession } from "../../provider/ssh/host-session";
 import { Pool } from "../../provider/ssh/pool";
 import { Probes } from "../../provider/ssh/probes";
 import { afterFile } from "../support/cleanup";
+import { needs } from "../support/prerequisites";
+
+needs("ssh");
 
 const folder = mkdtempSync(join(tmpdir(), "croft-simulator-"));
 const simulator = new Simulator(join(folder, "keys"));

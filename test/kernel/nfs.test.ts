@@ -1,63 +1,41 @@
 /**
- * Two machines with Debian's own kernel share a folder, by the files and units that Croft writes. The test creates a twin
- * for its network, and removes it. Not proved here: the mesh between them, and that `pulumi up` puts all of it in place.
+ * `pulumi up` shares a folder over the mesh between two machines with Debian's own kernel. The test creates a twin for its
+ * network, and removes it. Not proved here: a cluster with its volumes on that folder.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { planNfs } from "../../components/nfs/plan";
-import {
-  exportsFile,
-  renderAutomount,
-  renderExports,
-  renderMount,
-  renderServerDropIn,
-  unitOf,
-} from "../../components/nfs/render";
 import type { VirtualMachine } from "../../lab/machine/machine";
-import { addressIn, inventoryOf } from "../lab/support/own-site";
+import { addressesIn, inventoryOf } from "../lab/support/own-site";
 import { eventually, LabSite } from "../lab/support/site";
-import { nodes, smallSite } from "../support/site";
 import { startMachine } from "./support/site";
 
 const stack = "nfs";
 const mountPoint = "/srv/home";
-const [files, user] = [addressIn(stack, 51), addressIn(stack, 52)];
-const hosts = nodes("files", "user").map((host, n) => ({
-  ...host,
-  meshAddress: [files, user][n]!,
-}));
-const nfs = { host: "files", directory: "/srv/share", mountPoint };
-const plan = planNfs(smallSite({ hosts, nfs }))!;
+const files = addressesIn(stack, 51).mesh;
 
-const put = (path: string, text: string) =>
-  `mkdir -p '${path.slice(0, path.lastIndexOf("/"))}' && cat >'${path}' <<'END'\n${text}END\n`;
-const install = (name: string) =>
-  `export DEBIAN_FRONTEND=noninteractive; apt-get -q update && apt-get -qy install ${name}\n`;
-
+let site: LabSite;
 let server: VirtualMachine;
 let client: VirtualMachine;
+
+function declare(nfs: object | undefined): void {
+  const hostOf = ({ hostKey }: VirtualMachine, number: number) => ({
+    class: "box",
+    hostKey,
+    ...addressesIn(stack, number),
+  });
+  const hosts = { files: hostOf(server, 51), user: hostOf(client, 52) };
+  LabSite.declare(stack, inventoryOf(stack, {}, { hosts, nfs }));
+}
+
 beforeAll(async () => {
   LabSite.declare(stack, inventoryOf(stack, { idle: [] }));
-  await LabSite.bare(stack);
+  site = await LabSite.bare(stack);
   // Each is there for the end as soon as it has started, even if the other does not.
   await Promise.all([
     startMachine(stack, { name: "files", number: 51 }).then((machine) => (server = machine)),
     startMachine(stack, { name: "user", number: 52 }).then((machine) => (client = machine)),
   ]);
-  await server.sh(
-    "set -e\n" +
-      put(exportsFile, renderExports(plan)) +
-      put("/etc/systemd/system/nfs-server.service.d/10-croft.conf", renderServerDropIn(plan)) +
-      install("nfs-kernel-server") +
-      "systemctl daemon-reload && systemctl restart nfs-server",
-  );
-  const automount = unitOf(mountPoint, "automount");
-  await client.sh(
-    "set -e\n" +
-      install("nfs-common") +
-      put(`/etc/systemd/system/${unitOf(mountPoint, "mount")}`, renderMount(plan)) +
-      put(`/etc/systemd/system/${automount}`, renderAutomount(plan)) +
-      `systemctl daemon-reload && systemctl enable --now ${automount}`,
-  );
+  declare({ host: "files", directory: "/srv/share", mountPoint });
+  await site.up();
 });
 afterAll(async () => {
   await client?.remove();
@@ -71,6 +49,8 @@ test("what one writes, the other has", async () => {
   await client.sh(`echo hello >${mountPoint}/note`);
   expect(await server.sh("cat /srv/share/note")).toBe("hello");
   expect(await client.sh(`findmnt -nt nfs4 -o SOURCE ${mountPoint}`)).toBe(`${files}:/srv/share`);
+  expect(await server.sh(`cat ${mountPoint}/note`)).toBe("hello");
+  expect(await site.preview()).toEqual([]);
 });
 
 test("a process that writes continues after a restart of the server", async () => {

@@ -4,6 +4,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { withSubstitutes } from "../../lab/toolchain/substitutes";
+import { needs } from "../support/prerequisites";
+
+needs("go");
 
 const files = {
   "go.mod": `module example.test/program

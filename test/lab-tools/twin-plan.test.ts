@@ -14,6 +14,9 @@ import { hostFacts, virtualIpIn } from "../../lab/twin/inventory";
 import { debianArchitecture, renderOverlay } from "../../lab/twin/overlay";
 import { planTwin, twinNetwork } from "../../lab/twin/plan";
 import { twinServices } from "../../lab/twin/service-addresses";
+import { needs } from "../support/prerequisites";
+
+needs("ssh");
 
 // Not proved here: that a container created like this boots. test/lab does that.
 

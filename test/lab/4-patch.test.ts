@@ -7,7 +7,7 @@ import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { parseDocument } from "yaml";
-import { machine, writePart } from "../../bench/page";
+import { machine, reportFigures } from "./support/figures";
 import { MAKE_ARCHIVE } from "../commands/patch/archive";
 import { Machines } from "./support/machines";
 import { nodes, theWebApp } from "./support/served";
@@ -165,9 +165,9 @@ test("it stops at a host that does not come back, continues there, and the web a
     );
     return `${(Math.max(...gaps) / 1000).toFixed(1)} s`;
   };
-  await writePart(
+  await reportFigures(
     "Patching",
-    `Measured by \`npx vitest run --project lab test/lab/4-patch\` on ${machine()}.
+    `Measured by \`npm run test:lab -- --record 4-patch\` on ${machine()}.
 
 ${hosts.length} hosts got a few small packages and rebooted, while a web app was requested twice a second. The time includes more than a
 minute for which the first host stayed off. Containers boot faster than physical machines.

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { machine, writePart } from "../../bench/page";
+import { machine, reportFigures } from "./support/figures";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { projectRoot, stackPaths } from "../../lab/paths";
 import { mirrorRegistry, nameOldMachine } from "./support/old-machine";
@@ -203,9 +203,9 @@ test("a copy into the running release asks first, and holds it still", long, asy
   const begin = Date.now();
   expect(await croft("done", ...copy, "--yes")).toMatch(/is stopped[^]*Copied[^]*starts again/);
   await expectWebApp(newPage, "early", "late");
-  await writePart(
+  await reportFigures(
     "Migrating from Docker Compose",
-    `Measured by \`npx vitest run --project lab test/lab/5-compose-migration\` on ${machine()}.
+    `Measured by \`npm run test:lab -- --record 5-compose-migration\` on ${machine()}.
 
 A web app with a MariaDB of ${figures.size}, on one host. Downloads come from the lab's mirror.
 

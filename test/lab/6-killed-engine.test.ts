@@ -5,7 +5,7 @@
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { DISTURB } from "./support/disturbance";
 import { Random } from "./support/random";
 import { LabSite } from "./support/site";
@@ -23,8 +23,8 @@ const points = Array.from({ length: kills }, (): Point => ({
   victim: random.pick(["engine", "provider"]),
   percent: 5 + random.next(90),
 }));
-const upbringing = points.slice(0, Math.ceil(kills / 5));
-const changes = points.slice(upbringing.length);
+const bringUp = points.slice(0, Math.ceil(kills / 5));
+const changes = points.slice(bringUp.length);
 
 let site: LabSite;
 beforeAll(async () => {
@@ -32,7 +32,6 @@ beforeAll(async () => {
 });
 afterAll(() => site.lab("down"));
 
-let hits = 0;
 /** Seconds that a complete run takes. */
 let upSeconds: number;
 
@@ -65,8 +64,8 @@ function wasKilled(pid: number): boolean {
   }
 }
 
-/** A run that is killed at this point, unless it ends earlier. */
-async function killedRun({ victim, percent }: Point): Promise<void> {
+/** Kills a run at this point. @returns false if the run has completed before that */
+async function killedRun({ victim, percent }: Point): Promise<boolean> {
   const engine = spawn("pulumi", ["up", "--yes", "--skip-preview", "--non-interactive"], {
     env: site.environment,
     stdio: "ignore",
@@ -74,12 +73,28 @@ async function killedRun({ victim, percent }: Point): Promise<void> {
   const ended = new Promise((resolve) => engine.once("exit", resolve));
   const pid = victim === "engine" ? engine.pid : await providerOf(engine);
   await Promise.race([ended, sleep((upSeconds * 1000 * percent) / 100)]);
-  if (pid !== undefined && engine.exitCode === null) {
-    if (wasKilled(pid)) hits += 1;
-    await ended;
-  }
+  const killed = pid !== undefined && engine.exitCode === null && wasKilled(pid);
+  const code = await ended;
+  if (!killed) expect(code, "the exit code of a run that was not killed").toBe(0);
   // Releases the lock of the dead engine.
   await site.run("pulumi", ["cancel", "--yes"]);
+  return code !== 0;
+}
+
+/** A run that completes first is repeated with an earlier point. @param undo gives the next run work to do */
+async function expectKilled(
+  { victim, percent }: Point,
+  undo: () => Promise<unknown>,
+): Promise<void> {
+  for (const divisor of [1, 2, 4]) {
+    if (await killedRun({ victim, percent: percent / divisor })) return;
+    await undo();
+  }
+  expect.fail(`no kill of the ${victim} has interrupted a run`);
+}
+
+async function recreateHosts(): Promise<void> {
+  for (const command of ["down", "hosts"]) await site.lab(command);
 }
 
 /** Temporary files of interrupted writes, unfinished packages, and units that a dead run has left. */
@@ -94,31 +109,34 @@ async function completes(): Promise<void> {
   for (const host of hosts) expect(`${host}: ${await site.on(host, HALF_DONE)}`).toBe(`${host}: `);
 }
 
-test("measures a change that is not killed", async () => {
-  await disturb();
-  upSeconds = await timed(() => site.up());
-});
-
-// Only every fifth is followed by a run that completes, so that the others start from half repaired sites.
-test.each(changes.map((point, i) => ({ ...point, i })))(
-  "a change, with the $victim killed at $percent %",
-  async ({ i, ...point }) => {
+describe("a change", () => {
+  beforeAll(async () => {
     await disturb();
-    await killedRun(point);
-    if (i % 5 === 4 || i === changes.length - 1) await completes();
-  },
-);
+    upSeconds = await timed(() => site.up());
+  });
 
-test("measures a bring-up that is not killed", async () => {
-  for (const command of ["down", "hosts"]) await site.lab(command);
-  upSeconds = await timed(() => site.up());
-  for (const command of ["down", "hosts"]) await site.lab(command);
+  // Only every fifth is followed by a run that completes, so that the others start from half repaired sites.
+  test.each(changes.map((point, i) => ({ ...point, i })))(
+    "with the $victim killed at $percent %",
+    async ({ i, ...point }) => {
+      await disturb();
+      await expectKilled(point, disturb);
+      if (i % 5 === 4 || i === changes.length - 1) await completes();
+    },
+  );
 });
 
-// Each one continues where the one before was killed.
-test.each(upbringing)("a bring-up, with the $victim killed at $percent %", killedRun);
+describe("a bring-up", () => {
+  beforeAll(async () => {
+    await recreateHosts();
+    upSeconds = await timed(() => site.up());
+    await recreateHosts();
+  });
 
-test("a bring-up that was killed repeatedly completes", completes);
+  // Each one continues where the one before was killed.
+  test.each(bringUp)("with the $victim killed at $percent %", (point) =>
+    expectKilled(point, () => completes().then(recreateHosts)),
+  );
 
-// Broken by: points after the end of a run, or a provider that is not found.
-test("more than half were killed", () => expect(hits).toBeGreaterThan(kills / 2));
+  test("completes after it was killed repeatedly", completes);
+});

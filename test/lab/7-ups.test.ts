@@ -7,7 +7,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { machine, writePart } from "../../bench/page";
+import { machine, reportFigures } from "./support/figures";
 import type { Report } from "../../commands/status/report";
 import { upsDashboard } from "../../components/monitoring/ups";
 import { guestbook } from "./support/applications";
@@ -287,9 +287,9 @@ test("somebody else's NUT server shuts the site down at low battery", long, asyn
   await site.on("spare", `${reports("OL")}; sleep 5; systemctl restart nut-server`);
   await recovers("low battery at another NUT server", [began, one!], "one", "store", "watch");
 
-  await writePart(
+  await reportFigures(
     "Power outages",
-    `Measured by \`npx vitest run --project lab test/lab/7-ups\` on ${machine()}.
+    `Measured by \`npm run test:lab -- --record 7-ups\` on ${machine()}.
 
 One host has Kubernetes with a web app and MariaDB, one has Ceph with the database's files, and one has the monitoring. A fourth is
 dead in the first outage, and is the NUT server in the second. The shutdown lasts from NUT's signal until the last host is off, and

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, onTestFailed, test } from "vitest";
 import { book, DataSite } from "./support/data-site";
 import { eventually } from "./support/site";
 import { disrupt } from "./support/soak/disrupt";
-import { scheduleOf } from "./support/soak/schedule";
+import { disruptions, scheduleOf } from "./support/soak/schedule";
 import { RowWriter } from "./support/soak/writer";
 import { statusOf } from "./support/status";
 
@@ -71,10 +71,13 @@ test("no acknowledged row is lost", { timeout: (minutes + 60) * 60_000 }, async 
   await expectRows();
 
   const end = Date.now() + minutes * 60_000;
+  // However slow the machine is, each kind of disruption happens at least once.
+  const missing = new Set(disruptions);
   for (const event of scheduleOf(seed, nodes, releases)) {
-    if (Date.now() > end) break;
+    if (Date.now() > end && missing.size === 0) break;
     console.log(new Date().toISOString(), JSON.stringify(event));
     await disrupt[event.disruption](data, event);
+    missing.delete(event.disruption);
     await expectRedundancy();
     await expectRows();
   }

@@ -9,7 +9,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { machine, writePart } from "../../bench/page";
+import { machine, reportFigures } from "./support/figures";
 import { expectLockedCeph } from "./support/ceph-images";
 import { nodes } from "./support/served";
 import { eventually, LabSite } from "./support/site";
@@ -113,9 +113,9 @@ test("Ceph goes on when the run that upgrades it is killed, and the next run fol
   await expectLockedCeph(site);
 
   await writing.checkOn("node3");
-  await writePart(
+  await reportFigures(
     "Upgrading Ceph",
-    `Measured by \`npx vitest run --project lab test/lab/9-ceph-upgrade\` on ${machine()}.
+    `Measured by \`npm run test:lab -- --record 9-ceph-upgrade\` on ${machine()}.
 
 From ${old} to ${today} on ${nodes.length} hosts, while files of 64 KiB were written one after another. The run was killed half-way and started again; the time covers both.
 

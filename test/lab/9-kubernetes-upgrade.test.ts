@@ -7,7 +7,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { clusterImagesOf } from "../../artifacts/versions";
-import { machine, writePart } from "../../bench/page";
+import { machine, reportFigures } from "./support/figures";
 import { nodes } from "./support/served";
 import { LabSite } from "./support/site";
 
@@ -65,9 +65,9 @@ test.each([
     const { seconds, gap, lost, loads, away, cordoned } = await watched(() => site.up());
     const summary = `${step}: ${seconds.toFixed(0)} s, longest gap ${gap.toFixed(1)} s, ${lost} of ${loads} loads lost, pods away for ${away.toFixed(1)} s`;
     process.stderr.write(`${summary}\n`);
-    await writePart(
+    await reportFigures(
       `Upgrading Kubernetes to ${step}`,
-      `Measured by \`npx vitest run --project lab test/lab/9-kubernetes-upgrade\` on ${machine()}.
+      `Measured by \`npm run test:lab -- --record 9-kubernetes-upgrade\` on ${machine()}.
 
 From ${describeVersions(from)} to ${describeVersions(to)}, with three control planes that also run the pods. The web app was requested twice a second.
 

@@ -3,6 +3,9 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { UNKNOWN } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
 import { KEY, LOCAL, REQUEST, run, SELF, TlsBench } from "./support/tls";
+import { needs } from "../support/prerequisites";
+
+needs("openssl");
 
 // Expected values come from OpenSSL, OpenSSH and Node's crypto. Not proved here: the original's own bytes, which are
 // random.

@@ -3,6 +3,9 @@ import { expect, test } from "vitest";
 import { SECRET_SIGNATURE, SIGNATURE_KEY, UNKNOWN } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
 import { KEY, REQUEST, run, SELF, TlsBench } from "./support/tls";
+import { needs } from "../support/prerequisites";
+
+needs("openssl");
 
 // Expected values come from OpenSSL, OpenSSH and Node's crypto. Not proved here: the original's own bytes, which are
 // random.

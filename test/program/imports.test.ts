@@ -3,6 +3,9 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { needs } from "../support/prerequisites";
+
+needs("git");
 
 const root = join(__dirname, "../..");
 

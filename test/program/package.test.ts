@@ -4,6 +4,9 @@ import { builtinModules } from "node:module";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { missingStack } from "../../commands/command-line";
+import { needs } from "../support/prerequisites";
+
+needs("git");
 
 const root = join(__dirname, "../..");
 

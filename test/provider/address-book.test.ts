@@ -5,6 +5,9 @@ import { join } from "node:path";
 import { afterAll, beforeEach, expect, test, vi } from "vitest";
 import { accessesIn, AddressBook } from "../../provider/address-book";
 import { Sshd } from "./support/sshd";
+import { needs } from "../support/prerequisites";
+
+needs("ssh");
 
 const KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMW+HOcFruZGPnp6EXsgzmIdUYuJGKP+wuxX2z4KGtHH";
 const KEY_TWO = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIBL1RLuS+NYcppNI5emalJRhRG8dVsOMTasGvwH8DjIX";

@@ -7,6 +7,9 @@ import { findCredentials } from "../../provider/ssh/credentials";
 import { CredentialsError, AlreadyReportedError } from "../../provider/ssh/errors";
 import { Outages } from "../../provider/ssh/outages";
 import { Pool } from "../../provider/ssh/pool";
+import { needs } from "../support/prerequisites";
+
+needs("ssh");
 
 const folder = mkdtempSync(join(tmpdir(), "croft-keys-"));
 beforeAll(() => {

@@ -16,6 +16,9 @@ import { sha256 } from "../../provider/text";
 import { StandInHost } from "../components/kubernetes/stand-in-host";
 import { scriptFrom } from "../support/scripts";
 import { access } from "./support/world";
+import { needs } from "../support/prerequisites";
+
+needs("root");
 
 const service: ServiceInputs = {
   access,

@@ -1,6 +1,9 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { standingOf } from "../../provider/ssh/standing";
 import { Sshd } from "./support/sshd";
+import { needs } from "../support/prerequisites";
+
+needs("ssh");
 
 test("a machine that accepts our login, one whose SSH server is not there, and one with another host key", async () => {
   const sshd = await Sshd.start();

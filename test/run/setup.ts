@@ -1,15 +1,13 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { versions } from "../../artifacts/versions";
 import { cacheFolder } from "../../lab/paths";
 import type { Progress } from "../../lab/progress";
-import { withFileLock } from "../../lab/toolchain/file-lock";
-import { goBinary } from "../../lab/toolchain/go-binaries";
-import { ensureGoBinary } from "../../lab/toolchain/go-build";
-import { cacheLock, ensureToolchain } from "../../lab/toolchain/toolchain";
+import { servers as controlPlane } from "../../lab/toolchain/releases";
+import { ensureToolchain, ensureTools } from "../../lab/toolchain/toolchain";
 import { installPackages, isInstalled } from "../../lab/toolchain/workstation";
 import { run } from "../../lab/twin/run";
 import { ensureS3Server } from "../support/s3-server";
+import { serversFolder } from "../support/toolchain";
 
 /** One thing that the tests need. It throws if it cannot be had on this machine. */
 export type SetupStep = readonly [what: string, work: (progress: Progress) => Promise<unknown>];
@@ -27,6 +25,8 @@ const forLint = { git: "git", shellcheck: "shellcheck", pip3: "python3-pip" };
 const forTests = {
   sshd: "openssh-server",
   ssh: "openssh-client",
+  git: "git",
+  python3: "python3",
   rsync: "rsync",
   sudo: "sudo",
   nft: "nftables",
@@ -82,19 +82,6 @@ async function ensurePromtool(progress: Progress): Promise<void> {
   await run("sh", ["-ec", unpack, promtool], { timeoutSeconds: 600 });
 }
 
-/** Upstream's releases have only images of the servers, so these are always built. */
-async function ensureKubernetes(progress: Progress): Promise<void> {
-  const binaries = [
-    ...["kubeadm", "kube-apiserver", "kube-controller-manager", "helm"].map((name) =>
-      goBinary(name),
-    ),
-    goBinary("etcd", versions.etcdImage),
-  ];
-  await withFileLock(cacheLock(), async () => {
-    for (const binary of binaries) await ensureGoBinary(binary, "amd64", progress);
-  });
-}
-
 export const lintSetup: readonly SetupStep[] = [
   ["the linters' packages", (progress) => ensurePackages(forLint, progress)],
   ["ruff", ensureRuff],
@@ -105,5 +92,8 @@ export const testSetup: readonly SetupStep[] = [
   ["promtool", ensurePromtool],
   ["an S3 server", ensureS3Server],
   ["Pulumi, helm and kubectl", (progress) => ensureToolchain(progress)],
-  ["kubeadm, etcd and Kubernetes' control plane", ensureKubernetes],
+  [
+    "kubeadm, etcd and Kubernetes' control plane",
+    (progress) => ensureTools(controlPlane, serversFolder, progress),
+  ],
 ];

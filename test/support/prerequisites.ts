@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, lstatSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { test } from "vitest";
+import { beforeEach, test } from "vitest";
 import { cacheFolder } from "../../lab/paths";
 import { promtool } from "../run/setup";
 import { s3ServerBinary } from "./s3-server";
@@ -24,6 +24,11 @@ const prerequisites = {
   root: ["root", isRoot],
   sshd: ["root and openssh-server", () => isRoot() && existsSync("/usr/sbin/sshd")],
   sudo: ["sudo", () => existsSync("/usr/bin/sudo") && existsSync("/etc/sudoers")],
+  git: ["git", () => succeeds("git", "--version")],
+  go: ["Go", () => succeeds("go", "version")],
+  python: ["python3", () => succeeds("python3", "--version")],
+  openssl: ["openssl", () => succeeds("openssl", "version")],
+  ssh: ["openssh-client", () => succeeds("ssh", "-V")],
   dpkg: ["dpkg", () => existsSync("/usr/bin/dpkg")],
   zstd: ["zstd", () => succeeds("zstd", "--version")],
   borg: ["borgbackup", () => succeeds("borg", "-V")],
@@ -64,4 +69,9 @@ export function has(...names: readonly (keyof typeof prerequisites)[]): boolean 
   const missing = names.map((name) => prerequisites[name]).filter(([, isThere]) => !isThere());
   for (const [description] of missing) test.skip(`needs: ${description}`, () => undefined);
   return missing.length === 0;
+}
+
+/** Skips all tests of the file unless the machine has these. */
+export function needs(...names: readonly (keyof typeof prerequisites)[]): void {
+  if (!has(...names)) beforeEach(({ skip }) => skip());
 }

@@ -1,15 +1,11 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { cacheFolder } from "../../lab/paths";
 
-/** The newest build of a tool in the toolchain's cache; undefined if this machine has not built any yet. */
+/** Where `npm run test:integration` puts kubeadm, etcd and Kubernetes' control plane. */
+export const serversFolder = join(cacheFolder(), "servers");
+
+/** The path of a tool or server in the cache; undefined if it has not been set up. */
 export function cachedTool(name: string): string | undefined {
-  const toolchain = join(cacheFolder(), "toolchain");
-  const folders = existsSync(toolchain) ? readdirSync(toolchain) : [];
-  const folder = folders
-    .filter((entry) => new RegExp(`^${name}-\\d.*-amd64$`).test(entry))
-    .sort()
-    .at(-1);
-  const path = folder === undefined ? undefined : join(toolchain, folder, name);
-  return path !== undefined && existsSync(path) ? path : undefined;
+  return [join(cacheFolder(), "bin", name), join(serversFolder, name)].find(existsSync);
 }

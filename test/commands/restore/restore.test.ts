@@ -6,6 +6,9 @@ import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { restore, type RestoreArgs } from "../../../commands/restore/restore";
 import { StandInHost } from "../../components/kubernetes/stand-in-host";
 import { smallSite } from "../../support/site";
+import { needs } from "../../support/prerequisites";
+
+needs("python");
 
 const to = { host: "gate2", folder: "/srv/kept" };
 const backups = { to, folders: ["/etc"], keep: { daily: 1, weekly: 1, monthly: 1 } };

@@ -7,6 +7,9 @@ import { kind, WITHOUT_VXLAN } from "../../../components/host/kinds/kernel/kind"
 import { liveModules, liveParameters } from "../../../components/host/kinds/kernel/live";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
+import { needs } from "../../support/prerequisites";
+
+needs("root");
 
 test.each<[string, string | undefined, string | undefined, string[]]>([
   ["as declared", "", "a\nb_c\n", ["a", "b_c"]],

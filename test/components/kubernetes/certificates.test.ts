@@ -33,6 +33,9 @@ import {
 } from "./node-inputs";
 import { kubeconfigPhase } from "./stand-in-kubeadm";
 import { StandInHost } from "./stand-in-host";
+import { needs } from "../../support/prerequisites";
+
+needs("openssl");
 
 const end = Date.parse(new X509Certificate(authority).validTo);
 const daysBefore = (days: number) => new Date(end - days * 86_400_000);

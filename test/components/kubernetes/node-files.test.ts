@@ -12,6 +12,9 @@ import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { controlPlaneInputs } from "./node-inputs";
 import { StandInHost } from "./stand-in-host";
+import { needs } from "../../support/prerequisites";
+
+needs("root");
 
 const here = access("a");
 const script = (text: string, vars = {}) => ({ text: onNode(text), vars });

@@ -1,6 +1,9 @@
 /** Which pods count as failing. That the exporter gets them from the API is shown in test/lab/5-monitoring.test.ts. */
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
+import { needs } from "../../support/prerequisites";
+
+needs("python");
 
 /** @param minutes the pod's age */
 function metrics(minutes: number, status: object, more = {}): string {

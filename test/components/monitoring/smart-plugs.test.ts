@@ -15,6 +15,9 @@ import type { Power } from "../../../inventory/site";
 import { isFromOwnPage } from "../../devices/simulators";
 import { eventually } from "../../lab/support/site";
 import { host, smallSite } from "../../support/site";
+import { needs } from "../../support/prerequisites";
+
+needs("python");
 
 /** Answers by path and query. */
 const responses: Readonly<Record<string, unknown>> = {

@@ -6,6 +6,9 @@ import { clearClusterCache } from "../../../components/storage/live/read-cluster
 import { access } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { withGateways } from "./golden-cluster";
+import { needs } from "../../support/prerequisites";
+
+needs("python");
 
 /**
  * Keeps users as files, and refuses to remove one with buckets. Messages and exit codes are those of `radosgw-admin` 18.2.7.

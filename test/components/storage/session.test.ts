@@ -5,6 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { EXECUTE, READ } from "../../../components/storage/live/session";
+import { needs } from "../../support/prerequisites";
+
+needs("python");
 
 const folder = mkdtempSync(join(tmpdir(), "croft-ceph-"));
 afterAll(() => rmSync(folder, { recursive: true }));

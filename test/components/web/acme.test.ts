@@ -16,6 +16,9 @@ import { certifiedFor } from "../../support/certificate";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
 import { smallSite } from "../../support/site";
+import { needs } from "../../support/prerequisites";
+
+needs("openssl");
 
 const wiki = {
   name: "wiki",

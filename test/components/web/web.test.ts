@@ -46,6 +46,7 @@ test("web apps are behind the first balancer, or the first worker on a site with
   });
   expect(planWeb(withoutBalancers)).toEqual({
     front: "192.0.2.21",
+    guarded: [],
     balancers: [],
     pages: [page],
     certified,

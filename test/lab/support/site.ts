@@ -16,6 +16,7 @@ import {
   resourceOf,
   type Step,
 } from "./steps";
+import { recordTiming } from "./timings";
 
 const execute = promisify(execFile);
 
@@ -100,6 +101,7 @@ export class LabSite {
 
   /** Runs a command in the lab's environment. The caller judges the exit code. */
   async run(program: string, args: readonly string[], timeoutSeconds = 600): Promise<Finished> {
+    const began = Date.now();
     try {
       const { stdout, stderr } = await execute(program, [...args], {
         env: this.environment,
@@ -112,6 +114,8 @@ export class LabSite {
       const failed = error as { code?: number | string; stdout?: string; stderr?: string };
       if (typeof failed.code !== "number") throw error;
       return { code: failed.code, stdout: failed.stdout ?? "", stderr: failed.stderr ?? "" };
+    } finally {
+      recordTiming(program, args, (Date.now() - began) / 1000);
     }
   }
 

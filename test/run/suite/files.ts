@@ -1,76 +1,70 @@
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
+/** A site that several files use in turn: stacks/lab.yaml, or the same without Ceph. */
+export type Fixture = "ceph" | "cluster";
 
-/** These create their own sites, and get the machine to themselves. All other files expect the converged lab. */
-export const withOwnSite: ReadonlySet<string> = new Set([
-  "kernel/arm64",
-  "kernel/cephfs-consistency",
-  "kernel/nas",
-  "kernel/network-policies",
-  "kernel/nfs",
-  "kernel/virtual-disk",
-  "kernel/worker",
-  "lab/0-twin-isolation",
-  "lab/2-host-kinds",
-  "lab/4-maas",
-  "lab/5-application-upgrades",
-  "lab/5-backup-copy",
-  "lab/5-builds",
-  "lab/5-compose-migration",
-  "lab/5-container-fields",
-  "lab/5-docker-migration",
-  "lab/5-library-and-jobs",
-  "lab/5-local-and-shared",
-  "lab/5-local-volumes",
-  "lab/5-logs-and-metrics",
-  "lab/5-parallel-releases",
-  "lab/5-routes-and-clients",
-  "lab/5-scripts",
-  "lab/5-single-node",
-  "lab/5-slow-images",
-  "lab/6-32-bit-userland",
-  "lab/6-interruptions",
-  "lab/6-killed-engine",
-  "lab/6-lockout",
-  "lab/6-transient-units",
-  "lab/7-access",
-  "lab/7-firewall",
-  "lab/7-foreign-ingress",
-  "lab/7-ipv6-mesh",
-  "lab/7-mesh-migration",
-  "lab/7-mesh-relay",
-  "lab/7-two-storage-hosts",
-  "lab/7-ups",
-  "lab/8-expired-certificates",
-  "lab/9-ceph-upgrade",
-  "lab/9-first-site",
-  "lab/9-kubernetes-upgrade",
-  "lab/9-moving-databases",
-  "lab/9-released-versions",
-]);
+/**
+ * What a file runs on, if not on a fixture: a light site of its `own`, the stack `small`, or a site of its own that is too
+ * heavy to share the machine, or whose times it measures (`alone`).
+ */
+export type Needs = Fixture | "own" | "small" | "alone";
 
-/** Leaves nothing of the lab, so it is the last file that uses it. */
-const destroysLab = "lab/9-destroy";
-
-/** The names of all test files, such as "lab/5-web", in an order that needs the lab only once. */
-export function suiteFiles(root: string): string[] {
-  const names = ["lab", "kernel"].flatMap((project) =>
-    readdirSync(join(root, "test", project))
-      .filter((file) => file.endsWith(".test.ts"))
-      .sort()
-      .map((file) => `${project}/${file.slice(0, -".test.ts".length)}`),
-  );
-  const rank = (name: string) => (withOwnSite.has(name) ? 2 : name === destroysLab ? 1 : 0);
-  return names.sort((one, other) => rank(one) - rank(other));
+export interface SuiteFile {
+  /** "lab/5-web" */
+  readonly name: string;
+  readonly needs: Needs;
+  readonly inGate: boolean;
 }
+
+/** The gate has the main path of every feature and every rule of data safety. Names without a folder are in test/lab. */
+const table: Record<Needs, { gate: string; rest: string }> = {
+  ceph: {
+    gate: `1-first-up 2-tampering-core 4-dead-host 4-patch 4-power-off-on 4-status 5-cephfs-consistency 5-database-restore
+      5-monitoring 5-node-guards 5-object-storage 5-release-backups 5-secret-leaks 5-volumes 9-destroy`,
+    rest: `0-twin 1-installed-package 2-preview-matches-up 2-tampering-ceph 3-rollback 4-bulk-deletion 4-cluster-outage
+      4-stopped-host 5-examples 8-soak`,
+  },
+  cluster: {
+    gate: `2-tampering-cluster 3-worker-join-leave 4-hazards 5-acme 5-backups 5-data-guards 5-dns 5-image-releases 5-ports
+      5-virtual-ip 5-web 5-wildcard-certificate 8-certificate-renewal`,
+    rest: "2-tampering-rest 4-lost-cluster-state 5-home-assistant 5-kafka",
+  },
+  small: { gate: "7-firewall", rest: "6-32-bit-userland 6-interruptions 6-killed-engine" },
+  own: {
+    gate: `0-twin-isolation 1-application-life 2-host-kinds 5-application-upgrades 5-backup-copy 5-builds 5-compose-migration
+      5-container-fields 5-library-and-jobs 5-local-volumes 5-logs-and-metrics 5-scripts 5-single-node 7-access
+      7-foreign-ingress 7-mesh-migration`,
+    rest: `5-docker-migration 5-parallel-releases 5-routes-and-clients 5-slow-images 6-lockout 6-transient-units 7-ipv6-mesh
+      8-expired-certificates`,
+  },
+  alone: {
+    gate: "4-maas 5-local-and-shared 7-ups 9-first-site",
+    rest: `7-mesh-relay 7-two-storage-hosts 9-ceph-upgrade 9-kubernetes-upgrade 9-moving-databases 9-released-versions
+      kernel/arm64 kernel/cephfs-consistency kernel/nas kernel/network-policies kernel/nfs
+      kernel/virtual-disk kernel/worker`,
+  },
+};
+
+/** By what they need, and then by name. So `9-destroy`, which leaves nothing of its fixture, is the last to use it. */
+export const suiteFiles: readonly SuiteFile[] = Object.entries(table).flatMap(
+  ([needs, { gate, rest }]) => {
+    const inGate = gate.split(/\s+/);
+    return [...inGate, ...rest.split(/\s+/)].sort().map((name) => ({
+      name: name.includes("/") ? name : `lab/${name}`,
+      needs: needs as Needs,
+      inGate: inGate.includes(name),
+    }));
+  },
+);
+
+export const fixtureOf = ({ needs }: SuiteFile): Fixture | undefined =>
+  needs === "ceph" || needs === "cluster" ? needs : undefined;
 
 /**
  * The files whose name contains one of the words.
  * @throws Error if a word matches none
  */
-export function filesMatching(files: readonly string[], words: readonly string[]): string[] {
-  const unknown = words.find((word) => !files.some((file) => file.includes(word)));
+export function filesMatching(files: readonly SuiteFile[], words: readonly string[]): SuiteFile[] {
+  const unknown = words.find((word) => !files.some(({ name }) => name.includes(word)));
   if (unknown !== undefined)
     throw new Error(`no test file has "${unknown}" in its name; --report lists the files`);
-  return files.filter((file) => words.some((word) => file.includes(word)));
+  return files.filter(({ name }) => words.some((word) => name.includes(word)));
 }

@@ -1,22 +1,41 @@
-import { mkdirSync } from "node:fs";
-import { join } from "node:path";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, rmSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { stderrProgress } from "../../../lab/progress";
 import { isLocked, withFileLock } from "../../../lab/toolchain/file-lock";
-import { filesMatching, suiteFiles } from "./files";
-import { readResults, renderTable, writeResults } from "./results";
+import { filesMatching, type SuiteFile, suiteFiles } from "./files";
+import { labsOnMachine } from "./labs";
+import { CheckoutLane, resultsFile, scratchFolder, suiteFolder } from "./lane";
+import { readResults, renderTable, type Result, writeResults } from "./results";
 import { runFiles } from "./run";
-import { CheckoutWorkbench, resultsFile, suiteFolder } from "./workbench";
 
 const flag = { type: "boolean" } as const;
+const options = {
+  again: flag,
+  failed: flag,
+  gate: flag,
+  keep: flag,
+  record: flag,
+  report: flag,
+  project: { type: "string" },
+} as const;
 
-/** `npm run test:suite`, which CONTRIBUTING.md describes. @returns whether all selected files have passed */
+/** `npm run test:suite` and its relatives, which CONTRIBUTING.md describes. @returns whether all selected files have passed */
 async function main(args: string[]): Promise<boolean> {
-  const options = { again: flag, failed: flag, report: flag };
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
-  const all = suiteFiles(".");
+  const all = suiteFiles.filter(
+    ({ name, inGate }) => name.startsWith(values.project ?? "") && (inGate || !values.gate),
+  );
   const files = positionals.length === 0 ? all : filesMatching(all, positionals);
-  const printTable = () => console.log(renderTable(files, readResults(resultsFile)));
+  const names = files.map(({ name }) => name);
+  const commit = execFileSync("git", ["describe", "--always", "--dirty=+"], {
+    encoding: "utf8",
+  }).trim();
+  const isStale = (result: Result) =>
+    values.again || (values.failed && !result.passed) || (values.gate && result.commit !== commit);
+  const printTable = () => console.log(renderTable(names, readResults(resultsFile)));
+  if (values.record) process.env["CROFT_TEST_BENCHMARKS"] = resolve("docs/benchmarks.md");
   if (!values.report) {
     mkdirSync(suiteFolder, { recursive: true });
     const lock = join(suiteFolder, "lock");
@@ -24,33 +43,51 @@ async function main(args: string[]): Promise<boolean> {
       throw new Error("the suite is already running in this checkout; --report shows its results");
     await withFileLock(lock, async () => {
       const kept = Object.entries(readResults(resultsFile)).filter(
-        ([file, { passed }]) =>
-          !(files.includes(file) && (values.again || (values.failed && !passed))),
+        ([name, result]) => !(names.includes(name) && isStale(result)),
       );
       const results = Object.fromEntries(kept);
       writeResults(resultsFile, results);
-      const open = files.filter((file) => !(file in results));
-      await runInterruptibly(open, printTable);
+      const open = files.filter(({ name }) => !(name in results));
+      await runInterruptibly(open, commit, values.keep === true, printTable);
     });
   }
   printTable();
   const results = readResults(resultsFile);
-  return files.every((file) => results[file]?.passed);
+  return names.every((name) => results[name]?.passed);
 }
 
-async function runInterruptibly(files: readonly string[], printTable: () => void): Promise<void> {
+/** @param keep whether the last fixture stays up for the next run */
+async function runInterruptibly(
+  files: readonly SuiteFile[],
+  commit: string,
+  keep: boolean,
+  printTable: () => void,
+): Promise<void> {
   const progress = stderrProgress();
-  const bench = new CheckoutWorkbench(progress);
+  for (const [stack, folder] of await labsOnMachine(progress))
+    if (!folder.startsWith(`${scratchFolder}/`))
+      throw new Error(
+        `the tests create their own labs, and need the machine for them; run \`npx croft lab down --stack ${stack}\` in ${folder} first`,
+      );
+  const lanes = [
+    new CheckoutLane("a", commit, progress),
+    new CheckoutLane("b", commit, progress),
+  ] as const;
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
     process.once(signal, () => {
-      void bench.interrupt().then(() => {
+      void Promise.all(lanes.map((lane) => lane.interrupt())).then(() => {
         printTable();
-        progress("interrupted; `npm run test:suite` continues, and removes the labs that are left");
+        progress("interrupted; the next run continues, and removes the labs that are left");
         process.exit(130);
       });
     });
-  await bench.begin();
-  await runFiles(files, bench);
+  // A file that was interrupted in the second lane may continue in the first.
+  await lanes[1].clear();
+  await runFiles(files, lanes);
+  if (keep) return;
+  await lanes[0].clear();
+  rmSync(scratchFolder, { recursive: true, force: true });
+  progress("done");
 }
 
 main(process.argv.slice(2)).then(

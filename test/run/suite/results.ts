@@ -1,10 +1,26 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 
+/** What a file's time is divided into: the lab's commands, which create its site, `pulumi up`, previews, and `npx croft`. */
+const activities = ["lab", "up", "preview", "croft"] as const;
+export type Activity = (typeof activities)[number];
+
+/** Seconds by activity. @param timings lines that begin with "ACTIVITY<tab>SECONDS" */
+export function spentOf(timings: string): Record<Activity, number> {
+  const rows = timings.split("\n").map((line) => line.split("\t"));
+  const sumOf = (wanted: Activity) =>
+    rows.reduce((sum, [it, seconds]) => sum + (it === wanted ? Number(seconds) : 0), 0);
+  return Object.fromEntries(activities.map((it) => [it, Math.round(sumOf(it))])) as Record<
+    Activity,
+    number
+  >;
+}
+
 export interface Result {
   readonly passed: boolean;
   /** For the table: "8 tests", or the title of the test that has failed. */
   readonly detail: string;
   readonly seconds: number;
+  readonly spent?: Readonly<Record<Activity, number>>;
   /** With a "+" if there were uncommitted changes. */
   readonly commit: string;
 }
@@ -42,12 +58,15 @@ export function verdictOf(report: VitestReport): Pick<Result, "passed" | "detail
 
 export function renderTable(files: readonly string[], results: Results): string {
   const rows = [
-    ["FILE", "RESULT", "MINUTES", "COMMIT", ""],
+    ["FILE", "RESULT", "MINUTES", ...activities.map((it) => it.toUpperCase()), "COMMIT", ""],
     ...files.map((file) => {
       const result = results[file];
       if (result === undefined) return [file, "not run"];
-      const { passed, seconds, commit, detail } = result;
-      return [file, passed ? "passed" : "FAILED", (seconds / 60).toFixed(1), commit, detail];
+      const { passed, seconds, spent, commit, detail } = result;
+      const minutes = [seconds, ...activities.map((it) => spent?.[it] ?? 0)].map((it) =>
+        (it / 60).toFixed(1),
+      );
+      return [file, passed ? "passed" : "FAILED", ...minutes, commit, detail];
     }),
   ];
   const width = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));

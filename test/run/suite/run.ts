@@ -1,31 +1,44 @@
-import { withOwnSite } from "./files";
-import type { Result } from "./results";
+import { type Fixture, fixtureOf, type Needs, type SuiteFile } from "./files";
 
-/** What a run of the suite does to the machine. */
-export interface Workbench {
-  /** Whether the lab is up, with an empty preview. */
-  isLabConverged(): Promise<boolean>;
+/** A copy of the checkout that runs one file at a time. */
+export interface Lane {
+  /** Whether this fixture is up with an empty preview, and the last file on it has passed. */
+  has(fixture: Fixture): Promise<boolean>;
   /** @throws Error if it does not come up */
-  createLab(): Promise<void>;
-  /** Removes the labs of this checkout and of its tests, and undoes the tests' edits of inventories. */
-  cleanUp(options: { readonly keepLab: boolean }): Promise<void>;
-  test(file: string): Promise<Result>;
-  record(file: string, result: Result): void;
+  create(fixture: Fixture): Promise<void>;
+  /** Removes its labs. */
+  clear(): Promise<void>;
+  /** Runs a file, and records the result. */
+  test(file: SuiteFile): Promise<void>;
 }
 
-/** Runs the files one after the other. Each finds the machine as it expects it, whatever the one before has done. */
-export async function runFiles(files: readonly string[], bench: Workbench): Promise<void> {
-  for (const file of files) {
-    const needsLab = !withOwnSite.has(file);
-    if (!needsLab) await bench.cleanUp({ keepLab: false });
-    else if (!(await bench.isLabConverged())) {
-      await bench.cleanUp({ keepLab: false });
-      await bench.createLab();
+/**
+ * Runs light sites two at a time, and then the heavy ones alone. Each file finds the machine as it expects it, whatever the one
+ * before has done. The first lane has the fixtures, and keeps its last lab.
+ */
+export async function runFiles(
+  files: readonly SuiteFile[],
+  [first, second]: readonly [Lane, Lane],
+): Promise<void> {
+  const needing = (...wanted: Needs[]) => files.filter(({ needs }) => wanted.includes(needs));
+  const own = needing("own");
+  const lanes = await Promise.allSettled([
+    drain(first, needing("cluster"), own),
+    drain(second, needing("small"), own).then(() => second.clear()),
+  ]);
+  for (const lane of lanes) if (lane.status === "rejected") throw lane.reason;
+  await drain(first, needing("ceph", "alone"));
+}
+
+/** Takes files from the queues until they are empty. */
+async function drain(lane: Lane, ...queues: readonly SuiteFile[][]): Promise<void> {
+  for (const queue of queues)
+    for (let file = queue.shift(); file !== undefined; file = queue.shift()) {
+      const fixture = fixtureOf(file);
+      if (fixture === undefined || !(await lane.has(fixture))) {
+        await lane.clear();
+        if (fixture !== undefined) await lane.create(fixture);
+      }
+      await lane.test(file);
     }
-    const result = await bench.test(file);
-    bench.record(file, result);
-    // A failed test may leave what no preview shows, such as a blocked link or a namespace.
-    await bench.cleanUp({ keepLab: needsLab && result.passed });
-  }
-  await bench.cleanUp({ keepLab: false });
 }

@@ -1,65 +1,85 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
-import { filesMatching, suiteFiles, withOwnSite } from "./files";
-import { SavedInventories } from "./inventories";
-import { renderTable, verdictOf } from "./results";
-import { runFiles } from "./run";
+import { has } from "../../support/prerequisites";
+import { documentOf, siteOf } from "../../support/stacks";
+import { CheckoutCopy } from "./checkout-copy";
+import { filesMatching, fixtureOf, type Needs, type SuiteFile, suiteFiles } from "./files";
+import { renderTable, spentOf, verdictOf } from "./results";
+import { type Lane, runFiles } from "./run";
 
-const files = suiteFiles(".");
+const namesOf = (files: readonly SuiteFile[]) => files.map(({ name }) => name);
 
-test("the files that create a site are listed, and come after those that use the lab", () => {
-  const creating = files.filter((file) =>
-    /\b((LabSite|TestHost)\.(raise|bare)|raiseOwnSite|MeshSite\.make|workerTests)\(/.test(
-      readFileSync(`test/${file}.test.ts`, "utf8"),
+test("every lab and kernel file is listed once", () => {
+  const found = ["lab", "kernel"].flatMap((project) =>
+    readdirSync(`test/${project}`).flatMap(
+      (file) => /(.*)\.test\.ts$/.exec(`${project}/${file}`)?.[1] ?? [],
     ),
   );
-  expect(creating.filter((file) => !withOwnSite.has(file))).toEqual([]);
-  expect(new Set(files.slice(-withOwnSite.size))).toEqual(withOwnSite);
-  expect(files.at(-withOwnSite.size - 1)).toBe("lab/9-destroy");
+  expect(namesOf(suiteFiles).sort()).toEqual(found.sort());
+});
+
+test("no file on a fixture creates a site, and the one that destroys its fixture is the last", () => {
+  const creating = suiteFiles
+    .filter(fixtureOf)
+    .filter(({ name }) =>
+      /\b((LabSite|TestHost)\.(raise|bare)|raiseOwnSite|MeshSite\.make|workerTests)\(/.test(
+        readFileSync(`test/${name}.test.ts`, "utf8"),
+      ),
+    );
+  expect(creating).toEqual([]);
+  expect(suiteFiles.findLast(({ needs }) => needs === "ceph")?.name).toBe("lab/9-destroy");
 });
 
 test("a word selects files, and one that matches none is refused", () => {
-  expect(filesMatching(files, ["kernel/n", "5-web"])).toEqual([
+  expect(namesOf(filesMatching(suiteFiles, ["kernel/nf", "5-web"]))).toEqual([
     "lab/5-web",
-    "kernel/nas",
-    "kernel/network-policies",
     "kernel/nfs",
   ]);
-  expect(() => filesMatching(files, ["5-wep"])).toThrow('no test file has "5-wep" in its name');
+  expect(() => filesMatching(suiteFiles, ["5-wep"])).toThrow(
+    'no test file has "5-wep" in its name',
+  );
 });
 
-/** What happens to the lab. @param effects what files do other than passing */
-async function eventsOf(run: readonly string[], effects: Record<string, "fails" | "drifts">) {
+/** What happens on the machine. A file called "bad" spoils its fixture, and "a+b" means that b began beside a. */
+async function eventsOf(files: Record<string, Needs>): Promise<string> {
   const events: string[] = [];
-  let lab: "down" | "converged" | "drifted" = "down";
-  await runFiles(run, {
-    isLabConverged: () => Promise.resolve(lab === "converged"),
-    createLab() {
-      events.push("up");
-      lab = "converged";
-      return Promise.resolve();
-    },
-    cleanUp({ keepLab }) {
-      if (!keepLab && lab !== "down") events.push("down");
-      if (!keepLab) lab = "down";
-      return Promise.resolve();
-    },
-    test(file) {
-      if (effects[file] === "drifts") lab = "drifted";
-      const passed = effects[file] !== "fails";
-      return Promise.resolve({ passed, detail: "", seconds: 0, commit: "" });
-    },
-    record: (file) => void events.push(file),
-  });
+  const running = new Set<string>();
+  const lane = (): Lane => {
+    let lab: string | undefined;
+    return {
+      has: async (fixture) => lab === fixture,
+      create: async (fixture) => void events.push((lab = fixture)),
+      async clear() {
+        if (lab !== undefined) events.push("down");
+        lab = undefined;
+      },
+      async test({ name }) {
+        events.push([...running.add(name)].join("+"));
+        await sleep(1);
+        running.delete(name);
+        if (name === "bad") lab = "spoilt";
+      },
+    };
+  };
+  await runFiles(
+    Object.entries(files).map(([name, needs]) => ({ name, needs, inGate: true })),
+    [lane(), lane()],
+  );
   return events.join(" ");
 }
 
-test("the lab is created anew only after a file that fails or leaves drift", async () =>
-  expect(await eventsOf(["a", "b", "c", "d", "lab/7-ups"], { b: "fails", c: "drifts" })).toBe(
-    "up a b down up c down up d down lab/7-ups",
+test("a fixture is created anew only after a file that has spoilt it", async () =>
+  expect(await eventsOf({ a: "cluster", b: "ceph", bad: "ceph", c: "ceph", d: "alone" })).toBe(
+    "cluster a down ceph b bad down ceph c down d",
   ));
+
+test("light sites run two at a time, unless they have the same stack", async () => {
+  expect(await eventsOf({ a: "own", b: "own", c: "alone", d: "alone" })).toBe("a a+b c d");
+  expect(await eventsOf({ a: "small", b: "small" })).toBe("a b");
+});
 
 test.each([
   [true, ["passed", "passed"], { passed: true, detail: "2 tests" }],
@@ -74,30 +94,40 @@ test.each([
 
 test("the table has every file, with its result and minutes", () => {
   const results = {
-    "lab/5-web": { passed: true, detail: "7 tests", seconds: 210, commit: "0a1b2c3d" },
+    "lab/5-web": {
+      passed: true,
+      detail: "7 tests",
+      seconds: 210,
+      spent: spentOf("up\t60\tup\npreview\t12\tpreview\nup\t30\tup\nother\t9\tssh\n"),
+      commit: "0a1b2c3d",
+    },
     "lab/5-dns": { passed: false, detail: "a name resolves", seconds: 66, commit: "0a1b2c3d+" },
   };
   expect(renderTable(["lab/5-dns", "lab/5-web", "kernel/nas"], results).split("\n")).toEqual([
-    "FILE        RESULT   MINUTES  COMMIT",
-    "lab/5-dns   FAILED   1.1      0a1b2c3d+  a name resolves",
-    "lab/5-web   passed   3.5      0a1b2c3d   7 tests",
+    "FILE        RESULT   MINUTES  LAB  UP   PREVIEW  CROFT  COMMIT",
+    "lab/5-dns   FAILED   1.1      0.0  0.0  0.0      0.0    0a1b2c3d+  a name resolves",
+    "lab/5-web   passed   3.5      0.0  1.5  0.2      0.0    0a1b2c3d   7 tests",
     "kernel/nas  not run",
     "",
     "1 passed, 1 failed, 1 not run",
   ]);
 });
 
-test("a later run undoes the edits of a test that was killed", () => {
-  const folder = mkdtempSync(join(tmpdir(), "croft-inventories-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const stacks = join(folder, "stacks");
-  const saved = () => new SavedInventories(stacks, join(folder, "copy"));
-  mkdirSync(stacks);
-  writeFileSync(join(stacks, "lab.yaml"), "original");
-  saved().save();
-  writeFileSync(join(stacks, "lab.yaml"), "edited");
-  writeFileSync(join(stacks, "outage.yaml"), "added");
-  saved().restore();
-  expect(readdirSync(stacks)).toEqual(["lab.yaml"]);
-  expect(readFileSync(join(stacks, "lab.yaml"), "utf8")).toBe("original");
-});
+test.runIf(has("git"))(
+  "tests edit a copy of the inventories, which is reset for the next file",
+  () => {
+    const folder = mkdtempSync(join(tmpdir(), "croft-copy-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const labIn = (root: string) => readFileSync(join(root, "stacks/lab.yaml"), "utf8");
+    const original = labIn(".");
+    const copy = new CheckoutCopy(".", folder);
+    for (const name of ["lab", "added"])
+      writeFileSync(join(folder, `stacks/${name}.yaml`), "edited");
+    expect(labIn(".")).toBe(original);
+    copy.resetInventories();
+    expect(readdirSync(join(folder, "stacks"))).toEqual(readdirSync("stacks"));
+    expect(labIn(folder)).toBe(original);
+    copy.resetInventories("cluster");
+    expect(siteOf(documentOf(labIn(folder))).storage).toBeUndefined();
+  },
+);

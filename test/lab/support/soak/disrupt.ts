@@ -1,19 +1,31 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
+import { expect } from "vitest";
 import type { DataSite } from "../data-site";
-import { eventually } from "../site";
+import { eventually, type LabSite } from "../site";
 import type { SoakEvent } from "./schedule";
 
-/** Each causes its disruption and ends it, but does not wait for the site to recover. */
+const answers = async (site: LabSite, host: string) =>
+  (await site.on("gate", `ping -q -c 1 -W 3 ${host} >/dev/null && echo yes || :`)) !== "";
+
+const podsOf = async (data: DataSite, release: string) =>
+  (await data.kubectl(`-n ${release} get pods -o name`))
+    .split("\n")
+    .filter((pod) => pod.startsWith("pod/db-"));
+
+/** Each causes its disruption, asserts that it has happened and ends it, but does not wait for the site to recover. */
 export const disrupt: Record<
   SoakEvent["disruption"],
   (data: DataSite, event: SoakEvent) => Promise<unknown>
 > = {
   async crash({ site }, { host, seconds }) {
+    await site.on(host, "touch /run/not-rebooted");
     await site.lab("fault", "crash", host);
+    expect(await answers(site, host)).toBe(false);
     await sleep(seconds * 1000);
     await site.lab("fault", "start", host);
+    await site.on(host, "test ! -e /run/not-rebooted");
   },
   async reboot({ site }, { host }) {
     await site.on(host, "touch /run/not-rebooted; systemd-run -q --on-active=1 reboot");
@@ -22,23 +34,38 @@ export const disrupt: Record<
     );
   },
   async cut({ site }, { host, seconds }) {
+    expect(await answers(site, host)).toBe(true);
     await site.lab("fault", "block", "all", host);
+    expect(await answers(site, host)).toBe(false);
     await sleep(seconds * 1000);
     await site.lab("fault", "unblock", host);
   },
-  backup: (data, { release }) => data.must("backup", "--release", release),
-  drill: (data, { release }) => data.must("drill", release),
+  async backup(data, { release }) {
+    const before = await podsOf(data, release);
+    await data.must("backup", "--release", release);
+    expect(
+      (await podsOf(data, release)).filter((pod) => before.includes(pod)),
+      "pods that were not stopped",
+    ).toEqual([]);
+  },
+  drill: async (data, { release }) =>
+    expect(await data.must("drill", release)).toContain("the drill has passed"),
   // The edit replaces the database's pod.
   async killedUp(data, { release, seconds }) {
     const variable = ["releases", release, "programs", "db", "environment", "EDITED"];
-    data.edit((document) => document.setIn(variable, new Date().toISOString()));
-    const engine = spawn("pulumi", ["up", "--yes", "--skip-preview", "--non-interactive"], {
-      env: data.site.environment,
-      stdio: "ignore",
-      timeout: seconds * 1000,
-      killSignal: "SIGKILL",
-    });
-    await once(engine, "exit");
+    // A run that completes first is repeated with half the time.
+    for (let timeout = seconds * 1000; ; timeout = Math.ceil(timeout / 2)) {
+      data.edit((document) => document.setIn(variable, new Date().toISOString()));
+      const engine = spawn("pulumi", ["up", "--yes", "--skip-preview", "--non-interactive"], {
+        env: data.site.environment,
+        stdio: "ignore",
+        timeout,
+        killSignal: "SIGKILL",
+      });
+      await once(engine, "exit");
+      if (engine.signalCode === "SIGKILL") break;
+      expect(engine.exitCode, "the exit code of a run that was not killed").toBe(0);
+    }
     // Releases the lock of the dead engine.
     await data.site.run("pulumi", ["cancel", "--yes"]);
     await data.site.up();

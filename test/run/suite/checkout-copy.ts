@@ -1,0 +1,65 @@
+import { execFileSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { join, resolve } from "node:path";
+import { parseDocument } from "yaml";
+import { twinNasFolder } from "../../../inventory/twin/folders";
+import type { Fixture } from "./files";
+
+/** The checkout with its uncommitted changes and its build. Tests edit inventories there, and later edits do not reach them. */
+export class CheckoutCopy {
+  private readonly inventories: ReadonlyMap<string, string>;
+
+  /** Replaces all that the folder has, except its labs. */
+  constructor(
+    checkout: string,
+    readonly folder: string,
+  ) {
+    const git = (...args: string[]) =>
+      execFileSync("git", args, { cwd: checkout, encoding: "utf8", stdio: "pipe" });
+    mkdirSync(folder, { recursive: true });
+    for (const name of readdirSync(folder).filter((name) => name !== ".lab"))
+      rmSync(join(folder, name), { recursive: true });
+    // Some tests build released commits.
+    git("clone", "--shared", "--bare", ".", join(folder, ".git"));
+    const files = git("ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0");
+    for (const file of [...files, "dist"].filter((it) => it && existsSync(join(checkout, it))))
+      cpSync(join(checkout, file), join(folder, file), { recursive: true });
+    symlinkSync(resolve(checkout, "node_modules"), join(folder, "node_modules"));
+    const read = (name: string) => readFileSync(join(folder, "stacks", name), "utf8");
+    this.inventories = new Map(readdirSync(join(folder, "stacks")).map((it) => [it, read(it)]));
+  }
+
+  /** Undoes the tests' edits of inventories, and makes stacks/lab.yaml that of this fixture. */
+  resetInventories(fixture: Fixture = "ceph"): void {
+    const stacks = join(this.folder, "stacks");
+    rmSync(stacks, { recursive: true });
+    mkdirSync(stacks);
+    for (const [name, text] of this.inventories)
+      writeFileSync(
+        join(stacks, name),
+        name === "lab.yaml" && fixture === "cluster" ? withoutCeph(text) : text,
+      );
+  }
+}
+
+/** The lab's site, with the folder that a twin's hosts share in place of the CephFS. */
+function withoutCeph(inventory: string): string {
+  const document = parseDocument(inventory);
+  document.delete("storage");
+  document.deleteIn(["classes", "node", "roles", 2]);
+  for (const host of ["node1", "node2", "node3"]) document.deleteIn(["hosts", host, "disks"]);
+  // Some tests append to the last section, which is `releases`.
+  return String(document).replace(
+    /^volumes:/m,
+    `neighbours: { nas: { address: 10.77.0.5 } }\nnfs: { host: nas, directory: ${twinNasFolder}, mountPoint: /srv/home }\n\n$&`,
+  );
+}
