@@ -115,6 +115,13 @@ test.each([
   expect(certificateStatus(certificateExpiries(`# ${name}\n${stdout}`, {}, "node3"))).toBe(shown);
 });
 
+// Broken by: restarting a member that its peers could not connect to afterwards.
+test("a peer's expired etcd certificates are renewed before this control plane restarts", async () => {
+  const session = new FakeSession({ ...running(others), node1: {}, node2: { expired: "yes" } });
+  await renewCertificates(session, inputs);
+  expect(session.ran.map(({ host }) => host)).toEqual(["node2", "node3"]);
+});
+
 // Broken by: leaving a file without a certificate to kubeadm, which keeps it and then cannot renew it.
 test("a control plane's certificates are renewed with its declared configuration, and its kubelet's if due", async () => {
   const servers = `# scheduler.conf\n# super-admin.conf\n${authority}# etcd/peer.crt\n`;

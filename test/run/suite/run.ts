@@ -13,21 +13,21 @@ export interface Lane {
 }
 
 /**
- * Runs light sites two at a time, and then the heavy ones alone. Each file finds the machine as it expects it, whatever the one
+ * Runs light sites two at a time, and then the fixtures and heavy sites alone. Each file finds the machine as it expects it, whatever the one
  * before has done. The first lane has the fixtures, and keeps its last lab.
  */
 export async function runFiles(
   files: readonly SuiteFile[],
   [first, second]: readonly [Lane, Lane],
 ): Promise<void> {
-  const needing = (...wanted: Needs[]) => files.filter(({ needs }) => wanted.includes(needs));
+  const needing = (wanted: Needs) => files.filter(({ needs }) => needs === wanted);
   const own = needing("own");
   const lanes = await Promise.allSettled([
-    drain(first, needing("cluster"), own),
+    drain(first, own),
     drain(second, needing("small"), own).then(() => second.clear()),
   ]);
   for (const lane of lanes) if (lane.status === "rejected") throw lane.reason;
-  await drain(first, needing("ceph", "alone"));
+  await drain(first, needing("cluster"), needing("ceph"), needing("alone"));
 }
 
 /** Takes files from the queues until they are empty. */
