@@ -75,7 +75,8 @@ const ups: Decision = (twin, path) => {
 const decisions: Readonly<Record<string, Decision>> = {
   "hosts.*.ssh": alwaysDropped,
   "hosts.*.power": alwaysDropped,
-  maas: alwaysDropped,
+  // The merge drops the rest of the section, unless the overlay names a MaaS of its own.
+  "maas.url": alwaysDropped,
   "nfs.host": nas,
   "neighbours.*.address": disconnected,
   "mesh.dynamicDns": dropped("provider"),
