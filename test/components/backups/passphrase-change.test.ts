@@ -54,26 +54,29 @@ async function hostWithRepository() {
 
 describe.runIf(has("borg"))("the real Borg", { timeout: 120_000 }, () => {
   // Broken by: writing the host's file although Borg has not changed the key.
-  test.each([
-    ["a backup", ["with-lock", "::", "sh", "-c", "echo locked; cat"]],
-    ["a restore", ["extract", "--stdout", "::first"]],
-  ])(
-    "while %s has the lock, the old passphrase stays, and the next run changes it",
-    async (_, args) => {
-      const { host, olds, news, change, backUp, occupy } = await hostWithRepository();
-      await backUp("first");
-      const release = await occupy(args);
-      const error: unknown = await change().catch((error: unknown) => error);
-      await release();
-      await backUp("second");
-      expect(String(error)).toMatch(/is locked .* keeps its passphrase; run `pulumi up` again/);
-      expect((await kind.read(host, olds))?.inputs).toEqual(olds);
+  test("while a backup has the lock, the old passphrase stays, and the next run changes it", async () => {
+    const { host, olds, news, change, backUp, occupy } = await hostWithRepository();
+    const release = await occupy(["with-lock", "::", "sh", "-c", "echo locked; cat"]);
+    const error: unknown = await change().catch((error: unknown) => error);
+    await release();
+    await backUp("first");
+    expect(String(error)).toMatch(/is locked .* keeps its passphrase; run `pulumi up` again/);
+    expect((await kind.read(host, olds))?.inputs).toEqual(olds);
 
-      await change();
-      await backUp("third");
-      expect((await kind.read(host, news))?.inputs).toEqual(news);
-    },
-  );
+    await change();
+    await backUp("second");
+    expect((await kind.read(host, news))?.inputs).toEqual(news);
+  });
+
+  test("a restore shares its lock, so the passphrase changes beside it", async () => {
+    const { host, news, change, backUp, occupy } = await hostWithRepository();
+    await backUp("first");
+    const release = await occupy(["extract", "--stdout", "::first"]);
+    await change();
+    await release();
+    await backUp("second");
+    expect((await kind.read(host, news))?.inputs).toEqual(news);
+  });
 
   test("a host that is locked out gets back in by the error's advice", async () => {
     const { host, olds, news, change, backUp, overwrite } = await hostWithRepository();

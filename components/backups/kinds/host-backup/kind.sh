@@ -68,7 +68,7 @@ fail_with_output() {
     *"is incorrect"* | *"maximum password retries"*)
       echo "$repository was encrypted with another passphrase; set backupPassphrase to that one" ;;
     *"acquire the lock"*"(timeout)"*)
-      echo "$repository is locked by a backup, restore or copy, and keeps its passphrase; run \`pulumi up\` again when that has ended" ;;
+      echo "$repository is locked by a backup, check or copy, and keeps its passphrase; run \`pulumi up\` again when that has ended" ;;
     *"is newer than repository"*) printf '%s\n' "$OLDER" ;;
     *) printf '%s\n' "$output" ;;
   esac >&2
