@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { cacheFolder } from "../../lab/paths";
 import type { Progress } from "../../lab/progress";
 import { servers as controlPlane } from "../../lab/toolchain/releases";
-import { ensureToolchain, ensureTools } from "../../lab/toolchain/toolchain";
+import { ensureToolchain, ensureTools, ensureWireguardGo } from "../../lab/toolchain/toolchain";
 import { installPackages, isInstalled } from "../../lab/toolchain/workstation";
 import { run } from "../../lab/twin/run";
 import { ensureS3Server } from "../support/s3-server";
@@ -89,6 +89,7 @@ export const lintSetup: readonly SetupStep[] = [
 
 export const testSetup: readonly SetupStep[] = [
   ["the tests' packages", (progress) => ensurePackages(forTests, progress)],
+  ["wireguard-go", ensureWireguardGo],
   ["promtool", ensurePromtool],
   ["an S3 server", ensureS3Server],
   ["Pulumi, helm and kubectl", (progress) => ensureToolchain(progress)],
