@@ -3,6 +3,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { environmentVariables, renderCliReference } from "../../program/cli-reference";
+import { needs } from "../support/prerequisites";
+
+needs("git");
 
 const root = join(__dirname, "../..");
 const output = (command: string, ...args: string[]) =>
