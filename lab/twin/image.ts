@@ -10,9 +10,14 @@ import {
   type ImageRecipe,
   mmdebstrapArguments,
   PACKAGES,
+  PRELOADED_PACKAGES,
   recipeHash,
 } from "./recipe";
 import { run } from "./run";
+
+const isPreloaded = () => process.env["CROFT_TEST_PRELOADED"] === "1";
+/** The cache keeps one image of each. */
+const variant = () => (isPreloaded() ? "twin-preloaded" : "twin");
 
 /**
  * The image for the twin's hosts, built unless this recipe has been built before.
@@ -22,7 +27,7 @@ import { run } from "./run";
 export async function ensureImage(docker: Docker, progress: Progress): Promise<string> {
   const recipe = workstationRecipe();
   const hash = recipeHash(recipe);
-  const tag = `croft-twin:${hash}`;
+  const tag = `croft-${variant()}:${hash}`;
   if ((await docker.try("image", "inspect", "--format", "{{.Id}}", tag)).code === 0) {
     return tag;
   }
@@ -45,7 +50,7 @@ async function removeOthers(docker: Docker, hash: string): Promise<void> {
     "ls",
     "--format",
     "{{.Repository}}:{{.Tag}}",
-    "croft-twin",
+    `croft-${variant()}`,
   );
   for (const tag of tags.split("\n").filter((tag) => tag !== "" && !tag.endsWith(`:${hash}`))) {
     await docker.try("image", "rm", tag);
@@ -56,7 +61,7 @@ async function removeOthers(docker: Docker, hash: string): Promise<void> {
 }
 
 function imageCache(): string {
-  return join(cacheFolder(), "twin");
+  return join(cacheFolder(), variant());
 }
 
 async function buildTar(recipe: ImageRecipe, tar: string): Promise<void> {
@@ -80,7 +85,7 @@ function workstationRecipe(): ImageRecipe {
   const release = hostRelease(process.env);
   return {
     release,
-    packages: PACKAGES,
+    packages: isPreloaded() ? [...PACKAGES, ...PRELOADED_PACKAGES] : PACKAGES,
     sources: debianSources(release),
     files: FILES.map(({ source }) => readFileSync(join(imageFolder(), source), "utf8")),
   };

@@ -27,6 +27,21 @@ export const PACKAGES = [
   "less",
 ] as const;
 
+/** What Croft installs on most hosts. A host that has all its packages runs no apt, which makes a test's site quicker to create. */
+export const PRELOADED_PACKAGES = [
+  "borgbackup",
+  "borgmatic",
+  "chrony",
+  "conntrack",
+  "ebtables",
+  "ethtool",
+  "rsync",
+  "runc",
+  "socat",
+  "wireguard-go",
+  "wireguard-tools",
+] as const;
+
 /** Units that have no use in a container, or wait for hardware that it does not have. */
 const MASKED_UNITS = [
   "systemd-udevd.service",

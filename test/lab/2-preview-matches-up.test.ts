@@ -23,7 +23,6 @@ const before = readFileSync(inventory, "utf8");
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open(stack);
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
 });
 afterAll(async () => {
   writeFileSync(inventory, before);

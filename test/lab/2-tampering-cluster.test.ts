@@ -1,4 +1,5 @@
-/** Drift of hosts, mesh, cluster and releases: the cases that fill whole rounds. */
-import { batchedCases, tamperingTests } from "./support/tampering-tests";
+/** Drift of hosts, mesh, cluster and releases: all cases that need no Ceph. */
+import { needsCeph, tamperingTests } from "./support/tampering-tests";
+import { tamperings } from "./support/tamperings";
 
-tamperingTests(batchedCases);
+tamperingTests(tamperings.filter((one) => !needsCeph(one)));

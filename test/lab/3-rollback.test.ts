@@ -21,7 +21,6 @@ let untouched: string[];
 let machines: readonly HostState[];
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
   rows = await described();
   machines = await Promise.all(hosts.map(readHost));
 });

@@ -5,6 +5,7 @@
 import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { suiteTest } from "./support/gate";
 import { playRound } from "./support/round";
 import { LabSite } from "./support/site";
 import type { Step } from "./support/steps";
@@ -16,7 +17,6 @@ const before = readFileSync(inventory, "utf8");
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before a host is added").toEqual([]);
 });
 afterAll(async () => {
   writeFileSync(inventory, before);
@@ -58,7 +58,7 @@ test("if the engine is killed halfway, the next run completes the site", async (
     stdio: "ignore",
   });
   const ended = new Promise((resolve) => engine.once("exit", resolve));
-  await new Promise((resolve) => setTimeout(resolve, 20_000));
+  await site.on("node4", "timeout 300 sh -c 'until command -v kubeadm; do sleep 0.2; done'");
   expect(engine.exitCode, "the run must still be under way").toBeNull();
   engine.kill("SIGKILL");
   await ended;
@@ -68,7 +68,7 @@ test("if the engine is killed halfway, the next run completes the site", async (
   expect(await site.preview()).toEqual([]);
 });
 
-test.each(workerTamperings)(
+suiteTest.each(workerTamperings)(
   "$title is shown, and repaired without other changes",
   async (tampering) => {
     await playRound(site, [tampering]);

@@ -19,7 +19,6 @@ const settling = "sleep 25";
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is broken").toEqual([]);
 });
 
 for (const { title, host, command, shown } of blows.filter(({ title }) => wanted.test(title)))

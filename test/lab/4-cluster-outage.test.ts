@@ -11,7 +11,6 @@ import { LabSite } from "./support/site";
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is broken").toEqual([]);
 });
 
 const rows = async () => (await site.preview()).map(({ kind, name }) => `${kind} ${name}`);

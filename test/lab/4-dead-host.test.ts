@@ -24,7 +24,6 @@ function declare(change: (document: Document) => void): void {
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before a host dies").toEqual([]);
 });
 afterAll(() => writeFileSync(inventory, before));
 

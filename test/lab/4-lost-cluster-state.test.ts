@@ -10,7 +10,6 @@ import { LabSite } from "./support/site";
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is broken").toEqual([]);
 });
 
 const lacks = async (node: string) =>

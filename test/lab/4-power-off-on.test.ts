@@ -8,6 +8,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { PowerStrip } from "./support/devices";
+import { suiteTest } from "./support/gate";
 import { Machines } from "./support/machines";
 import { theWebApp } from "./support/served";
 import { eventually, LabSite } from "./support/site";
@@ -29,7 +30,7 @@ beforeAll(async () => {
   before = readFileSync(overlay, "utf8");
   writeFileSync(overlay, strip.plugIn(before));
   site.environment["CROFT_DIGITAL_LOGGERS_PASSWORD"] = strip.password;
-  expect(await site.preview(), "the site must be quiet before it goes off").toEqual([]);
+  expect(await site.preview(), "outlets are no resources").toEqual([]);
   page = await site.output("page");
 });
 afterAll(() => writeFileSync(overlay, before));
@@ -94,7 +95,7 @@ test("on: the other way round, and the end is a web app that counts on", async (
   await site.quiet(300);
 });
 
-test("a host that hangs loses its power at once, and starts when it returns", async () => {
+suiteTest("a host that hangs loses its power at once, and starts when it returns", async () => {
   const host = names.at(-1)!;
   await site.on(host, "touch /run/before");
   await power("cycle", host);
@@ -105,22 +106,25 @@ test("a host that hangs loses its power at once, and starts when it returns", as
   await site.quiet(300);
 });
 
-test("with one node dead, `off` names the quorums that another would cost, before it asks", async () => {
-  const [next, dead] = names.slice(-2) as [string, string];
-  const off = () =>
-    site.run("node", ["dist/program/croft.js", "power", "off", next, "--stack", stack]);
-  expect((await off()).stdout).not.toContain("should not go down");
-  await site.lab("fault", "crash", dead);
-  try {
-    await expect
-      .poll(async () => (await off()).stdout, { timeout: 240_000 })
-      .toMatch(
-        new RegExp(
-          `! ${next} should not go down now: etcd would lose its quorum.*${dead} down[^]*Ceph cannot spare[^]*Nothing was changed`,
-        ),
-      );
-  } finally {
-    await site.lab("fault", "start", dead);
-  }
-  await site.quiet(300);
-});
+suiteTest(
+  "with one node dead, `off` names the quorums that another would cost, before it asks",
+  async () => {
+    const [next, dead] = names.slice(-2) as [string, string];
+    const off = () =>
+      site.run("node", ["dist/program/croft.js", "power", "off", next, "--stack", stack]);
+    expect((await off()).stdout).not.toContain("should not go down");
+    await site.lab("fault", "crash", dead);
+    try {
+      await expect
+        .poll(async () => (await off()).stdout, { timeout: 240_000 })
+        .toMatch(
+          new RegExp(
+            `! ${next} should not go down now: etcd would lose its quorum.*${dead} down[^]*Ceph cannot spare[^]*Nothing was changed`,
+          ),
+        );
+    } finally {
+      await site.lab("fault", "start", dead);
+    }
+    await site.quiet(300);
+  },
+);

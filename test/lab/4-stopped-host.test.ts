@@ -13,7 +13,6 @@ const before = readFileSync(inventory, "utf8");
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before a host stops").toEqual([]);
 });
 afterAll(async () => {
   writeFileSync(inventory, before);

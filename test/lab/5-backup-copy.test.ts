@@ -12,6 +12,7 @@ import { twinNetwork } from "../../lab/twin/plan";
 import { ensureS3Server, S3Server } from "../support/s3-server";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
+import { suiteTest } from "./support/gate";
 import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { lineOf } from "./support/steps";
@@ -85,7 +86,7 @@ test("a site copies its backups and its state to the bucket", long, async () => 
   expect(state + (await site.on("one", "journalctl -q"))).not.toContain(secretKey);
 });
 
-test("a preview refuses wrong keys, and shows keys that others can read", long, async () => {
+suiteTest("a preview refuses wrong keys, and shows keys that others can read", long, async () => {
   await set("bucketSecretKey", "a-wrong-secret");
   expect(await refusal()).toContain("the bucket refuses the keys");
   await set("bucketSecretKey", secretKey);
@@ -95,7 +96,7 @@ test("a preview refuses wrong keys, and shows keys that others can read", long, 
   ]);
 });
 
-test("a copy that fails for days is in the status, and has an alert", long, async () => {
+suiteTest("a copy that fails for days is in the status, and has an alert", long, async () => {
   await site.on(
     "one",
     `sed -i 's/^secret_access_key.*/secret_access_key = revoked/' /etc/borgmatic/croft/rclone.conf

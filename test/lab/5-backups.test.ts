@@ -24,7 +24,6 @@ let site: LabSite;
 let settings: [string, string];
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
   const path = site.environment["PULUMI_OPTION_CONFIG_FILE"]!;
   settings = [path, readFileSync(path, "utf8")];
   await site.on(

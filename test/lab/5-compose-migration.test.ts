@@ -11,6 +11,7 @@ import { stringify } from "yaml";
 import { machine, reportFigures } from "./support/figures";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { projectRoot, stackPaths } from "../../lab/paths";
+import { suiteTest } from "./support/gate";
 import { mirrorRegistry, nameOldMachine } from "./support/old-machine";
 import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
@@ -216,10 +217,10 @@ A web app with a MariaDB of ${figures.size}, on one host. Downloads come from th
 | on a running site: from the start of a repeated \`import --data\` until the app answers | ${since(begin)} |
 `,
   );
+  await sign(newPage, "moved");
 });
 
-test("it is damaged, and comes back from its own backup", long, async () => {
-  await sign(newPage, "moved");
+suiteTest("it is damaged, and comes back from its own backup", long, async () => {
   await croft("done", "backup", "--release", "wiki");
   await on(`rm ${volume}/dump
     kubectl --kubeconfig /etc/kubernetes/admin.conf -n wiki exec deployment/db -- sh -c '${sql("DROP TABLE entries")}'`);

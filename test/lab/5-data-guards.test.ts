@@ -1,16 +1,17 @@
 /** Edits of the inventory that would cost an application its data, and what preview, backup and status make of them. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { book, DataSite, type Inventory, shellRelease } from "./support/data-site";
-import { eventually } from "./support/site";
+import { eventually, LabSite } from "./support/site";
 import { statusOf } from "./support/status";
 
+const stack = "guards";
 let data: DataSite;
 let rows: string[];
 beforeAll(async () => {
-  data = await DataSite.raise();
+  data = await DataSite.own(stack);
   rows = await data.rows("written before any edit");
 });
-afterAll(() => data.close("book", "wiki", "camera", "hungry"));
+afterAll(() => LabSite.remove(stack));
 
 async function preview() {
   const { code, stdout, stderr } = await data.site.run("pulumi", ["preview", "--non-interactive"]);
@@ -19,6 +20,17 @@ async function preview() {
 
 /** For one test. The next `up` takes it back. */
 const edit = (change: (document: Inventory) => void) => onTestFinished(data.edit(change));
+
+test.each([
+  ["/srv/share", "node1 has the data of book/db-var-lib-mysql"],
+  ["/srv/croft", "the volumes of book/db-var-lib-mysql ("],
+])(
+  "NFS in %s, which would give the database an empty folder, is refused",
+  async (directory, refusal) => {
+    edit((document) => document.set("nfs", { host: "node1", mountPoint: "/srv/home", directory }));
+    expect(await preview()).toEqual({ code: 1, said: expect.stringContaining(refusal) });
+  },
+);
 
 function renameDatabase(document: Inventory, volume: unknown = "1Gi"): void {
   const { app, db } = book.programs;
@@ -59,7 +71,7 @@ test("a volume that is abandoned on purpose is listed, and keeps its last backup
   undo();
   await data.site.up();
   expect(await data.rows()).toEqual(rows);
-  await data.site.on("node1", "rm -rf /srv/home/volumes/book/database-var-lib-mysql");
+  await data.site.on("node1", "rm -rf /srv/croft/volumes/book/database-var-lib-mysql");
 });
 
 test("a renamed secret is warned of, and the status then sees the error that visitors get", async () => {
@@ -115,7 +127,7 @@ test("data beside an empty volume are reported, and the backup does not stop the
 });
 
 test("a pod waits for a disk that /etc/fstab lists, and preview and status say so", async () => {
-  const onNode = (text: string) => data.site.on("node2", text);
+  const onNode = (text: string) => data.site.on("node1", text);
   onTestFinished(async () => {
     await onNode("umount -l /mnt/usb; sed -i '\\|/mnt/usb|d' /etc/fstab; rm -rf /mnt/usb");
   });
@@ -124,12 +136,12 @@ test("a pod waits for a disk that /etc/fstab lists, and preview and status say s
   edit((document) =>
     document.setIn(["releases", "camera"], {
       ...shellRelease("echo film >/data/film"),
-      host: "node2",
+      host: "node1",
       user: 1234,
       volumes,
     }),
   );
-  const waits = /its pod waits for \/mnt\/usb on node2.*unmounted-paths/;
+  const waits = /its pod waits for \/mnt\/usb on node1.*unmounted-paths/;
   expect((await preview()).said).toMatch(waits);
   const up = data.site.up();
   await eventually("the waiting pod", 300, async () => {
@@ -152,7 +164,7 @@ test("a pod waits for a disk that /etc/fstab lists, and preview and status say s
   expect(problems.filter((one) => one.startsWith("camera"))).toEqual([]);
   expect(notes).toContainEqual(
     expect.objectContaining({
-      subject: "volume node2:/mnt/usb/recordings",
+      subject: "volume node1:/mnt/usb/recordings",
       problem: expect.stringMatching(/^no backup covers it \(.*KiB\)$/),
     }),
   );

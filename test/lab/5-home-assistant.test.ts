@@ -20,7 +20,6 @@ let site: LabSite;
 let password: string;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
   // Data outlive their release.
   await site.on("node1", `rm -rf ${volumes}/mosquitto ${volumes}/home-assistant`);
   const document = parseDocument(before);

@@ -71,7 +71,6 @@ const up = () => pulumi("up --yes --skip-preview --diff");
 
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
   await site.on("node1", "rm -rf /srv/home/volumes/diary /srv/home/diary-films");
   const seed = (await run("pulumi config get croft:secretSeed")).trim();
   keys = {

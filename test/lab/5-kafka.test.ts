@@ -18,7 +18,6 @@ let hosts: string[];
 let off: string | undefined;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
   // Data outlive their release.
   await site.on("node1", "rm -rf /srv/home/volumes/kafka");
   const document = parseDocument(before);

@@ -6,6 +6,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
+import { suiteTest } from "./support/gate";
 import { playRound } from "./support/round";
 import { eventually, LabSite } from "./support/site";
 import { gone, row } from "./support/tampering";
@@ -26,7 +27,6 @@ function declare(...users: readonly string[]): void {
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
   await site.on(
     client,
     "apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -qy install --no-install-recommends s3cmd",
@@ -93,7 +93,7 @@ test("the home reaches it too", async () => {
 
 const user = "croft:storage:CephObjectUser";
 
-test("what somebody has changed by hand is shown, and repaired", () =>
+suiteTest("what somebody has changed by hand is shown, and repaired", () =>
   playRound(site, [
     {
       title: "a user removed",
@@ -126,9 +126,10 @@ test("what somebody has changed by hand is shown, and repaired", () =>
         ),
       ],
     },
-  ]));
+  ]),
+);
 
-test("a gateway that was stopped is shown, and started", () =>
+suiteTest("a gateway that was stopped is shown, and started", () =>
   playRound(site, [
     {
       title: "a gateway stopped",
@@ -138,7 +139,8 @@ test("a gateway that was stopped is shown, and started", () =>
       command: `${stopUnits("ceph-*@rgw.objects.*")}; sleep 75`,
       rows: [row("croft:storage:CephService", "storage-objects", "hosts[1]")],
     },
-  ]));
+  ]),
+);
 
 test("a user that leaves the inventory loses its keys, and finds its buckets when it is back", async () => {
   declare("backups");

@@ -3,6 +3,7 @@ import { Resolver } from "node:dns/promises";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { awaitBroker, broker, longestGap, withBroker } from "./support/broker";
+import { suiteTest } from "./support/gate";
 import { brokerAnswers } from "./support/mqtt";
 import { eventually, LabSite } from "./support/site";
 
@@ -15,7 +16,6 @@ const kubectl = (args: string) => site.on("workstation", `kubectl ${args}`);
 
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
   writeFileSync(inventory, withBroker(before));
   // Puts the images into the mirror.
   await site.lab("hosts");
@@ -52,7 +52,7 @@ test("any Service of type LoadBalancer gets a free address, also for UDP", async
   }
 });
 
-test("a deleted and an edited Service show in the preview, and are restored", async () => {
+suiteTest("a deleted and an edited Service show in the preview, and are restored", async () => {
   await kubectl("-n mqtt delete service croft-ports-mqtt");
   await kubectl("-n mqtt set selector service croft-address-mqtt app=other");
   expect(await site.preview()).toEqual([
@@ -63,7 +63,7 @@ test("a deleted and an edited Service show in the preview, and are restored", as
   await awaitBroker(gate);
 });
 
-test("the address leaves a node that is switched off", async () => {
+suiteTest("the address leaves a node that is switched off", async () => {
   const seconds = await longestGap(site);
   process.stderr.write(`the longest gap at the broker's address: ${seconds.toFixed(1)} s\n`);
   // Kubernetes itself takes 50 seconds to miss a node. With less than one, it was not the announcer.

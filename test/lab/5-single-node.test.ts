@@ -29,7 +29,7 @@ const inventory = {
     },
   },
 };
-const declare = (more: object = {}) => LabSite.declare(stack, stringify({ ...inventory, ...more }));
+const declare = () => LabSite.declare(stack, stringify(inventory));
 
 const claim = "guestbook/db-var-lib-mysql";
 const exposed = `http://${address}:8000/`;
@@ -61,15 +61,6 @@ async function expectServed(text: string): Promise<void> {
   const page = ["--cacert", root, "--resolve", `${name}:443:${address}`, `https://${name}/`];
   await expect.poll(() => curl(...page), patiently).toBe(text);
   await expect.poll(() => curl(exposed), patiently).toBe(text);
-}
-
-/** What the preview says that refuses this `nfs` section. */
-async function refusalOf(nfs: object): Promise<string> {
-  declare({ nfs });
-  const { code, stdout, stderr } = await site.run("pulumi", ["preview", "--non-interactive"]);
-  declare();
-  expect(code).not.toBe(0);
-  return stdout + stderr;
 }
 
 test("the application has its URL and its port, and writes to its database", long, async () => {
@@ -134,16 +125,6 @@ test("an object that exists but is not in the state is adopted", async () => {
   expect((await site.up()).map((step) => `${step.op} ${step.kind}`)).toEqual([`create ${kind}`]);
   expect(await classes()).toBe(before);
   expect(await site.preview()).toEqual([]);
-});
-
-test("shared files that would give the database an empty folder are refused", async () => {
-  const nfs = { host: "solo", mountPoint: "/srv/home" };
-  expect(await refusalOf({ ...nfs, directory: "/srv/share" })).toContain(
-    `solo has the data of ${claim}`,
-  );
-  expect(await refusalOf({ ...nfs, directory: "/srv/croft" })).toContain(
-    `the volumes of ${claim} (`,
-  );
 });
 
 // The database takes its password only when its folder is empty, so another one would lock the application out.

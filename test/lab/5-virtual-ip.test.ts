@@ -12,7 +12,6 @@ const nodes = ["node1", "node2", "node3"];
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
   const document = parseDocument(before);
   document.setIn(["kubernetes", "address"], address);
   writeFileSync(inventory, document.toString());

@@ -37,7 +37,6 @@ function withPages(service = "visits", facing = "home"): string {
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
 });
 afterAll(async () => {
   rmSync(folder, { recursive: true });

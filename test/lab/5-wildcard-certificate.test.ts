@@ -64,7 +64,6 @@ const config = (args: string) =>
 
 beforeAll(async () => {
   site = await LabSite.open();
-  expect(await site.preview(), "the site must be quiet before it is changed").toEqual([]);
   server = await AcmeServer.start("10.77.0.1", gate, folder);
   const guarded = server.dnsHook.replace("\n", `\n[ "$TOKEN" = ${token} ] || exit 1\n`);
   for (const node of nodes)

@@ -19,6 +19,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { cacheFolder, stackPaths } from "../../lab/paths";
+import { inGate, suiteTest } from "./support/gate";
 import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { inTerminal } from "./support/terminal";
@@ -43,7 +44,9 @@ function replaced(text: string, from: string | RegExp, to: string): string {
 
 const machines = `pi1=${addressOf(21)},amd64,control-plane pi2=${addressOf(22)},amd64,worker`;
 
-describe.each(["its tarball", "a Git URL"])("Croft installed from %s", long, (source) => {
+const sources = inGate ? ["its tarball"] : ["its tarball", "a Git URL"];
+
+describe.each(sources)("Croft installed from %s", long, (source) => {
   let home: string;
   let environment: NodeJS.ProcessEnv;
   const type = (folder: string, text: string, ...answers: (readonly [string, string])[]) =>
@@ -94,7 +97,7 @@ describe.each(["its tarball", "a Git URL"])("Croft installed from %s", long, (so
   });
 
   if (source === "its tarball")
-    test("rehearses the site in the lab", async () => {
+    suiteTest("rehearses the site in the lab", async () => {
       const said = await type("datacentre", `unset CROFT_OVERLAY\n${commandsOf(6)}`);
       expect(said).toContain("Stack home is up");
     });

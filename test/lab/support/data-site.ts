@@ -3,10 +3,9 @@ import { expect } from "vitest";
 import { parseDocument } from "yaml";
 import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
 import { labImage } from "./images";
+import { addressIn, inventoryOf, kubernetes } from "./own-site";
 import { type Finished, LabSite } from "./site";
 import { statusOf } from "./status";
-
-const inventory = "stacks/lab.yaml";
 
 export type Inventory = ReturnType<typeof parseDocument>;
 
@@ -52,42 +51,63 @@ export function shellRelease(start: string, onStop = ":") {
   };
 }
 
-/** The lab's site with `web`, `backups` and the release `book`, for tests of what happens to an application's data. */
+function addBook(document: Inventory): void {
+  document.set("web", document.createNode({ domain: "lab.internal", certificates: "own" }));
+  const backups = { to: "gate:/srv/backups", folders: ["/etc/ssh"], releases: { book: {} } };
+  document.set("backups", document.createNode(backups));
+  document.setIn(["releases", "book"], document.createNode(book));
+}
+
+/** A site with `web`, `backups` and the release `book`, for tests of what happens to an application's data. */
 export class DataSite {
+  private readonly inventory: string;
+  private readonly original: string;
+
+  /** @param address where `book` is served */
   private constructor(
     readonly site: LabSite,
-    private readonly original: string,
-  ) {}
+    private readonly address: string,
+  ) {
+    this.inventory = `stacks/${site.stack}.yaml`;
+    this.original = readFileSync(this.inventory, "utf8");
+  }
 
-  /** Applies that inventory, with these further changes. */
-  static async raise(change: (document: Inventory) => void = () => undefined): Promise<DataSite> {
-    const data = new DataSite(await LabSite.open(), readFileSync(inventory, "utf8"));
+  /** Adds them to the lab's site, with these further changes. */
+  static async raise(change?: (document: Inventory) => void): Promise<DataSite> {
+    const data = new DataSite(await LabSite.open(), addressIn("lab", 10));
     data.edit((document) => {
-      document.set("web", document.createNode({ domain: "lab.internal", certificates: "own" }));
       // `web` takes port 80.
       document.deleteIn(["releases", "visits", "expose"]);
-      const backups = { to: "gate:/srv/backups", folders: ["/etc/ssh"], releases: { book: {} } };
-      document.set("backups", document.createNode(backups));
-      document.setIn(["releases", "book"], document.createNode(book));
-      change(document);
+      addBook(document);
+      change?.(document);
     });
     await data.site.lab("hosts");
     await data.site.up();
     return data;
   }
 
+  /** Creates a site of the node `node1` and the host `gate`, which keeps the backups. `LabSite.remove` removes it. */
+  static async own(stack: string, change?: (document: Inventory) => void): Promise<DataSite> {
+    const roles = { node1: ["control-plane", "worker"], gate: [] };
+    const document = parseDocument(inventoryOf(stack, roles, { kubernetes }));
+    addBook(document);
+    change?.(document);
+    LabSite.declare(stack, String(document));
+    return new DataSite(await LabSite.raise(stack), addressIn(stack, 11));
+  }
+
   /** Changes the inventory without applying it. @returns what takes the change back */
   edit(change: (document: Inventory) => void): () => void {
-    const before = readFileSync(inventory, "utf8");
+    const before = readFileSync(this.inventory, "utf8");
     const document = parseDocument(before);
     change(document);
-    writeFileSync(inventory, document.toString());
-    return () => writeFileSync(inventory, before);
+    writeFileSync(this.inventory, document.toString());
+    return () => writeFileSync(this.inventory, before);
   }
 
   /** Returns to the lab's own inventory, and removes the data and backups of releases that only the test had. */
   async close(...releases: readonly string[]): Promise<void> {
-    writeFileSync(inventory, this.original);
+    writeFileSync(this.inventory, this.original);
     await this.site.up();
     const document = parseDocument(this.original);
     for (const name of releases.filter((one) => !document.hasIn(["releases", one]))) {
@@ -109,11 +129,11 @@ export class DataSite {
     );
   }
 
-  /** `npx croft ARGS --stack lab`; `said` is all that it has printed. */
+  /** `npx croft ARGS`; `said` is all that it has printed. */
   async croft(...args: readonly string[]): Promise<Finished & { readonly said: string }> {
     const done = await this.site.run(
       "node",
-      ["dist/program/croft.js", ...args, "--stack", "lab"],
+      ["dist/program/croft.js", ...args, "--stack", this.site.stack],
       900,
     );
     return { ...done, said: done.stdout + done.stderr };
@@ -139,7 +159,7 @@ export class DataSite {
     const ask = (...more: string[]) =>
       this.site.run("curl", [
         ...["-skf", "--noproxy", "*", "--max-time", "60", ...more],
-        ...["--resolve", "book.lab.internal:443:10.77.0.10", "https://book.lab.internal/"],
+        ...["--resolve", `book.lab.internal:443:${this.address}`, "https://book.lab.internal/"],
       ]);
     const first = await ask("--retry", "30", "--retry-delay", "2", "--retry-all-errors");
     const { code, stdout } = line === undefined ? first : await ask("--data-binary", line);

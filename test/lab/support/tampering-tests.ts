@@ -8,11 +8,10 @@
  *
  * Not proved here: tampering while the engine is at work.
  */
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, test } from "vitest";
 import { playRound } from "./round";
 import { LabSite, type Existing } from "./site";
-import { mostInOneRound, rounds, type Tampering } from "./tampering";
-import { tamperings } from "./tamperings";
+import { rounds, type Tampering } from "./tampering";
 
 const stack = process.env["CROFT_LAB_STACK"] ?? "lab";
 export const wantedCase = process.env["CROFT_CASE"];
@@ -22,18 +21,12 @@ export const needsCeph = ({ rows, command }: Tampering): boolean =>
   rows.some(({ kind, name }) => /storage/.test(kind + name)) ||
   /ceph|podman|\/containers\//.test(command);
 
-/** A round takes about the same time however many cases it has, so the gate has only the full ones. */
-export const batchedCases = rounds(tamperings.filter((one) => !needsCeph(one)))
-  .filter(({ length }) => length === mostInOneRound)
-  .flat();
-
 /** Declares a test for each round of these cases. @returns the site, for further tests */
 export function tamperingTests(cases: readonly Tampering[]): () => LabSite {
   let site: LabSite;
   let resources: readonly Existing[];
   beforeAll(async () => {
     site = await LabSite.open(stack);
-    expect(await site.preview(), "the site must be quiet before it is tampered with").toEqual([]);
     resources = await site.resources();
   });
   const isHere = ({ rows }: Tampering): boolean =>

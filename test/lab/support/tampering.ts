@@ -64,7 +64,7 @@ export const onHosts = (hosts: readonly string[], command: string) =>
   hosts.map((host) => `node dist/lab/main.js shell ${host} -- '${command}'`).join(" && ");
 
 /** Few enough to find the cause of a failed round by eye. */
-export const mostInOneRound = 12;
+const mostInOneRound = 12;
 
 /**
  * Groups cases into rounds. In a round, no two cases change the same resource, none is inside what another stops, and

@@ -12,36 +12,40 @@ export interface SuiteFile {
   readonly name: string;
   readonly needs: Needs;
   readonly inGate: boolean;
+  readonly preloaded: boolean;
 }
 
 /** The gate has the main path of every feature and every rule of data safety. Names without a folder are in test/lab. */
 const table: Record<Needs, { gate: string; rest: string }> = {
   ceph: {
     gate: `1-first-up 2-tampering-core 4-dead-host 4-patch 4-power-off-on 4-status 5-cephfs-consistency 5-database-restore
-      5-monitoring 5-node-guards 5-object-storage 5-release-backups 5-secret-leaks 5-volumes 9-destroy`,
+      5-monitoring 5-node-guards 5-object-storage 5-secret-leaks 5-volumes 9-destroy`,
     rest: `0-twin 1-installed-package 2-preview-matches-up 2-tampering-ceph 3-rollback 4-bulk-deletion 4-cluster-outage
       4-stopped-host 5-examples 8-soak`,
   },
   cluster: {
-    gate: `2-tampering-cluster 3-worker-join-leave 4-hazards 5-acme 5-backups 5-data-guards 5-dns 5-image-releases 5-ports
-      5-virtual-ip 5-web 5-wildcard-certificate 8-certificate-renewal`,
-    rest: "2-tampering-rest 4-lost-cluster-state 5-home-assistant 5-kafka",
+    gate: `3-worker-join-leave 4-hazards 5-backups 5-dns 5-image-releases 5-ports 5-virtual-ip 5-wildcard-certificate
+      8-certificate-renewal`,
+    rest: "2-tampering-cluster 4-lost-cluster-state 5-acme 5-home-assistant 5-kafka 5-web",
   },
   small: { gate: "7-firewall", rest: "6-32-bit-userland 6-interruptions 6-killed-engine" },
   own: {
-    gate: `0-twin-isolation 1-application-life 2-host-kinds 5-application-upgrades 5-backup-copy 5-builds 5-compose-migration
-      5-container-fields 5-library-and-jobs 5-local-volumes 5-logs-and-metrics 5-scripts 5-single-node 7-access
-      7-foreign-ingress 7-mesh-migration`,
-    rest: `5-docker-migration 5-parallel-releases 5-routes-and-clients 5-slow-images 6-lockout 6-transient-units 7-ipv6-mesh
-      8-expired-certificates`,
+    gate: `0-twin-isolation 4-maas 5-application-upgrades 5-backup-copy 5-builds 5-compose-migration 5-container-fields
+      5-data-guards 5-library-and-jobs 5-local-volumes 5-logs-and-metrics 5-release-backups 5-scripts 7-access
+      7-foreign-ingress 7-mesh-migration 9-first-site`,
+    rest: `1-application-life 2-host-kinds 5-docker-migration 5-parallel-releases 5-routes-and-clients 5-single-node
+      5-slow-images 6-lockout 6-transient-units 7-ipv6-mesh 8-expired-certificates`,
   },
   alone: {
-    gate: "4-maas 5-local-and-shared 7-ups 9-first-site",
-    rest: `7-mesh-relay 7-two-storage-hosts 9-ceph-upgrade 9-kubernetes-upgrade 9-moving-databases 9-released-versions
-      kernel/arm64 kernel/cephfs-consistency kernel/nas kernel/network-policies kernel/nfs
+    gate: "7-ups",
+    rest: `5-local-and-shared 7-mesh-relay 7-two-storage-hosts 9-ceph-upgrade 9-kubernetes-upgrade 9-moving-databases
+      9-released-versions kernel/arm64 kernel/cephfs-consistency kernel/nas kernel/network-policies kernel/nfs
       kernel/virtual-disk kernel/worker`,
   },
 };
+
+/** The gate's hosts have Croft's usual packages already, except in these files and on the fixture `ceph`. */
+const onBareHosts = ["4-maas", "5-backup-copy", "5-compose-migration", "9-first-site"];
 
 /** By what they need, and then by name. So `9-destroy`, which leaves nothing of its fixture, is the last to use it. */
 export const suiteFiles: readonly SuiteFile[] = Object.entries(table).flatMap(
@@ -51,6 +55,7 @@ export const suiteFiles: readonly SuiteFile[] = Object.entries(table).flatMap(
       name: name.includes("/") ? name : `lab/${name}`,
       needs: needs as Needs,
       inGate: inGate.includes(name),
+      preloaded: inGate.includes(name) && needs !== "ceph" && !onBareHosts.includes(name),
     }));
   },
 );

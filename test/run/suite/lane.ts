@@ -9,7 +9,14 @@ import type { Progress } from "../../../lab/progress";
 import { CheckoutCopy } from "./checkout-copy";
 import { type Fixture, fixtureOf, type SuiteFile } from "./files";
 import { labsOnMachine } from "./labs";
-import { readResults, spentOf, verdictOf, type VitestReport, writeResults } from "./results";
+import {
+  readResults,
+  type Result,
+  spentOf,
+  verdictOf,
+  type VitestReport,
+  writeResults,
+} from "./results";
 import type { Lane } from "./run";
 
 /** Has the results and the logs. */
@@ -25,6 +32,7 @@ export const scratchFolder = join(
 const fileOf = (name: string, ending = "log") =>
   join(suiteFolder, `${name.replace("/", "-")}.${ending}`);
 const textOf = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : "");
+const preloading = { CROFT_TEST_PRELOADED: "1" };
 const lab = "node dist/lab/main.js";
 
 /** A copy of the checkout in the current directory, with its labs. */
@@ -38,7 +46,7 @@ export class CheckoutLane implements Lane {
 
   constructor(
     private readonly name: string,
-    private readonly commit: string,
+    private readonly run: Pick<Result, "commit" | "gate">,
     private readonly progress: Progress,
   ) {
     this.scratch = join(scratchFolder, name);
@@ -69,7 +77,8 @@ export class CheckoutLane implements Lane {
     );
     // With Ceph, the inventory declares this folder.
     const folder = `${lab} hosts && ${lab} shell gate -- install -d -o 65532 ${twinNasFolder}/visits && `;
-    if (!(await this.succeeds(fixture, `${fixture === "cluster" ? folder : ""}${lab} up`)))
+    const [before, variables] = fixture === "cluster" ? [folder, preloading] : ["", {}];
+    if (!(await this.succeeds(fixture, `${before}${lab} up`, variables)))
       throw new Error(`the fixture ${fixture} does not come up; see ${fileOf(fixture)}`);
   }
 
@@ -96,14 +105,19 @@ export class CheckoutLane implements Lane {
       name,
       `node_modules/.bin/vitest run --project ${name.split("/")[0]} test/${name}.test.ts --bail=1 ` +
         '--reporter=verbose --reporter=json --outputFile.json="$CROFT_TEST_REPORT"',
-      { CROFT_TEST_REPORT: report, CROFT_TEST_TIMINGS: timings },
+      {
+        CROFT_TEST_REPORT: report,
+        CROFT_TEST_TIMINGS: timings,
+        CROFT_TEST_GATE: this.run.gate ? "1" : "",
+        ...(file.preloaded && preloading),
+      },
     );
     const { testResults = [] } = JSON.parse(textOf(report) || "{}") as Partial<VitestReport>;
     const result = {
       ...verdictOf({ testResults, success }),
       seconds: Math.round((Date.now() - began) / 1000),
       spent: spentOf(textOf(timings)),
-      commit: this.commit,
+      ...this.run,
     };
     writeResults(resultsFile, { ...readResults(resultsFile), [name]: result });
     this.progress(`${name}: ${result.passed ? "passed" : "FAILED"} (${result.detail})`);

@@ -7,7 +7,7 @@ import { isLocked, withFileLock } from "../../../lab/toolchain/file-lock";
 import { filesMatching, type SuiteFile, suiteFiles } from "./files";
 import { labsOnMachine } from "./labs";
 import { CheckoutLane, resultsFile, scratchFolder, suiteFolder } from "./lane";
-import { readResults, renderTable, type Result, writeResults } from "./results";
+import { counts, readResults, renderTable, type Result, writeResults } from "./results";
 import { runFiles } from "./run";
 
 const flag = { type: "boolean" } as const;
@@ -32,8 +32,9 @@ async function main(args: string[]): Promise<boolean> {
   const commit = execFileSync("git", ["describe", "--always", "--dirty=+"], {
     encoding: "utf8",
   }).trim();
+  const run = { commit, gate: values.gate === true };
   const isStale = (result: Result) =>
-    values.again || (values.failed && !result.passed) || (values.gate && result.commit !== commit);
+    values.again || (values.failed && !result.passed) || !counts(result, run);
   const printTable = () => console.log(renderTable(names, readResults(resultsFile)));
   if (values.record) process.env["CROFT_TEST_BENCHMARKS"] = resolve("docs/benchmarks.md");
   if (!values.report) {
@@ -48,7 +49,7 @@ async function main(args: string[]): Promise<boolean> {
       const results = Object.fromEntries(kept);
       writeResults(resultsFile, results);
       const open = files.filter(({ name }) => !(name in results));
-      await runInterruptibly(open, commit, values.keep === true, printTable);
+      await runInterruptibly(open, run, values.keep === true, printTable);
     });
   }
   printTable();
@@ -59,7 +60,7 @@ async function main(args: string[]): Promise<boolean> {
 /** @param keep whether the last fixture stays up for the next run */
 async function runInterruptibly(
   files: readonly SuiteFile[],
-  commit: string,
+  run: Pick<Result, "commit" | "gate">,
   keep: boolean,
   printTable: () => void,
 ): Promise<void> {
@@ -70,8 +71,8 @@ async function runInterruptibly(
         `the tests create their own labs, and need the machine for them; run \`npx croft lab down --stack ${stack}\` in ${folder} first`,
       );
   const lanes = [
-    new CheckoutLane("a", commit, progress),
-    new CheckoutLane("b", commit, progress),
+    new CheckoutLane("a", run, progress),
+    new CheckoutLane("b", run, progress),
   ] as const;
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
     process.once(signal, () => {

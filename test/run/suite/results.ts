@@ -23,7 +23,13 @@ export interface Result {
   readonly spent?: Readonly<Record<Activity, number>>;
   /** With a "+" if there were uncommitted changes. */
   readonly commit: string;
+  /** Whether it ran in the gate, which leaves out some tests. */
+  readonly gate?: boolean;
 }
+
+/** Whether an earlier result counts for this run. The gate takes only its commit's, and the suite only those of whole files. */
+export const counts = (result: Result, run: Pick<Result, "commit" | "gate">): boolean =>
+  run.gate ? result.commit === run.commit : !result.gate;
 
 /** By the file's name. */
 export type Results = Readonly<Record<string, Result>>;

@@ -7,7 +7,7 @@ import { has } from "../../support/prerequisites";
 import { documentOf, siteOf } from "../../support/stacks";
 import { CheckoutCopy } from "./checkout-copy";
 import { filesMatching, fixtureOf, type Needs, type SuiteFile, suiteFiles } from "./files";
-import { renderTable, spentOf, verdictOf } from "./results";
+import { counts, renderTable, spentOf, verdictOf } from "./results";
 import { type Lane, runFiles } from "./run";
 
 const namesOf = (files: readonly SuiteFile[]) => files.map(({ name }) => name);
@@ -65,7 +65,7 @@ async function eventsOf(files: Record<string, Needs>): Promise<string> {
     };
   };
   await runFiles(
-    Object.entries(files).map(([name, needs]) => ({ name, needs, inGate: true })),
+    Object.entries(files).map(([name, needs]) => ({ name, needs, inGate: true, preloaded: false })),
     [lane(), lane()],
   );
   return events.join(" ");
@@ -131,3 +131,15 @@ test.runIf(has("git"))(
     expect(siteOf(documentOf(labIn(folder))).storage).toBeUndefined();
   },
 );
+
+test("the gate takes any result of its commit, and the suite any result of a whole file", () => {
+  const results = [
+    { commit: "old", gate: false },
+    { commit: "old", gate: true },
+    { commit: "new", gate: false },
+    { commit: "new", gate: true },
+  ].map((run) => ({ ...run, passed: true, detail: "", seconds: 1 }));
+  const counted = (gate: boolean) => results.map((it) => counts(it, { commit: "new", gate }));
+  expect(counted(true)).toEqual([false, false, true, true]);
+  expect(counted(false)).toEqual([true, false, true, false]);
+});
