@@ -104,7 +104,8 @@ test("data beside an empty volume are reported, and the backup does not stop the
   const misplaced =
     /wiki has written \d\d MiB to \/var\/lib\/mysql, which is not a volume, while its volume \/var\/lib\/mariadb is empty/;
   expect(await data.attention(/^pod wiki\//)).toEqual([expect.stringMatching(misplaced)]);
-  const container = () => data.kubectl("-n wiki get pods -o jsonpath={..containerID}");
+  const container = () =>
+    data.kubectl("-n wiki get pods -o jsonpath={..containerStatuses[*].containerID}");
   const running = await container();
   const { code, said } = await data.croft("backup", "--release", "wiki");
   expect([code, said]).toEqual([1, expect.stringMatching(misplaced)]);

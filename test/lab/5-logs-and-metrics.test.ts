@@ -171,10 +171,8 @@ test("a line of a pod that no longer exists is in `croft logs` and in the web UI
   try {
     await expect.poll(() => site.fetch(`http://127.0.0.1:${port}/health`), patiently).toBe("OK");
     await withBrowser({ domain: "test", address: "127.0.0.1" }, async (page) => {
-      await page.goto(`http://logs.test:${port}/select/vmui/#/?g0.range_input=1h`);
-      const field = page.locator("textarea").first();
-      await field.fill(`"${line}"`);
-      await field.press("Enter");
+      const search = `query=${encodeURIComponent(`"${line}"`)}&g0.range_input=1h&g0.relative_time=last_1_hour`;
+      await page.goto(`http://logs.test:${port}/select/vmui/#/?${search}`);
       await page.locator(".vm-group-logs-row", { hasText: line }).first().waitFor();
     });
   } finally {

@@ -107,7 +107,8 @@ test("a backup that has shrunk is reported until its size is accepted", async ()
 });
 
 test("a release comes back as it was when it had ended, and the others go on", async () => {
-  const others = () => data.kubectl("-n slow get pods -o jsonpath={..containerID}");
+  const others = () =>
+    data.kubectl("-n slow get pods -o jsonpath={..containerStatuses[*].containerID}");
   const running = await others();
   expect(running).toContain("containerd://");
   await inLedger("echo one >rows");

@@ -132,7 +132,7 @@ suiteTest(
   long,
   async () => {
     await rows("before the flickers");
-    const containers = () => kubectl("get pods -o jsonpath={..containerID}");
+    const containers = () => kubectl("get pods -o jsonpath={..containerStatuses[*].containerID}");
     const before = await containers();
     const flicker = `${reports("OB DISCHRG")}; sleep 25; ${reports("OL CHRG")}; sleep 20`;
     await site.on("watch", `${flicker}; ${flicker}`);

@@ -21,8 +21,9 @@ test("--version prints the package's version", () => {
 test("docs/cli.md is what `npm run docs` writes", async () =>
   expect(readFileSync(join(root, "docs/cli.md"), "utf8")).toBe(await renderCliReference(root)));
 
-/** Croft sets these itself, for its own child processes. */
-const internal = /^CROFT_(BRIDGE|CREATE|HOST|HOST_KEY|SCRIPT|STACK|UPDATE|WAITS_FOR|WORK)$/;
+/** Croft and its test runner set these themselves, for their own child processes. */
+const internal =
+  /^CROFT_(BRIDGE|CREATE|HOST|HOST_KEY|SCRIPT|STACK|TEST_PRELOADED|UPDATE|WAITS_FOR|WORK)$/;
 
 test("the reference has every environment variable of the source, and no other", () => {
   const found = output(
