@@ -49,6 +49,7 @@ const layers = [
     "volumes",
     "service-addresses",
     "registries",
+    "lifecycle",
     "releases",
     "builds",
     "ports",
@@ -57,6 +58,7 @@ const layers = [
     "monitoring",
     "logs",
     "backups",
+    "lifecycle/data",
     "scripts",
   ],
   ...["health", "power", "ups", "schema", "layers", "exposure", "validate-lock", "datacentre"],
@@ -116,7 +118,9 @@ const folders = importRule((from, to) => {
 const layerOrder = importRule((...modules) => {
   if (!modules.every((path) => within(path, "components"))) return undefined;
   const [from, to] = modules.map((path) => path.slice("components/".length));
-  const [own, other] = [from, to].map((path) => path.split("/")[0]);
+  const [own, other] = [from, to].map(
+    (path) => within(path, "lifecycle/data") ?? path.split("/")[0],
+  );
   const unknown = [own, other].find((name) => !layers.includes(name));
   if (unknown !== undefined)
     return `components/${unknown} has no place in the order of layers; add it to eslint.config.mjs`;
@@ -162,6 +166,7 @@ export default tseslint.config(
     [
       "components/*/{plan,schema,prepare}.ts",
       "components/*/{render,validate}*.ts",
+      "components/*/{schema,render,validate}/*.ts",
       "components/shared-files.ts",
     ],
     "^@pulumi/|/kinds/",

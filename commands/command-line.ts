@@ -1,8 +1,8 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
 import { didYouMean } from "../inventory/suggest";
+import { UsageError } from "../inventory/usage-error";
 
-/** The user asked for something that cannot be done. The message says what to write instead. */
-export class UsageError extends Error {}
+export { UsageError };
 
 type Options = NonNullable<ParseArgsConfig["options"]>;
 

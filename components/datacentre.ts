@@ -29,7 +29,7 @@ import { NfsShare } from "./nfs/nfs-share";
 import type { DatacentreOutputs } from "./outputs";
 import { Ports } from "./ports/ports";
 import { refuse } from "./refuse";
-import { secretValueFaults, type StackSecret } from "./releases/secret-values";
+import { secretValueFaults, type StackSecret } from "./releases/secrets/values";
 import { Releases } from "./releases/releases";
 import { Scripts } from "./scripts/scripts";
 import { CephStorage } from "./storage/ceph-storage";

@@ -6,7 +6,7 @@ import { logsArtifactFaults } from "./logs/plan";
 import { metricsServerArtifactFaults } from "./metrics-server/plan";
 import { enforcerArtifactFaults } from "./network-policies/plan";
 import { chartFaults } from "./releases/artifacts";
-import { imageFaults } from "./releases/images";
+import { imageFaults } from "./releases/containers/images";
 import { addressesArtifactFaults } from "./service-addresses/plan";
 import { storageArtifactFaults } from "./storage/artifacts";
 import { volumesArtifactFaults } from "./volumes/plan";

@@ -1,9 +1,9 @@
 import { releasesScriptPath } from "../../components/backups/live/places";
 import { planReleaseBackups } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
-import { TIMEOUT_SECONDS } from "../archives";
+import { TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
-import { releaseNamed } from "../release-volumes";
+import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import type { SiteContext } from "../site";
 
 const BACK_UP = `if [ -f ${releasesScriptPath} ]; then sh ${releasesScriptPath} "$release"; else fact missing yes; fi`;

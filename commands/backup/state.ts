@@ -1,6 +1,6 @@
 import { planBackups, stateBackupPlan } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
-import { archiveScript, TIMEOUT_SECONDS } from "../archives";
+import { archiveScript, TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import type { Stack } from "./stack";

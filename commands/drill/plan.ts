@@ -2,7 +2,7 @@ import {
   type Container,
   type ContainerVolume,
   isWithin,
-} from "../../components/releases/containers";
+} from "../../components/releases/containers/containers";
 import type { Release } from "../../components/releases/schema";
 import { workerOf } from "../../components/volumes/local";
 import type { Site } from "../../inventory/site";

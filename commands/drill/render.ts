@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { fieldsOf, without } from "../../components/kubernetes/live/api/fields";
-import { podLabels } from "../../components/releases/containers";
-import { filled, literally, type Values } from "../../components/releases/render-values";
-import { pullSecretOf, withSecrets } from "../../components/releases/secrets";
-import { containersIn } from "../../components/releases/versions";
+import { podLabels } from "../../components/releases/containers/containers";
+import { filled, literally, type Values } from "../../components/releases/render/values";
+import { pullSecretOf, withSecrets } from "../../components/releases/secrets/secrets";
+import { containersIn } from "../../components/releases/upgrade/versions";
 import { packageRoot } from "../../inventory/project";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { shellFile } from "../../provider/shell-file";

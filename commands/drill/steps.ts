@@ -1,7 +1,7 @@
 import { backupConstants } from "../../components/backups/live/places";
 import { isReady, type Pod, troubleOf } from "../../components/kubernetes/live/pods/pod";
 import { nodeConstants } from "../../components/kubernetes/live/shell";
-import { quotableLines } from "../../components/releases/crashes";
+import { quotableLines } from "../../components/releases/install/crashes";
 import { type Cluster, itemsAt } from "../../components/releases/live/upgrade/cluster";
 import {
   awaitWebApps,
@@ -9,8 +9,8 @@ import {
   isAnswer,
 } from "../../components/releases/live/upgrade/web-apps";
 import type { Release } from "../../components/releases/schema";
-import { SlowImages } from "../../components/releases/slow-images";
-import { backendsOf } from "../../components/releases/upgrades";
+import { SlowImages } from "../../components/releases/install/slow-images";
+import { backendsOf } from "../../components/releases/upgrade/plan";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { poll } from "../../provider/poll";

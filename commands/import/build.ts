@@ -3,7 +3,7 @@ import {
   type BuildConfig,
   defaultDockerfile,
   isRemoteContext,
-} from "../../components/releases/build-schema";
+} from "../../components/releases/schema/build";
 import type { Project } from "./compose/load";
 import { isRelative, type Service } from "./compose/service";
 import { withoutGaps } from "./compose/variables";

@@ -1,4 +1,4 @@
-import type { ContainerConfig } from "../../components/releases/container-schema";
+import type { ContainerConfig } from "../../components/releases/schema/container";
 import { isNode, type Site, withRole } from "../../inventory/site";
 import { imageName, type Member } from "./members";
 

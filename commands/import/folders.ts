@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { isWithin } from "../../components/releases/containers";
+import { isWithin } from "../../components/releases/containers/containers";
 import type { Site } from "../../inventory/site";
 import type { ReadPath } from "./compose/load";
 import { isRelative } from "./compose/service";

@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, relative, resolve } from "node:path";
-import { fullName } from "../../components/releases/secrets";
+import { fullName } from "../../components/releases/secrets/secrets";
 import { layers } from "../../components/layers";
 import { rewrite } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";

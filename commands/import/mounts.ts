@@ -2,8 +2,8 @@ import { posix } from "node:path";
 import {
   containerDefaults,
   type ContainerConfig,
-} from "../../components/releases/container-schema";
-import { claimName, isWithin } from "../../components/releases/containers";
+} from "../../components/releases/schema/container";
+import { claimName, isWithin } from "../../components/releases/containers/containers";
 import { sharedFilesOf } from "../../components/shared-files";
 import { type Site, withRole } from "../../inventory/site";
 import type { Project } from "./compose/load";

@@ -1,4 +1,4 @@
-import type { Page } from "../../components/releases/page-schema";
+import type { Page } from "../../components/releases/schema/page";
 import type { Site } from "../../inventory/site";
 import type { Variables } from "./environment";
 import { imageName, type Member, slug } from "./members";

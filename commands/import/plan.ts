@@ -1,10 +1,10 @@
 import {
   containerDefaults,
   type ContainerConfig,
-} from "../../components/releases/container-schema";
-import { hostNetwork } from "../../components/releases/containers";
-import type { Reach } from "../../components/releases/expose-schema";
-import type { Page } from "../../components/releases/page-schema";
+} from "../../components/releases/schema/container";
+import { hostNetwork } from "../../components/releases/containers/containers";
+import type { Reach } from "../../components/releases/schema/expose";
+import type { Page } from "../../components/releases/schema/page";
 import { withRole } from "../../inventory/site";
 import { type BuildArgs, buildConfigOf, isBuilt } from "./build";
 import { keepLocal } from "./databases";

@@ -1,10 +1,10 @@
 import { longestStopSeconds } from "../../components/kubernetes/live/pods/stopping";
-import { capabilityName } from "../../components/releases/capabilities";
+import { capabilityName } from "../../components/releases/containers/capabilities";
 import {
   type ContainerConfig,
   isNamespacedSysctl,
   unlimited,
-} from "../../components/releases/container-schema";
+} from "../../components/releases/schema/container";
 import { withoutGaps } from "./compose/variables";
 import type { Member } from "./members";
 import { keepsHostNetwork } from "./ports";

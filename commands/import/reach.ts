@@ -1,6 +1,6 @@
 import { isWebPort } from "../../components/ports/exposed-ports";
-import type { Exposure, Reach } from "../../components/releases/expose-schema";
-import type { Page } from "../../components/releases/page-schema";
+import type { Exposure, Reach } from "../../components/releases/schema/expose";
+import type { Page } from "../../components/releases/schema/page";
 import { announcers } from "../../components/service-addresses/plan";
 import { addressesIn, stemOf } from "../../inventory/address-range";
 import { type Site, withRole } from "../../inventory/site";

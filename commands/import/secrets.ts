@@ -1,5 +1,5 @@
-import { privateKey } from "../../components/releases/validate-secrets";
-import { mentionOf } from "../../components/releases/secrets";
+import { privateKey } from "../../components/releases/validate/secrets";
+import { mentionOf } from "../../components/releases/secrets/secrets";
 import { gapsIn, withoutGaps } from "./compose/variables";
 import { slug } from "./members";
 

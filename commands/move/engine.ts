@@ -1,4 +1,4 @@
-import { moveAdvice } from "../../components/releases/relocations";
+import { moveAdvice } from "../../components/releases/data/relocations";
 import { UsageError } from "../command-line";
 import { guardTarget, targetedPulumi, volumeTargets } from "../pulumi";
 import type { CommandContext } from "../run";

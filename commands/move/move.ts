@@ -8,7 +8,7 @@ import {
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { Pool } from "../../provider/ssh/pool";
-import { TIMEOUT_SECONDS } from "../archives";
+import { TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
 import {
   currentLocations,
@@ -17,9 +17,9 @@ import {
   refreshShared,
   requireWritable,
   surveyFolders,
-} from "../locations";
-import { whileLeased, whileStopped } from "../release-volumes";
-import { mirror, routeBetween } from "../rsync";
+} from "../../components/lifecycle/data/locations";
+import { whileLeased, whileStopped } from "../../components/lifecycle/data/release-volumes";
+import { mirror, routeBetween } from "../../components/lifecycle/data/rsync";
 import { agreed, type CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import type { Engine } from "./engine";

@@ -4,7 +4,7 @@ import { nodeConstants } from "../../components/kubernetes/live/shell";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
-import { archivesOf, chosen, TIMEOUT_SECONDS } from "../archives";
+import { archivesOf, chosen, TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";

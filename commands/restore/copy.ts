@@ -11,7 +11,12 @@ import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { rows } from "../../provider/text";
-import { type Archive, chosen, lastOf, TIMEOUT_SECONDS } from "../archives";
+import {
+  type Archive,
+  chosen,
+  lastOf,
+  TIMEOUT_SECONDS,
+} from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";

@@ -6,13 +6,24 @@ import {
 } from "../../components/backups/plan";
 import type { Release } from "../../components/releases/schema";
 import { hasVolumes } from "../../components/volumes/plan";
-import { allArchivesOf, type Archive, chosen, describeArchive } from "../archives";
+import {
+  allArchivesOf,
+  type Archive,
+  chosen,
+  describeArchive,
+} from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
-import { awaitReady, releaseNamed, volumesOf, whileLeased, whileStopped } from "../release-volumes";
+import {
+  awaitReady,
+  releaseNamed,
+  volumesOf,
+  whileLeased,
+  whileStopped,
+} from "../../components/lifecycle/data/release-volumes";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
-import { type Destination, destinationsOf } from "./destinations";
-import { claimsIn, exchange, type Source, unpack } from "./release-steps";
+import { type Destination, destinationsOf } from "../../components/lifecycle/data/destinations";
+import { claimsIn, exchange, type Source, unpack } from "../../components/lifecycle/data/restore";
 
 /** A backup, and the host that reads it. */
 export type Kept = Archive & { readonly by: HostBackupPlan };

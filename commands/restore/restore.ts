@@ -11,7 +11,7 @@ import {
   describeArchive,
   stalePathWarnings,
   TIMEOUT_SECONDS,
-} from "../archives";
+} from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";

@@ -3,7 +3,12 @@ import { join } from "node:path";
 import { passphrase as passphraseFile } from "../../components/backups/live/places";
 import { planBackups, stateBackupPlan } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
-import { archiveScript, chosen, parseArchives, TIMEOUT_SECONDS } from "../archives";
+import {
+  archiveScript,
+  chosen,
+  parseArchives,
+  TIMEOUT_SECONDS,
+} from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import { readCopiedState } from "./copy";

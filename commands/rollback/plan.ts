@@ -1,8 +1,12 @@
 import { lockedImage } from "../../artifacts/images";
 import type { ArtifactSources } from "../../artifacts/resolve";
-import { isBuiltImage } from "../../components/releases/build-schema";
+import { isBuiltImage } from "../../components/releases/schema/build";
 import type { Release } from "../../components/releases/schema";
-import { chartVersionKey, differingKeys, type Versions } from "../../components/releases/versions";
+import {
+  chartVersionKey,
+  differingKeys,
+  type Versions,
+} from "../../components/releases/upgrade/versions";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
 import { UsageError } from "../command-line";
 

@@ -7,8 +7,8 @@ import { Published } from "../../artifacts/published";
 import { missingBuilds } from "../../components/builds/missing";
 import { withBuiltTags } from "../../components/builds/tags";
 import { surroundingsOf } from "../../components/releases/artifacts";
-import { isBuiltImage } from "../../components/releases/build-schema";
-import { chartMetadata } from "../../components/releases/chart-metadata";
+import { isBuiltImage } from "../../components/releases/schema/build";
+import { chartMetadata } from "../../components/releases/charts/metadata";
 import { renderContainers } from "../../components/releases/render";
 import type { Release } from "../../components/releases/schema";
 import {
@@ -17,7 +17,7 @@ import {
   imagesOf,
   type Versions,
   versionsOf,
-} from "../../components/releases/versions";
+} from "../../components/releases/upgrade/versions";
 import { parseImage } from "../../inventory/image-reference";
 import { withRole } from "../../inventory/site";
 import { UsageError } from "../command-line";

@@ -8,17 +8,25 @@ import {
   isAnswer,
 } from "../../components/releases/live/upgrade/web-apps";
 import type { Release } from "../../components/releases/schema";
-import { backendsOf } from "../../components/releases/upgrades";
-import { describeVersions, sameVersions, type Versions } from "../../components/releases/versions";
+import { backendsOf } from "../../components/releases/upgrade/plan";
+import {
+  describeVersions,
+  sameVersions,
+  type Versions,
+} from "../../components/releases/upgrade/versions";
 import { counted, duration, size } from "../../components/units";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
-import { chosen, inspectArchive } from "../archives";
+import { chosen, inspectArchive } from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
-import { releaseNamed, whileLeased, whileStopped } from "../release-volumes";
+import {
+  releaseNamed,
+  whileLeased,
+  whileStopped,
+} from "../../components/lifecycle/data/release-volumes";
 import { backupsOfRelease, type Kept, planRestore } from "../restore/release";
-import { exchange, newerFiles, unpack } from "../restore/release-steps";
+import { exchange, newerFiles, unpack } from "../../components/lifecycle/data/restore";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 import { planVersions } from "./plan";

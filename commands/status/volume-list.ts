@@ -1,13 +1,13 @@
 import { releaseSeries } from "../../components/backups/live/places";
 import { planReleaseBackups } from "../../components/backups/plan";
-import { isWithin } from "../../components/releases/containers";
+import { isWithin } from "../../components/releases/containers/containers";
 import type { Release } from "../../components/releases/schema";
 import { localFolder } from "../../components/volumes/live/local-disk";
 import { claimFolder } from "../../components/volumes/plan";
 import type { Host, Site } from "../../inventory/site";
 import { rows, words } from "../../provider/text";
-import { declaredLocations } from "../locations";
-import { placeOfClaim, volumesOf } from "../release-volumes";
+import { declaredLocations } from "../../components/lifecycle/data/locations";
+import { placeOfClaim, volumesOf } from "../../components/lifecycle/data/release-volumes";
 import { size } from "../../components/units";
 import { clusterObjects } from "../../components/health/cluster-objects";
 import { askedFor, type Survey } from "../../components/health/topic";

@@ -8,7 +8,7 @@ import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
-import type { StackSecret } from "../releases/secret-values";
+import type { StackSecret } from "../releases/secrets/values";
 import type { CephStorage } from "../storage/ceph-storage";
 import { BucketCopy } from "./bucket-copy";
 import { HostBackup } from "./kinds/host-backup/resource";

@@ -4,7 +4,7 @@ import { Files } from "../../provider/kinds/files/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
-import type { StackSecret } from "../releases/secret-values";
+import type { StackSecret } from "../releases/secrets/values";
 import { BackupBucket } from "./kinds/backup-bucket/resource";
 import { copyPassphrase, copyScriptPath, copyUnit, keySettings } from "./live/bucket";
 import type { CopyPlan } from "./plan-copy";

@@ -1,6 +1,6 @@
 import type { Host, Site } from "../../inventory/site";
 import type { ComponentFault } from "../refuse";
-import type { StackSecret } from "../releases/secret-values";
+import type { StackSecret } from "../releases/secrets/values";
 import { type BucketFolder, keySettings } from "./live/bucket";
 import { backupServers, planBackups } from "./plan";
 

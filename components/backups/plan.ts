@@ -1,8 +1,8 @@
 import { isWithin } from "../../inventory/validate/mounts";
 import { type Host, mountingHosts, type Site, withRole } from "../../inventory/site";
 import type { ComponentFault } from "../refuse";
-import type { Allowance } from "../releases/allowances";
-import { writablePaths } from "../releases/host-folders";
+import type { Allowance } from "../releases/schema/allowances";
+import { writablePaths } from "../releases/data/host-folders";
 import { sharedFilesOf } from "../shared-files";
 import { volumesDirectory } from "../volumes/plan";
 import { alias, folderAt, home } from "./live/places";

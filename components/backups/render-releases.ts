@@ -1,7 +1,7 @@
 import { quote, shellScripts } from "../../provider/shell-file";
 import { nodeConstants } from "../kubernetes/live/shell";
 import { stopScriptSeconds } from "../kubernetes/live/pods/stopping";
-import { allowAdvice } from "../releases/allowances";
+import { allowAdvice } from "../releases/schema/allowances";
 import { leaseConstants } from "../releases/live/lease";
 import { folderConstants, foldersScript } from "../volumes/live/folders";
 import {

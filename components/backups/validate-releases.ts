@@ -3,7 +3,7 @@ import type { Finding, Path } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { ownValue } from "../../inventory/source";
 import { didYouMean, suggest } from "../../inventory/suggest";
-import { draftContainers, endsBecause, found } from "../releases/drafts";
+import { draftContainers, endsBecause, found } from "../releases/validate/drafts";
 
 /**
  * Each of `backups.releases` exists, with volumes and with the containers that it names. A chart's containers are unknown.

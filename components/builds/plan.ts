@@ -1,8 +1,8 @@
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { type Host, type Site, withRole } from "../../inventory/site";
-import type { Build } from "../releases/build-schema";
-import type { Container } from "../releases/containers";
-import { candidatesFor, runnersAmong } from "../releases/images";
+import type { Build } from "../releases/schema/build";
+import type { Container } from "../releases/containers/containers";
+import { candidatesFor, runnersAmong } from "../releases/containers/images";
 
 /** The image of one container with `build`. */
 export interface ImagePlan {

@@ -1,6 +1,6 @@
 import type { Host, Site } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
-import { builtRegistry } from "../releases/build-schema";
+import { builtRegistry } from "../releases/schema/build";
 import { registryFolder, registryPort } from "./live/places";
 
 export const registryConfigurationPath = "/etc/croft/builds/registry.yml";

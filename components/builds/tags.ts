@@ -1,6 +1,6 @@
 import type { Site } from "../../inventory/site";
 import type { ComponentFault } from "../refuse";
-import type { Container } from "../releases/containers";
+import type { Container } from "../releases/containers/containers";
 import { ContextError, readContext } from "./live/context";
 
 /**

@@ -2,8 +2,8 @@ import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { didYouMean } from "../../inventory/suggest";
 import { type LayerValidation, type Listener, tcp } from "../../inventory/validate/contract";
-import { type DraftContainer, draftContainers, found } from "../releases/drafts";
-import { mentionsIn } from "../releases/secrets";
+import { type DraftContainer, draftContainers, found } from "../releases/validate/drafts";
+import { mentionsIn } from "../releases/secrets/secrets";
 import { registryPort } from "./live/places";
 
 function containerFindings({ path, config: { build, image } }: DraftContainer): Finding[] {

@@ -1,7 +1,7 @@
 import { stringify } from "yaml";
 import type { Site } from "../../inventory/site";
-import { scheduledJobs } from "../releases/jobs";
-import { graceSeconds } from "../releases/schedule";
+import { scheduledJobs } from "../releases/containers/jobs";
+import { graceSeconds } from "../releases/containers/schedule";
 import { type Alert, heartbeatAlert } from "./alerts-schema";
 import { scrapedContainers } from "./targets";
 import { upsAlerts } from "./ups";

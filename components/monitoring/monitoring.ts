@@ -10,7 +10,7 @@ import type { Mesh } from "../mesh/mesh";
 import { ClusterReader } from "./cluster-reader";
 import { Grafana } from "./grafana";
 import { inMesh, ports } from "../metrics-ports";
-import type { StackSecret } from "../releases/secret-values";
+import type { StackSecret } from "../releases/secrets/values";
 import { renderRules } from "./alerts";
 import { receiverSettings } from "./alerts-schema";
 import { configuration, daemonsOf } from "./daemons";

@@ -2,7 +2,7 @@ import { apiPort } from "../../inventory/api-port";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { shellFile } from "../../provider/shell-file";
 import { inMesh, ports } from "../metrics-ports";
-import { scheduledJobs } from "../releases/jobs";
+import { scheduledJobs } from "../releases/containers/jobs";
 import type { Daemon } from "./daemons";
 import { clusterIdentity } from "./render";
 

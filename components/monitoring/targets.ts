@@ -1,7 +1,7 @@
 import type { Site } from "../../inventory/site";
 import { shellFile } from "../../provider/shell-file";
 import { localPorts } from "../metrics-ports";
-import { podLabels } from "../releases/containers";
+import { podLabels } from "../releases/containers/containers";
 import type { Daemon } from "./daemons";
 import { podsSettings } from "./pods";
 

@@ -4,7 +4,7 @@ import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { isNode } from "../../inventory/site";
 import { ports } from "../metrics-ports";
-import { draftContainers, endsBecause, found } from "../releases/drafts";
+import { draftContainers, endsBecause, found } from "../releases/validate/drafts";
 import { exampleWebhook, heartbeatAlert, secretUrl } from "./alerts-schema";
 
 function monitoringListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {

@@ -9,9 +9,9 @@ import {
 import { isNode, type Site } from "../../inventory/site";
 import { exposedPorts, servicesAtAddress } from "../ports/exposed-ports";
 import type { ComponentFault } from "../refuse";
-import type { ContainerPort } from "../releases/containers";
+import type { ContainerPort } from "../releases/containers/containers";
 import { enforcer } from "../kubernetes/policy-enforcer";
-import { isReleaseName } from "../releases/network-policy-schema";
+import { isReleaseName } from "../releases/schema/network-policy";
 import type { Release } from "../releases/schema";
 import { homeNetworks } from "../web/access";
 import { isPublicRelease } from "./public-release";

@@ -1,5 +1,5 @@
 import { exposedPorts } from "../ports/exposed-ports";
-import { isPublicWebApp } from "../releases/page-schema";
+import { isPublicWebApp } from "../releases/schema/page";
 
 /** Whether a release of a site or of a draft admits clients from the internet, to a web app or to an exposed port. */
 export function isPublicRelease(

@@ -1,7 +1,7 @@
 import ipaddr from "ipaddr.js";
 import { bits, parseNetwork } from "../../inventory/network";
 import { isIpv6 } from "../host/forwarding";
-import { podLabel, podLabels, releaseLabel } from "../releases/containers";
+import { podLabel, podLabels, releaseLabel } from "../releases/containers/containers";
 import { traefik } from "../web/render";
 import type { EgressPlan, PolicyPlan, ReleasePods } from "./plan";
 

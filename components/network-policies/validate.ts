@@ -2,10 +2,10 @@ import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
 import { didYouMean } from "../../inventory/suggest";
 import type { LayerValidation } from "../../inventory/validate/contract";
-import { hostNetwork } from "../releases/containers";
-import { draftContainers, type DraftRelease, found } from "../releases/drafts";
-import { isReleaseName } from "../releases/network-policy-schema";
-import { draftPages } from "../releases/page-schema";
+import { hostNetwork } from "../releases/containers/containers";
+import { draftContainers, type DraftRelease, found } from "../releases/validate/drafts";
+import { isReleaseName } from "../releases/schema/network-policy";
+import { draftPages } from "../releases/schema/page";
 import { isPublicRelease } from "./public-release";
 
 function policyFindings(draft: Draft): Finding[] {

@@ -1,6 +1,6 @@
 import type { Path } from "../../inventory/fault";
 import { type Host, isNode } from "../../inventory/site";
-import type { Exposure } from "../releases/expose-schema";
+import type { Exposure } from "../releases/schema/expose";
 
 type Entry = { readonly [Field in keyof Exposure]?: Exposure[Field] | undefined };
 

@@ -3,7 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type Site, withRole } from "../../inventory/site";
 import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
-import { chartDigest } from "../releases/chart-digest";
+import { chartDigest } from "../releases/charts/digest";
 import { Entrances } from "./kinds/entrances/resource";
 import { fingerprintOf, missingServiceFaults, planServices } from "./plan";
 

@@ -1,7 +1,7 @@
 import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
-import { endsBecause, found } from "../releases/drafts";
-import { type DraftPage, draftPages } from "../releases/page-schema";
+import { endsBecause, found } from "../releases/validate/drafts";
+import { type DraftPage, draftPages } from "../releases/schema/page";
 import { exposedPorts, servicesAtAddress } from "./exposed-ports";
 
 interface Container {

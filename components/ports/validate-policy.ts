@@ -1,8 +1,8 @@
 import { stemOf } from "../../inventory/address-range";
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
-import { podOf } from "../releases/containers";
-import { draftContainers, found } from "../releases/drafts";
+import { podOf } from "../releases/containers/containers";
+import { draftContainers, found } from "../releases/validate/drafts";
 import { announcers } from "../service-addresses/plan";
 import { servicesAtAddress } from "./exposed-ports";
 

@@ -9,10 +9,10 @@ import { command } from "../../inventory/suggest";
 import type { ComponentFault } from "../refuse";
 import { sharedFilesOf } from "../shared-files";
 import { workerOf } from "../volumes/local";
-import type { Container } from "./containers";
-import { awaitedFolders } from "./host-folders";
-import { digestOf, onlyArchitecture } from "./images";
-import type { Surroundings } from "./render-values";
+import type { Container } from "./containers/containers";
+import { awaitedFolders } from "./data/host-folders";
+import { digestOf, onlyArchitecture } from "./containers/images";
+import type { Surroundings } from "./render/values";
 
 /** Published charts whose file in the project is not the locked one. */
 export function chartFaults({ releases }: Site, { lock }: ArtifactSources): ComponentFault[] {

@@ -1,6 +1,6 @@
 import { privateRegistries, renderContainers, renderSecret } from "./render";
-import type { Surroundings } from "./render-values";
-import { pullSecretOf, secretsRelease, stringsIn } from "./secrets";
+import type { Surroundings } from "./render/values";
+import { pullSecretOf, secretsRelease, stringsIn } from "./secrets/secrets";
 import type { Release } from "./schema";
 
 /** A release as Helm gets it. */

@@ -9,11 +9,11 @@ import type { Host, Site } from "../../inventory/site";
 import { ReleaseCheck } from "./kinds/release-check/resource";
 import { ReleaseObjects } from "./kinds/release-objects/resource";
 import { surroundingsOf } from "./artifacts";
-import { chartDigest } from "./chart-digest";
-import { chartMetadata } from "./chart-metadata";
-import { dataGuard } from "./data-guard";
-import { imageWarnings } from "./images";
-import { Installations } from "./installation";
+import { chartDigest } from "./charts/digest";
+import { chartMetadata } from "./charts/metadata";
+import { dataGuard } from "./data/guard";
+import { imageWarnings } from "./containers/images";
+import { Installations } from "./install/installation";
 import {
   pullSecretValues,
   registryPasswords,
@@ -21,12 +21,12 @@ import {
   secretValuesOf,
   type StackSecret,
   valuesWithSecrets,
-} from "./secret-values";
+} from "./secrets/values";
 import { planReleases, unusedTemplates, withCharts } from "./plan";
-import { mentionsIn } from "./secrets";
-import { helmSecondsOf } from "./slow-images";
-import { planUpgrade } from "./upgrades";
-import { versionsOf } from "./versions";
+import { mentionsIn } from "./secrets/secrets";
+import { helmSecondsOf } from "./install/slow-images";
+import { planUpgrade } from "./upgrade/plan";
+import { versionsOf } from "./upgrade/versions";
 
 const helmType = "kubernetes:helm.sh/v3:Release";
 

@@ -1,9 +1,9 @@
 import { registryOf } from "../../inventory/image-reference";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { defaultStopSeconds } from "../kubernetes/live/pods/stopping";
-import { unlimited } from "./container-schema";
-import type { Container } from "./containers";
-import { podsSharingClaims, runsOnSchedule } from "./jobs";
+import { unlimited } from "./schema/container";
+import type { Container } from "./containers/containers";
+import { podsSharingClaims, runsOnSchedule } from "./containers/jobs";
 import {
   fileKey,
   hostRoot,
@@ -12,9 +12,9 @@ import {
   renderMount,
   renderMountWait,
   volumeName,
-} from "./render-mounts";
-import { filled, literally, type Surroundings, type Values } from "./render-values";
-import { mentionOf, mentionsIn } from "./secrets";
+} from "./render/mounts";
+import { filled, literally, type Surroundings, type Values } from "./render/values";
+import { mentionOf, mentionsIn } from "./secrets/secrets";
 
 /** The values of charts/programs, which refer to secrets but contain none. `texts` are the contents of Secrets, by name. */
 export function renderContainers(containers: readonly Container[], around: Surroundings): Values {

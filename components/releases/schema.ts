@@ -8,12 +8,12 @@ import {
 import { dnsLabel, named, relativePath, text, version } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { didYouMean } from "../../inventory/suggest";
-import { type Reach, reachOf, exposeFields } from "./expose-schema";
-import { type NetworkPolicyConfig, networkPolicyField } from "./network-policy-schema";
-import { type Page, pageField, pagesOf } from "./page-schema";
-import { type Allowance, allowField } from "./allowances";
-import { container, containerFields } from "./container-schema";
-import { type Container, planContainers } from "./containers";
+import { type Reach, reachOf, exposeFields } from "./schema/expose";
+import { type NetworkPolicyConfig, networkPolicyField } from "./schema/network-policy";
+import { type Page, pageField, pagesOf } from "./schema/page";
+import { type Allowance, allowField } from "./schema/allowances";
+import { container, containerFields } from "./schema/container";
+import { type Container, planContainers } from "./containers/containers";
 
 export interface Release extends Reach {
   readonly name: string;

@@ -11,9 +11,9 @@ import { shown } from "../../inventory/one-line";
 import { chartFile, isChartUrl } from "../../inventory/published-chart";
 import { isMapping, ownValue } from "../../inventory/source";
 import { command } from "../../inventory/suggest";
-import { containerFindings } from "./validate-containers";
-import { orderFindings } from "./validate-order";
-import { longestRelease, privateKey } from "./validate-secrets";
+import { containerFindings } from "./validate/containers";
+import { orderFindings } from "./validate/order";
+import { longestRelease, privateKey } from "./validate/secrets";
 
 function releasesFindings(draft: Draft, { chartAt }: ValidationContext): Finding[] {
   const releases = Object.entries(draft.inventory.releases ?? {});

@@ -7,7 +7,7 @@ import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
 import type { ComponentFault } from "../refuse";
-import type { StackSecret } from "../releases/secret-values";
+import type { StackSecret } from "../releases/secrets/values";
 import { nutFolder, scripts, units } from "./places";
 import { planUps, type UpsPlan } from "./plan";
 import {

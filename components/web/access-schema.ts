@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { shown } from "../../inventory/one-line";
 import { dnsLabel, httpUrl, named, oneOf, text } from "../../inventory/schema/texts";
-import { audiences, loginField } from "../releases/page-schema";
+import { audiences, loginField } from "../releases/schema/page";
 
 /** Who checks the logins of a site. */
 export type Authentication =

@@ -1,7 +1,7 @@
 import type { DraftHost } from "../../inventory/draft";
 import { isPrivate, isPublic, networkOf, parseAddress } from "../../inventory/network";
 import type { Site } from "../../inventory/site";
-import { isPublicWebApp } from "../releases/page-schema";
+import { isPublicWebApp } from "../releases/schema/page";
 
 /** @see RFC 1918, RFC 4193 */
 const privateNetworks = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"];

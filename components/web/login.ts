@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Site } from "../../inventory/site";
 import { type ComponentFault, refuse } from "../refuse";
-import type { StackSecret } from "../releases/secret-values";
+import type { StackSecret } from "../releases/secrets/values";
 import { userPasswordSetting } from "./access-schema";
 import { loginFile, traefik } from "./render";
 import { renderLogin } from "./render-access";

@@ -3,7 +3,7 @@ import { pathText } from "../../inventory/fault";
 import { type Role, type Site, withRole } from "../../inventory/site";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import type { ComponentFault } from "../refuse";
-import { type Audience, isPublicWebApp, type Login, type Page } from "../releases/page-schema";
+import { type Audience, isPublicWebApp, type Login, type Page } from "../releases/schema/page";
 import type { Release } from "../releases/schema";
 import { homeNetworks, usesFromHome } from "./access";
 import type { Authentication } from "./access-schema";

@@ -1,5 +1,5 @@
 import { parseAddress } from "../../inventory/network";
-import { shortHash } from "../releases/containers";
+import { shortHash } from "../releases/containers/containers";
 import type { Authentication } from "./access-schema";
 import type { CertifiedApp, Route, WebAppPlan, WebPlan } from "./plan";
 import { exemptPattern, middlewaresOf } from "./render-access";

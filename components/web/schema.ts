@@ -12,7 +12,7 @@ import {
 } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { suggest } from "../../inventory/suggest";
-import { type Audience, type Login, loginOf } from "../releases/page-schema";
+import { type Audience, type Login, loginOf } from "../releases/schema/page";
 import { accessFields, type Authentication, authenticationOf } from "./access-schema";
 import { dnsProviders, providersManual } from "./dns-providers";
 

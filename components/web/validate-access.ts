@@ -1,7 +1,7 @@
 import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
 import { suggest } from "../../inventory/suggest";
-import { type DraftLogin, type DraftPage, draftPages } from "../releases/page-schema";
+import { type DraftLogin, type DraftPage, draftPages } from "../releases/schema/page";
 import { hasWayIn } from "./access";
 
 /** Faults of `from` and of logins, and warnings about web apps that are public without saying so. */

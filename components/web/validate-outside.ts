@@ -4,7 +4,7 @@ import type { Finding } from "../../inventory/fault";
 import { canonical } from "../../inventory/network";
 import { hostOf } from "../../inventory/schema/texts";
 import { suggest } from "../../inventory/suggest";
-import { draftPages } from "../releases/page-schema";
+import { draftPages } from "../releases/schema/page";
 import { exampleBackend } from "./schema";
 
 /** Faults of the ingress routes to web apps outside the cluster. */

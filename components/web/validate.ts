@@ -7,7 +7,7 @@ import {
 import { workerFindings } from "../../inventory/validate/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import { type Finding, pathText } from "../../inventory/fault";
-import { draftPages } from "../releases/page-schema";
+import { draftPages } from "../releases/schema/page";
 import { accessFindings } from "./validate-access";
 import { outsideFindings } from "./validate-outside";
 

@@ -15,7 +15,7 @@ import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import { type Site, withRole } from "../../inventory/site";
 import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
-import type { StackSecret } from "../releases/secret-values";
+import type { StackSecret } from "../releases/secrets/values";
 import { AcmeCertificates } from "./acme-certificates";
 import { PageAuthority } from "./certificate-authority";
 import { loginSecret } from "./login";

@@ -1,6 +1,6 @@
 import { parse, stringify } from "yaml";
 import { receiverSettings } from "../../components/monitoring/alerts-schema";
-import { secretSettings } from "../../components/releases/secrets";
+import { secretSettings } from "../../components/releases/secrets/secrets";
 import { upsPasswordSetting } from "../../components/ups/schema";
 import { userPasswordSetting } from "../../components/web/access-schema";
 import type { Release } from "../../components/releases/schema";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { describeArchive, stalePathWarnings } from "../../commands/archives";
+import { describeArchive, stalePathWarnings } from "../../components/lifecycle/data/archives";
 import type { SiteContext } from "../../commands/site";
 import { planBackups } from "../../components/backups/plan";
 import { FakeSession } from "../components/kubernetes/fake-session";

@@ -1,6 +1,6 @@
 /** With a stand-in for kubectl, which prints what the real one makes of the template. test/lab/5-compose-migration.test.ts has a cluster. */
 import { expect, test } from "vitest";
-import { whileStopped } from "../../commands/release-volumes";
+import { whileStopped } from "../../components/lifecycle/data/release-volumes";
 import { accessOf } from "../../provider/access";
 import { StandInHost } from "../components/kubernetes/stand-in-host";
 import { scriptFrom } from "../support/scripts";

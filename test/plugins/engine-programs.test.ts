@@ -5,7 +5,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { generatedSecret } from "../../components/releases/secrets";
+import { generatedSecret } from "../../components/releases/secrets/secrets";
 import { packageRoot } from "../../inventory/project";
 import { everyArtifact } from "../support/artifacts";
 import { standInProject } from "../support/engine-project";

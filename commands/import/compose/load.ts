@@ -1,6 +1,6 @@
 import { basename, dirname, join, resolve } from "node:path";
 import { isNode, LineCounter, parseDocument, visit } from "yaml";
-import { isRemoteContext } from "../../../components/releases/build-schema";
+import { isRemoteContext } from "../../../components/releases/schema/build";
 import { type Path, pathText, renderFault } from "../../../inventory/fault";
 import { isMapping, ownValue } from "../../../inventory/source";
 import { didYouMean } from "../../../inventory/suggest";

@@ -1,13 +1,17 @@
 import { leastFreeGibibytes } from "../../../components/kubernetes/render-kubeadm";
-import { isWithin } from "../../../components/releases/containers";
+import { isWithin } from "../../../components/releases/containers/containers";
 import { isNode } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { Pool } from "../../../provider/ssh/pool";
-import { TIMEOUT_SECONDS } from "../../archives";
+import { TIMEOUT_SECONDS } from "../../../components/lifecycle/data/archives";
 import { UsageError } from "../../command-line";
-import { declaredLocations, requireWritable } from "../../locations";
-import { type Place, whileLeased, whileStopped } from "../../release-volumes";
-import { mirror, type Route, rsync } from "../../rsync";
+import { declaredLocations, requireWritable } from "../../../components/lifecycle/data/locations";
+import {
+  type Place,
+  whileLeased,
+  whileStopped,
+} from "../../../components/lifecycle/data/release-volumes";
+import { mirror, type Route, rsync } from "../../../components/lifecycle/data/rsync";
 import { agreed, type CommandContext, type Dialogue } from "../../run";
 import type { SiteContext } from "../../site";
 import { dataScript, inspectSource, sendFrom } from "./copy";

@@ -1,12 +1,17 @@
 import { posix } from "node:path";
-import { isWithin } from "../../../components/releases/containers";
+import { isWithin } from "../../../components/releases/containers/containers";
 import type { Release } from "../../../components/releases/schema";
 import { localFolder } from "../../../components/volumes/live/local-disk";
 import { hasVolumes } from "../../../components/volumes/plan";
 import type { Site } from "../../../inventory/site";
 import { didYouMean } from "../../../inventory/suggest";
 import { UsageError } from "../../command-line";
-import { type Place, placeOfClaim, releaseNamed, volumesOf } from "../../release-volumes";
+import {
+  type Place,
+  placeOfClaim,
+  releaseNamed,
+  volumesOf,
+} from "../../../components/lifecycle/data/release-volumes";
 
 /** A folder of the old machine. */
 export interface Source {

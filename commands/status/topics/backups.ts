@@ -1,6 +1,6 @@
 import { releaseSeries } from "../../../components/backups/live/places";
 import { planBackups, planReleaseBackups } from "../../../components/backups/plan";
-import { allowAdvice, allows } from "../../../components/releases/allowances";
+import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
 import { command } from "../../../inventory/suggest";
 import type { Answer } from "../../../provider/kind";
 import { rows } from "../../../provider/text";

@@ -8,8 +8,8 @@ import {
   unknown,
 } from "../../../components/health/topic";
 import { troubleOf } from "../../../components/kubernetes/live/pods/pod";
-import { type ScheduledJob, scheduledJobs } from "../../../components/releases/jobs";
-import { graceSeconds, nextRun } from "../../../components/releases/schedule";
+import { type ScheduledJob, scheduledJobs } from "../../../components/releases/containers/jobs";
+import { graceSeconds, nextRun } from "../../../components/releases/containers/schedule";
 import { counted, duration } from "../../../components/units";
 import { rows } from "../../../provider/text";
 import { statusScript } from "../script";

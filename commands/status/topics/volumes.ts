@@ -1,6 +1,6 @@
 import { planReleaseBackups } from "../../../components/backups/plan";
-import { allowAdvice, allows } from "../../../components/releases/allowances";
-import { planAwaitedFolders, writablePaths } from "../../../components/releases/host-folders";
+import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
+import { planAwaitedFolders, writablePaths } from "../../../components/releases/data/host-folders";
 import { unmountedProbe, unmountedProblems } from "../../../components/releases/live/unmounted";
 import { describeMissing, localDirectory } from "../../../components/volumes/live/local-disk";
 import { localVolumes } from "../../../components/volumes/local";

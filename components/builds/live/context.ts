@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { printable } from "../../../inventory/one-line";
-import { type Build, builtTagPrefix } from "../../releases/build-schema";
+import { type Build, builtTagPrefix } from "../../releases/schema/build";
 import { size } from "../../units";
 import { Dockerignore } from "./dockerignore";
 

@@ -12,8 +12,8 @@ import {
   shouldRun,
   troubleOf,
 } from "../../kubernetes/live/pods/pod";
-import { allowAdvice, allows } from "../../releases/allowances";
-import { unlimited } from "../../releases/container-schema";
+import { allowAdvice, allows } from "../../releases/schema/allowances";
+import { unlimited } from "../../releases/schema/container";
 import { counted, DAY_SECONDS, duration } from "../../units";
 import { clusterObjects, releaseOfContainer } from "../cluster-objects";
 import {

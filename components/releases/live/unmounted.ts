@@ -1,8 +1,8 @@
 import type { Script } from "../../../provider/kind";
 import { rows } from "../../../provider/text";
 import { mountCheck } from "../../volumes/live/mount-check";
-import { allowAdvice } from "../allowances";
-import type { AwaitedFolder } from "../host-folders";
+import { allowAdvice } from "../schema/allowances";
+import type { AwaitedFolder } from "../data/host-folders";
 
 /** Checks on a host which of these folders are on a filesystem that is not mounted. */
 export function unmountedProbe(awaited: readonly AwaitedFolder[]): Script {

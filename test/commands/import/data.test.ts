@@ -7,7 +7,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { type DataArgs, importData } from "../../../commands/import/data/data";
 import { parseSource, planTarget } from "../../../commands/import/data/plan";
-import { planContainers } from "../../../components/releases/containers";
+import { planContainers } from "../../../components/releases/containers/containers";
 import type { Session } from "../../../provider/kind";
 import { HostSession } from "../../../provider/ssh/host-session";
 import { Pool } from "../../../provider/ssh/pool";

@@ -5,7 +5,7 @@
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parseMove } from "../../../commands/move/command";
 import { move } from "../../../commands/move/move";
-import { planContainers } from "../../../components/releases/containers";
+import { planContainers } from "../../../components/releases/containers/containers";
 import { accessOf } from "../../../provider/access";
 import type { Session } from "../../../provider/kind";
 import { HostSession } from "../../../provider/ssh/host-session";

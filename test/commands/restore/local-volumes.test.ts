@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { restoreRelease } from "../../../commands/restore/release";
-import { planContainers } from "../../../components/releases/containers";
+import { planContainers } from "../../../components/releases/containers/containers";
 import type { Host } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import type { Session } from "../../../provider/kind";

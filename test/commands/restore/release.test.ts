@@ -3,7 +3,7 @@
  * ones do is shown in test/lab/5-release-backups.test.ts.
  */
 import { describe, expect, test } from "vitest";
-import { inspectArchive } from "../../../commands/archives";
+import { inspectArchive } from "../../../components/lifecycle/data/archives";
 import { backUpRelease } from "../../../commands/backup/release";
 import { acceptSizes } from "../../../commands/backup/sizes";
 import { releaseArchives, reportReadiness } from "../../../commands/restore/release";

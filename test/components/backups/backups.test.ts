@@ -13,7 +13,7 @@ import {
 import type { Backups } from "../../../components/backups/schema";
 import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
-import { planContainers } from "../../../components/releases/containers";
+import { planContainers } from "../../../components/releases/containers/containers";
 import { layers } from "../../../components/layers";
 import type { Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";

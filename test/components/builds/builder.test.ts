@@ -23,7 +23,7 @@ import { kind as kept } from "../../../components/builds/kinds/kept-images/kind"
 import { readContext } from "../../../components/builds/live/context";
 import { registryFolder, registryPort } from "../../../components/builds/live/places";
 import { renderRegistry } from "../../../components/builds/render";
-import { buildOf } from "../../../components/releases/build-schema";
+import { buildOf } from "../../../components/releases/schema/build";
 import { openSession, type Opened } from "../../provider/support/sessions";
 import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";

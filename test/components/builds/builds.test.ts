@@ -8,7 +8,7 @@ import type { BuiltImagesInputs } from "../../../components/builds/kinds/built-i
 import { readContext } from "../../../components/builds/live/context";
 import { missingBuilds } from "../../../components/builds/missing";
 import { prepareBuilds } from "../../../components/builds/prepare";
-import { buildOf } from "../../../components/releases/build-schema";
+import { buildOf } from "../../../components/releases/schema/build";
 import { withoutAccess } from "../../../provider/address-book";
 import { everyArtifact } from "../../support/artifacts";
 import { folderWith } from "../../support/contexts";

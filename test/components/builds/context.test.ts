@@ -5,7 +5,7 @@ import { basename, dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { readContext } from "../../../components/builds/live/context";
 import { Dockerignore } from "../../../components/builds/live/dockerignore";
-import { buildOf } from "../../../components/releases/build-schema";
+import { buildOf } from "../../../components/releases/schema/build";
 import { folderWith, writeFiles } from "../../support/contexts";
 
 const toy = {

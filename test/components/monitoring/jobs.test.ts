@@ -8,7 +8,7 @@ import { stringify } from "yaml";
 import { renderAlerts } from "../../../components/monitoring/alerts";
 import { daemonsOf } from "../../../components/monitoring/daemons";
 import { renderPodsRbac } from "../../../components/monitoring/pods";
-import { parseSchedule } from "../../../components/releases/schedule";
+import { parseSchedule } from "../../../components/releases/containers/schedule";
 import { promtool } from "../../run/setup";
 import { has } from "../../support/prerequisites";
 import { siteOf, stackDocument } from "../../support/stacks";

@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import { Datacentre } from "../../../components/datacentre";
 import { renderAlertmanager } from "../../../components/monitoring/receivers";
 import type { Monitoring } from "../../../components/monitoring/schema";
-import { planContainers } from "../../../components/releases/containers";
+import { planContainers } from "../../../components/releases/containers/containers";
 import { scrapedContainers } from "../../../components/monitoring/targets";
 import { everyArtifact } from "../../support/artifacts";
 import { record } from "../../support/record";

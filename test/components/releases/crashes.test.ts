@@ -2,7 +2,11 @@
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import type { KubernetesApi } from "../../../components/kubernetes/live/api/api";
-import { crashesOf, describeCrash, quotableLines } from "../../../components/releases/crashes";
+import {
+  crashesOf,
+  describeCrash,
+  quotableLines,
+} from "../../../components/releases/install/crashes";
 
 test.each<[string, string, string, string[]]>([
   ["a short secret", "pin=1234\n", "1234", ["pin=[masked]"]],

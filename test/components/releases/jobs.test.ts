@@ -3,8 +3,12 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { chartDigest } from "../../../components/releases/chart-digest";
-import { nextRun, parseSchedule, type Schedule } from "../../../components/releases/schedule";
+import { chartDigest } from "../../../components/releases/charts/digest";
+import {
+  nextRun,
+  parseSchedule,
+  type Schedule,
+} from "../../../components/releases/containers/schedule";
 import { has } from "../../support/prerequisites";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 import { renderedChart } from "../support/rendered-chart";

@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";
-import { chartMetadata } from "../../../components/releases/chart-metadata";
+import { chartMetadata } from "../../../components/releases/charts/metadata";
 import { differingFields } from "../../../components/kubernetes/live/addons/object-differences";
 import { releasedObjects } from "../../../components/releases/kinds/release-objects/manifest";
 import { descriptionOf } from "../../../components/releases/kinds/release-objects/revision";

@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { chartDigest } from "../../../components/releases/chart-digest";
+import { chartDigest } from "../../../components/releases/charts/digest";
 import { type ChartRelease, planReleases, withCharts } from "../../../components/releases/plan";
 
 const first = { name: "traefik", namespace: "edge", chart: "charts/traefik", values: { a: 1 } };

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { StoredRelease } from "../../../components/kubernetes/live/api/helm-records";
 import { surroundingsOf } from "../../../components/releases/artifacts";
-import { chartMetadata } from "../../../components/releases/chart-metadata";
+import { chartMetadata } from "../../../components/releases/charts/metadata";
 import { announce } from "../../../components/releases/live/upgrade/begin";
 import {
   progressOf,
@@ -14,8 +14,8 @@ import {
   versionsOfData,
 } from "../../../components/releases/live/upgrade/record";
 import { renderContainers } from "../../../components/releases/render";
-import { planUpgrade } from "../../../components/releases/upgrades";
-import { versionsOf } from "../../../components/releases/versions";
+import { planUpgrade } from "../../../components/releases/upgrade/plan";
+import { versionsOf } from "../../../components/releases/upgrade/versions";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";

@@ -6,7 +6,7 @@ import {
 } from "../../../../provider/host-parts";
 import type { Kind, Session } from "../../../../provider/kind";
 import { rows } from "../../../../provider/text";
-import { builtRepository } from "../../../releases/build-schema";
+import { builtRepository } from "../../../releases/schema/build";
 import { tagsOn } from "../../live/registry";
 import { buildOn } from "./building";
 import type { BuiltImagesInputs, Tagged } from "./resource";

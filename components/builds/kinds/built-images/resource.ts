@@ -1,6 +1,6 @@
 import type { HostParts } from "../../../../provider/host-parts";
 import { kindResource } from "../../../../provider/resource";
-import type { Build } from "../../../releases/build-schema";
+import type { Build } from "../../../releases/schema/build";
 
 /** The images that a host has. */
 export interface Tagged {

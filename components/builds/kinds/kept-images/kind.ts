@@ -1,7 +1,7 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows, wordAndRest } from "../../../../provider/text";
-import { builtRegistry } from "../../../releases/build-schema";
+import { builtRegistry } from "../../../releases/schema/build";
 import { buildConstants, nameInRegistry } from "../../live/places";
 import type { KeptImagesInputs } from "./resource";
 

@@ -12,7 +12,7 @@ import {
   isAnswer,
   urlOf,
 } from "../../live/upgrade/web-apps";
-import { describeVersions } from "../../versions";
+import { describeVersions } from "../../upgrade/versions";
 import type { ReleaseCheckInputs } from "./resource";
 
 export const kind: Kind<ReleaseCheckInputs> = {

@@ -1,6 +1,6 @@
 import { kindResource } from "../../../../provider/resource";
 import type { UpgradePlan } from "../../live/upgrade/plan";
-import type { Versions } from "../../versions";
+import type { Versions } from "../../upgrade/versions";
 
 export interface ReleaseCheckInputs {
   /** Name of the Helm release. */

@@ -9,9 +9,9 @@ import {
   describeSecretChange,
   leftVolumes,
   secretChanges,
-} from "../../data-changes";
+} from "../../data/changes";
 import { unmountedProbe, unmountedProblems } from "../../live/unmounted";
-import { arrivalFault, arrivals, departureFaults } from "../../relocations";
+import { arrivalFault, arrivals, departureFaults } from "../../data/relocations";
 import type { ReleaseDataInputs } from "./resource";
 
 const REMOVE_MARKS = shellScripts(__dirname, "kind.sh")("remove_marks");

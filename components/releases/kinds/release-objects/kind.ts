@@ -5,7 +5,7 @@ import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes
 import { isUninstalled, type Revision } from "../../../kubernetes/live/api/helm-records";
 import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
 import { beginUpgrade } from "../../live/upgrade/begin";
-import type { Versions } from "../../versions";
+import type { Versions } from "../../upgrade/versions";
 import { awaitWork, runningWork } from "./busy";
 import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";

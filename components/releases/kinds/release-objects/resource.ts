@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { kindResource } from "../../../../provider/resource";
 import type { UpgradePlan } from "../../live/upgrade/plan";
-import type { Versions } from "../../versions";
+import type { Versions } from "../../upgrade/versions";
 
 export interface ReleaseObjectsInputs {
   readonly cluster: string;

@@ -2,7 +2,7 @@ import type { Live } from "../../../../provider/kind";
 import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import { announce } from "../../live/upgrade/begin";
 import { progressOf, versionsIn, versionsOfData } from "../../live/upgrade/record";
-import { sameVersions, type Versions } from "../../versions";
+import { sameVersions, type Versions } from "../../upgrade/versions";
 import type { Records } from "./record";
 import type { ReleaseObjectsInputs } from "./resource";
 import { insteadOf } from "./revision";

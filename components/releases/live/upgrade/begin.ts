@@ -4,9 +4,9 @@ import { longestBackupSeconds, releasesScriptPath } from "../../../backups/live/
 import { versionLines } from "../../../backups/live/archive-comment";
 import { fieldsOf } from "../../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import { allowAdvice } from "../../allowances";
-import { describeChanges, type Revised } from "../../changes";
-import { chartVersionKey, sameVersions, type Versions } from "../../versions";
+import { allowAdvice } from "../../schema/allowances";
+import { describeChanges, type Revised } from "../../upgrade/changes";
+import { chartVersionKey, sameVersions, type Versions } from "../../upgrade/versions";
 import { Cluster } from "./cluster";
 import type { UpgradePlan } from "./plan";
 import {

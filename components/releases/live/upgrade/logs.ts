@@ -1,6 +1,6 @@
 import { listRevisions, storedRelease } from "../../../kubernetes/live/api/helm-records";
 import { type Pod, shouldRun } from "../../../kubernetes/live/pods/pod";
-import { quotableLines } from "../../crashes";
+import { quotableLines } from "../../install/crashes";
 import { podsByWorkload } from "../../kinds/release-objects/unready";
 import type { Cluster } from "./cluster";
 import type { Named } from "./record";

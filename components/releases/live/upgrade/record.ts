@@ -1,6 +1,6 @@
 import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import { localDirectory } from "../../../volumes/live/local-disk";
-import { type Versions, versionsOf } from "../../versions";
+import { type Versions, versionsOf } from "../../upgrade/versions";
 import { type Cluster, itemsAt, upgradeScript } from "./cluster";
 
 export interface Named {

@@ -1,0 +1,78 @@
+# Operations on the Borg repository $repository. A running backup locks it, so each of them waits for the lock.
+
+. ../../backups/live/borg.sh
+
+list_archives() {
+  use_borg
+  borg list --lock-wait 600 --json "$repository"
+}
+
+describe_archive() {
+  use_borg
+  borg info --lock-wait 600 --json "$repository::$archive"
+}
+
+# Prints the version of the files cache that a host's backup was made with. Exit code 1 means that it has no such note.
+print_cache_version() {
+  use_borg
+  borg extract --lock-wait 600 --stdout "$repository::$archive" "${CACHE_VERSION_NOTE#/}" || [ $? = 1 ]
+}
+
+# Prints, as JSON, what restoring $path from $archive would change.
+survey_path() {
+  use_borg
+  set -e
+  borg list --lock-wait 600 --json-lines --format '{size}{mtime}{source}' "$repository::$archive" "${path#/}" >"$work/files"
+  python3 "$work/survey.py" "$cut" "$into" <"$work/files"
+}
+
+extract_path() {
+  use_borg
+  set -e
+  mkdir -p "$into"
+  cd "$into"
+  # Borg's exit code 1 is a warning about individual files, such as one whose owner no longer exists.
+  borg extract --lock-wait 600 --strip-components "$strip" "$repository::$archive" "${path#/}" || [ $? = 1 ]
+}
+
+# The state is on stdin.
+keep_state() {
+  use_borg
+  set -e
+  folder=$(mktemp -d /run/croft-state.XXXXXX)
+  trap 'rm -rf "$folder"' EXIT
+  cd "$folder"
+  cat >state.json
+  printf '%s' "$settings" >"Pulumi.$stack.yaml"
+  printf '%s' "$inventory" >inventory.yaml
+  borg create --lock-wait 600 "$repository::$SERIES{now:%Y-%m-%dT%H:%M:%S}" state.json "Pulumi.$stack.yaml" inventory.yaml
+  # borgmatic prunes only the host's own backups.
+  borg prune --lock-wait 600 --glob-archives "$SERIES*" \
+    --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly" "$repository"
+  printf '%s' "$last_up" | put 0600 "$NOTE"
+}
+
+open_on_fresh_host() {
+  use_borg
+  set -e
+  command -v borg >/dev/null || { echo "Borg is missing; run \`apt install borgbackup\` there" >&2; exit 1; }
+  folder=$(mktemp -d /run/croft-open.XXXXXX)
+  trap 'rm -rf "$folder"' EXIT
+  cd "$folder"
+  # A reinstalled host has no passphrase file, and this must leave nothing behind on it.
+  if [ ! -f "$PASSPHRASE_FILE" ]; then
+    printf '%s' "$passphrase" >passphrase
+    export HOME="$folder" BORG_PASSCOMMAND="cat $folder/passphrase"
+  fi
+}
+
+list_states() {
+  open_on_fresh_host
+  borg list --lock-wait 600 --json --glob-archives "$SERIES*" "$repository"
+}
+
+fetch_state() {
+  open_on_fresh_host
+  borg extract --lock-wait 600 "$repository::$archive"
+  for file in state.json "Pulumi.$stack.yaml" inventory.yaml; do factf "$file" <"$file"; done
+}

@@ -1,0 +1,75 @@
+import type { Release } from "../../releases/schema";
+import { hasData, type Location, sharedStorage } from "../../volumes/live/folders";
+import { volumeHosts, volumesDirectory } from "../../volumes/plan";
+import type { Host } from "../../../inventory/site";
+import { command } from "../../../inventory/suggest";
+import { UsageError } from "../../../inventory/usage-error";
+import {
+  currentLocations,
+  declaredLocations,
+  placeAt,
+  requireWritable,
+  surveyFolders,
+} from "./locations";
+import type { DataContext } from "../context";
+
+/** Where one volume is restored. */
+export interface Destination {
+  /** The claim's name. */
+  readonly name: string;
+  readonly location: Location;
+  readonly host: Host;
+  /** The volume's folder on that host is DIRECTORY/NAMESPACE/NAME. */
+  readonly directory: string;
+  /** Whether the cluster does not mount it there yet, so that it takes a `pulumi up` to start the release. */
+  readonly isNew: boolean;
+}
+
+/**
+ * The volumes of a release that can be restored: those that the cluster has, and the local ones. Each goes where the inventory
+ * declares it.
+ * @param reader the host that reads the backup
+ * @throws UsageError if one of them has to be moved first, or cannot be written
+ */
+export async function destinationsOf(
+  release: Release,
+  reader: Host,
+  stack: string,
+  context: DataContext,
+): Promise<Destination[]> {
+  const { site } = context;
+  const current = await currentLocations(release, context);
+  const declared = [...declaredLocations(site, release)].filter(
+    ([claim, location]) => location !== sharedStorage || current.has(claim),
+  );
+  // A local volume that is no longer declared may be on a host that has left.
+  const ofCluster = [...current].filter(([, location]) => location === sharedStorage);
+  const all = [...new Map([...ofCluster, ...declared])].sort();
+  const changed = all
+    .filter(([claim, to]) => (current.get(claim) ?? to) !== to)
+    .map(([one]) => one);
+  const folders = changed.length === 0 ? new Map() : await surveyFolders(changed, context);
+  for (const claim of changed) {
+    const from = current.get(claim)!;
+    const isStopped = site.hosts.some(({ name, state }) => name === from && state === "stopped");
+    const isPresent = site.hosts.some(({ name, state }) => name === from && state === "present");
+    if (from === sharedStorage || isStopped || (isPresent && hasData(folders, from, claim)))
+      throw new UsageError(
+        `${claim} is still on ${from}; undo the edit of the inventory, or run \`${command("move", `--stack ${stack}`)}\` first`,
+      );
+  }
+  for (const [claim, location] of all) await requireWritable(location, claim, context);
+  return all.map(([claim, location]) => {
+    const { host, parent } = placeAt(site, location, claim);
+    const where =
+      location === sharedStorage && volumeHosts(site).includes(reader)
+        ? { host: reader, directory: volumesDirectory(site) }
+        : { host, directory: parent.slice(0, -claim.length - 1) };
+    return {
+      name: claim.split("/")[1]!,
+      location,
+      ...where,
+      isNew: current.get(claim) !== location,
+    };
+  });
+}

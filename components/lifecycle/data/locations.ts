@@ -1,0 +1,90 @@
+import { posix } from "node:path";
+import type { Release } from "../../releases/schema";
+import {
+  findFolders,
+  type Folders,
+  foldersScript,
+  type Location,
+  sharedStorage,
+} from "../../volumes/live/folders";
+import { unmountedFaults } from "../../volumes/live/mount-check";
+import { localVolumes } from "../../volumes/local";
+import { planVolumes, volumeHosts, volumesDirectory } from "../../volumes/plan";
+import { type Site, withRole } from "../../../inventory/site";
+import { accessOf } from "../../../provider/access";
+import { UsageError } from "../../../inventory/usage-error";
+import { claimsOf, localClaimsOf, type Place, placeOfClaim, placeOfLocal } from "./release-volumes";
+import type { DataContext } from "../context";
+
+/** Where the inventory declares a release's volumes with a size, by "NAMESPACE/NAME". None for a chart. */
+export function declaredLocations(site: Site, release: Release): Map<string, Location> {
+  const local = localVolumes(site);
+  const claims = (release.programs ?? [])
+    .flatMap(({ volumes }) => volumes)
+    .flatMap((volume) => ("claim" in volume ? `${release.namespace}/${volume.claim}` : []));
+  return new Map(
+    claims.map((claim) => [claim, local.find((one) => one.claim === claim)?.host ?? sharedStorage]),
+  );
+}
+
+/** Where the cluster has them. This differs from an edit of the inventory until the `pulumi up` after it. */
+export async function currentLocations(
+  release: Release,
+  context: DataContext,
+): Promise<Map<string, Location>> {
+  const shared = (await claimsOf(release, context)).map((name) => [name, sharedStorage] as const);
+  const all = [...shared, ...(await localClaimsOf(release, context))];
+  return new Map(all.map(([name, location]) => [`${release.namespace}/${name}`, location]));
+}
+
+/** What shared storage has of these claims, and what each host that is on has of any local volume. */
+export function surveyFolders(
+  claims: readonly string[],
+  { site, session }: DataContext,
+): Promise<Folders> {
+  const locations = {
+    directory: volumesDirectory(site),
+    volumeHosts: planVolumes(site) ? volumeHosts(site).map(accessOf) : [],
+    workers: site.hosts.map(accessOf),
+  };
+  return findFolders(session, locations, claims);
+}
+
+/** The `data` of a claim at a location of the inventory, and the `parent` folder of that. */
+export function placeAt(site: Site, location: Location, claim: string): Place & { parent: string } {
+  const [namespace = "", name = ""] = claim.split("/");
+  const place =
+    location === sharedStorage
+      ? placeOfClaim(site, namespace, name)
+      : placeOfLocal(site, location, namespace, name);
+  return { ...place, parent: posix.dirname(place.folder) };
+}
+
+/** @throws UsageError if a claim cannot be written on the node that is to have it */
+export async function requireWritable(
+  location: Location,
+  claim: string,
+  { site, session }: DataContext,
+): Promise<void> {
+  if (location === sharedStorage) return;
+  const { host } = placeAt(site, location, claim);
+  if (host.state !== "present")
+    throw new UsageError(
+      `${claim} is to be on ${host.name}, which is declared ${host.state}; write another \`host\` for its container first`,
+    );
+  const [fault] = await unmountedFaults(session, accessOf(host), [claim]);
+  if (fault !== undefined) throw new UsageError(fault);
+}
+
+/** Makes the workers notice that the `data` of these shared claims were exchanged. */
+export async function refreshShared(
+  claims: readonly string[],
+  { site, session }: DataContext,
+): Promise<void> {
+  if (claims.length === 0) return;
+  const vars = { directory: volumesDirectory(site), claims: claims.join(" ") };
+  const script = { text: foldersScript("refresh_folders"), vars };
+  const workers = withRole(site, "worker").filter(({ state }) => state === "present");
+  // An unreachable worker gets no pod, so its failure is ignored.
+  await Promise.allSettled(workers.map((one) => session.probe(accessOf(one), script)));
+}

@@ -1,0 +1,36 @@
+import { isDeepStrictEqual } from "node:util";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import { listRevisions } from "../../kubernetes/live/api/helm-records";
+import type { Revised } from "../upgrade/changes";
+import { forget, getFrom, recordsOf } from "../kinds/release-objects/record";
+import { type Named, versionsIn } from "../live/upgrade/record";
+import { sameVersions } from "../upgrade/versions";
+
+/**
+ * Prepares the installation of a release that is deployed but missing from the state, as after a killed run. Helm refuses to
+ * install under a name that is in use, but adopts the objects of a release that has no records. So the records are deleted, if
+ * the installation repeats the deployed revision: Helm would not remove what another revision lacks.
+ * @returns why the release has to be imported instead; undefined if Helm can install it now
+ */
+export async function prepareAdoption(
+  api: KubernetesApi,
+  { release, namespace, values, versions }: Named & Revised,
+): Promise<string | undefined> {
+  const { deployed } = await recordsOf(api, namespace, release);
+  if (deployed === undefined) return undefined;
+  const refusal = (why: string) =>
+    `${release} is installed but missing from the state, and ${why}; import it with \`pulumi import\`, as ` +
+    'docs/troubleshooting.md shows under "The state is lost or incomplete"';
+  if (deployed.hooks?.some(({ events = [] }) => events.some((it) => it.endsWith("-install"))))
+    return refusal("its chart's install hooks must not run on existing data");
+  const declared: unknown = JSON.parse(JSON.stringify(values));
+  if (
+    !sameVersions(versionsIn(deployed), versions) ||
+    !isDeepStrictEqual(deployed.config ?? {}, declared)
+  )
+    return refusal("differs from the inventory");
+  // The newest goes last, so that an interrupted run finds the same case again.
+  for (const revision of (await listRevisions(getFrom(api), namespace, release)).toReversed())
+    await forget(api, revision);
+  return undefined;
+}

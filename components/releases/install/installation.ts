@@ -1,0 +1,205 @@
+import { setTimeout as pause } from "node:timers/promises";
+import * as pulumi from "@pulumi/pulumi";
+import { Slots } from "../../../provider/ssh/slots";
+import { KubernetesApi } from "../../kubernetes/live/api/api";
+import { credentialsOf } from "../../kubernetes/live/api/kubeconfig";
+import { prepareAdoption } from "./adoption";
+import type { Revised } from "../upgrade/changes";
+import { type Crash, crashesOf, describeCrash } from "./crashes";
+import { skippedAfterOutage } from "../kinds/release-objects/outage";
+import { getFrom, recordsOf } from "../kinds/release-objects/record";
+import { unreadyPods } from "../kinds/release-objects/unready";
+import { rollbackAdvice, type UpgradePlan } from "../live/upgrade/plan";
+import { readRecord } from "../live/upgrade/record";
+import { SlowImages } from "./slow-images";
+
+/** Most releases are ready, and all unchanged ones are done, before their pods are first read. */
+const intervalSeconds = 10;
+
+/** One Helm release of a run. */
+export interface Installation {
+  /** Of its resource. */
+  readonly resourceName: string;
+  readonly urn: pulumi.Output<string>;
+  readonly release: string;
+  readonly namespace: string;
+  /** Seconds that Helm waits in one attempt. */
+  readonly timeout: number;
+  readonly upgrade: UpgradePlan;
+  /** As declared. */
+  readonly revision: pulumi.OutputInstance<Revised>;
+  /** @default absent: it takes its turn when its prerequisite is done */
+  readonly turn?: Turn | undefined;
+}
+
+/** One of the limited places for a release that is being installed. */
+export interface Turn {
+  /** What it was asked for after. */
+  readonly begun: Promise<pulumi.Resource[]>;
+  end(): void;
+}
+
+/**
+ * What the program does while Helm runs: it limits how many releases are installed at a time, shows why pods are not
+ * ready, adopts a release that the state lacks, and has the engine retry after slow image pulls. None of this can be in a provider, since Helm's is not ours.
+ *
+ * The limit is not made of dependencies, because the engine skips whatever depends on a failed resource.
+ */
+export class Installations {
+  private readonly slots: Slots;
+  /** Why pods were last found not ready, by release. After a timeout, Helm deletes the workloads that an upgrade has added. */
+  private readonly unreadyPods = new Map<string, readonly string[]>();
+
+  /** @param secrets what is masked in logs */
+  constructor(
+    limit: number,
+    private readonly kubeconfig: pulumi.Input<string>,
+    private readonly secrets: readonly pulumi.Output<string>[],
+  ) {
+    this.slots = new Slots(limit);
+  }
+
+  /**
+   * Asks for a turn when these resources are done. A release that is stopped for its backup needs one before that, or it would
+   * stay stopped while it waits.
+   */
+  turnAfter(resources: pulumi.Resource[]): Turn {
+    if (pulumi.runtime.isDryRun()) return { begun: Promise.resolve(resources), end() {} };
+    let end!: () => void;
+    const ended = new Promise<void>((resolve) => (end = resolve));
+    const begun = new Promise<pulumi.Resource[]>((begin) => {
+      void Promise.all(resources.map(({ urn }) => valueOf(urn))).then(() =>
+        this.slots.use(() => (begin(resources), ended)),
+      );
+    });
+    return { begun, end };
+  }
+
+  /**
+   * @param prerequisite what the release depends on
+   * @param create declares the release with these options
+   */
+  add<Helm extends pulumi.Resource>(
+    one: Installation,
+    prerequisite: pulumi.Resource,
+    create: (options: pulumi.CustomResourceOptions) => Helm,
+  ): Helm {
+    // A preview starts nothing, and the hook would start a callback server that is never used.
+    if (pulumi.runtime.isDryRun()) return create({ dependsOn: [prerequisite] });
+
+    // An older Pulumi has no such hooks, and the release must do without. Only the response to the hook's registration shows
+    // that, and the SDK keeps it private. The SDK reads the hooks once the dependencies have resolved.
+    const hooks = { onError: [] as pulumi.ErrorHook[], beforeCreate: [] as pulumi.ResourceHook[] };
+    const answered = Promise.all([
+      addIfRegistered(hooks.onError, this.errorHook(one)),
+      addIfRegistered(hooks.beforeCreate, this.createHook(one)),
+    ]);
+    const { begun, end } = one.turn ?? this.turnAfter([prerequisite]);
+    const dependsOn = Promise.all([answered, begun, valueOf(prerequisite.urn)]).then(() => {
+      // A release that crashes holds Helm until the timeout, but starts nothing more.
+      void this.watch(one, helm, end).finally(end);
+      return [prerequisite];
+    });
+    const helm = create({
+      // As a plain option, the list would be copied while it is still empty.
+      transformations: [({ props, opts }) => ({ props, opts: { ...opts, hooks } })],
+      dependsOn,
+    });
+    return helm;
+  }
+
+  /** Shows each new crash, or else why a pod is not ready, until the engine is done with the release. */
+  private async watch(one: Installation, helm: pulumi.Resource, onCrash: () => void) {
+    // The engine answers with the URN whether the release was unchanged, installed, skipped or has failed.
+    const done = valueOf(helm.urn).then(() => true);
+    // If the run is cancelled, no answer comes, and the timer must not keep the program alive.
+    const interval = () => pause(intervalSeconds * 1000, false, { ref: false });
+    const shown = new Set<string>();
+    while (!(await Promise.race([done, interval()]))) {
+      const crashes = await this.crashes(one);
+      const reasons = await this.unready(one);
+      if (reasons.length > 0) this.unreadyPods.set(one.release, reasons);
+      for (const reason of crashes.length === 0 ? reasons : []) {
+        if (!shown.has(reason)) progress(one, reason);
+        shown.add(reason);
+      }
+      for (const crash of crashes) {
+        onCrash();
+        if (shown.has(describeCrash(crash))) continue;
+        shown.add(describeCrash(crash));
+        // On a terminal, a resource has one line for its status.
+        for (const line of crash.lines.length === 0 ? ["(no output)"] : crash.lines)
+          progress(one, `${crash.container} exited with ${crash.exitCode}: ${line}`);
+      }
+    }
+  }
+
+  private createHook(one: Installation): pulumi.ResourceHook {
+    return new pulumi.ResourceHook(`${one.resourceName} create`, async ({ newInputs }) => {
+      // The plugin has replaced the inputs by the old ones, of which there are none.
+      if (newInputs?.["chart"] === undefined) throw new Error(skippedAfterOutage(one.release));
+      const declared = { ...one, ...(await valueOf(one.revision)) };
+      const refusal = await this.ask((api) => prepareAdoption(api, declared), undefined);
+      if (refusal !== undefined) throw new Error(refusal);
+    });
+  }
+
+  private errorHook(one: Installation): pulumi.ErrorHook {
+    const images = new SlowImages(one.namespace, one.timeout, (text) => progress(one, text));
+    return new pulumi.ErrorHook(one.resourceName, async ({ errors: [latest = ""] }) => {
+      if (/timed out|deadline/.test(latest)) {
+        if (await this.ask((api) => images.shouldRetry(getFrom(api)), false)) return true;
+        for (const reason of this.unreadyPods.get(one.release) ?? [])
+          await pulumi.log.error(reason, subjectOf(one));
+        for (const crash of await this.crashes(one))
+          await pulumi.log.error(describeCrash(crash), subjectOf(one));
+      }
+      if (await this.ask((api) => readRecord(getFrom(api), one), undefined)) {
+        const advice = rollbackAdvice(one.release, one.upgrade);
+        await pulumi.log.error(
+          `the upgrade of ${one.release} has failed. ${advice}`,
+          subjectOf(one),
+        );
+      }
+      return false;
+    });
+  }
+
+  private async crashes({ namespace, release }: Installation): Promise<Crash[]> {
+    const secrets = await valueOf(pulumi.all([...this.secrets]));
+    return this.ask((api) => crashesOf(api, namespace, release, secrets), []);
+  }
+
+  private unready({ namespace, release }: Installation): Promise<string[]> {
+    return this.ask(async (api) => {
+      const { newest } = await recordsOf(api, namespace, release);
+      return newest === undefined ? [] : unreadyPods(getFrom(api), newest);
+    }, []);
+  }
+
+  /** @param fallback the result if the API does not answer: Helm's error is then the one to show */
+  private async ask<T>(question: (api: KubernetesApi) => Promise<T>, fallback: T): Promise<T> {
+    const api = new KubernetesApi(credentialsOf(await valueOf(pulumi.output(this.kubeconfig))));
+    return question(api)
+      .catch(() => fallback)
+      .finally(() => api.close());
+  }
+}
+
+function addIfRegistered<Hook>(hooks: Hook[], hook: Hook): Promise<unknown> {
+  return (hook as { __registered: Promise<void> }).__registered.then(
+    () => hooks.push(hook),
+    () => undefined,
+  );
+}
+
+function valueOf<T>(output: pulumi.OutputInstance<T>): Promise<T> {
+  return new Promise((resolve) => output.apply(resolve));
+}
+
+/** Stands for the resource in a message. Given the resource itself, the SDK would hold all messages back until Helm has ended. */
+const subjectOf = ({ urn }: Installation) => ({ urn }) as pulumi.Resource;
+
+function progress(one: Installation, text: string): void {
+  void pulumi.log.info(text, subjectOf(one), undefined, true);
+}

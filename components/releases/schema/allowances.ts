@@ -1,0 +1,31 @@
+import { z } from "zod";
+import { oneOf } from "../../../inventory/schema/texts";
+
+const allowances = [
+  "forced-stop",
+  "no-backup",
+  "oom-kills",
+  "secret-changes",
+  "shrinking-backups",
+  "unmounted-paths",
+  "upgrade-without-backup",
+  "writes-outside-volumes",
+] as const;
+
+/** A risk to a release's data that its owner has accepted. */
+export type Allowance = (typeof allowances)[number];
+
+export const allowField = z
+  .array(oneOf(allowances))
+  .optional()
+  .describe(
+    "Risks to its data that are intended, so that Croft neither reports nor prevents them ([data-safety.md](data-safety.md)).",
+  )
+  .meta({ examples: [["forced-stop"]] });
+
+export const allows = (release: { readonly allow?: readonly Allowance[] }, risk: Allowance) =>
+  release.allow?.includes(risk) ?? false;
+
+/** The last sentence of a warning, without its full stop. */
+export const allowAdvice = (release: string, risk: Allowance): string =>
+  `If this is intended, add \`allow: [${risk}]\` to releases.${release}`;

@@ -1,0 +1,331 @@
+import { z } from "zod";
+import { parseImage } from "../../../inventory/image-reference";
+import { shown } from "../../../inventory/one-line";
+import { absolutePath, dnsLabel, labelPattern, text } from "../../../inventory/schema/texts";
+import { longestStopSeconds } from "../../kubernetes/live/pods/stopping";
+import { buildField } from "./build";
+import { capability } from "../containers/capabilities";
+import { parseSchedule } from "../containers/schedule";
+
+export const containerDefaults = { memory: "1Gi", replicas: 1, metricsPath: "/metrics" } as const;
+
+/** A container's memory request, and therefore its lowest possible limit. */
+export const leastMebibytes = 16;
+
+const image = text((value) => {
+  if (parseImage(value)) return undefined;
+  const tagged = value.replace(/@|$/, ":latest$&");
+  return parseImage(tagged)
+    ? `has no tag; write one like ${tagged}`
+    : "is not an image reference; write one like docker.io/library/mariadb:11.8";
+});
+
+function sizeReason(value: string): string | undefined {
+  if (/^[1-9]\d{0,5}[MGT]i$/.test(value)) return undefined;
+  const [, number, unit] = /^([1-9]\d{0,5}) ?([mgt])i?b?$/i.exec(value) ?? [];
+  const advice = unit ? `${number}${unit.toUpperCase()}i` : "one like 512Mi or 2Gi";
+  return `${shown(value)} is not a size; write ${advice}`;
+}
+
+/** The value of `memory` for a container without a limit. */
+export const unlimited = "unlimited";
+
+const memory = text((value) => {
+  if (value === unlimited) return undefined;
+  if (/^(none|no|off|0|unlimited)$/i.test(value))
+    return `${shown(value)} is not a size; write ${unlimited}`;
+  return /^\d+Mi$/.test(value) && parseInt(value) < leastMebibytes
+    ? `no container starts in ${value}; write ${leastMebibytes}Mi`
+    : sizeReason(value);
+});
+
+/** 1.5 or "1500m" in millicores; NaN for anything else. */
+export function millicoresOf(quantity: string | number): number {
+  const [, cores, millicores] = /^(?:(\d{1,3}(?:\.\d+)?)|(\d{1,6})m)$/.exec(String(quantity)) ?? [];
+  return cores === undefined ? Number(millicores) : Math.round(Number(cores) * 1000);
+}
+
+const cpu = numberOrText(
+  (value) => millicoresOf(value) >= 10,
+  "is not a CPU limit of at least 0.01 cores; write one like 2, 0.5 or 500m",
+);
+
+/** Linux allows 64 characters. */
+const hostname = text((value) =>
+  value.length <= 64 && value.split(".").every((label) => labelPattern.test(label))
+    ? undefined
+    : `${shown(value)} is not a hostname of up to 64 characters; write one in lower case, like mail or mail.example.org`,
+);
+
+/** Whether a sysctl belongs to a pod's own network or IPC namespace. Any other would change the whole node. */
+export function isNamespacedSysctl(name: string): boolean {
+  return /^(net(\.[\w-]+)+|kernel\.(shm\w+|msg\w+|sem)|fs\.mqueue\.\w+)$/.test(name);
+}
+
+/** A number, or a string that adds a suffix to one. */
+function numberOrText(isValid: (value: string) => boolean, error: string) {
+  return z
+    .union([z.number(), z.string()], { error })
+    .refine((value) => isValid(String(value)), { error });
+}
+
+const port = numberOrText(
+  (value) => /^[1-9]\d*(\/(tcp|udp))?$/.test(value) && parseInt(value) <= 65535,
+  "is not a container port; write one like 8080 or 53/udp",
+);
+
+const user = numberOrText(
+  (value) => /^\d{1,9}(:\d{1,9})?$/.test(value),
+  'is not a numeric UID or UID:GID; write one like 1000 or "1000:100"',
+);
+
+/** "90s" or "5m" in seconds; NaN for any other string. */
+export function secondsOf(duration: string): number {
+  const [, number, unit] = /^([1-9]\d*)([sm])$/.exec(duration) ?? [];
+  return Number(number) * (unit === "m" ? 60 : 1);
+}
+
+const stopTimeout = numberOrText(
+  (value) => secondsOf(value) <= longestStopSeconds,
+  `is not a duration of at most ${longestStopSeconds / 60} minutes; write one like 90s or 5m`,
+);
+
+const volume = z.union(
+  [
+    text((value) =>
+      value.startsWith("/")
+        ? `${shown(value)} is a folder, not a size; write { path: ${shown(value)} }`
+        : sizeReason(value),
+    ),
+    z.strictObject({
+      size: text(sizeReason).optional(),
+      name: dnsLabel.optional(),
+      local: z.boolean().optional(),
+      path: absolutePath.optional(),
+      readOnly: z.boolean().optional(),
+    }),
+  ],
+  { error: "is not a volume; write one like 10Gi or { path: /srv/home/films, readOnly: true }" },
+);
+
+const schedule = text((value) => {
+  const parsed = parseSchedule(value);
+  return typeof parsed === "string"
+    ? `${shown(value)} ${parsed}; write a line like \`schedule: "0 3 * * *"\``
+    : undefined;
+});
+
+const device = text((value) =>
+  value.startsWith("/dev/") && !value.includes(":/") && absolutePath.safeParse(value).success
+    ? undefined
+    : `${shown(value)} is not the path of one device; write one like /dev/ttyUSB0`,
+);
+
+/** A container's fields. They appear in a release that has only one container, or in each of its `programs`. */
+export const containerFields = {
+  image: image
+    .optional()
+    .describe("Container image, with a tag. `npx croft lock` pins its digest.")
+    .meta({ examples: ["docker.io/library/mariadb:11.8"] }),
+  build: buildField,
+  entrypoint: z
+    .array(z.string())
+    .optional()
+    .describe("Overrides the image's ENTRYPOINT, and discards its CMD.")
+    .meta({ examples: [["/cron.sh"]] }),
+  command: z
+    .array(z.string())
+    .optional()
+    .describe(
+      "Overrides the image's CMD, as in Docker Compose. These are the arguments of the entrypoint.",
+    )
+    .meta({ examples: [["--verbose"]] }),
+  environment: z
+    .record(
+      z.string(),
+      z.union([z.string(), z.number(), z.boolean()], {
+        error: 'must be a string; write one like "text" or $(secret:NAME)',
+      }),
+    )
+    .optional()
+    .describe(
+      "Environment variables. `$(secret:NAME)` in a value is replaced by one of the `secrets`.",
+    )
+    .meta({ examples: [{ TZ: "Europe/Oslo" }] }),
+  files: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe(
+      "Contents of small read-only files, by path in the container. They may contain `$(secret:NAME)`.",
+    )
+    .meta({ examples: [{ "/etc/motd": "Welcome" }] }),
+  ports: z
+    .array(port)
+    .optional()
+    .describe(
+      "Ports that other containers can reach under this container's name, in addition to the port of `page`. The " +
+        "readiness probe uses the port of `page`, or else the first TCP port.",
+    )
+    .meta({ examples: [[1883, "53/udp"]] }),
+  metrics: z
+    .strictObject({
+      port: z
+        .int()
+        .min(1)
+        .max(65535)
+        .describe("The container's HTTP port with the metrics.")
+        .meta({ examples: [9100] }),
+      path: text((value) =>
+        /^(\/[\w~-][\w.~-]*)*\/?$/.test(value) && value !== ""
+          ? undefined
+          : `${shown(value)} is not the path of a URL; write one like /metrics`,
+      )
+        .optional()
+        .describe("Path of the metrics.")
+        .meta({ default: containerDefaults.metricsPath }),
+    })
+    .optional()
+    .describe("Makes Prometheus [scrape the container](monitoring.md#metrics-of-applications).")
+    .meta({ examples: [{ port: 9100 }] }),
+  volumes: z
+    .record(z.string(), volume)
+    .optional()
+    .describe(
+      "Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: " +
+        "html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk " +
+        "of the container's `host`, which suits databases. `{ path: /srv/home/films }` mounts a folder of the shared " +
+        "filesystem or of the container's `host`. Both mappings accept `readOnly: true`.",
+    )
+    .meta({ examples: [{ "/config": "10Gi" }] }),
+  memory: memory
+    .optional()
+    .describe("Memory limit, or `unlimited`. A container that exceeds it is killed and restarted.")
+    .meta({ default: containerDefaults.memory, examples: ["2Gi"] }),
+  cpu: cpu
+    .optional()
+    .describe("CPU limit in cores or millicores. By default, there is none.")
+    .meta({ examples: [1.5] }),
+  hostname: hostname
+    .optional()
+    .describe("The pod's hostname, which may have dots. Only the pod itself resolves it.")
+    .meta({ examples: ["mail.example.org"] }),
+  sysctls: z
+    .record(
+      z.string(),
+      z.union([z.string(), z.number()], { error: "is not a sysctl's value; write one like 1" }),
+    )
+    .optional()
+    .describe(
+      "Kernel parameters of the pod's network and IPC namespaces. A privileged init container sets them.",
+    )
+    .meta({ examples: [{ "net.ipv4.ip_forward": 1 }] }),
+  user: user
+    .optional()
+    .describe(
+      'Numeric ID to run as, used for both user and group, or `"UID:GID"`. It overrides the image\'s user, and ' +
+        "becomes the owner of the container's empty volumes.",
+    )
+    .meta({ examples: [1000] }),
+  devices: z
+    .array(device)
+    .optional()
+    .describe(
+      "Devices of the container's `host` to pass through. A container with devices runs privileged.",
+    )
+    .meta({ examples: [["/dev/ttyUSB0"]] }),
+  capabilities: z
+    .strictObject({
+      add: z
+        .array(capability)
+        .optional()
+        .describe("Capabilities to add to the runtime's default set.")
+        .meta({ examples: [["NET_ADMIN"]] }),
+      drop: z
+        .array(capability)
+        .optional()
+        .describe("Capabilities to drop, or `ALL`.")
+        .meta({ examples: [["ALL"]] }),
+    })
+    .optional()
+    .describe(
+      "Linux capabilities of the container. A container with `devices` has all capabilities.",
+    )
+    .meta({ examples: [{ add: ["NET_ADMIN"] }] }),
+  readOnlyRoot: z
+    .boolean()
+    .optional()
+    .describe(
+      "Whether the root filesystem is read-only, so that the container can write only to its `volumes` and `tmpfs`.",
+    )
+    .meta({ default: false, examples: [true] }),
+  tmpfs: z
+    .record(z.string(), text(sizeReason))
+    .optional()
+    .describe(
+      "Sizes of tmpfs mounts, by mount path. Their contents count towards the `memory` limit.",
+    )
+    .meta({ examples: [{ "/dev/shm": "128Mi" }] }),
+  healthcheck: z
+    .union([z.array(z.string()).min(1, { error: "is empty; remove it" }), z.literal("none")], {
+      error: "is neither a command nor `none`; write one like [redis-cli, ping]",
+    })
+    .optional()
+    .describe(
+      "Readiness probe: a command that runs in the container every ten seconds, instead of the check of a port. The " +
+        "container receives traffic only while it is ready. With `none`, it is ready as soon as it runs.",
+    )
+    .meta({ examples: [["redis-cli", "ping"]] }),
+  stopTimeout: stopTimeout
+    .optional()
+    .describe(
+      "Time allowed between SIGTERM and SIGKILL, that is, the pod's termination grace period. The default is `2m` " +
+        "with a writable volume, and `30s` without.",
+    )
+    .meta({ examples: ["5m"] }),
+  host: dnsLabel
+    .optional()
+    .describe("The worker to run on. By default, any worker.")
+    .meta({ examples: ["node1"] }),
+  network: dnsLabel
+    .optional()
+    .describe(
+      "Name of another container of the release, whose pod and `localhost` this one shares, or `host` for host " +
+        "networking.",
+    )
+    .meta({ examples: ["host"] }),
+  sidecar: z
+    .boolean()
+    .optional()
+    .describe(
+      "For a container whose `network` others share, such as a VPN client. They start only after its `healthcheck`, " +
+        "or else its image's HEALTHCHECK, has passed, and they stop before it does.",
+    )
+    .meta({ default: false, examples: [true] }),
+  runBefore: dnsLabel
+    .optional()
+    .describe(
+      "Name of another container of the release. This one becomes an init container of its pod, such as a database " +
+        "migration: it must run to completion each time before the other starts.",
+    )
+    .meta({ examples: ["app"] }),
+  schedule: schedule
+    .optional()
+    .describe(
+      "Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a " +
+        "[scheduled job](jobs.md), which runs to completion at these times.",
+    )
+    .meta({ examples: ["0 3 * * *"] }),
+  replicas: z
+    .int()
+    .min(0)
+    .max(100)
+    .optional()
+    .describe("Number of replicas; 0 stops the container. All replicas share the same volumes.")
+    .meta({ default: containerDefaults.replicas, examples: [2] }),
+};
+
+export const container = z
+  .strictObject(containerFields)
+  .describe("One container of a release. The other containers reach it by its name.");
+
+export type ContainerConfig = z.infer<typeof container>;

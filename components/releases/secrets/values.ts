@@ -1,0 +1,122 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { Site } from "../../../inventory/site";
+import { isMapping } from "../../../inventory/source";
+import type { ComponentFault } from "../../refuse";
+import { passwordSetting } from "../../registries/schema";
+import type { ReleasePlan } from "../plan";
+import {
+  fullName,
+  generatedSecret,
+  mentionsIn,
+  pullSecretOf,
+  secretSettings,
+  seedSetting,
+  withSecrets,
+} from "./secrets";
+
+/** A secret of the stack by its name after "croft:"; undefined if it is not set. */
+export type StackSecret = (setting: string) => pulumi.Output<string> | undefined;
+
+const setCommand = (setting: string) => `pulumi config set --secret croft:${setting}`;
+
+/** One for each setting that the registries or the releases' secrets need and the stack lacks. */
+export function secretValueFaults(
+  { releases, registries = [] }: Site,
+  secret?: StackSecret,
+): ComponentFault[] {
+  const faults = new Map<string, ComponentFault>();
+  for (const { host } of registries) {
+    const setting = passwordSetting(host);
+    const reason = `has no password in the stack's configuration; run "${setCommand(setting)}"`;
+    if (secret?.(setting) === undefined)
+      faults.set(setting, { path: `registries.${host}`, reason });
+  }
+  for (const [name, setting] of secretSettings(releases)) {
+    if (faults.has(setting) || secret?.(setting) !== undefined) continue;
+    const set = setCommand(setting);
+    const reason =
+      setting === seedSetting
+        ? `is generated from a secret that the stack lacks; run "openssl rand -hex 32 | ${set}", and never change it`
+        : `is not in the stack's configuration; run "${set}"`;
+    faults.set(setting, { path: `releases.${name.replace(".", ".secrets.")}`, reason });
+  }
+  return [...faults.values()];
+}
+
+/** By full name, for a site without `secretValueFaults`. */
+export function secretValuesOf(
+  { releases }: Site,
+  secret?: StackSecret,
+): Map<string, pulumi.Output<string>> {
+  return new Map(
+    [...secretSettings(releases)].map(([name, setting]) => {
+      const value = pulumi.secret(secret!(setting)!);
+      return [
+        name,
+        setting === seedSetting ? value.apply((seed) => generatedSecret(seed, name)) : value,
+      ];
+    }),
+  );
+}
+
+/**
+ * A plan's values with the secrets that they refer to. As little as possible is secret, so that a preview shows the rest.
+ */
+export function valuesWithSecrets(
+  { name, values, secretsOf }: ReleasePlan,
+  secretValues: ReadonlyMap<string, pulumi.Output<string>>,
+): Record<string, unknown> {
+  const namedIn = (value: unknown) => {
+    const entries = mentionsIn(value).map(
+      (one) => [one, secretValues.get(fullName(secretsOf ?? name, one))!] as const,
+    );
+    return entries.length === 0 ? undefined : pulumi.all(Object.fromEntries(entries));
+  };
+  if (secretsOf !== undefined) {
+    const secrets = namedIn(values["texts"]);
+    return { ...values, ...(secrets && { secrets }) };
+  }
+  const filled = (value: unknown): unknown => {
+    if (typeof value === "string")
+      return namedIn(value)?.apply((known) => withSecrets(value, known)) ?? value;
+    if (Array.isArray(value)) return value.map(filled);
+    if (!isMapping(value)) return value;
+    return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, filled(inner)]));
+  };
+  return filled(values) as Record<string, unknown>;
+}
+
+/** The values of a release's own secrets, and of those of others that it refers to. */
+export function secretsOfRelease(
+  { name, values }: ReleasePlan,
+  secretValues: ReadonlyMap<string, pulumi.Output<string>>,
+): pulumi.Output<string>[] {
+  const mentioned = mentionsIn(values).map((one) => fullName(name, one));
+  return [...secretValues]
+    .filter(([full]) => full.startsWith(`${name}.`) || mentioned.includes(full))
+    .map(([, value]) => value);
+}
+
+/** The values of Croft's own chart for a plan's image pull secret, if it has one. For a site without `secretValueFaults`. */
+export function pullSecretValues(
+  site: Site,
+  { name, secretsOf = name, registries }: ReleasePlan,
+  secret?: StackSecret,
+): Record<string, unknown> {
+  if (registries === undefined) return {};
+  const logins = site
+    .registries!.filter(({ host }) => registries.includes(host))
+    .map(({ host, username }) => [
+      host,
+      { username, password: pulumi.secret(secret!(passwordSetting(host))!) },
+    ]);
+  return { pullSecret: pullSecretOf(secretsOf), logins: Object.fromEntries(logins) };
+}
+
+/** For a site without `secretValueFaults`. */
+export function registryPasswords(
+  { registries = [] }: Site,
+  secret?: StackSecret,
+): pulumi.Output<string>[] {
+  return registries.map(({ host }) => secret!(passwordSetting(host))!);
+}

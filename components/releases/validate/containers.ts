@@ -1,0 +1,156 @@
+import type { Draft } from "../../../inventory/draft";
+import { type Finding, pathText } from "../../../inventory/fault";
+import { labelReason } from "../../../inventory/schema/texts";
+import { didYouMean } from "../../../inventory/suggest";
+import {
+  type DraftContainer,
+  draftContainers,
+  type DraftRelease,
+  found,
+  hasSource,
+} from "./drafts";
+import { containerFields } from "../schema/container";
+import { hostNetwork, isWithin } from "../containers/containers";
+import { jobFindings } from "./jobs";
+import { pageFindings } from "./pages";
+import { isGuest, podFindings, podMembers } from "./pods";
+import { secretFindings } from "./secrets";
+import { mountFindings } from "./volumes";
+
+const missingImage = "is missing; write a line like `image: docker.io/library/mariadb:11.8`";
+
+/** Faults of releases from images, and of the secrets of all releases. */
+export function containerFindings(draft: Draft): Finding[] {
+  const containers = draftContainers(draft);
+  return [
+    ...Object.entries(draft.inventory.releases ?? {}).flatMap(([name, release = {}]) => [
+      ...sourceFindings(draft, name, release),
+      ...pageFindings(draft, name, release, containers),
+    ]),
+    ...containers.flatMap((container) => [
+      ...found(container.path, nameReason(container, containers)),
+      ...found(
+        [...container.path, "image"],
+        !hasSource(container.config, container.path, draft.isRefused) &&
+          !draft.isRefused(container.path) &&
+          missingImage,
+      ),
+      ...podFindings(draft, container, containers),
+      ...jobFindings(draft, container, containers),
+      ...hostFindings(draft, container, containers),
+      ...Object.keys(container.config.environment ?? {}).flatMap((name) =>
+        found(
+          [...container.path, "environment", name],
+          !/^[a-z_][\w.-]*$/i.test(name) &&
+            "is not a valid variable name; rename it with letters, digits and _, like TIME_ZONE",
+        ),
+      ),
+    ]),
+    ...mountFindings(draft, containers),
+    ...secretFindings(draft, containers),
+  ];
+}
+
+/** A release has one of `chart`, `programs`, `image` and `build`, and only the fields that go with it. */
+function sourceFindings({ isRefused }: Draft, name: string, release: DraftRelease): Finding[] {
+  const at = (field: string) => ["releases", name, field];
+  const source = ["chart", "programs", "image", "build"].find(
+    (field) => field in release || isRefused(at(field)),
+  );
+  const stray = (fields: readonly string[], reason: string) =>
+    fields.flatMap((field) => found(at(field), field in release && reason));
+  const containerKeys = Object.keys(containerFields);
+  if (source === undefined)
+    return containerKeys.some((field) => field in release)
+      ? found(at("image"), missingImage)
+      : found(at("chart"), "is missing; write a line like `chart: charts/visits`");
+  if (source === "chart")
+    return stray(
+      [...containerKeys, "programs"],
+      "is for releases from images, and a `chart` takes only `values`; remove this",
+    );
+  const isEmpty = release.programs !== undefined && Object.keys(release.programs).length === 0;
+  return [
+    ...stray(["version", "values"], "is for releases with a `chart`; remove this"),
+    ...(source === "programs"
+      ? stray(containerKeys, "belongs to one of the `programs`; remove it here, and write it there")
+      : []),
+    ...found(
+      at("programs"),
+      isEmpty && "is empty; write a line like `programs: { db: { image: mariadb:11.8 } }`",
+    ),
+  ];
+}
+
+/** A container's name is also that of its Service. The chart derives further names from it, with "--". */
+function nameReason(container: DraftContainer, all: readonly DraftContainer[]): string | undefined {
+  const { name, namespace, path } = container;
+  const general =
+    labelReason(name) ?? (name.length > 53 ? "has more than 53 characters; shorten it" : undefined);
+  // The same fault is already reported for the release's name.
+  if (general !== undefined) return path.length > 2 ? general : undefined;
+  if (/^\d/.test(name))
+    return "a container's name cannot begin with a digit; begin it with a letter";
+  if (name.includes("--"))
+    return 'names with "--" are reserved for objects that Croft adds; choose another name';
+  if (name === hostNetwork)
+    return "`network: host` would not mean this container; choose another name";
+  const first = all.find((other) => other.name === name && other.namespace === namespace)!;
+  return first === container
+    ? undefined
+    : `${pathText(first.path)} has the same name in the namespace ${namespace}; rename one of the two`;
+}
+
+/** A device or local folder ties a pod to one host. */
+function hostFindings(
+  draft: Draft,
+  container: DraftContainer,
+  all: readonly DraftContainer[],
+): Finding[] {
+  const workers = draft.hosts
+    .filter(({ roles }) => roles.includes("worker"))
+    .map(({ name }) => name);
+  const path = [...container.path, "host"];
+  if (!draft.rolesKnown || workers.length === 0 || isGuest(container) || draft.isRefused(path))
+    return [];
+  const { host } = container.config;
+  if (host !== undefined)
+    return found(
+      path,
+      !workers.includes(host) &&
+        `${host} is not a host with the role worker; ${didYouMean(host, workers)}`,
+    );
+  const [local] = podMembers(container, all)
+    .flatMap(({ config: { devices = [], volumes = {} } }) => [
+      ...devices.map(() => "/dev"),
+      ...Object.values(volumes).map((volume) =>
+        typeof volume === "object" ? volume.path : undefined,
+      ),
+    ])
+    .filter((place) => place !== undefined && !mayBeShared(draft, place));
+  const hasLocalVolume = podMembers(container, all).some(({ config: { volumes = {} } }) =>
+    Object.values(volumes).some((volume) => typeof volume === "object" && volume.local === true),
+  );
+  const why = hasLocalVolume
+    ? "a local volume is on the disk of one worker"
+    : local && `${local} is not the same on every worker`;
+  return found(
+    path,
+    workers.length > 1 &&
+      why &&
+      `is missing, and ${why}; write a line like \`host: ${workers[0]}\``,
+  );
+}
+
+/** Also true if a mount point was refused: that is the fault then. */
+function mayBeShared({ inventory: { storage, nfs }, isRefused }: Draft, path: string): boolean {
+  const mountPoints = [
+    ...(storage ? [storage.filesystem?.mountPoint] : []),
+    ...(nfs ? [nfs.mountPoint] : []),
+  ];
+  return (
+    isRefused(["storage"]) ||
+    isRefused(["nfs"]) ||
+    mountPoints.some((point) => point === undefined || isWithin(path, point))
+  );
+}

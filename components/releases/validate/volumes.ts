@@ -1,0 +1,132 @@
+import type { Draft } from "../../../inventory/draft";
+import { type Finding, type Path, pathText } from "../../../inventory/fault";
+import { absolutePath } from "../../../inventory/schema/texts";
+import { type DraftContainer, found } from "./drafts";
+import { claimName, isWithin } from "../containers/containers";
+import { podMembers } from "./pods";
+
+/** Helm keeps a release in one Secret of at most 1 MiB, with each file twice, and encoded. */
+const maxKibibytes = 200;
+
+interface Claim {
+  readonly container: DraftContainer;
+  readonly path: Path;
+  readonly name: string;
+  /** Whether the inventory gives that name. */
+  readonly named: boolean;
+  readonly size: string;
+  readonly local: boolean;
+  /** The container of its pod that has a `host`. */
+  readonly placed: DraftContainer | undefined;
+}
+
+/** Faults of the containers' `volumes` and `files`. */
+export function mountFindings(
+  { isRefused }: Draft,
+  containers: readonly DraftContainer[],
+): Finding[] {
+  const findings = containers.flatMap(placeFindings);
+  const claims: Claim[] = [];
+  for (const container of containers) {
+    for (const [mountPath, written = {}] of Object.entries(container.config.volumes ?? {})) {
+      const path = [...container.path, "volumes", mountPath];
+      const volume = typeof written === "string" ? { size: written } : written;
+      if (volume.path !== undefined) {
+        const reason = "is for a volume that Croft creates, not for a `path`; remove this";
+        findings.push(
+          ...["size", "name", "local"].flatMap((field) =>
+            found([...path, field], field in volume && reason),
+          ),
+        );
+      } else if (volume.size !== undefined) {
+        const { size, name = claimName(container.name, mountPath) } = volume;
+        const placed = podMembers(container, containers).find(({ config }) => config.host);
+        const local = "local" in volume && volume.local === true;
+        const claim = { container, path, name, named: "name" in volume, size, local, placed };
+        findings.push(...claims.flatMap((other) => clash(claim, other)).slice(0, 1));
+        claims.push(claim);
+      } else if (!isRefused([...path, "size"]) && !isRefused([...path, "path"]))
+        findings.push({ path, reason: "is missing `size` or `path`; add it like `size: 10Gi`" });
+    }
+  }
+  return findings;
+}
+
+function clash(claim: Claim, other: Claim): Finding[] {
+  if (claim.name !== other.name) return [];
+  const { name, path, container } = claim;
+  // The same name written twice means one volume. In two namespaces, it would silently become two.
+  const meant = claim.named && other.named;
+  if (meant && container.release === other.container.release) return disagreements(claim, other);
+  if (meant)
+    return found(
+      [...path, "name"],
+      `${name} is already claimed by releases.${other.container.release}, and releases can share only a \`path\`; write another`,
+    );
+  return found(
+    path,
+    container.namespace === other.container.namespace &&
+      `would be the volume ${name}, as ${pathText(other.path)} is; write { size: ${claim.size}, name: ${name.slice(0, 61)}-2 }`,
+  );
+}
+
+/** Between two mounts of one volume. */
+function disagreements({ name, path, size, local, placed }: Claim, other: Claim): Finding[] {
+  const there = pathText(other.container.path);
+  const [host, otherHost] = [placed, other.placed].map((one) => one?.config.host);
+  return [
+    ...found(
+      [...path, "size"],
+      size !== other.size && `${name} has another size in ${there}; write ${other.size}`,
+    ),
+    ...found(
+      [...path, "local"],
+      local !== other.local &&
+        (local
+          ? `${name} is not local in ${there}; remove this`
+          : `${name} is local in ${there}; write a line like \`local: true\``),
+    ),
+    ...found(
+      [...(placed?.path ?? path), "host"],
+      local &&
+        other.local &&
+        host &&
+        otherHost &&
+        host !== otherHost &&
+        `the local volume ${name} is on the disk of ${otherHost} in ${there}; write a line like \`host: ${otherHost}\``,
+    ),
+  ];
+}
+
+function placeFindings({ path, config }: DraftContainer): Finding[] {
+  const { volumes = {}, files = {}, tmpfs = {} } = config;
+  const places = Object.entries({ volumes, files, tmpfs }).flatMap(([field, entries]) =>
+    Object.keys(entries).map((place) => ({ field, place })),
+  );
+  const size = Math.ceil(Buffer.byteLength(Object.values(files).join("")) / 1024);
+  return [
+    ...places.flatMap((one) => {
+      const at = [...path, one.field, one.place];
+      if (!absolutePath.safeParse(one.place).success || one.place.includes(":"))
+        return found(
+          at,
+          "is not a plain absolute path; rename it to the mount path in the container, like /data",
+        );
+      if (one.field === "tmpfs")
+        return found(at, one.place in volumes && "is one of the `volumes` too; remove this");
+      const covers =
+        one.field === "files" &&
+        places.some((other) => other !== one && isWithin(other.place, one.place));
+      return found(
+        at,
+        covers &&
+          "must be a folder, since the container has other `files` or `volumes` in it; remove this",
+      );
+    }),
+    ...found(
+      [...path, "files"],
+      size > maxKibibytes &&
+        `have ${size} KiB, but only ${maxKibibytes} fit; remove them here, and keep them in a volume`,
+    ),
+  ];
+}
