@@ -15,9 +15,8 @@ const allowed = {
   components: site,
   // It has the host keys of a new site confirmed.
   "commands/init": [...site, "commands/*$", "commands/trust"],
-  // They restore a release's volumes, and one of them writes its versions.
+  // It restores a release's volumes, and writes its versions.
   "commands/rollback": [...site, "commands/*$", "commands/restore", "commands/update"],
-  "commands/drill": [...site, "commands/*$", "commands/restore"],
   "commands/*": [...site, "commands/*$"],
   "program/croft": ["program", "commands/run"],
   "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],
@@ -78,7 +77,11 @@ const laterLayers = {
   // These steps start a backup first, or wait for one that is running.
   "kubernetes/live/membership/leaving": ["backups/live/places"],
   "kubernetes/live/upgrade/upgrading": ["backups/live/places"],
-  "releases/live/upgrade/begin": ["backups/live/places", "backups/live/archive-comment"],
+  "releases/live/upgrade/begin": [
+    "backups/live/places",
+    "backups/live/archive-comment",
+    "backups/live/borg",
+  ],
   "storage/kinds/ceph-remount/kind": ["backups/live/places"],
 };
 

@@ -9,6 +9,17 @@ type Options = NonNullable<ParseArgsConfig["options"]>;
 /** For commands that ask for confirmation before they change something, so that scripts can skip the prompt. */
 export const yesOption = { yes: { type: "boolean" } } as const;
 
+/** For commands that choose a backup of a release. */
+export const skipOption = { "skip-repository": { type: "string", multiple: true } } as const;
+
+export const skipUsage =
+  "  --skip-repository HOST\n      go on without the backups that this present or former host has made; may be repeated";
+
+export function skippedIn(values: { readonly "skip-repository"?: string[] | undefined }) {
+  const skipRepositories = values["skip-repository"];
+  return skipRepositories && { skipRepositories };
+}
+
 /**
  * Parses a command line into options and positional arguments.
  * @param line the arguments after the command's name @param options all options of the command

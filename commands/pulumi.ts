@@ -1,8 +1,12 @@
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { inheritedVariable } from "../components/lifecycle/lease";
+import { heldLeases } from "../components/lifecycle/operation";
 import { planLocalVolumes } from "../components/volumes/plan";
 import type { Site } from "../inventory/site";
+import { UsageError } from "./command-line";
 import type { CommandContext } from "./run";
 
 /** The file with a stack's configuration. */
@@ -35,15 +39,24 @@ export const volumeTargets = (site: Site) =>
 export const buildOnly = (release: string, stack: string) =>
   `pulumi up --stack ${stack} --target '**:BuiltImages::releases-${release}'`;
 
-/** Runs Pulumi for the resources whose URNs match. It asks for the passphrase at most once. */
+export const up = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
+
+/** As a local backend and Pulumi Cloud say it. */
+const locked = /the stack is currently locked|Another update is currently in progress/;
+/** A `pulumi up` that has just freed a release's Lease, or that has met this command's, ends soon. */
+const lockedSeconds = 60;
+
+/**
+ * Runs Pulumi for the resources whose URNs match, with the Leases that this command has. It asks for the passphrase at most once.
+ */
 export function targetedPulumi(stack: string, context: CommandContext) {
   let environment: Promise<NodeJS.ProcessEnv> | undefined;
-  return async (args: readonly string[], targets: readonly string[]) => {
+  const run = async (args: readonly string[], targets: readonly string[]) => {
     const env = await (environment ??= withPassphrase(stack, context));
     const all = [...args, "--stack", stack, "--non-interactive", "--color", "never"];
     const child = spawn("pulumi", [...all, ...targets.flatMap((urn) => ["--target", urn])], {
       cwd: context.project,
-      env,
+      env: { ...env, [inheritedVariable]: heldLeases().join(" ") },
       stdio: ["ignore", "pipe", "pipe"],
     });
     let output = "";
@@ -53,4 +66,24 @@ export function targetedPulumi(stack: string, context: CommandContext) {
     const code = await new Promise((resolve) => child.on("close", resolve));
     return { succeeded: code === 0, output: output.trim() };
   };
+  return async (...given: Parameters<typeof run>) => {
+    const deadline = Date.now() + lockedSeconds * 1000;
+    for (let attempt = 1; ; attempt++) {
+      const result = await run(...given);
+      if (result.succeeded || !locked.test(result.output) || Date.now() > deadline) return result;
+      if (attempt === 1)
+        context.say(`Waiting for another run of Pulumi, which has locked the stack ${stack}.`);
+      await pause(5000);
+    }
+  };
+}
+
+/**
+ * A preview ignores the lock of a stack, so this runs an update of nothing before a release is stopped.
+ * @throws UsageError
+ */
+export async function requireUnlocked(pulumi: ReturnType<typeof targetedPulumi>): Promise<void> {
+  const { succeeded, output } = await pulumi(up, ["**:Nothing::*"]);
+  if (!succeeded)
+    throw new UsageError(`${output}\nNothing was stopped, since \`pulumi up\` would fail.`);
 }

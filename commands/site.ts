@@ -1,4 +1,8 @@
+import { setTimeout as pause } from "node:timers/promises";
 import { layers } from "../components/layers";
+import { heldLeases } from "../components/lifecycle/operation";
+import { stallSeconds } from "../components/lifecycle/watchdog";
+import { duration } from "../components/units";
 import { loadSite, type SiteFiles } from "../inventory/load";
 import { inventoryOf, readInventory } from "../inventory/project";
 import type { Site } from "../inventory/site";
@@ -6,6 +10,7 @@ import type { Session } from "../provider/kind";
 import { HostSession } from "../provider/ssh/host-session";
 import { Pool } from "../provider/ssh/pool";
 import { Probes } from "../provider/ssh/probes";
+import { UsageError } from "./command-line";
 import type { CommandContext, Dialogue } from "./run";
 
 /** What a command needs to work on the hosts of a stack. */
@@ -34,9 +39,25 @@ export function onSite<Args extends { readonly stack: string }>(
       progress: () => undefined,
     });
     try {
-      return await work(args, { ...context, site, session });
+      return await work(args, { ...context, ...limitedQuestions(context), site, session });
     } finally {
       await pool.close();
     }
+  };
+}
+
+/** A question that nobody answers must not keep a release's Lease, and with it the nightly backup, for ever. */
+function limitedQuestions({ ask, askSecretly }: Dialogue): Partial<Dialogue> {
+  const timeout = async () => {
+    await pause(stallSeconds * 1000, undefined, { ref: false });
+    throw new UsageError(
+      `\nNothing was changed, since there was no answer for ${duration(stallSeconds)}.`,
+    );
+  };
+  const limited = (prompt: (question: string) => Promise<string>) => (question: string) =>
+    heldLeases().length === 0 ? prompt(question) : Promise.race([prompt(question), timeout()]);
+  return {
+    ...(ask && { ask: limited(ask) }),
+    ...(askSecretly && { askSecretly: limited(askSecretly) }),
   };
 }

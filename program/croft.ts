@@ -18,6 +18,12 @@ function version(): string {
   return (JSON.parse(manifest) as { version: string }).version;
 }
 
+/** A connection to a host or an SSH agent that has stopped answering would keep the process alive. Its output is flushed first. */
+function exitSoon(): void {
+  const exit = () => void setTimeout(() => process.exit(), 2000).unref();
+  process.stdout.write("", () => process.stderr.write("", exit));
+}
+
 /** The command `croft`. */
 async function main([name = "--help", ...args]: readonly string[]): Promise<void> {
   if (["--help", "-h", "help"].includes(name)) return void process.stdout.write(usage);
@@ -31,7 +37,7 @@ async function main([name = "--help", ...args]: readonly string[]): Promise<void
   if ("load" in subcommand) {
     const { runCommand } = await import("../commands/run.js");
     process.exitCode = await runCommand(name, await subcommand.load(), args);
-    return;
+    return exitSoon();
   }
   process.argv.splice(2, Infinity, ...(subcommand.args ?? []), ...args);
   await subcommand.start();

@@ -66,6 +66,10 @@ export interface RunOptions {
   readonly plainStdin?: boolean;
   /** For a change that may lock us out: it is rolled back unless a new connection succeeds after it. @default unguarded */
   readonly guard?: Guard | undefined;
+  /** Takes what the script prints with `progress`. @default the session's `progress` */
+  readonly onProgress?: (text: string) => void;
+  /** Cancels the script. @default the session's */
+  readonly signal?: AbortSignal;
 }
 
 /** Changes hosts. */

@@ -8,7 +8,7 @@ import type { Session } from "./kind";
  * @throws the reason with which the session was aborted
  */
 export async function poll<T>(
-  session: Session,
+  session: Pick<Session, "signal">,
   seconds: number,
   check: () => Promise<T | undefined>,
   every = 1,

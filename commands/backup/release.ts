@@ -1,9 +1,9 @@
 import { releasesScriptPath } from "../../components/backups/live/places";
 import { planReleaseBackups } from "../../components/backups/plan";
-import { accessOf } from "../../provider/access";
-import { TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
-import { UsageError } from "../command-line";
 import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
+import { unlimitedSeconds } from "../../components/lifecycle/watchdog";
+import { accessOf } from "../../provider/access";
+import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 
 const BACK_UP = `if [ -f ${releasesScriptPath} ]; then sh ${releasesScriptPath} "$release"; else fact missing yes; fi`;
@@ -22,7 +22,7 @@ export async function backUpRelease(
   const { stdout, facts } = await session.run(
     accessOf(plan.by.host),
     { text: BACK_UP, vars: { release } },
-    { timeoutSeconds: TIMEOUT_SECONDS },
+    { timeoutSeconds: unlimitedSeconds, onProgress: say },
   );
   if ("missing" in facts)
     throw new UsageError(`the backups of ${release} are not set up yet; run \`pulumi up\` first`);

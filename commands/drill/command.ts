@@ -1,7 +1,14 @@
 import { loadArtifacts } from "../../artifacts/load";
 import { withBuiltTags } from "../../components/builds/tags";
 import { command } from "../../inventory/suggest";
-import { oneRelease, parseStackLine, UsageError } from "../command-line";
+import {
+  oneRelease,
+  parseStackLine,
+  skipOption,
+  skippedIn,
+  skipUsage,
+  UsageError,
+} from "../command-line";
 import type { Command } from "../run";
 import { onSite } from "../site";
 import { drill, type DrillArgs } from "./drill";
@@ -14,13 +21,22 @@ The copy reaches nothing but itself and DNS, and the release keeps running. If i
 
 After \`${command("update")}\`, this rehearses the upgrade. Otherwise it proves the backup.
 
-  --at TIME  use the newest backup whose time starts with TIME, like 2026-11-30`;
+  --at TIME  use the newest backup whose time starts with TIME, like 2026-11-30
+${skipUsage}`;
 
 /** @throws UsageError */
 export function parseDrill(line: readonly string[]): DrillArgs {
-  const { stack, values, positionals } = parseStackLine(line, { at: { type: "string" } });
+  const { stack, values, positionals } = parseStackLine(line, {
+    at: { type: "string" },
+    ...skipOption,
+  });
   const { at } = values;
-  return { stack, release: oneRelease(positionals), ...(at !== undefined && { at }) };
+  return {
+    stack,
+    release: oneRelease(positionals),
+    ...(at !== undefined && { at }),
+    ...skippedIn(values),
+  };
 }
 
 export const drillCommand: Command<DrillArgs> = {

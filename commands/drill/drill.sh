@@ -1,25 +1,17 @@
 # The steps of a drill of $release, whose copy is in $namespace.
 
-. ../../components/backups/live/in-container.sh
 . ../../components/kubernetes/live/node/node.sh
 
 annotate_pods() {
   on_node
-  administer
+  use_admin_kubeconfig
   kubectl -n "$namespace" annotate pods --all --overwrite "$PEERS_ANNOTATION=$peers" >/dev/null
-}
-
-# Fact `failed`: what the command has written to stderr.
-run_check() {
-  on_node
-  administer
-  run_in_container "$container" "$check" || fact failed "$said"
 }
 
 # Returns when its pods have ended.
 remove_namespace() {
   on_node
-  administer
+  use_admin_kubeconfig
   kubectl delete namespace -l "$DRILL_LABEL=$release" --timeout 240s >/dev/null
 }
 

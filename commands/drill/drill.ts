@@ -2,6 +2,16 @@ import type { ArtifactSources } from "../../artifacts/resolve";
 import { planReleaseBackups } from "../../components/backups/plan";
 import { missingBuilds } from "../../components/builds/missing";
 import { fieldsOf } from "../../components/kubernetes/live/api/fields";
+import { chosen, describeArchive } from "../../components/lifecycle/data/archives";
+import { type Destination, destinationsOf } from "../../components/lifecycle/data/destinations";
+import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
+import {
+  backupsOfRelease,
+  type RepositoryChoice,
+} from "../../components/lifecycle/data/repositories";
+import { claimsIn, unpack } from "../../components/lifecycle/data/restore";
+import { withLease } from "../../components/lifecycle/data/with-lease";
+import { hasStalled, runWatched } from "../../components/lifecycle/watchdog";
 import { surroundingsOf } from "../../components/releases/artifacts";
 import { imageFaults } from "../../components/releases/containers/images";
 import { Cluster } from "../../components/releases/live/upgrade/cluster";
@@ -17,19 +27,14 @@ import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { RemoteError } from "../../provider/ssh/errors";
-import { chosen, describeArchive, TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
 import { buildOnly } from "../pulumi";
-import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
-import { type Destination, destinationsOf } from "../../components/lifecycle/data/destinations";
-import { backupsOfRelease } from "../restore/release";
-import { claimsIn, unpack } from "../../components/lifecycle/data/restore";
 import type { SiteContext } from "../site";
 import { planCopy, refusalOf, scratchNamespace } from "./plan";
 import { type Copy, renderCopy } from "./render";
 import { askCopy, awaitPods, connectPods, drillScript, podsOf, runChecks } from "./steps";
 
-export interface DrillArgs {
+export interface DrillArgs extends RepositoryChoice {
   readonly stack: string;
   readonly release: string;
   /** Prefix of the backup's time, as listed. @default absent: the newest */
@@ -45,10 +50,9 @@ export async function drill(
   sources: ArtifactSources,
   context: SiteContext,
 ): Promise<boolean> {
-  const { site, session, say } = context;
+  const { site, session } = context;
   const release = releaseNamed(site, args.release);
   const { name } = release;
-  const namespace = scratchNamespace(name);
   const refusal =
     refusalOf(release) ?? imageFaults({ ...site, releases: [release] }, sources)[0]?.reason;
   if (refusal !== undefined) throw new UsageError(refusal);
@@ -58,7 +62,22 @@ export async function drill(
     throw new UsageError(
       `${missing}, and a drill builds nothing; build it first with \`${buildOnly(name, args.stack)}\`, which leaves ${name} alone`,
     );
-  const archives = await backupsOfRelease(release, context);
+  // It stops nothing, but a backup renames and prunes archives, and a second drill would remove the copy.
+  return withLease({ name: "drill", stack: args.stack }, release, context, (_, fenced) =>
+    drillBackup(args, release, sources, fenced),
+  );
+}
+
+async function drillBackup(
+  args: DrillArgs,
+  release: Release,
+  sources: ArtifactSources,
+  context: SiteContext,
+): Promise<boolean> {
+  const { site, session, say } = context;
+  const { name } = release;
+  const namespace = scratchNamespace(name);
+  const archives = await backupsOfRelease(release, args, context);
   if (archives.length === 0)
     throw new UsageError(
       `${name} has no backup yet; make one with \`${command("backup", `--release ${name} --stack ${args.stack}`)}\``,
@@ -75,7 +94,7 @@ export async function drill(
   const { changes } = original;
   const what = changes.length === 0 ? "with its present versions" : `with ${changes.join(", ")}`;
   say(`A copy of ${name} starts on the backup of ${backup.time}, ${what}.`);
-  await removeCopy(cluster, name, places);
+  await removeCopy(cluster, name, places, context);
   if (await cluster.get(`/api/v1/namespaces/${namespace}`, "application/json"))
     throw new UsageError(
       `the drill needs the namespace ${namespace}, which is in use; move what it has elsewhere, and delete it`,
@@ -99,13 +118,13 @@ export async function drill(
     isUnpacked = true;
     failure = await tryCopy(cluster, release, restored, { ...original, sources }, context);
   } catch (error) {
-    if (isUnpacked || !(error instanceof RemoteError)) throw error;
+    if (isUnpacked || hasStalled(error) || !(error instanceof RemoteError)) throw error;
     // Borg reports damaged data with a stack trace.
     const [, damage] = /^borg\.\S+Error: (.*)/m.exec(error.message) ?? [];
     failure = `the backup cannot be unpacked: ${damage ?? error.message.trim()}`;
   } finally {
     say("Removing the copy.");
-    await removeCopy(cluster, name, places);
+    await removeCopy(cluster, name, places, context);
     await note("note_removal");
   }
 
@@ -193,15 +212,15 @@ async function removeCopy(
   { session, access }: Cluster,
   release: string,
   places: readonly Destination[],
+  context: SiteContext,
 ) {
   await session.run(access, { text: drillScript("remove_namespace"), vars: { release } });
   const distinct = new Map(places.map((one) => [`${one.host.name}:${one.directory}`, one]));
   for (const { host, directory } of distinct.values()) {
     const vars = { directory, namespace: scratchNamespace(release) };
-    await session.run(
-      accessOf(host),
-      { text: drillScript("remove_data"), vars },
-      { timeoutSeconds: TIMEOUT_SECONDS },
-    );
+    await runWatched(context, accessOf(host), "removing the copy", {
+      text: drillScript("remove_data"),
+      vars,
+    });
   }
 }

@@ -1,7 +1,9 @@
 import { backupConstants } from "../../components/backups/live/places";
 import { isReady, type Pod, troubleOf } from "../../components/kubernetes/live/pods/pod";
 import { nodeConstants } from "../../components/kubernetes/live/shell";
+import { runStep } from "../../components/lifecycle/steps";
 import { quotableLines } from "../../components/releases/install/crashes";
+import { SlowImages } from "../../components/releases/install/slow-images";
 import { type Cluster, itemsAt } from "../../components/releases/live/upgrade/cluster";
 import {
   awaitWebApps,
@@ -9,7 +11,6 @@ import {
   isAnswer,
 } from "../../components/releases/live/upgrade/web-apps";
 import type { Release } from "../../components/releases/schema";
-import { SlowImages } from "../../components/releases/install/slow-images";
 import { backendsOf } from "../../components/releases/upgrade/plan";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
@@ -108,10 +109,15 @@ export async function runChecks(
     const pod = programs!.find((one) => one.name === container)?.pod;
     if (pod === undefined) continue;
     say(`Running \`check\` in ${container}.`);
-    const script = { text: drillScript("run_check"), vars: { namespace, pod, container, check } };
-    const { facts } = await session.run(access, script, { timeoutSeconds: 3700 });
-    if (facts["failed"] !== undefined)
-      return `\`check\` has failed in ${container}: ${quotableLines(facts["failed"], secrets).slice(-3).join(" ")}`;
+    const given = { pod, container, script: check };
+    const stderr = await runStep(session, access, {
+      step: "run_in_container",
+      release: name,
+      namespace,
+      arguments: given,
+    });
+    if (stderr !== null)
+      return `\`check\` has failed in ${container}: ${quotableLines(stderr, secrets).slice(-3).join(" ")}`;
   }
   return undefined;
 }

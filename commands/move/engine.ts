@@ -1,11 +1,22 @@
+import { loadArtifacts } from "../../artifacts/load";
+import { withBuiltTags } from "../../components/builds/tags";
+import { surroundingsOf } from "../../components/releases/artifacts";
+import { imageFaults } from "../../components/releases/containers/images";
 import { moveAdvice } from "../../components/releases/data/relocations";
+import { renderContainers } from "../../components/releases/render";
+import type { Release } from "../../components/releases/schema";
 import { UsageError } from "../command-line";
-import { guardTarget, targetedPulumi, volumeTargets } from "../pulumi";
+import { guardTarget, requireUnlocked, targetedPulumi, up, volumeTargets } from "../pulumi";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
+import { checkVersions } from "./prepare";
 
 /** Pulumi, limited to some releases and to what records where their volumes are. */
 export interface Engine {
+  /** Checks that `apply` would not upgrade the release. @returns what pulls its images @throws UsageError */
+  check(release: Release): Promise<() => Promise<void>>;
+  /** @throws UsageError if another run of Pulumi has locked the stack */
+  requireUnlocked(): Promise<void>;
   /** Checks that nothing but the move itself keeps `apply` from running. @returns the preview @throws UsageError */
   preview(releases: readonly string[]): Promise<string>;
   /** @throws Error with Pulumi's output */
@@ -23,6 +34,21 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
       `${output}\nNothing was changed, since \`pulumi up\` would fail after the move.`,
     );
   return {
+    check(release) {
+      // The lock file's path is relative to it. The preview reports the faults of builds.
+      process.chdir(context.project);
+      const { site } = withBuiltTags(context.site, context.project);
+      const sources = loadArtifacts(site);
+      const own = site.releases.find(({ name }) => name === release.name)!;
+      const [fault] = imageFaults({ ...site, releases: [own] }, sources);
+      if (fault !== undefined) throw new UsageError(`${fault.path}: ${fault.reason}`);
+      return checkVersions(
+        release,
+        renderContainers(own.programs!, surroundingsOf(site, sources)),
+        context,
+      );
+    },
+    requireUnlocked: () => requireUnlocked(pulumi),
     async preview(releases) {
       const guard = await pulumi(["preview"], [guardTarget]);
       const onlyMoves =
@@ -33,8 +59,7 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
       return rest.output;
     },
     async apply(releases) {
-      const args = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
-      const { succeeded, output } = await pulumi(args, [guardTarget, ...targetsOf(releases)]);
+      const { succeeded, output } = await pulumi(up, [guardTarget, ...targetsOf(releases)]);
       if (!succeeded)
         throw new Error(
           `${output}\nThe data have moved, but \`pulumi up\` has failed. Remove the cause, and run this command again.`,

@@ -1,4 +1,14 @@
-import type { Release } from "../../components/releases/schema";
+import {
+  currentLocations,
+  declaredLocations,
+  placeAt,
+  refreshShared,
+  requireWritable,
+  surveyFolders,
+} from "../../components/lifecycle/data/locations";
+import { mirror, routeBetween } from "../../components/lifecycle/data/rsync";
+import { type LeasedRelease, withLease } from "../../components/lifecycle/data/with-lease";
+import { runWatched } from "../../components/lifecycle/watchdog";
 import { counted, size } from "../../components/units";
 import {
   folderConstants,
@@ -8,18 +18,7 @@ import {
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { Pool } from "../../provider/ssh/pool";
-import { TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
-import {
-  currentLocations,
-  declaredLocations,
-  placeAt,
-  refreshShared,
-  requireWritable,
-  surveyFolders,
-} from "../../components/lifecycle/data/locations";
-import { whileLeased, whileStopped } from "../../components/lifecycle/data/release-volumes";
-import { mirror, routeBetween } from "../../components/lifecycle/data/rsync";
 import { agreed, type CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import type { Engine } from "./engine";
@@ -35,14 +34,26 @@ type Copy = Move & { readonly from: Location };
 
 const script = shellScripts(__dirname, "move.sh", folderConstants);
 
-/** Moves the data of all volumes to where the inventory declares them. @throws UsageError before anything has changed */
+/**
+ * Moves the data of all volumes to where the inventory declares them.
+ * @param leased the releases whose Leases it has already
+ * @throws UsageError before anything has changed
+ */
 export async function move(
-  { stack, yes }: MoveArgs,
+  args: MoveArgs,
   context: Context,
   engine: Engine,
+  leased: readonly LeasedRelease[] = [],
 ): Promise<boolean> {
+  const { stack, yes } = args;
   const { say } = context;
   const { moves, leftShared } = await findMoves(stack, context);
+  // It plans again with each Lease, since the operation that it has waited for may have changed the folders.
+  const next = moves.find(({ release }) => !leased.some((one) => one.release === release))?.release;
+  if (next !== undefined)
+    return withLease({ name: "move", stack }, next, context, (one, fenced) =>
+      move(args, fenced, engine, [...leased, one]),
+    );
   if (moves.length === 0) {
     await removeBarriers(leftShared, context);
     say("All volumes are where the inventory declares them. To move one, first edit it there:");
@@ -52,8 +63,11 @@ export async function move(
     return true;
   }
   const copies = moves.filter((one): one is Copy => one.from !== undefined);
-  const releases = [...new Set(moves.filter((one) => one.restarts).map((one) => one.release))];
-  const names = releases.map(({ name }) => name);
+  const stopping = leased.filter(({ release }) =>
+    moves.some((one) => one.restarts && one.release === release),
+  );
+  const names = stopping.map(({ release }) => release.name);
+  const pulls = await Promise.all(stopping.map(({ release }) => engine.check(release)));
   await requireRoom(copies, context);
   if (names.length > 0) say(await engine.preview(names));
   for (const line of moves.flatMap(describeMove)) say(line);
@@ -61,6 +75,7 @@ export async function move(
     say(`${names.join(", ")} will be stopped for a moment, and updated as above.`);
   if (!yes && !(await agreed(context, "move them"))) return false;
 
+  for (const pull of pulls) await pull();
   const pool = new Pool(context.env);
   try {
     for (const copy of copies) {
@@ -68,8 +83,11 @@ export async function move(
       await step("begin_copy", copy, copy.to, context);
       await copyData(copy, pool, context);
     }
-    await forAll(whileStopped, releases, context, async () => {
-      await forAll(whileLeased, releases, context, () => finish(moves, copies, pool, context));
+    if (names.length > 0) await engine.requireUnlocked();
+    await whileAllStopped(stopping, moves, async () => {
+      await copyRest(copies, pool, context);
+      for (const one of stopping) one.beginChange();
+      await switchOver(moves, context);
       if (names.length === 0) return;
       say(`Running \`pulumi up\` for ${names.join(", ")}.`);
       await engine.apply(names);
@@ -78,6 +96,11 @@ export async function move(
     await pool.close();
   }
   await removeBarriers(leftShared, context);
+  for (const one of stopping) {
+    const problem = await one.awaitReady();
+    if (problem !== undefined)
+      throw new Error(`${one.release.name}: its data have moved, but ${problem}`);
+  }
   say("Done. Run `pulumi up` for whatever else the inventory changes.");
   return true;
 }
@@ -120,12 +143,8 @@ async function step(name: string, { claim }: Volume, location: Location, context
   const { host, parent, mountPoint = "" } = placeAt(context.site, location, claim);
   const barrier = location === sharedStorage ? "yes" : "";
   const vars = { folder: parent, mount_point: mountPoint, barrier };
-  const options = { timeoutSeconds: TIMEOUT_SECONDS };
-  const { facts } = await context.session.run(
-    accessOf(host),
-    { text: script(name), vars },
-    options,
-  );
+  const what = `the step "${name.replaceAll("_", " ")}" in ${parent}`;
+  const { facts } = await runWatched(context, accessOf(host), what, { text: script(name), vars });
   if (facts["kept"] !== undefined)
     context.say(`  The former data stay in ${host.name}:${facts["kept"]} until you remove them.`);
   return facts;
@@ -148,31 +167,30 @@ async function requireRoom(copies: readonly Copy[], context: Context): Promise<v
 }
 
 /** @returns whether no file has vanished meanwhile */
-async function copyData({ claim, from, to }: Copy, pool: Pool, { site, say }: Context) {
+async function copyData({ claim, from, to }: Copy, pool: Pool, context: Context) {
+  const { site, say } = context;
   const { host, parent } = placeAt(site, to, claim);
   const route = routeBetween(
     placeAt(site, from, claim),
     { host, folder: `${parent}/incoming` },
     pool,
   );
-  const { files, bytes, complete } = await mirror(route, say);
+  const { files, bytes, complete } = await mirror(route, context);
   say(`  Copied ${counted(files, "file")} of ${size(bytes)}.`);
   return complete;
 }
 
-/** The source keeps its `data` until the destination has all of them, so an interruption never leaves a volume without. */
-async function finish(
-  moves: readonly Move[],
-  copies: readonly Copy[],
-  pool: Pool,
-  context: Context,
-): Promise<void> {
+async function copyRest(copies: readonly Copy[], pool: Pool, context: Context): Promise<void> {
   for (const copy of copies) {
     context.say(`Copying the rest of ${copy.claim}.`);
     await step("prepare_last_copy", copy, copy.to, context);
     if (!(await copyData(copy, pool, context)))
       throw new Error(`something still writes to ${copy.claim}; stop that, and run this again`);
   }
+}
+
+/** The source keeps its `data` until the destination has all of them, so an interruption never leaves a volume without. */
+async function switchOver(moves: readonly Move[], context: Context): Promise<void> {
   for (const one of moves) {
     if (one.from !== undefined) await step("accept_copy", one, one.to, context);
     for (const location of one.aside) await step("set_aside", one, location, context);
@@ -188,13 +206,14 @@ async function removeBarriers(volumes: readonly Volume[], context: Context): Pro
   for (const volume of volumes) await step("remove_barrier", volume, sharedStorage, context);
 }
 
-/** Does the work inside `whileStopped` or `whileLeased` of each release. */
-function forAll(
-  around: (release: Release, context: SiteContext, work: () => Promise<void>) => Promise<void>,
-  [first, ...others]: readonly Release[],
-  context: SiteContext,
+function whileAllStopped(
+  [first, ...others]: readonly LeasedRelease[],
+  moves: readonly Move[],
   work: () => Promise<void>,
 ): Promise<void> {
   if (first === undefined) return work();
-  return around(first, context, () => forAll(around, others, context, work));
+  const volumes = moves
+    .filter(({ release }) => release === first.release)
+    .map(({ claim }) => claim.split("/")[1]!);
+  return first.whileStopped(volumes, () => whileAllStopped(others, moves, work));
 }

@@ -1,6 +1,13 @@
 import { absolutePath } from "../../inventory/schema/texts";
 import { command } from "../../inventory/suggest";
-import { parseStackLine, UsageError, yesOption } from "../command-line";
+import {
+  parseStackLine,
+  skipOption,
+  skippedIn,
+  skipUsage,
+  UsageError,
+  yesOption,
+} from "../command-line";
 import type { Command } from "../run";
 import { onSite } from "../site";
 import { fetchCopy, withFetchedCopy } from "./copy";
@@ -30,7 +37,8 @@ interrupted, run it again.
   --at TIME    use the newest backup whose time starts with TIME, like 2026-11-30; by default the newest of all
   --from-copy  read the downloaded copy instead of the site's repositories; the state comes directly from the bucket
   --to FOLDER  restore into this folder on the host instead of the original location
-  --yes        do not ask for confirmation; for scripts`;
+  --yes        do not ask for confirmation; for scripts
+${skipUsage}`;
 
 /** @throws UsageError */
 export function parseRestore(line: readonly string[]): RestoreArgs {
@@ -41,10 +49,15 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
     cluster: { type: "boolean" },
     "fetch-copy": { type: "boolean" },
     "from-copy": { type: "boolean" },
+    ...skipOption,
     ...yesOption,
   });
   const { at, to, release, cluster = false, yes = false } = values;
   const [host, path, ...more] = positionals;
+  if (values["skip-repository"] && release === undefined)
+    throw new UsageError(
+      "--skip-repository applies to the backups of a release; add --release RELEASE, or leave it out",
+    );
   const others = [...positionals, ...(cluster ? ["--cluster"] : []), ...(to ? ["--to"] : [])];
   if (values["fetch-copy"]) {
     const rest = [
@@ -77,6 +90,7 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
     ...(to !== undefined && { to }),
     ...(release !== undefined && { release }),
     ...(values["from-copy"] && { fromCopy: true }),
+    ...skippedIn(values),
     cluster,
     yes,
   };

@@ -5,18 +5,18 @@ import {
   restoredFolder,
 } from "../../components/backups/live/bucket";
 import { type CopyPlan, planCopy } from "../../components/backups/plan-copy";
-import { size } from "../../components/units";
-import { folderConstants } from "../../components/volumes/live/folders";
-import { command } from "../../inventory/suggest";
-import { accessOf } from "../../provider/access";
-import { shellScripts } from "../../provider/shell-file";
-import { rows } from "../../provider/text";
 import {
   type Archive,
   chosen,
   lastOf,
   TIMEOUT_SECONDS,
 } from "../../components/lifecycle/data/archives";
+import { size } from "../../components/units";
+import { folderConstants } from "../../components/volumes/live/folders";
+import { command } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
+import { shellScripts } from "../../provider/shell-file";
+import { rows } from "../../provider/text";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
@@ -42,7 +42,8 @@ async function openCopy(stack: string, { site, session }: SiteContext) {
     );
   const { facts } = await run("survey_fetched");
   const fetched = (host: string) => facts[`fetched:${host}`];
-  return { plan, restored, run, fetched, isSetUp: facts["missing"] === undefined };
+  const hasAny = Object.keys(facts).some((name) => name.startsWith("fetched:"));
+  return { plan, restored, run, fetched, hasAny, isSetUp: facts["missing"] === undefined };
 }
 
 /** Downloads a copy of each host's repository to a folder beside the present ones. @throws UsageError */
@@ -89,10 +90,12 @@ function chooseCopies(
   at: string | undefined,
   say: SiteContext["say"],
 ): Copy[] {
-  const known = all.filter(({ host }) => sources.some(({ name }) => name === host));
+  // A former control plane has backups of releases. Its copy comes last, since it may have an older passphrase.
+  const known = all.filter(({ host }) => /^[a-z0-9][a-z0-9-]*$/.test(host));
+  const names = new Set([...sources.map(({ name }) => name), ...known.map(({ host }) => host)]);
   // Throws with the times that there are.
   chosen("the bucket", [...new Map(known.map((one) => [one.time, one])).values()], at);
-  return sources.flatMap(({ name }) => {
+  return [...names].flatMap((name) => {
     const own = known.filter(({ host }) => host === name);
     const copy = lastOf(own, at);
     if (copy === undefined) say(`${name}: no copy${at === undefined ? "" : ` of ${at}`}`);
@@ -106,8 +109,8 @@ function chooseCopies(
 
 /** The same context, in which the downloaded copies are the site's repositories. @throws UsageError */
 export async function withFetchedCopy(stack: string, context: SiteContext): Promise<SiteContext> {
-  const { plan, restored, fetched } = await openCopy(stack, context);
-  if (!plan.sources.some(({ name }) => fetched(name) !== undefined))
+  const { restored, hasAny } = await openCopy(stack, context);
+  if (!hasAny)
     throw new UsageError(
       `the copy has not been downloaded; run \`${command("restore", `--fetch-copy --stack ${stack}`)}\` first`,
     );

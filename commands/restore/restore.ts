@@ -1,8 +1,4 @@
 import { type HostBackupPlan, planBackups } from "../../components/backups/plan";
-import { didYouMean } from "../../inventory/suggest";
-import { accessOf } from "../../provider/access";
-import { shellFile } from "../../provider/shell-file";
-import { rows } from "../../provider/text";
 import {
   type Archive,
   archiveScript,
@@ -12,14 +8,22 @@ import {
   stalePathWarnings,
   TIMEOUT_SECONDS,
 } from "../../components/lifecycle/data/archives";
+import {
+  releaseArchives,
+  type RepositoryChoice,
+} from "../../components/lifecycle/data/repositories";
+import { didYouMean } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
+import { shellFile } from "../../provider/shell-file";
+import { rows } from "../../provider/text";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 import { restoreCluster } from "./cluster";
-import { releaseArchives, restoreRelease } from "./release";
+import { restoreRelease } from "./release";
 
 /** The parsed command line. */
-export interface RestoreArgs {
+export interface RestoreArgs extends RepositoryChoice {
   readonly stack: string;
   /** @default absent: list the backups of all hosts */
   readonly host?: string;
@@ -84,7 +88,9 @@ async function listAll(plans: readonly HostBackupPlan[], context: SiteContext): 
   }
   const releases = context.site.backups?.releases ?? [];
   if (releases.length > 0) {
-    const of = await releaseArchives(context);
+    const { of, unreadable } = await releaseArchives(context);
+    for (const [host, why] of unreadable)
+      context.say(`Backups of releases that ${host} has made are left out: ${why}`);
     for (const { name } of releases) context.say(`release ${name}: ${summary(of(name))}`);
   }
   return found.every(({ status }) => status === "fulfilled");

@@ -1,5 +1,12 @@
 import { command } from "../../inventory/suggest";
-import { oneRelease, parseStackLine, yesOption } from "../command-line";
+import {
+  oneRelease,
+  parseStackLine,
+  skipOption,
+  skippedIn,
+  skipUsage,
+  yesOption,
+} from "../command-line";
 import type { Command } from "../run";
 import { onSite } from "../site";
 import { projectOf } from "./project";
@@ -12,16 +19,24 @@ then, writes its versions into the inventory and the lock file, and runs \`pulum
 kept beside the restored ones. If it is interrupted, run it again.
 
   --at TIME  go back to the newest backup whose time starts with TIME, like 2026-11-30
-  --yes      do not ask for confirmation; for scripts`;
+  --yes      do not ask for confirmation; for scripts
+${skipUsage}`;
 
 /** @throws UsageError */
 export function parseRollback(line: readonly string[]): RollbackArgs {
   const { stack, values, positionals } = parseStackLine(line, {
     at: { type: "string" },
+    ...skipOption,
     ...yesOption,
   });
   const { at, yes = false } = values;
-  return { stack, release: oneRelease(positionals), ...(at !== undefined && { at }), yes };
+  return {
+    stack,
+    release: oneRelease(positionals),
+    ...(at !== undefined && { at }),
+    ...skippedIn(values),
+    yes,
+  };
 }
 
 export const rollbackCommand: Command<RollbackArgs> = {

@@ -7,10 +7,10 @@ import { Published } from "../../artifacts/published";
 import { missingBuilds } from "../../components/builds/missing";
 import { withBuiltTags } from "../../components/builds/tags";
 import { surroundingsOf } from "../../components/releases/artifacts";
-import { isBuiltImage } from "../../components/releases/schema/build";
 import { chartMetadata } from "../../components/releases/charts/metadata";
 import { renderContainers } from "../../components/releases/render";
 import type { Release } from "../../components/releases/schema";
+import { isBuiltImage } from "../../components/releases/schema/build";
 import {
   chartVersionKey,
   differingKeys,
@@ -21,7 +21,14 @@ import {
 import { parseImage } from "../../inventory/image-reference";
 import { withRole } from "../../inventory/site";
 import { UsageError } from "../command-line";
-import { buildOnly, guardTarget, targetedPulumi, volumeTargets } from "../pulumi";
+import {
+  buildOnly,
+  guardTarget,
+  requireUnlocked,
+  targetedPulumi,
+  up,
+  volumeTargets,
+} from "../pulumi";
 import { partsOf } from "../release-versions";
 import type { CommandContext } from "../run";
 import { filesOf, type SiteContext } from "../site";
@@ -39,9 +46,22 @@ export interface Project {
    * @throws UsageError
    */
   prepare(release: Release, versions: Versions): Promise<() => string[]>;
-  /** Runs `pulumi up` for the release. @throws Error with Pulumi's output */
+  /** @throws UsageError if another run of Pulumi has locked the stack */
+  requireUnlocked(): Promise<void>;
+  /** Runs `pulumi up` for the release, its Services and its network policies. @throws Error with Pulumi's output */
   apply(release: Release): Promise<void>;
+  /** Likewise for its ingress routes and exposed ports, which it does not need in order to start. */
+  applyRoutes(release: Release): Promise<void>;
 }
+
+/** Its Ingresses with their certificates, and its servers in the load balancers. No release has a dot or a blank in its name. */
+const routeTargets = ({ name }: Release) => [
+  ...["", ".*", " exempt"].map((rest) => `**::web-${name}${rest}`),
+  `**:HaproxyServer::*.release-${name}.*`,
+];
+
+/** What the routes of all releases share: Traefik with its middlewares and logins, the load balancers, and the firewalls. */
+const sharedTargets = ["**::web", "**::web.*", "**::balancer-*", "**:Firewall::*"];
 
 export function projectOf(stack: string, context: CommandContext & SiteContext): Project {
   const { project, session, say } = context;
@@ -57,7 +77,7 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
     guardTarget,
     ...volumeTargets(site),
     "**:KeptImages::*",
-    ...["releases", "ports"].map((layer) => `**::${layer}-${name}`),
+    ...["releases", "ports", "policies"].map((layer) => `**::${layer}-${name}`),
   ];
 
   const declared = ({ name, chart, values }: Release) => {
@@ -118,13 +138,28 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
         );
     },
 
+    requireUnlocked: () => requireUnlocked(pulumi),
+
     async apply(release) {
-      const args = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
-      const { succeeded, output } = await pulumi(args, targetsOf(release));
+      const { succeeded, output } = await pulumi(up, targetsOf(release));
       if (!succeeded)
         throw new Error(
           `${output}\nThe data are back, but \`pulumi up\` has failed. Remove the cause, and run this command again.`,
         );
+    },
+
+    async applyRoutes(release) {
+      // The shared resources may have other pending edits, so they are left alone unless this release needs them.
+      if ((await pulumi(["preview", "--expect-no-changes"], routeTargets(release))).succeeded)
+        return;
+      say(`Updating the routes and ports of ${release.name}.`);
+      const { succeeded, output } = await pulumi(up, [...routeTargets(release), ...sharedTargets]);
+      if (!succeeded)
+        throw new Error(
+          `${output}\n${release.name} runs its old versions again, but its routes are not updated. Run \`pulumi up --stack ${stack}\` for them.`,
+        );
+      if (site.dns || site.monitoring)
+        say("  DNS records and monitoring follow with the next `pulumi up`.");
     },
   };
 }

@@ -1,14 +1,30 @@
 import { upgradeSuffix } from "../../components/backups/live/places";
+import { chosen, inspectArchive } from "../../components/lifecycle/data/archives";
+import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
+import {
+  backupsOfRelease,
+  type Kept,
+  type RepositoryChoice,
+} from "../../components/lifecycle/data/repositories";
+import { exchange, newerFiles, unpack } from "../../components/lifecycle/data/restore";
+import { type LeasedRelease, withLease } from "../../components/lifecycle/data/with-lease";
 import { Cluster } from "../../components/releases/live/upgrade/cluster";
+import { pullImages } from "../../components/releases/live/upgrade/images";
 import { newestRevision } from "../../components/releases/live/upgrade/logs";
-import { progressOf, versionsIn, writeRecord } from "../../components/releases/live/upgrade/record";
+import {
+  halfRestored,
+  progressOf,
+  removeRecord,
+  versionsIn,
+  writeRecord,
+} from "../../components/releases/live/upgrade/record";
 import {
   awaitWebApps,
   describeResponse,
   isAnswer,
 } from "../../components/releases/live/upgrade/web-apps";
 import type { Release } from "../../components/releases/schema";
-import { backendsOf } from "../../components/releases/upgrade/plan";
+import { backendsOf, imageNodes } from "../../components/releases/upgrade/plan";
 import {
   describeVersions,
   sameVersions,
@@ -18,21 +34,14 @@ import { counted, duration, size } from "../../components/units";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
-import { chosen, inspectArchive } from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
-import {
-  releaseNamed,
-  whileLeased,
-  whileStopped,
-} from "../../components/lifecycle/data/release-volumes";
-import { backupsOfRelease, type Kept, planRestore } from "../restore/release";
-import { exchange, newerFiles, unpack } from "../../components/lifecycle/data/restore";
+import { planRestore } from "../restore/release";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 import { planVersions } from "./plan";
 import type { Project } from "./project";
 
-export interface RollbackArgs {
+export interface RollbackArgs extends RepositoryChoice {
   readonly stack: string;
   readonly release: string;
   /** Prefix of the backup's time, as listed. @default absent: the backup before the last upgrade */
@@ -50,11 +59,23 @@ export async function rollback(
   context: SiteContext,
   project: Project,
 ): Promise<boolean> {
+  const release = releaseNamed(context.site, args.release);
+  return withLease({ name: "rollback", stack: args.stack }, release, context, (leased, fenced) =>
+    rollBack(args, leased, fenced, project),
+  );
+}
+
+async function rollBack(
+  args: RollbackArgs,
+  leased: LeasedRelease,
+  context: SiteContext,
+  project: Project,
+): Promise<boolean> {
   const { site, session, say } = context;
-  const release = releaseNamed(site, args.release);
+  const { release } = leased;
   const { name } = release;
   const named = { release: name, namespace: release.namespace };
-  const backup = chooseBackup(args, await backupsOfRelease(release, context));
+  const backup = chooseBackup(args, await backupsOfRelease(release, args, context));
   const restoreIt = command(
     "restore",
     `--release ${name} --at "${backup.time}" --stack ${args.stack}`,
@@ -78,8 +99,11 @@ export async function rollback(
     say(`To go back to the data of that time too, run \`${restoreIt}\`.`);
     return true;
   }
+  if (args.at === undefined && record !== undefined && record.restored === undefined)
+    refuseOlderBackup(name, backup, recorded, record.from);
   const isRestored =
-    record?.restored === backup.name && (hasStarted ? sameVersions(running, versions) : isHeld);
+    record?.restored === backup.name &&
+    (sameVersions(running, versions) || (isHeld && !hasStarted));
 
   let restore: Awaited<ReturnType<typeof planRestore>> | undefined;
   if (isRestored) say(`An interrupted rollback has restored the data of ${backup.time}.`);
@@ -97,25 +121,35 @@ export async function rollback(
   const write = await project.prepare(release, versions);
   if (!args.yes && !(await agreed(context, "roll it back"))) return false;
 
+  if (release.programs !== undefined) {
+    const upcoming = { values: newest.config ?? {}, versions, known: versions };
+    await pullImages(session, upcoming, imageNodes(site), say);
+  }
   if (restore !== undefined) {
     say(`Unpacking the backup on ${backup.by.host.name}.`);
-    await whileLeased(release, context, () => unpack(restore.source, restore.all, context));
+    await unpack(restore.source, restore.all, context);
   }
-  await whileStopped(release, context, async () => {
-    if (restore !== undefined)
-      await whileLeased(release, context, () => exchange(restore.source, restore.all, context));
-    // By this, `pulumi up` knows that the data are already those of the versions that it is given.
-    await writeRecord(cluster, named, {
-      from: versions,
-      images,
-      answered: [],
-      restored: backup.name,
-    });
+  await project.requireUnlocked();
+  // By this, `pulumi up` knows whether the data are already those of the versions that it is given.
+  const note = (restored: string) =>
+    writeRecord(cluster, named, { from: versions, images, answered: [], restored });
+  await leased.whileStopped(restore?.all.map((one) => one.name) ?? [], async () => {
+    leased.beginChange();
+    if (restore !== undefined) {
+      await note(halfRestored);
+      await exchange(restore.source, restore.all, context);
+    }
+    await note(backup.name);
     const written = write();
     if (written.length > 0) say(`Wrote ${written.join(" and ")}.`);
     say(`Running \`pulumi up\` for ${name}.`);
     await project.apply(release);
   });
+  await project.applyRoutes(release);
+  await removeRecord(cluster, named);
+  const problem = await leased.awaitReady();
+  if (problem !== undefined)
+    throw new Error(`${name}: its versions and data are back, but ${problem}`);
   return reportWebApps(release, cluster, context);
 }
 
@@ -129,6 +163,23 @@ function chooseBackup({ release, stack, at }: RollbackArgs, archives: readonly K
     archives.length === 0
       ? `${release} has no backup yet, so there is nothing to go back to; \`pulumi up --stack ${stack}\` makes one before each upgrade`
       : `${release} has no backup from before an upgrade; choose one of its others with --at: ${times}`,
+  );
+}
+
+/**
+ * An upgrade that has ended before its backup leaves that of the upgrade before, which is one version too old.
+ * @param worked the versions before the unfinished upgrade @throws UsageError
+ */
+function refuseOlderBackup(
+  name: string,
+  { time }: Kept,
+  recorded: Versions,
+  worked: Versions,
+): void {
+  if (Object.keys(worked).every((key) => worked[key] === recorded[key])) return;
+  throw new UsageError(
+    `the last upgrade of ${name} has made no backup, and that of ${time} is from before an earlier one. To cancel the last upgrade, ` +
+      `undo its edit of the inventory, and run \`pulumi up\`. To go back further, add --at "${time}"`,
   );
 }
 

@@ -43,6 +43,7 @@ report_backups() {
   [ ! -f "$BACKUP_HOME/repository" ] || fact since "$(stat -c %Y "$BACKUP_HOME/repository")"
   if [ -f "$BACKUP_HOME/done" ]; then fact newest "$(stat -c %Y "$BACKUP_HOME/done")"; else report_paths; fi
   if systemctl -q is-failed "$BACKUP_UNIT"; then fact failed "$(last_log_lines "$BACKUP_UNIT")"; fi
+  if [ "$(systemctl is-active "$BACKUP_UNIT")" = activating ]; then fact running yes; fi
   for note in "$SIZES_FOLDER"/*; do [ ! -f "$note" ] || factf "sizes:${note##*/}" <"$note"; done
   for release in $releases; do
     [ ! -f "$PROBLEMS_FOLDER/$release" ] || factf "problem:$release" <"$PROBLEMS_FOLDER/$release"

@@ -1,5 +1,4 @@
 import { planExposure } from "../../components/exposure";
-import type { Exposure } from "../../components/outputs";
 import { healthTopics } from "../../components/health/check";
 import {
   appliesTo,
@@ -11,6 +10,7 @@ import {
   type Verdict,
   verdictOf,
 } from "../../components/health/topic";
+import type { Exposure } from "../../components/outputs";
 import type { Host, Site } from "../../inventory/site";
 import { findHazards, hazardsProbe } from "./hazards/hazards";
 import { hostProblems, hostQuestions, type HostStatus, hostStatus, outages, upkeep } from "./hosts";
@@ -19,6 +19,7 @@ import { alerts } from "./topics/alerts";
 import { backups } from "./topics/backups";
 import { certificates } from "./topics/certificates";
 import { jobs } from "./topics/jobs";
+import { operationNotes, operationQuestions } from "./topics/operations";
 import { ups } from "./topics/ups";
 import { volumes } from "./topics/volumes";
 
@@ -65,7 +66,12 @@ export interface Report {
 /** All that a host is asked. */
 export function planQuestions(site: Site, host: Host): Questions {
   const ofTopics = Object.values(topics).map((topic) => topic.questions(site, host));
-  return Object.assign({ hazards: hazardsProbe(site, host) }, hostQuestions, ...ofTopics);
+  return Object.assign(
+    { hazards: hazardsProbe(site, host) },
+    hostQuestions,
+    operationQuestions(site, host),
+    ...ofTopics,
+  );
 }
 
 export function reportOf(survey: Survey): Report {
@@ -85,7 +91,7 @@ export function reportOf(survey: Survey): Report {
       ...verdictOf("hazards", hazardsOf, survey).problems,
       ...upkeep(hosts, stack),
     ],
-    notes: layers.flatMap(({ notes }) => notes),
+    notes: [...operationNotes(survey), ...layers.flatMap(({ notes }) => notes)],
     hosts,
     layers: Object.fromEntries(
       layers.map(({ name, state, summary }) => [name, { state, summary }]),

@@ -87,6 +87,14 @@ report_jobs() {
   fact jobs "$found"
 }
 
+# Fact `leases`: those with $label, as JSON.
+report_leases() {
+  on_node
+  own_server
+  found=$(timeout "$TIMEOUT" kubectl --server "https://$server" get leases -A -l "$label" -o json)
+  fact leases "$found"
+}
+
 # Facts `inactive`: those of $units that are not running; and `variables` of $ups, or the `error` of asking for them.
 report_ups() {
   for unit in $units; do systemctl --quiet is-active "$unit" || echo "$unit"; done | factf inactive

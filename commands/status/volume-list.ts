@@ -1,16 +1,17 @@
 import { releaseSeries } from "../../components/backups/live/places";
 import { planReleaseBackups } from "../../components/backups/plan";
+import { clusterObjects } from "../../components/health/cluster-objects";
+import { askedFor, type Survey } from "../../components/health/topic";
+import { declaredLocations } from "../../components/lifecycle/data/locations";
+import { placeOfClaim, volumesOf } from "../../components/lifecycle/data/release-volumes";
 import { isWithin } from "../../components/releases/containers/containers";
 import type { Release } from "../../components/releases/schema";
+import { size } from "../../components/units";
 import { localFolder } from "../../components/volumes/live/local-disk";
+import { localVolumes } from "../../components/volumes/local";
 import { claimFolder } from "../../components/volumes/plan";
 import type { Host, Site } from "../../inventory/site";
 import { rows, words } from "../../provider/text";
-import { declaredLocations } from "../../components/lifecycle/data/locations";
-import { placeOfClaim, volumesOf } from "../../components/lifecycle/data/release-volumes";
-import { size } from "../../components/units";
-import { clusterObjects } from "../../components/health/cluster-objects";
-import { askedFor, type Survey } from "../../components/health/topic";
 
 /** A folder with the data of an application. */
 export interface Volume {
@@ -23,7 +24,10 @@ export interface Volume {
   readonly elsewhere?: boolean;
   /** Undefined if it is unused, or if the inventory does not show whose it is. */
   readonly release: Release | undefined;
+  /** Whether the inventory declares it, or the cluster has its claim. */
   readonly used: boolean;
+  /** What is wrong with the PersistentVolumeClaim of a used volume. @default absent: nothing */
+  readonly claimState?: "is being deleted" | "is missing" | undefined;
   /** Whether a backup is declared that has it. */
   readonly covered: boolean;
   /** Undefined if it was not measured in time. */
@@ -125,9 +129,7 @@ function listClaims(survey: Survey): Volume[] {
   const { site } = survey;
   const facts = askedFor(survey, "claims")[0]?.facts ?? {};
   const sizes = parseSizes(facts["sizes"]);
-  const inCluster = clusterObjects(survey)
-    ?.filter(({ kind }) => kind === "PersistentVolumeClaim")
-    .map(({ namespace, metadata }) => `${namespace}/${metadata.name}`);
+  const objects = clusterObjects(survey);
   const backedUp = site.releases.filter(({ name }) =>
     site.backups?.releases?.some((one) => one.name === name),
   );
@@ -137,8 +139,22 @@ function listClaims(survey: Survey): Volume[] {
     const [name = "", state] = words(row);
     const [namespace = "", claim = ""] = name.split("/");
     const folder = claimFolder(site, name);
-    const used = state === "used" && (inCluster?.includes(name) ?? true);
     const near = site.releases.filter((one) => one.namespace === namespace);
+    const beside = objects?.filter((one) => one.namespace === namespace);
+    const live = beside?.find(
+      ({ kind, metadata }) => kind === "PersistentVolumeClaim" && metadata.name === claim,
+    );
+    // The inventory does not show the claims of a chart, but the scheduler names the one that a pod waits for.
+    const isWanted =
+      near.some((one) => declaredLocations(site, one).has(name)) ||
+      beside?.some(({ status }) =>
+        status.conditions?.some(({ message }) =>
+          message?.includes(`persistentvolumeclaim "${claim}"`),
+        ),
+      );
+    const isMissing = beside === undefined ? state !== "used" : live === undefined;
+    const used = isWanted === true || !isMissing;
+    const isLocal = localVolumes(site).some((one) => one.claim === name);
     const charts = near.filter(({ programs }) => programs === undefined);
     // Only its backup knows the claims of a chart. Before the first one, all in its namespace count.
     const isOf = (chart: Release) =>
@@ -152,7 +168,13 @@ function listClaims(survey: Survey): Volume[] {
       name,
       isClaim: true,
       release: used ? release : undefined,
-      used,
+      used: used && !(isLocal && isMissing),
+      elsewhere: isLocal,
+      claimState: isMissing
+        ? "is missing"
+        : live?.metadata.deletionTimestamp
+          ? "is being deleted"
+          : undefined,
       covered:
         (owner !== undefined && backedUp.includes(owner)) ||
         isInFolders(site, folder, placeOfClaim(site, namespace, claim).folder),

@@ -29,7 +29,11 @@ files() {
 sizes() { sh "$SIZES_PROGRAM" || echo "the size of this backup was not recorded" >&2; }
 saved=yes
 if [ "${cluster-}" = yes ]; then snapshot || saved=no; fi
-files && sizes || exit
+files && sizes
+code=$?
+# One host backs up the releases too. In this run, they do not compete for the repository, and a failure is reported like any other.
+[ ! -f "$RELEASES_PROGRAM" ] || sh "$RELEASES_PROGRAM" || exit
+[ "$code" = 0 ] || exit "$code"
 [ "$saved" = yes ] || { echo "error: there is no snapshot of the cluster in this backup" >&2; exit 1; }
 touch "$HOME/done"
 # For the node exporter, on a host that has one.

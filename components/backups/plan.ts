@@ -1,11 +1,11 @@
-import { isWithin } from "../../inventory/validate/mounts";
 import { type Host, mountingHosts, type Site, withRole } from "../../inventory/site";
+import { isWithin } from "../../inventory/validate/mounts";
 import type { ComponentFault } from "../refuse";
-import type { Allowance } from "../releases/schema/allowances";
 import { writablePaths } from "../releases/data/host-folders";
+import type { Allowance } from "../releases/schema/allowances";
 import { sharedFilesOf } from "../shared-files";
 import { volumesDirectory } from "../volumes/plan";
-import { alias, folderAt, home } from "./live/places";
+import { alias, home } from "./live/places";
 import type { Backups, OwnFolder, ReleaseBackup, Target } from "./schema";
 
 /** The backups of one host. */
@@ -92,17 +92,6 @@ export function releaseBackupHosts(site: Site): HostBackupPlan[] {
   return planBackups(site)
     .filter(({ host }) => host.roles.includes("control-plane"))
     .sort((a, b) => rank(a) - rank(b));
-}
-
-/**
- * Another way to read the repository of a host that is not on: through a backup server, which has it as a folder.
- * @returns undefined if there is none, as with an external server, whose key only that host has
- */
-export function throughServer(site: Site, plan: HostBackupPlan): HostBackupPlan | undefined {
-  const { to } = site.backups!;
-  const server = "folder" in to ? firstPresent(backupServers(site, to)) : undefined;
-  if (server?.state !== "present") return undefined;
-  return { ...plan, host: server, repository: folderAt(plan.repository) };
 }
 
 /** @returns undefined if `backups` names no release */

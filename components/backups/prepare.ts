@@ -5,5 +5,15 @@ import { planCopy } from "./plan-copy";
 export const prepareBackups: PreparationOf = (site, host) => {
   if (site.backups === undefined) return {};
   const copies = planCopy(site)?.host.name === host.name;
-  return { packages: ["borgbackup", "borgmatic", ...(copies ? ["rclone"] : [])] };
+  const { to, releases = [] } = site.backups;
+  // It unpacks the backups that a lost control plane has made, and sends them to the nodes.
+  const restores = releases.length > 0 && "folder" in to && to.host === host.name;
+  return {
+    packages: [
+      "borgbackup",
+      "borgmatic",
+      ...(copies ? ["rclone"] : []),
+      ...(restores ? ["rsync"] : []),
+    ],
+  };
 };

@@ -1,96 +1,72 @@
-import { quote, shellScripts } from "../../provider/shell-file";
-import { nodeConstants } from "../kubernetes/live/shell";
-import { stopScriptSeconds } from "../kubernetes/live/pods/stopping";
-import { allowAdvice } from "../releases/schema/allowances";
-import { leaseConstants } from "../releases/live/lease";
+import { posix } from "node:path";
+import { shellScripts } from "../../provider/shell-file";
+import { words } from "../../provider/text";
+import { packageFiles, runStored } from "../lifecycle/package";
+import { stallSeconds } from "../lifecycle/watchdog";
 import { folderConstants, foldersScript } from "../volumes/live/folders";
+import { borgEnvironment } from "./live/borg";
 import {
   backupConstants,
-  backupScriptPath,
-  longestBackupSeconds,
+  releaseSettingsPath,
   releasesScriptPath,
   resumeUnit,
 } from "./live/places";
 import type { ReleaseBackupsPlan } from "./plan";
-import { backupScript } from "./render";
 import type { Backups } from "./schema";
 
-/** The additional and replaced files of the host that backs up releases, by path. */
+/** The additional files of the host that backs up releases, by path. */
 export function renderReleaseFiles(
   plan: ReleaseBackupsPlan,
   keep: Backups["keep"],
 ): Record<string, string> {
+  const folder = posix.dirname(releasesScriptPath);
   return {
-    [releasesScriptPath]: renderScript(plan, keep),
+    ...packageFiles(folder),
+    [releaseSettingsPath]: `${JSON.stringify(settingsOf(plan, keep), undefined, 2)}\n`,
+    [releasesScriptPath]: borgEnvironment + runStored(folder, `${releaseSettingsPath} "$@"`),
     [`/etc/systemd/system/${resumeUnit}`]: resumeUnitText,
-    // In one run, so that no stopped release waits for the repository, and a failure is reported like any other.
-    [backupScriptPath]: backupScript.replace(
-      "\nfiles && sizes || exit\n",
-      `\nfiles && sizes\ncode=$?\nsh ${releasesScriptPath} && [ $code = 0 ] || exit\n`,
-    ),
   };
 }
 
-/** Spec of the pods that look for misplaced data on a node, and that read its local volumes. The script fills in the names. */
-const nodePod = {
-  nodeName: "@NODE@",
-  automountServiceAccountToken: false,
-  hostNetwork: true,
-  tolerations: [{ operator: "Exists" }],
-  volumes: [{ name: "host", hostPath: { path: "/" } }],
-  containers: [
-    {
-      name: "@POD@",
-      resources: { requests: { memory: "16Mi" }, limits: { memory: "512Mi" } },
-      volumeMounts: [{ name: "host", mountPath: "/host", readOnly: true }],
-    },
-  ],
-};
-
-/** How long a release stays stopped after the backup before its upgrade. Helm takes a few seconds to replace its workloads. */
-const handoverSeconds = 120;
-
-function renderScript({ by, directory, releases }: ReleaseBackupsPlan, keep: Backups["keep"]) {
-  const script = shellScripts(__dirname, "releases.sh", {
-    ...nodeConstants,
-    ...backupConstants,
-    ...leaseConstants,
-    ...folderConstants,
-    STOP_SCRIPT_SECONDS: stopScriptSeconds,
-    // The script appends the release's name.
-    ALLOW_FORCED_STOP: allowAdvice("", "forced-stop"),
-    ALLOW_WRITES_OUTSIDE: allowAdvice("", "writes-outside-volumes"),
-    FIND_MISPLACED: shellScripts(
-      __dirname,
-      "../releases/live/misplaced.sh",
-    )("folders=$1; find_misplaced 2>/dev/null"),
-    NODE_POD: JSON.stringify({ spec: nodePod }),
-    MEASURE_COPY: foldersScript('copy_mebibytes "$1"'),
-    HANDOVER_SECONDS: handoverSeconds,
-    READER_SECONDS: longestBackupSeconds,
-  });
-  const names = releases.map(({ name }) => name).join(" ");
-  const vars = {
+/** The class `Settings` of components/lifecycle/croft_lifecycle/settings.py. */
+function settingsOf({ by, directory, releases }: ReleaseBackupsPlan, keep: Backups["keep"]) {
+  const misplacedScript = shellScripts(__dirname, "../releases/live/misplaced.sh");
+  const sizesScript = shellScripts(__dirname, "live/sizes.sh", backupConstants);
+  return {
     repository: by.repository,
-    own_node: by.host.name,
+    node: by.host.name,
     directory,
-    releases: names,
-    ...keep,
+    keep,
+    releases: Object.fromEntries(
+      releases.map(({ name, namespace, before, allow, paths }) => [
+        name,
+        { namespace, before, allow, paths },
+      ]),
+    ),
+    stall_seconds: stallSeconds,
+    resume_unit: resumeUnit,
+    rsync_options: words(folderConstants.RSYNC_OPTIONS),
+    files: {
+      home: backupConstants.BACKUP_HOME,
+      cache_version: backupConstants.CACHE_VERSION_NOTE,
+      cluster_only: backupConstants.CLUSTER_ONLY,
+      lock: backupConstants.RELEASES_LOCK,
+      problems: backupConstants.PROBLEMS_FOLDER,
+      sizes: backupConstants.SIZES_FOLDER,
+      stopped: `${backupConstants.BACKUP_HOME}/held`,
+    },
+    // The backup shares these shell functions with `status`, `move`, `restore` and the backups of hosts.
+    scripts: {
+      ...Object.fromEntries(
+        ["copy_mebibytes", "distrust_recent", "free_mebibytes", "make_folder"].map((name) => [
+          name,
+          foldersScript(`${name} "$@"`),
+        ]),
+      ),
+      find_misplaced: misplacedScript("folders=$1; find_misplaced 2>/dev/null"),
+      note_sizes: sizesScript('note_sizes "$@"'),
+    },
   };
-  return [
-    ...Object.entries(vars).map(([name, value]) => `${name}=${quote(String(value))}`),
-    "as_declared() {",
-    "  case $release in",
-    ...releases.map(({ name, namespace, before, allow, paths }) => {
-      const call = ['"$1"', ...Object.entries(before).flat().map(quote)].join(" ");
-      const its = `namespace=${namespace} allow=${quote(allow.join(" "))} paths=${quote(paths.join("\n"))}`;
-      return `    ${quote(name)}) ${its}; ${call} ;;`;
-    }),
-    "    *) give_up 'its backups are not set up yet; run `pulumi up` first' ;;",
-    "  esac",
-    "}",
-    script('back_up_releases "$@"'),
-  ].join("\n");
 }
 
 /** The unit retries until the cluster answers. */
@@ -102,4 +78,5 @@ StartLimitIntervalSec=0
 ExecStart=/bin/sh ${releasesScriptPath} --resume
 Restart=on-failure
 RestartSec=15
+SuccessExitStatus=143
 `;

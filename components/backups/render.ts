@@ -1,16 +1,16 @@
 import { stringify } from "yaml";
-import { shellFile, shellScripts } from "../../provider/shell-file";
 import type { Host } from "../../inventory/site";
-import type { Backups } from "./schema";
+import { shellFile, shellScripts } from "../../provider/shell-file";
 import {
   alias,
   backupConstants,
+  backupScriptPath,
   cacheVersionNote,
   configuration,
   home,
   knownHosts,
   passphrase,
-  backupScriptPath,
+  releasesScriptPath,
   resumeUnit,
   sizesScriptPath,
   sshConfiguration,
@@ -18,6 +18,7 @@ import {
   unit,
 } from "./live/places";
 import type { HostBackupPlan } from "./plan";
+import type { Backups } from "./schema";
 
 /**
  * Uses sections, which Debian 12's borgmatic requires and later versions still read. Omits `checks`, because 1.5 rejects its
@@ -89,7 +90,10 @@ export function renderKeyOptions({ meshAddress }: Host, ...folders: readonly str
 }
 
 /** The script that the unit runs. */
-export const backupScript = shellFile(__dirname, "backup.sh", { SIZES_PROGRAM: sizesScriptPath });
+export const backupScript = shellFile(__dirname, "backup.sh", {
+  RELEASES_PROGRAM: releasesScriptPath,
+  SIZES_PROGRAM: sizesScriptPath,
+});
 
 /** The script that records the backup's size after the host's files are backed up. */
 export const sizesScript = shellScripts(

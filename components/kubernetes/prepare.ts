@@ -21,7 +21,8 @@ const ipv6 = {
 export const prepareKubernetes: PreparationOf = (site, host) =>
   isNode(host)
     ? {
-        packages,
+        // Python runs the lifecycle of releases, and its watchdog.
+        packages: [...packages, "python3"],
         memoryMiB:
           (host.roles.includes("control-plane") ? controlPlaneMiB : 0) +
           (host.roles.includes("worker") ? workerMiB : 0),

@@ -2,6 +2,7 @@ import { stringify } from "yaml";
 import type { Site } from "../../inventory/site";
 import { scheduledJobs } from "../releases/containers/jobs";
 import { graceSeconds } from "../releases/containers/schedule";
+import { claimsVolumes } from "../volumes/plan";
 import { type Alert, heartbeatAlert } from "./alerts-schema";
 import { scrapedContainers } from "./targets";
 import { upsAlerts } from "./ups";
@@ -106,6 +107,17 @@ const copyAlerts: Readonly<Record<string, Alert>> = {
   },
 };
 
+const lifecycleAlerts: Readonly<Record<string, Alert>> = {
+  OperationStalled: {
+    expr: "time() - max by (release, operation) (croft_operation_stalled_seconds) < 86400",
+    for: "0s",
+    summary:
+      "The {{ $labels.operation }} of the release {{ $labels.release }} has stalled, and was ended",
+    description:
+      "A disk, a mount or the backup server may hang. `npx croft status` says whether the release runs.",
+  },
+};
+
 const jobAlerts: Readonly<Record<string, Alert>> = {
   JobFailed: {
     expr: "max by (namespace, cronjob) (croft_job_failed) > 0",
@@ -146,6 +158,7 @@ const metricsAlerts: Readonly<Record<string, Alert>> = {
 
 /** Prometheus's file with Croft's rules. Those of a feature are left out on sites without it, which thus see no change. */
 export function renderAlerts(site: Site): string {
+  const hasData = site.releases.some(claimsVolumes) || (site.backups?.releases ?? []).length > 0;
   return renderRules("home", {
     ...alerts,
     ...(scheduledJobs(site.releases).length > 0 && jobAlerts),
@@ -153,6 +166,7 @@ export function renderAlerts(site: Site): string {
     ...(scrapedContainers(site).length > 0 && metricsAlerts),
     ...(site.ups && upsAlerts),
     ...(site.backups?.copyTo && copyAlerts),
+    ...(hasData && lifecycleAlerts),
   });
 }
 

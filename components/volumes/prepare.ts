@@ -12,7 +12,7 @@ export const prepareVolumes: PreparationOf = (site, host) => ({
 function copying(site: Site, host: Host): Preparation {
   const [shared] = sharedFilesOf(site);
   const hasFolders = isNode(host) || shared?.origin?.host === host || shared?.hosts.includes(host);
-  return hasFolders && site.releases.some(claimsVolumes) ? { packages: ["rsync"] } : {};
+  return hasFolders && site.releases.some(claimsVolumes) ? { packages: ["python3", "rsync"] } : {};
 }
 
 /**

@@ -23,7 +23,11 @@ export class HostSession implements Session {
   }
 
   run(access: HostAccess, script: Script, options: RunOptions = {}): Promise<Answer> {
-    const { pool, context } = this;
+    const { pool } = this;
+    const context = {
+      signal: options.signal ?? this.signal,
+      progress: options.onProgress ?? ((text: string) => this.progress(text)),
+    };
     const apply = (wrapped: Script) => run(pool, access, wrapped, options, context);
     const { guard } = options;
     return guard === undefined ? apply(script) : guarded(pool, access, script, guard, apply);

@@ -29,11 +29,9 @@ function declare(nfs: object | undefined): void {
 beforeAll(async () => {
   LabSite.declare(stack, inventoryOf(stack, { idle: [] }));
   site = await LabSite.bare(stack);
-  // Each is there for the end as soon as it has started, even if the other does not.
-  await Promise.all([
-    startMachine(stack, { name: "files", number: 51 }).then((machine) => (server = machine)),
-    startMachine(stack, { name: "user", number: 52 }).then((machine) => (client = machine)),
-  ]);
+  // One after another, since the first one installs QEMU and builds the image.
+  server = await startMachine(stack, { name: "files", number: 51 });
+  client = await startMachine(stack, { name: "user", number: 52 });
   declare({ host: "files", directory: "/srv/share", mountPoint });
   await site.up();
 });

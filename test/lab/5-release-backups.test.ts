@@ -122,6 +122,45 @@ test("a release comes back as it was when it had ended, and the others go on", a
   expect(await others()).toBe(running);
 });
 
+test.each(["is being deleted", "is missing"])(
+  "a claim that %s is not called unused, and one `pulumi up` repairs it",
+  async (state) => {
+    await data.kubectl("-n ledger delete pvc ledger-data --wait=false");
+    if (state === "is missing") {
+      await data.kubectl("-n ledger delete pods --all");
+      await eventually(
+        "the provisioner",
+        120,
+        async () => (await data.site.on("node1", `ls ${folder}`)).includes("released") || undefined,
+      );
+    }
+    const pods = () => data.kubectl("-n ledger get pods -o name");
+    const before = await pods();
+    const { code, said } = await data.croft("backup", "--release", "ledger");
+    expect([code, said, await pods()]).toEqual([
+      1,
+      expect.stringMatching(/ledger-data was deleted.*Run `pulumi up`/),
+      before,
+    ]);
+    const status = (await data.croft("status")).said;
+    expect(status).toContain(`volume ledger/ledger-data: its PersistentVolumeClaim ${state}`);
+    expect(status).not.toContain("volumes.erase");
+    await data.site.up();
+    expect(await inLedger("cat rows")).toBe("one\n");
+    expect(await data.site.on("node1", `ls ${folder}`)).not.toContain("released");
+  },
+);
+
+test("the backups of a former control plane are found, and read by the backup server", async () => {
+  await data.site.on("gate", "mv /srv/backups/node1 /srv/backups/former");
+  await inLedger("echo damaged >rows");
+  expect(await data.must("restore", "--release", "ledger", "--yes")).toContain(
+    "Unpacking the backup on gate.",
+  );
+  expect(await inLedger("cat rows")).toBe("one\n");
+  await data.site.on("gate", "mv /srv/backups/former /srv/backups/node1");
+});
+
 test("a release starts again when its backup is killed", async () => {
   await data.site.on("node1", "systemctl start --no-block croft-backup");
   await scaledTo("ledger", "0");

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { isInstalled } from "../../lab/toolchain/workstation";
-import { ruff } from "./setup";
+import { quote } from "../../provider/shell-file";
+import { mypyFolder, ruff } from "./setup";
 
 export interface Linter {
   readonly name: string;
@@ -13,6 +14,8 @@ export interface Linter {
 const cached = (name: string) =>
   `--cache --cache-strategy content --cache-location dist/.${name}cache`;
 
+const lifecyclePackage = "components/lifecycle/croft_lifecycle";
+
 export const linters: readonly Linter[] = [
   {
     name: "shellcheck",
@@ -23,6 +26,16 @@ export const linters: readonly Linter[] = [
     name: "ruff",
     command: `git ls-files -z '*.py' | xargs -0 "$0" check --quiet --no-cache`,
     isInstalled: () => existsSync(ruff),
+  },
+  {
+    name: "ruff format",
+    command: `"$0" format --check --quiet --no-cache ${lifecyclePackage} test/components/lifecycle/python`,
+    isInstalled: () => existsSync(ruff),
+  },
+  {
+    name: "mypy",
+    command: `PYTHONPATH=${quote(mypyFolder)} python3 -m mypy --strict --no-error-summary --cache-dir dist/.mypycache ${lifecyclePackage}`,
+    isInstalled: () => existsSync(mypyFolder),
   },
   { name: "eslint", command: `npx eslint . --max-warnings 0 ${cached("eslint")}` },
   { name: "prettier", command: `npx prettier --check ${cached("prettier")} .` },

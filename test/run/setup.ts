@@ -17,6 +17,10 @@ const RUFF = "0.17.5";
 const ruffFolder = join(cacheFolder(), `ruff-${RUFF}`);
 export const ruff = join(ruffFolder, "bin", "ruff");
 
+/** Likewise, so that every machine checks with the same version. */
+const MYPY = "2.5.0";
+export const mypyFolder = join(cacheFolder(), `mypy-${MYPY}`);
+
 /** Unpacked from Debian's package, whose installation would start a server. */
 export const promtool = join(cacheFolder(), "promtool");
 
@@ -66,12 +70,21 @@ async function ensurePackages(
       await run("sh", ["-c", `systemctl disable --now ${unit}`], { allowFailure: true });
 }
 
-async function ensureRuff(progress: Progress): Promise<void> {
-  if (existsSync(ruff)) return;
-  progress(`installing ruff ${RUFF}`);
-  await run("pip3", ["install", "--quiet", "--upgrade", "--target", ruffFolder, `ruff==${RUFF}`], {
-    timeoutSeconds: 600,
-  });
+async function ensureFromPypi(
+  name: string,
+  version: string,
+  folder: string,
+  progress: Progress,
+): Promise<void> {
+  if (existsSync(join(folder, "bin", name))) return;
+  progress(`installing ${name} ${version}`);
+  await run(
+    "pip3",
+    ["install", "--quiet", "--upgrade", "--target", folder, `${name}==${version}`],
+    {
+      timeoutSeconds: 600,
+    },
+  );
 }
 
 async function ensurePromtool(progress: Progress): Promise<void> {
@@ -84,7 +97,8 @@ async function ensurePromtool(progress: Progress): Promise<void> {
 
 export const lintSetup: readonly SetupStep[] = [
   ["the linters' packages", (progress) => ensurePackages(forLint, progress)],
-  ["ruff", ensureRuff],
+  ["ruff", (progress) => ensureFromPypi("ruff", RUFF, ruffFolder, progress)],
+  ["mypy", (progress) => ensureFromPypi("mypy", MYPY, mypyFolder, progress)],
 ];
 
 export const testSetup: readonly SetupStep[] = [

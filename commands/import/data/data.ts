@@ -1,18 +1,15 @@
 import { leastFreeGibibytes } from "../../../components/kubernetes/render-kubeadm";
+import { declaredLocations, requireWritable } from "../../../components/lifecycle/data/locations";
+import { type Place } from "../../../components/lifecycle/data/release-volumes";
+import { mirror, type Route, rsync } from "../../../components/lifecycle/data/rsync";
+import { type LeasedRelease, withLease } from "../../../components/lifecycle/data/with-lease";
+import { runWatched } from "../../../components/lifecycle/watchdog";
 import { isWithin } from "../../../components/releases/containers/containers";
 import { isNode } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { Pool } from "../../../provider/ssh/pool";
-import { TIMEOUT_SECONDS } from "../../../components/lifecycle/data/archives";
 import { UsageError } from "../../command-line";
-import { declaredLocations, requireWritable } from "../../../components/lifecycle/data/locations";
-import {
-  type Place,
-  whileLeased,
-  whileStopped,
-} from "../../../components/lifecycle/data/release-volumes";
-import { mirror, type Route, rsync } from "../../../components/lifecycle/data/rsync";
-import { agreed, type CommandContext, type Dialogue } from "../../run";
+import { agreed, type CommandContext } from "../../run";
 import type { SiteContext } from "../../site";
 import { dataScript, inspectSource, sendFrom } from "./copy";
 import { Losses, parseSource, planTarget, renderSize, type Source } from "./plan";
@@ -34,12 +31,23 @@ export interface DataArgs {
  * @throws UsageError
  */
 export async function importData(
-  { from, to, yes }: DataArgs,
+  args: DataArgs,
   context: CommandContext & SiteContext,
 ): Promise<boolean> {
-  const { site, env, say } = context;
-  const source = parseSource(from);
-  const { release, place } = planTarget(site, to);
+  const source = parseSource(args.from);
+  const { release, place } = planTarget(context.site, args.to);
+  return withLease({ name: "import", stack: args.stack }, release, context, (leased, fenced) =>
+    importInto(leased, { ...args, source, place }, fenced),
+  );
+}
+
+async function importInto(
+  leased: LeasedRelease,
+  { from, to, yes, source, place }: DataArgs & { readonly source: Source; readonly place: Place },
+  context: CommandContext & SiteContext,
+): Promise<boolean> {
+  const { site, session, env, say } = context;
+  const { release } = leased;
   if (place.claim !== undefined) {
     const claim = `${release.namespace}/${place.claim}`;
     await requireWritable(declaredLocations(site, release).get(claim)!, claim, context);
@@ -59,7 +67,8 @@ export async function importData(
   const route = { from: local ? source.folder : send, to: place, pool: new Pool(env) };
   try {
     const losses = new Losses();
-    if (target.exists) await rsync(route, "list_changes", (line) => losses.take(line));
+    if (target.exists)
+      await rsync(route, "list_changes", (line) => losses.take(line), session.signal);
     const needed = old.bytes - target.held + Math.min(losses.largest, old.bytes);
     const { free, reserved } = target;
     if (needed > Math.max(0, free - reserved)) {
@@ -78,9 +87,13 @@ export async function importData(
       if (more > 0) say(`  and ${more} more`);
       if (!yes && !(await agreed(context, "replace them"))) return false;
     }
-    await whileLeased(release, context, () =>
-      whileStopped(release, context, () => copy(route, context)),
-    );
+    await leased.whileStopped(place.claim === undefined ? [] : [place.claim], () => {
+      leased.beginChange();
+      return copy(route, context);
+    });
+    // This is no failure, and gets little time, since the release may need the data of its other volumes first.
+    const problem = await leased.awaitReady(60);
+    if (problem !== undefined) say(`${release.name}: the data are copied, but ${problem}.`);
     return true;
   } finally {
     await route.pool.close();
@@ -88,15 +101,14 @@ export async function importData(
 }
 
 /** Sizes are in bytes, and symlinks are resolved. `identity` and `source` describe the source path on this host. */
-async function inspectTarget(place: Place, source: Source, { session }: SiteContext) {
+async function inspectTarget(place: Place, source: Source, context: SiteContext) {
   const { host, folder, mountPoint = "" } = place;
   const vars = { folder, source: source.folder, mount_point: mountPoint };
   // A probe times out after two minutes, which is too short for counting many files.
-  const { facts } = await session.run(
-    accessOf(host),
-    { text: dataScript("inspect_target"), vars },
-    { timeoutSeconds: TIMEOUT_SECONDS },
-  );
+  const { facts } = await runWatched(context, accessOf(host), `measuring ${folder}`, {
+    text: dataScript("inspect_target"),
+    vars,
+  });
   return {
     identity: facts["identity"],
     source: facts["source"]!,
@@ -108,7 +120,7 @@ async function inspectTarget(place: Place, source: Source, { session }: SiteCont
   };
 }
 
-async function copy(route: Route, { say }: Dialogue): Promise<void> {
-  const { bytes, files } = await mirror(route, say);
-  say(`Copied ${files} ${files === 1 ? "file" : "files"} of ${renderSize(bytes)}.`);
+async function copy(route: Route, context: SiteContext): Promise<void> {
+  const { bytes, files } = await mirror(route, context);
+  context.say(`Copied ${files} ${files === 1 ? "file" : "files"} of ${renderSize(bytes)}.`);
 }

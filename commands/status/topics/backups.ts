@@ -1,10 +1,5 @@
 import { releaseSeries } from "../../../components/backups/live/places";
 import { planBackups, planReleaseBackups } from "../../../components/backups/plan";
-import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
-import { command } from "../../../inventory/suggest";
-import type { Answer } from "../../../provider/kind";
-import { rows } from "../../../provider/text";
-import { counted, DAY_SECONDS, duration, size } from "../../../components/units";
 import {
   askedFor,
   type Problem,
@@ -13,6 +8,12 @@ import {
   type Topic,
   unknown,
 } from "../../../components/health/topic";
+import { operationOf } from "../../../components/lifecycle/lease";
+import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
+import { counted, DAY_SECONDS, duration, size } from "../../../components/units";
+import { command } from "../../../inventory/suggest";
+import type { Answer } from "../../../provider/kind";
+import { rows } from "../../../provider/text";
 import { statusScript } from "../script";
 import {
   describeSize,
@@ -23,6 +24,7 @@ import {
 } from "../volume-list";
 import { copyOf, copyQuestions } from "./backup-copy";
 import { drillsOf } from "./drills";
+import { runningOperations } from "./operations";
 
 const text = statusScript("report_backups");
 
@@ -30,6 +32,8 @@ const text = statusScript("report_backups");
 const OLD_SECONDS = 2 * DAY_SECONDS;
 const advice =
   "`journalctl -u croft-backup` there says more; `systemctl start croft-backup` makes one now.";
+
+const runningAdvice = "A backup is running now.";
 
 /** By each host's own notes: opening a repository takes seconds, and its lock. */
 export const backups: Topic = {
@@ -82,13 +86,19 @@ function backupProblems(subject: string, facts: Answer["facts"], survey: Survey)
     ...(age > OLD_SECONDS ? [`no backup for ${duration(age)}`] : []),
     ...(failed === undefined ? [] : [`the last backup has failed: ${failed}`]),
   ];
-  if (problems.length > 0) return [{ subject, problem: problems.join("; "), advice }];
+  const running = facts["running"] && runningAdvice;
+  if (problems.length > 0)
+    return [{ subject, problem: problems.join("; "), advice: running ?? advice }];
   if (newest !== undefined) return shrunk(subject, facts["sizes:host"], survey);
   // A folder that was too large to measure is not among them.
   const measured = describeSize(0, ...parseSizes(facts["sizes"]).values());
   const problem = `has no backup yet (at least ${measured})`;
   return [
-    { subject, problem, advice: "`systemctl start croft-backup` there makes the first one now." },
+    {
+      subject,
+      problem,
+      advice: running ?? "`systemctl start croft-backup` there makes the first one now.",
+    },
   ];
 }
 
@@ -103,7 +113,11 @@ function releaseProblems(survey: Survey): Problem[] {
     if ((note ?? facts[`cached:${name}`] ?? "") === "") {
       const own = listVolumes(survey).filter((one) => one.isClaim && one.release?.name === name);
       const sizes = own.length === 0 ? [undefined] : own.map(({ bytes }) => bytes);
-      const advice = `Run \`${command("backup", `--release ${name} --stack ${stack}`)}\`.`;
+      const lease = runningOperations(survey).get(name);
+      const advice =
+        lease && operationOf(lease) === "backup"
+          ? runningAdvice
+          : `Run \`${command("backup", `--release ${name} --stack ${stack}`)}\`.`;
       return [{ subject, problem: `has no backup yet (${describeSize(...sizes)})`, advice }];
     }
     const [problem, advice = ""] = rows(facts[`problem:${name}`]);

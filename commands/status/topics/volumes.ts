@@ -1,7 +1,11 @@
 import { planReleaseBackups } from "../../../components/backups/plan";
-import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
+import { releaseOfContainer } from "../../../components/health/cluster-objects";
+import { askedFor, type Problem, type Survey, type Topic } from "../../../components/health/topic";
 import { planAwaitedFolders, writablePaths } from "../../../components/releases/data/host-folders";
 import { unmountedProbe, unmountedProblems } from "../../../components/releases/live/unmounted";
+import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
+import { counted } from "../../../components/units";
+import { sharedStorage } from "../../../components/volumes/live/folders";
 import { describeMissing, localDirectory } from "../../../components/volumes/live/local-disk";
 import { localVolumes } from "../../../components/volumes/local";
 import {
@@ -13,9 +17,6 @@ import {
 import type { Host, Site } from "../../../inventory/site";
 import { command } from "../../../inventory/suggest";
 import { rows } from "../../../provider/text";
-import { counted } from "../../../components/units";
-import { releaseOfContainer } from "../../../components/health/cluster-objects";
-import { askedFor, type Problem, type Survey, type Topic } from "../../../components/health/topic";
 import { statusScript } from "../script";
 import { describeSize, listVolumes, pathVolumes, type Volume } from "../volume-list";
 
@@ -80,6 +81,7 @@ export const volumes: Topic = {
         ...askedFor(survey, "unmounted").flatMap(({ host, answer }) =>
           unmountedProblems(awaitedOn(site, host), answer?.stdout),
         ),
+        ...used.flatMap((one) => deletedClaim(one, survey)),
         ...missingData(survey),
         ...misplacedData(survey),
       ],
@@ -90,6 +92,14 @@ export const volumes: Topic = {
     };
   },
 };
+
+function deletedClaim({ name, claimState }: Volume, { stack }: Survey): Problem[] {
+  if (claimState === undefined) return [];
+  const advice = `Its data are intact. \`pulumi up --stack ${stack}\` creates the claim on them, and restarts its pods.`;
+  return [
+    { subject: `volume ${name}`, problem: `its PersistentVolumeClaim ${claimState}`, advice },
+  ];
+}
 
 function missingData(survey: Survey): Problem[] {
   return askedFor(survey, "local").flatMap(({ host: { name }, answer, facts }) =>
@@ -134,17 +144,19 @@ function uncovered({ name, isClaim, release, covered, bytes }: Volume, site: Sit
 }
 
 function unused({ name, bytes, host, elsewhere }: Volume, { stack }: Survey): Problem {
-  if (host !== undefined)
+  const subject = `volume ${name}`;
+  const size = describeSize(bytes);
+  if (elsewhere)
     return {
-      subject: `volume ${name}`,
-      problem: `${host} has a local copy that nothing uses (${describeSize(bytes)})`,
-      advice: elsewhere
-        ? `The inventory declares it elsewhere. \`${command("move", `--stack ${stack}`)}\` moves these data there, or sets them aside if they are stale.`
-        : `A local volume with \`name: ${name.split("/")[1]}\` in that namespace gets its data back; \`volumes.erase\` deletes them.`,
+      subject,
+      problem: `${host ?? sharedStorage} has a copy of it (${size})`,
+      advice: `The inventory declares it elsewhere. \`${command("move", `--stack ${stack}`)}\` moves these data there, or sets them aside if they are stale.`,
     };
   return {
-    subject: `volume ${name}`,
-    problem: `nothing uses it any more (${describeSize(bytes)})`,
-    advice: `A volume with \`name: ${name.split("/")[1]}\` in that namespace gets its data back; \`volumes.erase\` deletes them.`,
+    subject,
+    problem: host
+      ? `${host} has a local copy that nothing uses (${size})`
+      : `nothing uses it any more (${size})`,
+    advice: `A ${host ? "local " : ""}volume with \`name: ${name.split("/")[1]}\` in that namespace gets its data back; \`volumes.erase\` deletes them.`,
   };
 }

@@ -4,6 +4,17 @@ use_borg() {
   export BORG_RELOCATED_REPO_ACCESS_IS_OK=yes
 }
 
+# Waits for whatever backs up or restores a release on this host. A backup then finds Borg's lock free while its release is stopped.
+acquire_releases_lock() {
+  use_borg
+  [ -d "$BACKUP_HOME" ] || return 0
+  exec 9>"$RELEASES_LOCK"
+  flock -w 3 9 && return
+  progress "Waiting for the backup or restore of a release on $(uname -n)."
+  # The holder has a watchdog of its own. To ours, each attempt is progress.
+  until flock -w 5 9; do :; done
+}
+
 # Before a control plane changes: makes a backup on the one that has the cluster's, and does nothing
 # on the others and on a site without backups. Fails if there is no snapshot.
 back_up_cluster() {

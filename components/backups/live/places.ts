@@ -38,6 +38,9 @@ export const backupScriptPath = "/usr/local/lib/croft/backup.sh";
 /** The script that backs up releases, on one host. */
 export const releasesScriptPath = "/usr/local/lib/croft/backup-releases.sh";
 
+/** Its settings. */
+export const releaseSettingsPath = "/usr/local/lib/croft/backup-releases.json";
+
 /** Records the size of a backup; on every host. */
 export const sizesScriptPath = "/usr/local/lib/croft/backup-sizes.sh";
 
@@ -73,8 +76,6 @@ export const backupConstants = {
   PROBLEMS_FOLDER: `${home}/problems`,
   RELEASES_LOCK: `${home}/releases.lock`,
   RELEASE_SERIES: releaseSeries,
-  RESUME_UNIT: resumeUnit,
   SIZES_FOLDER: `${home}/sizes`,
   SSH_CONFIG: sshConfiguration,
-  UPGRADE_SUFFIX: upgradeSuffix,
 };

@@ -4,18 +4,10 @@
 
 . ./borg.sh
 
-# `measure ARCHIVE [NAMESPACE]` prints "PART BYTES BYTES": for each claim of a release, or else for all files but Croft's own.
+# `measure ARCHIVE` prints "host BYTES BYTES", for all files but Croft's own.
 measure() {
-  { borg list --lock-wait 600 --exclude "${BACKUP_HOME#/}" --format '{size} {path}{NL}' "$repository::$1" && echo complete; } |
-    awk -v prefix="${2-}" '
-      BEGIN { if (prefix == "") sum["host"] = 0 }
-      { last = $0 }
-      prefix == "" { sum["host"] += $1; next }
-      /^[0-9]+ [a-z0-9.-]+\/data(\/|$)/ { split($2, path, "/"); sum[prefix "/" path[1]] += $1 }
-      END {
-        if (last != "complete") exit 1
-        for (part in sum) printf "%s %.0f %.0f\n", part, sum[part], sum[part]
-      }'
+  { borg list --lock-wait 600 --exclude "${BACKUP_HOME#/}" --format '{size}{NL}' "$repository::$1" && echo complete; } |
+    awk '{ sum += $1; last = $0 } END { if (last != "complete") exit 1; printf "host %.0f %.0f\n", sum, sum }'
 }
 
 # `note_sizes NAME BEFORE NOW`, both in the format of a note. Less than a MiB is too little to tell anything.

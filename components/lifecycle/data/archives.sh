@@ -2,27 +2,43 @@
 
 . ../../backups/live/borg.sh
 
+# Prints the names of the repositories in $folder. The name of an unfinished download begins with "_".
+list_repositories() {
+  for config in "$folder"/[a-z0-9]*/config; do
+    [ ! -d "${config%/*}/data" ] || basename "${config%/*}"
+  done | grep . || { echo "$folder has no Borg repository; mount its disk, or run \`pulumi up\` first" >&2; exit 1; }
+}
+
 list_archives() {
+  acquire_releases_lock
+  borg list --lock-wait "$LOCK_WAIT" --json "$repository"
+}
+
+# A host that has no trace of a release's backup is not worth waiting for, since its own backup may take hours.
+list_archives_if_free() {
   use_borg
-  borg list --lock-wait 600 --json "$repository"
+  for trace in "$SIZES_FOLDER/$RELEASE_SERIES"* "$HOME"/.cache/borg/*/files.*; do
+    if [ -e "$trace" ]; then list_archives; return; fi
+  done
+  borg list --lock-wait 5 --json "$repository" || echo '{"archives": []}'
 }
 
 describe_archive() {
-  use_borg
-  borg info --lock-wait 600 --json "$repository::$archive"
+  acquire_releases_lock
+  borg info --lock-wait "$LOCK_WAIT" --json "$repository::$archive"
 }
 
 # Prints the version of the files cache that a host's backup was made with. Exit code 1 means that it has no such note.
 print_cache_version() {
   use_borg
-  borg extract --lock-wait 600 --stdout "$repository::$archive" "${CACHE_VERSION_NOTE#/}" || [ $? = 1 ]
+  borg extract --lock-wait "$LOCK_WAIT" --stdout "$repository::$archive" "${CACHE_VERSION_NOTE#/}" || [ $? = 1 ]
 }
 
 # Prints, as JSON, what restoring $path from $archive would change.
 survey_path() {
   use_borg
   set -e
-  borg list --lock-wait 600 --json-lines --format '{size}{mtime}{source}' "$repository::$archive" "${path#/}" >"$work/files"
+  borg list --lock-wait "$LOCK_WAIT" --json-lines --format '{size}{mtime}{source}' "$repository::$archive" "${path#/}" >"$work/files"
   python3 "$work/survey.py" "$cut" "$into" <"$work/files"
 }
 
@@ -32,7 +48,7 @@ extract_path() {
   mkdir -p "$into"
   cd "$into"
   # Borg's exit code 1 is a warning about individual files, such as one whose owner no longer exists.
-  borg extract --lock-wait 600 --strip-components "$strip" "$repository::$archive" "${path#/}" || [ $? = 1 ]
+  borg extract --lock-wait "$LOCK_WAIT" --strip-components "$strip" "$repository::$archive" "${path#/}" || [ $? = 1 ]
 }
 
 # The state is on stdin.
@@ -45,9 +61,9 @@ keep_state() {
   cat >state.json
   printf '%s' "$settings" >"Pulumi.$stack.yaml"
   printf '%s' "$inventory" >inventory.yaml
-  borg create --lock-wait 600 "$repository::$SERIES{now:%Y-%m-%dT%H:%M:%S}" state.json "Pulumi.$stack.yaml" inventory.yaml
+  borg create --lock-wait "$LOCK_WAIT" "$repository::$SERIES{now:%Y-%m-%dT%H:%M:%S}" state.json "Pulumi.$stack.yaml" inventory.yaml
   # borgmatic prunes only the host's own backups.
-  borg prune --lock-wait 600 --glob-archives "$SERIES*" \
+  borg prune --lock-wait "$LOCK_WAIT" --glob-archives "$SERIES*" \
     --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly" "$repository"
   printf '%s' "$last_up" | put 0600 "$NOTE"
 }
@@ -68,11 +84,11 @@ open_on_fresh_host() {
 
 list_states() {
   open_on_fresh_host
-  borg list --lock-wait 600 --json --glob-archives "$SERIES*" "$repository"
+  borg list --lock-wait "$LOCK_WAIT" --json --glob-archives "$SERIES*" "$repository"
 }
 
 fetch_state() {
   open_on_fresh_host
-  borg extract --lock-wait 600 "$repository::$archive"
+  borg extract --lock-wait "$LOCK_WAIT" "$repository::$archive"
   for file in state.json "Pulumi.$stack.yaml" inventory.yaml; do factf "$file" <"$file"; done
 }

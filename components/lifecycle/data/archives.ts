@@ -1,3 +1,7 @@
+import { UsageError } from "../../../inventory/usage-error";
+import { isWithin } from "../../../inventory/validate/mounts";
+import { accessOf } from "../../../provider/access";
+import { shellScripts } from "../../../provider/shell-file";
 import { parseComment } from "../../backups/live/archive-comment";
 import {
   backupConstants,
@@ -9,16 +13,20 @@ import {
 } from "../../backups/live/places";
 import type { HostBackupPlan } from "../../backups/plan";
 import type { Versions } from "../../releases/upgrade/versions";
-import { isWithin } from "../../../inventory/validate/mounts";
-import { accessOf } from "../../../provider/access";
-import { shellScripts } from "../../../provider/shell-file";
-import { UsageError } from "../../../inventory/usage-error";
-import type { DataContext } from "../context";
 import { counted, size } from "../../units";
+import type { DataContext } from "../context";
+import { runWatched, stallSeconds } from "../watchdog";
+
+/** How long Borg waits for its lock. This is less than the watchdog's timeout, so that the error names the lock. */
+export const lockWaitSeconds = stallSeconds - 60;
+
+/** A repository, and a host that can open it. */
+export type Reader = Pick<HostBackupPlan, "host" | "repository">;
 
 /** The functions of archives.sh. */
 export const archiveScript = shellScripts(__dirname, "archives.sh", {
   ...backupConstants,
+  LOCK_WAIT: lockWaitSeconds,
   SERIES: stateSeries,
   NOTE: stateNote,
 });
@@ -46,7 +54,7 @@ export const TIMEOUT_SECONDS = longestBackupSeconds;
 
 /** Describes a backup in one or two lines, for the user who is about to restore it. */
 export async function describeArchive(
-  plan: HostBackupPlan,
+  plan: Reader,
   archive: Archive,
   context: DataContext,
 ): Promise<string[]> {
@@ -55,21 +63,19 @@ export async function describeArchive(
 
 /** That description, and the versions that a release ran; none if the backup is older than such records. */
 export async function inspectArchive(
-  { host, repository }: HostBackupPlan,
+  { host, repository }: Reader,
   archive: Archive,
-  { session, site }: DataContext,
+  context: DataContext,
 ): Promise<{ description: string[]; versions: Versions }> {
   const script = {
     text: archiveScript("describe_archive"),
     vars: { repository, archive: archive.name },
   };
-  const { stdout } = await session.run(accessOf(host), script, {
-    timeoutSeconds: TIMEOUT_SECONDS,
-  });
+  const { stdout } = await runWatched(context, accessOf(host), "reading the backup", script);
   const { stats, comment } = (JSON.parse(stdout) as ArchiveInfo).archives[0];
   const { problem, versions, cacheVersion } = parseComment(comment);
   const mayBeStale =
-    site.storage !== undefined &&
+    context.site.storage !== undefined &&
     archive.name.startsWith(releaseSeries) &&
     cacheVersion < cephfsCacheVersion;
   // Croft 0.1.0 recorded no versions. It read through ceph-fuse's object cache, which misses what was written with O_DIRECT.
@@ -125,11 +131,12 @@ export async function archivesOf(plan: HostBackupPlan, context: DataContext): Pr
 
 /** All archives in a host's repository, including those of the Pulumi state and of releases. */
 export async function allArchivesOf(
-  { host, repository }: HostBackupPlan,
-  { session }: DataContext,
+  { host, repository }: Reader,
+  context: DataContext,
+  step: "list_archives" | "list_archives_if_free" = "list_archives",
 ): Promise<Archive[]> {
-  const text = archiveScript("list_archives");
-  const { stdout } = await session.run(accessOf(host), { text, vars: { repository } });
+  const script = { text: archiveScript(step), vars: { repository } };
+  const { stdout } = await runWatched(context, accessOf(host), "listing the backups", script);
   return parseArchives(stdout);
 }
 

@@ -1,4 +1,7 @@
 import { posix } from "node:path";
+import { type Site, withRole } from "../../../inventory/site";
+import { UsageError } from "../../../inventory/usage-error";
+import { accessOf } from "../../../provider/access";
 import type { Release } from "../../releases/schema";
 import {
   findFolders,
@@ -10,11 +13,10 @@ import {
 import { unmountedFaults } from "../../volumes/live/mount-check";
 import { localVolumes } from "../../volumes/local";
 import { planVolumes, volumeHosts, volumesDirectory } from "../../volumes/plan";
-import { type Site, withRole } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
-import { UsageError } from "../../../inventory/usage-error";
-import { claimsOf, localClaimsOf, type Place, placeOfClaim, placeOfLocal } from "./release-volumes";
 import type { DataContext } from "../context";
+import { runStep } from "../steps";
+import { type Place, placeOfClaim, placeOfLocal } from "./release-volumes";
+import { controlPlane } from "./with-lease";
 
 /** Where the inventory declares a release's volumes with a size, by "NAMESPACE/NAME". None for a chart. */
 export function declaredLocations(site: Site, release: Release): Map<string, Location> {
@@ -32,9 +34,12 @@ export async function currentLocations(
   release: Release,
   context: DataContext,
 ): Promise<Map<string, Location>> {
-  const shared = (await claimsOf(release, context)).map((name) => [name, sharedStorage] as const);
-  const all = [...shared, ...(await localClaimsOf(release, context))];
-  return new Map(all.map(([name, location]) => [`${release.namespace}/${name}`, location]));
+  const access = await controlPlane(context);
+  if (access === undefined) return new Map();
+  const { name, namespace } = release;
+  const request = { step: "volumes", release: name, namespace, arguments: {} } as const;
+  const nodes = Object.entries(await runStep(context.session, access, request));
+  return new Map(nodes.map(([volume, node]) => [`${namespace}/${volume}`, node ?? sharedStorage]));
 }
 
 /** What shared storage has of these claims, and what each host that is on has of any local volume. */

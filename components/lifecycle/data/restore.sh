@@ -1,10 +1,22 @@
 # Restores $claims from $archive. Each is unpacked into CLAIM/restoring, where the file `archive` marks it as complete.
 
-. ../../backups/live/claims.sh
+. ../../backups/live/borg.sh
+. ../../volumes/live/folders.sh
+
+give_up() { echo "$1" >&2; exit 1; }
+
+enter_claims() {
+  set -eu
+  for claim in $claims; do
+    [ -d "$directory/$namespace/$claim" ] && [ ! -e "$directory/$namespace/$claim/released" ] ||
+      give_up "the claim $claim has no folder in $directory/$namespace: that is not mounted, or the claim is of another class"
+  done
+  cd "$directory/$namespace" || exit
+}
 
 claims_in_archive() {
-  use_borg
-  borg list --lock-wait 600 --short "$repository::$archive" 're:^[^/]+/data$'
+  acquire_releases_lock
+  borg list --lock-wait "$LOCK_WAIT" --short "$repository::$archive" 're:^[^/]+/data$'
 }
 
 # Prints the number of the files of $claim that have changed since $since, and their bytes.
@@ -22,20 +34,20 @@ require_space() {
 }
 
 unpack_claims() {
-  take_turn
   enter_claims
   missing=
   for claim in $claims; do
     is_unpacked || { rm -rf "$claim/restoring"; missing="$missing $claim"; }
   done
   [ -n "$missing" ] || return 0
-  borg list --lock-wait 600 --format '{size}{NL}' "$repository::$archive" $missing >"$work/.sizes"
+  acquire_releases_lock
+  borg list --lock-wait "$LOCK_WAIT" --format '{size}{NL}' "$repository::$archive" $missing >"$work/.sizes"
   needed=$(awk '{ sum += $1 } END { printf "%.0f", sum / 1048576 + 1 }' "$work/.sizes")
   require_space
   for claim in $missing; do
     mkdir "$claim/restoring"
     # Numeric IDs, since the users are those of containers. Exit code 1 may mean that a file was not written.
-    env -C "$claim/restoring" borg extract --lock-wait 600 --numeric-ids --sparse --strip-components 1 \
+    env -C "$claim/restoring" borg extract --lock-wait "$LOCK_WAIT" --numeric-ids --sparse --strip-components 1 \
       "$repository::$archive" "$claim/data"
     sync -f "$claim/restoring"
     echo "$archive" >"$claim/restoring/archive"
@@ -66,32 +78,23 @@ remove_unpacked() { rm -rf --one-file-system "${directory:?}"; }
 
 # On that other host, before and after the copy.
 begin_receiving() {
-  set -eu
   enter_claims
   rm -rf "$claims/restoring"
   require_space
 }
 
 end_receiving() {
-  set -eu
   enter_claims
   sync -f "$claims/restoring"
   echo "$archive" >"$claims/restoring/archive"
 }
 
-# On the control plane that backs up releases, after the release has stopped. A later backup refuses to start.
-await_claims() {
-  take_turn
-  await_unused
-}
-
 # Prints where the previous data is kept. After an interruption, claims that were already swapped are unpacked and swapped
 # again: the release may have run on them since.
 exchange_claims() {
-  take_turn
   enter_claims
   for claim in $claims; do
-    is_unpacked || give_up "another restore has come between; run this again"
+    is_unpacked || give_up "the unpacked backup of $claim is gone; run this again"
   done
   former=before-restore-$(date +%Y-%m-%dT%H.%M.%S)
   for claim in $claims; do

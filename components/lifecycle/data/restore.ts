@@ -1,22 +1,20 @@
-import { backupConstants } from "../../backups/live/places";
-import { type HostBackupPlan, releaseBackupHosts } from "../../backups/plan";
-import { nodeConstants } from "../../kubernetes/live/shell";
-import { folderConstants, sharedStorage } from "../../volumes/live/folders";
-import { localDirectory } from "../../volumes/live/local-disk";
 import type { Host } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { shellScripts } from "../../../provider/shell-file";
 import { Pool } from "../../../provider/ssh/pool";
 import { rows, words } from "../../../provider/text";
-import { TIMEOUT_SECONDS } from "./archives";
-import { placeAt, refreshShared } from "./locations";
-import { offlineNodes } from "./release-volumes";
-import { mirror, routeBetween } from "./rsync";
+import { backupConstants } from "../../backups/live/places";
+import { folderConstants, sharedStorage } from "../../volumes/live/folders";
+import { localDirectory } from "../../volumes/live/local-disk";
 import type { DataContext } from "../context";
+import { runWatched } from "../watchdog";
+import { lockWaitSeconds, type Reader } from "./archives";
 import type { Destination } from "./destinations";
+import { placeAt, refreshShared } from "./locations";
+import { mirror, routeBetween } from "./rsync";
 
 const script = shellScripts(__dirname, "restore.sh", {
-  ...nodeConstants,
+  LOCK_WAIT: lockWaitSeconds,
   ...backupConstants,
   ...folderConstants,
 });
@@ -24,19 +22,30 @@ const script = shellScripts(__dirname, "restore.sh", {
 /** One backup of a release. */
 export interface Source {
   /** The host that reads it. */
-  readonly by: HostBackupPlan;
+  readonly by: Reader;
   readonly archive: string;
   readonly namespace: string;
 }
 
-/** Runs functions of restore.sh for one backup. */
-function runner({ by: { repository }, archive, namespace }: Source, { session }: DataContext) {
-  return (host: Host, step: string, more: Readonly<Record<string, string>> = {}) =>
-    session.run(
-      accessOf(host),
-      { text: script(step), vars: { repository, archive, namespace, ...more } },
-      { timeoutSeconds: TIMEOUT_SECONDS },
-    );
+/** The functions of restore.sh, and what the error of a stall calls them. */
+const steps = {
+  claims_in_archive: "reading the backup",
+  measure_newer: "counting the newer files",
+  make_claims: "creating the folders of the volumes",
+  unpack_claims: "unpacking the backup",
+  unpack_for_other_host: "unpacking the backup",
+  begin_receiving: "preparing the copy",
+  end_receiving: "flushing the copy",
+  remove_unpacked: "removing the unpacked backup",
+  exchange_claims: "exchanging the data",
+};
+
+/** Runs those functions for one backup. */
+function runner({ by: { repository }, archive, namespace }: Source, context: DataContext) {
+  return (host: Host, step: keyof typeof steps, more: Readonly<Record<string, string>> = {}) => {
+    const vars = { repository, archive, namespace, ...more };
+    return runWatched(context, accessOf(host), steps[step], { text: script(step), vars });
+  };
 }
 
 const namesOf = (some: readonly Destination[]) => some.map(({ name }) => name).join(" ");
@@ -96,7 +105,7 @@ async function deliver(
 ): Promise<void> {
   const run = runner(source, context);
   const { by, namespace } = source;
-  const here = { directory: `${localDirectory}/.restore-${namespace}`, claims: name };
+  const here = { directory: `${localDirectory}/.restore-${namespace}-${name}`, claims: name };
   const there = { directory, claims: name };
   const below = `${namespace}/${name}/restoring/data`;
   const pool = new Pool();
@@ -106,8 +115,8 @@ async function deliver(
     await run(host, "begin_receiving", { ...there, needed: facts["needed"]! });
     const from = { host: by.host, folder: `${here.directory}/${below}` };
     const route = routeBetween(from, { host, folder: `${directory}/${below}` }, pool);
-    if (!(await mirror(route, context.say)).complete)
-      throw new Error("another restore has come between; run this again");
+    if (!(await mirror(route, context)).complete)
+      throw new Error(`the unpacked backup of ${name} has changed meanwhile; run this again`);
     await run(host, "end_receiving", there);
   } finally {
     await pool.close();
@@ -121,13 +130,8 @@ export async function exchange(
   all: readonly Destination[],
   context: DataContext,
 ): Promise<void> {
-  const { site, say } = context;
+  const { say } = context;
   const run = runner(source, context);
-  const controlPlane = releaseBackupHosts(site).find(({ host }) => host.state === "present")!.host;
-  await run(controlPlane, "await_claims", {
-    claims: namesOf(all),
-    offline_nodes: offlineNodes(site),
-  });
   for (const group of byDirectory(all)) {
     const { host, directory, location } = group[0]!;
     const new_claims = namesOf(group.filter(({ isNew }) => isNew));

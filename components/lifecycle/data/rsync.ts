@@ -1,13 +1,15 @@
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
 import type { ClientChannel } from "ssh2";
-import { size } from "../../units";
-import { folderConstants } from "../../volumes/live/folders";
 import type { Host } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { quote, shellScripts } from "../../../provider/shell-file";
 import type { Pool } from "../../../provider/ssh/pool";
 import { rows } from "../../../provider/text";
+import { size } from "../../units";
+import { folderConstants } from "../../volumes/live/folders";
+import type { DataContext } from "../context";
+import { stalledCode, watched } from "../watchdog";
 
 /** The functions of rsync.sh. */
 export const rsyncScript = shellScripts(__dirname, "rsync.sh", folderConstants);
@@ -81,9 +83,16 @@ export async function rsync(
   { from, to: { host, folder, claim = "" }, pool }: Route,
   step: "list_changes" | "copy_changes",
   take: (line: string) => boolean,
+  signal: AbortSignal,
 ): Promise<boolean> {
   const vars = { folder, claim, source: typeof from === "string" ? from : "" };
-  const { channel, exit } = await start(pool, host, commandLine(rsyncScript(step), vars));
+  signal.throwIfAborted();
+  const text = watched(`the copy to ${folder}`, rsyncScript(step));
+  const { channel, exit } = await start(pool, host, commandLine(text, vars));
+  const close = () => void channel.close();
+  signal.addEventListener("abort", close);
+  // A process that cannot be killed keeps the channel open. The watchdog's message may arrive after the exit code.
+  channel.on("exit", (code) => code === stalledCode && setTimeout(close, 2000));
   // The relay on the host keeps the channel open until its stdin is closed.
   channel.on("exit", () => channel.end());
 
@@ -119,23 +128,30 @@ export async function rsync(
   channel.resume();
   await closed;
   const ofSender = await stopped;
+  signal.removeEventListener("abort", close);
+  signal.throwIfAborted();
   if (exit.code === 0 || exit.code === VANISHED) return exit.code === 0;
   const why = [...stderr, ...rows(ofSender)].join("\n") || "the connection was lost";
   throw new Error(`copying to ${host.name}: ${why}`);
 }
 
 /** Makes the destination a mirror of the source, and shows the progress. */
-export async function mirror(route: Route, say: (line: string) => void) {
+export async function mirror(route: Route, { say, session }: Omit<DataContext, "site">) {
   let [bytes, files, shown] = [0, 0, 0];
-  const complete = await rsync(route, "copy_changes", (line) => {
-    const [, done, percent, count] = /^ *(\d+) +(\d+)% (?:.*xfr#(\d+))?/.exec(line) ?? [];
-    if (done === undefined) return false;
-    [bytes, files] = [Number(done), Number(count ?? files)];
-    if (bytes > 0 && Date.now() - shown >= PROGRESS_MILLISECONDS) {
-      shown = Date.now();
-      say(`  ${size(bytes)}, ${percent} %`);
-    }
-    return true;
-  });
+  const complete = await rsync(
+    route,
+    "copy_changes",
+    (line) => {
+      const [, done, percent, count] = /^ *(\d+) +(\d+)% (?:.*xfr#(\d+))?/.exec(line) ?? [];
+      if (done === undefined) return false;
+      [bytes, files] = [Number(done), Number(count ?? files)];
+      if (bytes > 0 && Date.now() - shown >= PROGRESS_MILLISECONDS) {
+        shown = Date.now();
+        say(`  ${size(bytes)}, ${percent} %`);
+      }
+      return true;
+    },
+    session.signal,
+  );
   return { bytes, files, complete };
 }

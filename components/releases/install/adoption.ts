@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { listRevisions } from "../../kubernetes/live/api/helm-records";
-import type { Revised } from "../upgrade/changes";
+import type { Named } from "../../lifecycle/steps";
 import { forget, getFrom, recordsOf } from "../kinds/release-objects/record";
-import { type Named, versionsIn } from "../live/upgrade/record";
+import { versionsIn } from "../live/upgrade/record";
+import type { Revised } from "../upgrade/changes";
 import { sameVersions } from "../upgrade/versions";
 
 /**

@@ -1,16 +1,17 @@
-import { setTimeout as pause } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
+import { setTimeout as pause } from "node:timers/promises";
 import { Slots } from "../../../provider/ssh/slots";
 import { KubernetesApi } from "../../kubernetes/live/api/api";
 import { credentialsOf } from "../../kubernetes/live/api/kubeconfig";
-import { prepareAdoption } from "./adoption";
-import type { Revised } from "../upgrade/changes";
-import { type Crash, crashesOf, describeCrash } from "./crashes";
+import { awaitForeignLease, foreignLease, freeUpgradeLease } from "../kinds/release-objects/busy";
 import { skippedAfterOutage } from "../kinds/release-objects/outage";
 import { getFrom, recordsOf } from "../kinds/release-objects/record";
 import { unreadyPods } from "../kinds/release-objects/unready";
 import { rollbackAdvice, type UpgradePlan } from "../live/upgrade/plan";
 import { readRecord } from "../live/upgrade/record";
+import type { Revised } from "../upgrade/changes";
+import { prepareAdoption } from "./adoption";
+import { type Crash, crashesOf, describeCrash } from "./crashes";
 import { SlowImages } from "./slow-images";
 
 /** Most releases are ready, and all unchanged ones are done, before their pods are first read. */
@@ -89,10 +90,15 @@ export class Installations {
 
     // An older Pulumi has no such hooks, and the release must do without. Only the response to the hook's registration shows
     // that, and the SDK keeps it private. The SDK reads the hooks once the dependencies have resolved.
-    const hooks = { onError: [] as pulumi.ErrorHook[], beforeCreate: [] as pulumi.ResourceHook[] };
+    const hooks = {
+      onError: [] as pulumi.ErrorHook[],
+      beforeCreate: [] as pulumi.ResourceHook[],
+      beforeUpdate: [] as pulumi.ResourceHook[],
+    };
     const answered = Promise.all([
       addIfRegistered(hooks.onError, this.errorHook(one)),
       addIfRegistered(hooks.beforeCreate, this.createHook(one)),
+      addIfRegistered(hooks.beforeUpdate, this.updateHook(one)),
     ]);
     const { begun, end } = one.turn ?? this.turnAfter([prerequisite]);
     const dependsOn = Promise.all([answered, begun, valueOf(prerequisite.urn)]).then(() => {
@@ -144,6 +150,16 @@ export class Installations {
     });
   }
 
+  /** Helm would start a release that an operation has stopped since this run's refresh. */
+  private updateHook(one: Installation): pulumi.ResourceHook {
+    const { signal } = new AbortController();
+    const session = { signal, progress: (text: string) => progress(one, text) };
+    return new pulumi.ResourceHook(`${one.resourceName} update`, async () => {
+      if (await this.ask((api) => foreignLease(api, one.release), undefined))
+        await this.withApi((api) => awaitForeignLease(session, api, one.release));
+    });
+  }
+
   private errorHook(one: Installation): pulumi.ErrorHook {
     const images = new SlowImages(one.namespace, one.timeout, (text) => progress(one, text));
     return new pulumi.ErrorHook(one.resourceName, async ({ errors: [latest = ""] }) => {
@@ -155,6 +171,7 @@ export class Installations {
           await pulumi.log.error(describeCrash(crash), subjectOf(one));
       }
       if (await this.ask((api) => readRecord(getFrom(api), one), undefined)) {
+        await this.ask((api) => freeUpgradeLease(api, one.release), undefined);
         const advice = rollbackAdvice(one.release, one.upgrade);
         await pulumi.log.error(
           `the upgrade of ${one.release} has failed. ${advice}`,
@@ -178,11 +195,13 @@ export class Installations {
   }
 
   /** @param fallback the result if the API does not answer: Helm's error is then the one to show */
-  private async ask<T>(question: (api: KubernetesApi) => Promise<T>, fallback: T): Promise<T> {
+  private ask<T>(question: (api: KubernetesApi) => Promise<T>, fallback: T): Promise<T> {
+    return this.withApi((api) => question(api).catch(() => fallback));
+  }
+
+  private async withApi<T>(question: (api: KubernetesApi) => Promise<T>): Promise<T> {
     const api = new KubernetesApi(credentialsOf(await valueOf(pulumi.output(this.kubeconfig))));
-    return question(api)
-      .catch(() => fallback)
-      .finally(() => api.close());
+    return question(api).finally(() => api.close());
   }
 }
 

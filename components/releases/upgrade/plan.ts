@@ -1,9 +1,9 @@
 import { type Host, type Site, withRole } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
-import { allows } from "../schema/allowances";
 import { writablePaths } from "../data/host-folders";
-import type { UpgradePlan, WebAppBackend } from "../live/upgrade/plan";
+import type { ImageNode, UpgradePlan, WebAppBackend } from "../live/upgrade/plan";
 import type { Release } from "../schema";
+import { allows } from "../schema/allowances";
 
 /**
  * What surrounds a change of a release's versions.
@@ -30,8 +30,16 @@ export function planUpgrade(
     webApps,
     members: isWatched ? withRole(site, "control-plane").map(accessOf) : [],
     workers: webApps.length > 0 ? withRole(site, "worker").map(accessOf) : [],
+    nodes: release?.programs === undefined ? [] : imageNodes(site),
   };
 }
+
+export const imageNodes = (site: Site): ImageNode[] =>
+  withRole(site, "worker").map((host) => ({
+    access: accessOf(host),
+    architecture: host.architecture,
+    isTainted: host.taints?.some((taint) => !taint.endsWith(":PreferNoSchedule")) ?? false,
+  }));
 
 /** The backends of a release's routes. */
 export function backendsOf({ web }: Site, { pages }: Release): WebAppBackend[] {

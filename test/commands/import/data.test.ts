@@ -12,10 +12,11 @@ import type { Session } from "../../../provider/kind";
 import { HostSession } from "../../../provider/ssh/host-session";
 import { Pool } from "../../../provider/ssh/pool";
 import { Probes } from "../../../provider/ssh/probes";
+import { stepAnswer, stepOf } from "../../components/lifecycle/support/step-answers";
 import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";
-import { nodes, smallSite } from "../../support/site";
 import { has } from "../../support/prerequisites";
+import { nodes, smallSite } from "../../support/site";
 
 const image = "mariadb:11.8";
 const programs = planContainers({
@@ -49,7 +50,7 @@ test("a source is a machine and an absolute path", () => {
 
 describe.runIf(has("sshd"))("copying", () => {
   let old: Sshd, solo: Sshd, env: NodeJS.ProcessEnv, real: Session;
-  let said: string[], asked: string[], whenHeld: () => unknown;
+  let said: string[], asked: string[], whenStopped: () => unknown;
   const on = (host: string, text: string) =>
     execFileSync("ssh", [host, `set -e; ${text}`], { env, encoding: "utf8" });
   const listing = (host: string, folder: string) =>
@@ -84,24 +85,22 @@ describe.runIf(has("sshd"))("copying", () => {
   });
 
   beforeEach(() => {
-    whenHeld = () => undefined;
+    whenStopped = () => undefined;
     on("solo", "rm -rf /srv/croft/volumes");
   });
 
   function run(from: string, more: Partial<DataArgs> = {}): Promise<boolean> {
     [said, asked] = [[], []];
-    const facts = { member: "yes", ready: "yes" };
-    const answer = { code: 0, stdout: "Deployment/db\n", stderr: "", facts };
     const session: Session = {
       signal: real.signal,
       progress() {},
-      probe: async () => answer,
+      probe: async () => stepAnswer(),
       async run(access, script, options) {
-        const step = /(hold|resume)_release\n$/.exec(script.text)?.[1];
+        const step = stepOf(script, options);
         if (step === undefined) return real.run(access, script, options);
-        asked.push(step);
-        if (step === "hold") await whenHeld();
-        return answer;
+        if (step === "stop" || step === "start") asked.push(step);
+        if (step === "stop") await whenStopped();
+        return stepAnswer(step);
       },
     };
     const { address, port, user, hostKey } = solo.access();
@@ -128,7 +127,7 @@ describe.runIf(has("sshd"))("copying", () => {
     expect(listing("solo", volume)).toBe(listing(host, folder));
     expect(on("solo", `stat -c %a ${volume}/..`)).toBe("700\n");
     expect(said).toContainEqual(expect.stringMatching(/^ {2}[\d.]+ .iB, \d+ %$/));
-    expect(asked).toEqual(["hold", "resume"]);
+    expect(asked).toEqual(["stop", "start"]);
 
     // The same size in the same second.
     on(host, `cd "${folder}"; rm log; echo 2 >.table; touch -d @9.2 .table`);
@@ -155,18 +154,18 @@ describe.runIf(has("sshd"))("copying", () => {
     expect([asked, on("solo", "ls /srv/croft")]).toEqual([[], ""]);
   });
 
-  test.each(["old", "solo"])("a failed copy from %s leaves the release still", async (host) => {
+  test.each(["old", "solo"])("a failed copy from %s leaves the release stopped", async (host) => {
     fill(host, "/srv/grows", 1);
-    whenHeld = () => fill(host, "/srv/grows", 40);
+    whenStopped = () => fill(host, "/srv/grows", 40);
     await expect(run(`${host}:/srv/grows`)).rejects.toThrow("No space left on device");
-    expect(asked).toEqual(["hold"]);
+    expect(asked).toEqual(["stop"]);
   });
 
   test("so does an old machine that goes away", async () => {
     fill("old", "/srv/db", 1);
-    whenHeld = () => old.stop();
+    whenStopped = () => old.stop();
     await expect(run("old:/srv/db")).rejects.toThrow("Connection refused");
-    expect(asked).toEqual(["hold"]);
+    expect(asked).toEqual(["stop"]);
     await expect(run("old:/srv/db")).rejects.toThrow("`ssh old` must log in without prompting");
     await old.start();
   });

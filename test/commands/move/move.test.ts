@@ -11,6 +11,7 @@ import type { Session } from "../../../provider/kind";
 import { HostSession } from "../../../provider/ssh/host-session";
 import { Pool } from "../../../provider/ssh/pool";
 import { Probes } from "../../../provider/ssh/probes";
+import { stepAnswer, stepOf } from "../../components/lifecycle/support/step-answers";
 import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";
 import { has } from "../../support/prerequisites";
@@ -75,29 +76,22 @@ describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
       nfs: { host: "a", directory: "/srv/share", mountPoint: "/srv/share" },
       releases: [{ name: "wiki", namespace: "w", values: {}, pages: [], programs }],
     });
-    const answer = (stdout = "") => ({
-      code: 0,
-      stdout,
-      stderr: "",
-      facts: { member: "yes", ready: "yes" },
-    });
     const session: Session = {
       signal: real.signal,
       progress() {},
       probe: async (access, script) =>
-        script.vars?.["directory"] ? real.probe(access, script) : answer(),
+        script.vars?.["directory"] ? real.probe(access, script) : stepAnswer(),
       async run(access, script, options) {
-        const step = /(\w+)\n$/.exec(script.text)![1]!;
-        await before(step);
-        if (!script.vars?.["holder"]) return real.run(access, script, options);
-        if (/^(hold|resume)_/.test(step)) log.push(step);
-        if (step === "local_volumes")
-          return answer(current === "shared" ? "" : `db-data:${current}`);
-        if (step === "release_claims") return answer(current === "shared" ? "db-data" : "");
-        return answer("Deployment/db");
+        const step = stepOf(script, options);
+        await before(step ?? /(\w+)\n\n\) /.exec(script.text)![1]!);
+        if (step === undefined) return real.run(access, script, options);
+        if (step === "stop" || step === "start") log.push(step);
+        return stepAnswer(step, { "db-data": current === "shared" ? null : current });
       },
     };
     const engine = {
+      check: async () => async () => undefined,
+      requireUnlocked: async () => undefined,
       preview: async () => "the preview",
       async apply(releases: readonly string[]) {
         await before("apply");
@@ -140,25 +134,26 @@ describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
       // As through a mapped page: with the same size and the same time.
       const write =
         "touch -r data/table time; echo new >data/table; touch -r time data/table; rm time";
-      before = (step) => step === "hold_release" && sh(from, write);
+      before = (step) => step === "stop" && sh(from, write);
       expect(await run(to)).toBe(true);
       expect(await sh(to, "ls; stat -c %a .; cat data/twin")).toBe("data\n700\nnew\n");
       expect(await listing(to)).toBe(await listing(from, "before-move-*"));
       expect(await sh(from, "ls")).toMatch(/^before-move-\S+\n$/);
-      expect(log).toEqual(["hold_release", "apply wiki", "resume_release"]);
+      expect(log).toEqual(["stop", "apply wiki", "start"]);
       await run(to);
       expect([said[0], log.length]).toEqual([expect.stringMatching(/^All volumes are where/), 3]);
     },
   );
 
-  test.each(["hold_release", "accept_copy", "set_aside", "apply"])(
+  test.each(["stop", "prepare_last_copy", "accept_copy", "set_aside", "apply"])(
     "that is cut off before %s ends when it is run again",
     async (last) => {
       await fill("shared");
       const expected = await listing("shared");
       before = (step) => step === last && Promise.reject(new Error("killed"));
       await expect(run("b")).rejects.toThrow("killed");
-      expect(log).not.toContain("resume_release");
+      // Until its folders change, it may as well run.
+      expect(log.includes("start")).toBe(["stop", "prepare_last_copy"].includes(last));
       // A pod of the old revision finds either the data or no folder.
       expect(await sh("shared", "cat data/table 2>/dev/null || stat -c %F data")).toBe(
         last === "apply" ? "regular empty file\n" : "row\n",
@@ -177,7 +172,7 @@ describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
     await expect(run("b")).rejects.toThrow("killed");
     before = () => undefined;
     await run("a");
-    expect([await listing("a"), log.at(-1)]).toEqual([expected, "resume_release"]);
+    expect([await listing("a"), log.at(-1)]).toEqual([expected, "start"]);
   });
 
   test("sets a stale copy aside, and never takes it for the source", async () => {

@@ -11,6 +11,7 @@ import type { Session } from "../../../provider/kind";
 import { HostSession } from "../../../provider/ssh/host-session";
 import { Pool } from "../../../provider/ssh/pool";
 import { Probes } from "../../../provider/ssh/probes";
+import { stepAnswer, stepOf } from "../../components/lifecycle/support/step-answers";
 import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";
 import { has } from "../../support/prerequisites";
@@ -47,26 +48,23 @@ describe.runIf(has("sshd") && has("borg") && has("rsync"))("a backup", { timeout
         releases: [{ name: "wiki", before: {} }],
       },
     });
-    const answer = (stdout = "") => ({
-      code: 0,
-      stdout,
-      stderr: "",
-      facts: { member: "yes", ready: "yes" },
-    });
     const session: Session = {
       signal: real.signal,
       progress() {},
       probe: async (access, script) =>
-        script.vars?.["directory"] ? real.probe(access, script) : answer(),
+        script.vars?.["directory"] ? real.probe(access, script) : stepAnswer(),
       async run(access, script, options) {
-        if (script.text.endsWith("\nlocal_volumes\n")) return answer(`db-data:${current}`);
-        if (script.vars?.["offline_nodes"] !== undefined) return answer();
+        const step = stepOf(script, options);
+        if (step !== undefined) return stepAnswer(step, { "db-data": current });
         const text = script.text.replaceAll("/var/lib/croft/backups", "/srv/home");
         return real.run(access, { ...script, text }, options);
       },
     };
     const context = { site, session, say: (line: string) => void said.push(line) };
-    return restoreRelease({ stack: "home", release: "wiki", yes: true }, context);
+    return restoreRelease(
+      { stack: "home", release: "wiki", yes: true, skipRepositories: lost ? [] : ["lost"] },
+      context,
+    );
   }
 
   beforeAll(async () => {

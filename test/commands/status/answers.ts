@@ -101,6 +101,7 @@ export const healthy: Answers = {
   restart: answer({ restart: "" }),
   mesh: answer({ reached: lab.hosts.map(({ meshAddress }) => meshAddress).join("\n") }),
   cluster: objects(node("node3")),
+  leases: answer({ leases: '{"items":[]}' }),
   services: services(),
   api: answer({ ready: "yes" }),
   etcd: answer({ health: '{"health":"true","reason":""}' }),

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { renderReport } from "../../../commands/status/render";
 import { siteOf, stackDocument } from "../../support/stacks";
-import { ago, type Answers, inDays, node, objects, problems, report, answer } from "./answers";
+import { ago, answer, type Answers, inDays, node, objects, problems, report } from "./answers";
 
 const MIB = 2 ** 20;
 const image = "mariadb:11.8";
@@ -252,7 +252,40 @@ describe("a local volume", () => {
     );
     expect([...attention, ...notes].map(({ problem }) => problem)).toEqual([
       "node1 has no folder /srv/croft-local/wiki/wiki-data/data, so its pod waits",
-      "node2 has a local copy that nothing uses (2.0 MiB)",
+      "node2 has a copy of it (2.0 MiB)",
     ]);
   });
+});
+
+test.each([
+  ["is missing", "released", []],
+  ["is being deleted", "used", [`PersistentVolumeClaim|wiki|wiki-data||${inDays(0)}|||||{}`]],
+])("a declared volume whose claim %s is not called unused", (state, mark, claims) => {
+  const answers = {
+    cluster: objects(node("node3"), ...claims),
+    claims: answer({ claims: `wiki/wiki-data ${mark}` }),
+  };
+  expect([problems(look(answers)), noted(answers)]).toEqual([
+    [`volume wiki/wiki-data: its PersistentVolumeClaim ${state}`],
+    [],
+  ]);
+});
+
+test("a running backup is shown with its age, and nobody is told to start one", () => {
+  const metadata = {
+    labels: { "croft.internal/busy-release": "wiki" },
+    annotations: { "croft.internal/operation": "backup", "croft.internal/process": "node1 7" },
+  };
+  const renewed = (days: number) => {
+    const spec = { acquireTime: inDays(-3), renewTime: inDays(days), leaseDurationSeconds: 90 };
+    return {
+      backup: notes(),
+      leases: answer({ leases: JSON.stringify({ items: [{ metadata, spec }] }) }),
+    };
+  };
+  expect([noted(renewed(0)), look(renewed(0)).attention[0]?.advice, noted(renewed(-1))]).toEqual([
+    ["release wiki: a backup has been running for 3 days, started on node1"],
+    "A backup is running now.",
+    [],
+  ]);
 });

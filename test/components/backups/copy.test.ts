@@ -77,9 +77,14 @@ describe.runIf(has("borg", "rclone", "s3Server"))("with a bucket", { timeout: 60
             ]),
         ),
       /** @returns what the command says, and the archives of the download, whose data are verified */
-      async fetch(at?: string) {
+      async fetch(at?: string, hosts = site.hosts) {
         const said: string[] = [];
-        const context = { site, session: host, say: (line: string) => said.push(line) };
+        const backups = { ...site.backups!, to: { host: hosts[0]!.name, folder } };
+        const context = {
+          site: { ...site, hosts, backups },
+          session: host,
+          say: (line: string) => said.push(line),
+        };
         await fetchCopy({ stack: "home", yes: true, ...(at && { at }) }, context);
         // A full check would report the chunks of pruned archives, which the bucket keeps, as orphans.
         const list = `borg check --repository-only _restored/nas
@@ -164,6 +169,14 @@ describe.runIf(has("borg", "rclone", "s3Server"))("with a bucket", { timeout: 60
   });
 
   // Broken by: adding the segments of another history to those with the same numbers.
+  test("the copy of a host that has left the inventory is fetched too", async () => {
+    const { setUp, backUp, copy, fetch } = siteNamed("former");
+    await setUp();
+    await backUp("a");
+    expect(await copy()).toBe("");
+    expect((await fetch(undefined, [hostNamed("successor", 11, [])])).archives).toEqual(["a"]);
+  });
+
   test("an older copy of the repository that was put back gets a folder of its own", async () => {
     const { sh, setUp, backUp, copy, objects, fetch } = siteNamed("older");
     await setUp();

@@ -17,7 +17,17 @@ const [gate1, , node1] = site.hosts;
 // Broken by: omitting a role's packages, which nothing else installs.
 test("a host gets the packages of its roles, of the mesh's carriers, and for what it mounts", () => {
   const everywhere = ["ca-certificates", "chrony", "curl", "wireguard-go", "wireguard-tools"];
-  const ofNode = ["conntrack", "dbus", "ebtables", "ethtool", "iptables", "kmod", "runc", "socat"];
+  const ofNode = [
+    "conntrack",
+    "dbus",
+    "ebtables",
+    "ethtool",
+    "iptables",
+    "kmod",
+    "python3",
+    "runc",
+    "socat",
+  ];
   const ofStorage = ["catatonit", "crun", "lvm2", "podman", "python3-rados"];
   const packagesOf = (of: Host, on = site) => planHost(layers, on, of).packages;
   const lab = siteOf(stackDocument("lab"));

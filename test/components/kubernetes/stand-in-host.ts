@@ -17,7 +17,7 @@ import { renderProbes, renderRun } from "../../../provider/ssh/script";
  */
 export class StandInHost implements Session {
   readonly signal = new AbortController().signal;
-  private readonly folder = mkdtempSync(join(tmpdir(), "croft-host-"));
+  readonly folder = mkdtempSync(join(tmpdir(), "croft-host-"));
 
   /** @param commands shell texts by name, each called with the real command's arguments; `$host` is the folder */
   constructor(
@@ -52,7 +52,7 @@ export class StandInHost implements Session {
 
   progress(): void {}
 
-  private write(path: string, text: string, mode = 0o600): void {
+  write(path: string, text: string, mode = 0o600): void {
     mkdirSync(dirname(join(this.folder, path)), { recursive: true });
     writeFileSync(join(this.folder, path), text, { mode });
   }
@@ -62,7 +62,7 @@ export class StandInHost implements Session {
   }
 
   /** With the paths of the stand-in files. */
-  private moved(text: string): string {
+  moved(text: string): string {
     return (
       text
         .replaceAll("/etc/kubernetes", `${this.folder}/etc`)

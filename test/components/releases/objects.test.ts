@@ -149,7 +149,7 @@ test("edited objects are restored before Helm upgrades their release, and the ne
     versions: { "chart.version": chartMetadata("charts/visits").version },
     upgrade: {
       ...{ stack: "test", backupHost: false, warns: true },
-      ...{ paths: [], webApps: [], members: [], workers: [] },
+      ...{ paths: [], webApps: [], members: [], workers: [], nodes: [] },
     },
     confidential: false,
     differences: {},

@@ -1,13 +1,17 @@
 /** How long pods may take to stop, what they wait for before they start, and what `pulumi up` waits for. */
-import { describe, expect, test } from "vitest";
-import { renderKubeletFiles } from "../../../components/kubernetes/render-kubelet";
+import { describe, expect, test, vi } from "vitest";
 import { siteStopSeconds } from "../../../components/kubernetes/plan";
+import { renderKubeletFiles } from "../../../components/kubernetes/render-kubelet";
+import { describeOperation, thisProcess } from "../../../components/lifecycle/lease";
 import { surroundingsOf } from "../../../components/releases/artifacts";
 import { planAwaitedFolders } from "../../../components/releases/data/host-folders";
-import { awaitWork, runningWork } from "../../../components/releases/kinds/release-objects/busy";
+import { helmSecondsOf } from "../../../components/releases/install/slow-images";
+import {
+  awaitForeignLease,
+  foreignLease,
+} from "../../../components/releases/kinds/release-objects/busy";
 import { unmountedProbe } from "../../../components/releases/live/unmounted";
 import { renderContainers } from "../../../components/releases/render";
-import { helmSecondsOf } from "../../../components/releases/install/slow-images";
 import { everyArtifact } from "../../support/artifacts";
 import { scriptFrom } from "../../support/scripts";
 import { documentOf, siteOf, stackDocument } from "../../support/stacks";
@@ -125,26 +129,45 @@ kubernetes: { version: v1.36.8 }
 });
 
 describe("a Lease", () => {
-  const named = { namespace: "web", release: "wiki" };
   /** Answers each request with the next of these Leases. @param ages seconds since the renewal */
-  const api = (holderIdentity: string, ages: number[]) => ({
+  const api = (operation: string, ages: number[], process = "laptop 1") => ({
     async request<T>() {
       const renewTime = new Date(Date.now() - ages.shift()! * 1000).toISOString();
-      return { items: [{ spec: { holderIdentity, renewTime, leaseDurationSeconds: 90 } }] } as T;
+      const annotations = {
+        "croft.internal/operation": operation,
+        "croft.internal/process": process,
+      };
+      const spec = { holderIdentity: `wiki/${operation}`, renewTime, leaseDurationSeconds: 90 };
+      return { items: [{ metadata: { annotations }, spec }] } as T;
     },
   });
+  /** Linux has no such PID. */
+  const ended = thisProcess().replace(/\d+$/, String(2 ** 22 + 1));
 
   test.each([
-    ["backup", 10, "a backup"],
-    ["command", 10, "a restore or import"],
-    ["backup", 100, undefined],
-  ])("of a %s, renewed %d s ago, is %s", async (holder, age, work) =>
-    expect(await runningWork(api(holder, [age]), named)).toBe(work),
-  );
+    ["backup", 10, undefined, "a backup"],
+    ["import", 10, thisProcess(), "an import"],
+    ["import", 10, ended, undefined],
+    ["backup", 100, undefined, undefined],
+    ["upgrade", 10, undefined, undefined],
+  ])("of %s, renewed %d s ago by %s, is to a run %s", async (operation, age, process, work) => {
+    const lease = await foreignLease(api(operation, [age], process), "wiki");
+    expect(lease && describeOperation(lease)).toBe(work);
+  });
 
   test("holds the run until it expires", async () => {
     const ages = [10, 50, 100, 0];
-    await awaitWork(new FakeSession({}), api("backup", ages), named, 0);
+    await awaitForeignLease(new FakeSession({}), api("backup", ages), "wiki", 0);
     expect(ages).toEqual([0]);
+  });
+
+  // Broken by: waiting, with the lock of the stack that the rollback needs.
+  test("of a rollback fails every run but the rollback's own", async () => {
+    const run = () => awaitForeignLease(new FakeSession({}), api("rollback", [0]), "wiki", 0);
+    await expect(run()).rejects.toThrow(
+      "a rollback of wiki is running, started on laptop; run `pulumi up` again",
+    );
+    vi.stubEnv("CROFT_LEASES", "wikis/other wiki/rollback");
+    await expect(run().finally(() => vi.unstubAllEnvs())).resolves.toBeUndefined();
   });
 });

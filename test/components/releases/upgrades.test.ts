@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import type { StoredRelease } from "../../../components/kubernetes/live/api/helm-records";
 import { surroundingsOf } from "../../../components/releases/artifacts";
 import { chartMetadata } from "../../../components/releases/charts/metadata";
-import { announce } from "../../../components/releases/live/upgrade/begin";
+import { announce } from "../../../components/releases/live/upgrade/announce";
 import {
   progressOf,
   versionsIn,

@@ -128,7 +128,7 @@ export class ReleaseSite {
       versions: { "chart.version": "1.0.0" },
       upgrade: {
         ...{ stack: "test", backupHost: false, warns: false },
-        ...{ paths: [], webApps: [], members: [], workers: [] },
+        ...{ paths: [], webApps: [], members: [], workers: [], nodes: [] },
       },
       differences: {},
       comparison: "compared",

@@ -45,10 +45,7 @@ ask() {
 
 # For scripts on a healthy control plane. `kubectl` uses that host's own API server, so that it works while the balancer
 # does not.
-use_admin_kubeconfig() { administer; }
-
-# Only the backup script that is stored on hosts calls this name. Renaming it would change that script on every site.
-administer() {
+use_admin_kubeconfig() {
   own_server
   kubectl() { command kubectl --server "https://$server" "$@"; }
 }

@@ -1,47 +1,59 @@
 import type { Session } from "../../../../provider/kind";
 import { poll } from "../../../../provider/poll";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { leaseLabel } from "../../live/lease";
-import type { ReleaseObjectsInputs } from "./resource";
+import {
+  describeOperation,
+  inheritedHolder,
+  isLive,
+  type Lease,
+  leaseLabel,
+  leasePath,
+  operationOf,
+  refuseIfRunsPulumi,
+} from "../../../lifecycle/lease";
 
-type Named = Pick<ReleaseObjectsInputs, "namespace" | "release">;
+type Api = Pick<KubernetesApi, "request">;
 
-interface Lease {
-  readonly spec: {
-    readonly holderIdentity: string;
-    readonly renewTime: string;
-    readonly leaseDurationSeconds: number;
-  };
-}
-
-/** "a backup" or "a restore or import", if one is running on the release. @throws SilentApiError, RefusedError */
-export async function runningWork(
-  api: Pick<KubernetesApi, "request">,
-  { namespace, release }: Named,
-): Promise<string | undefined> {
+/**
+ * The Lease of an operation on the release that is not a part of this run. That of an upgrade is, since a stack has one run at a time.
+ * @throws SilentApiError, RefusedError
+ */
+export async function foreignLease(api: Api, release: string): Promise<Lease | undefined> {
   const selector = encodeURIComponent(`${leaseLabel}=${release}`);
-  const path = `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases?labelSelector=${selector}`;
+  const path = `/apis/coordination.k8s.io/v1/leases?labelSelector=${selector}`;
   const list = await api.request<{ readonly items?: readonly Lease[] }>({ method: "GET", path });
-  const held = list?.items?.find(
-    ({ spec }) => Date.parse(spec.renewTime) + spec.leaseDurationSeconds * 1000 > Date.now(),
+  return list?.items?.find(
+    (one) =>
+      isLive(one) &&
+      operationOf(one) !== "upgrade" &&
+      one.spec.holderIdentity !== inheritedHolder(release),
   );
-  return held && (held.spec.holderIdentity === "backup" ? "a backup" : "a restore or import");
 }
 
 /**
- * Returns when the backup, restore or import has finished or its Lease has expired. There is no timeout, since the first
- * backup of many files takes hours.
+ * Returns when that operation has finished or its Lease has expired. There is no timeout, since the first backup of many files takes
+ * hours, and one that stalls ends by itself.
  */
-export async function awaitWork(
-  session: Session,
-  api: Pick<KubernetesApi, "request">,
-  inputs: Named,
+export async function awaitForeignLease(
+  session: Pick<Session, "signal" | "progress">,
+  api: Api,
+  release: string,
   intervalSeconds = 2,
 ): Promise<void> {
   const isIdle = async () => {
-    const work = await runningWork(api, inputs);
-    if (work !== undefined) session.progress(`waiting for ${work} of ${inputs.release}`);
-    return work === undefined || undefined;
+    const lease = await foreignLease(api, release);
+    if (lease === undefined) return true;
+    refuseIfRunsPulumi(release, lease);
+    session.progress(`waiting for ${describeOperation(lease)} of ${release}`);
+    return undefined;
   };
   await poll(session, Infinity, isIdle, intervalSeconds);
+}
+
+/** After Helm has failed, no ReleaseCheck follows that would free the Lease. Without it, the backup's host starts what is still stopped. */
+export async function freeUpgradeLease(api: Api, release: string): Promise<void> {
+  const path = leasePath(release);
+  const lease = await api.request<Lease>({ method: "GET", path });
+  if (lease === undefined || operationOf(lease) !== "upgrade") return;
+  await api.request({ method: "DELETE", path });
 }

@@ -4,9 +4,10 @@ import { firstThenOthers } from "../../../../provider/silence";
 import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
 import { isUninstalled, type Revision } from "../../../kubernetes/live/api/helm-records";
 import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
+import { describeOperation, type Lease } from "../../../lifecycle/lease";
 import { beginUpgrade } from "../../live/upgrade/begin";
 import type { Versions } from "../../upgrade/versions";
-import { awaitWork, runningWork } from "./busy";
+import { awaitForeignLease, foreignLease } from "./busy";
 import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";
 import { noteAvailability, refuseSkippedEdit } from "./outage";
@@ -126,45 +127,64 @@ async function restore(
   const { api, ...found } = await readWithRetries(session, inputs);
   try {
     const waited = await awaitNamespace(session, api, inputs.namespace);
-    if (found.work !== undefined) await awaitWork(session, api, inputs);
-    let seen: Found = waited || found.work !== undefined ? await find(api, inputs) : found;
-    const { newest } = seen;
-    let uninstalled: number | undefined;
-    while (seen.pending !== undefined) {
-      const { revision, status } = seen.pending;
-      session.progress(`deleting the record of ${status} revision ${revision}`);
-      await (isUninstalled(status) ? forgetUninstalled : forget)(api, seen.pending);
-      if (isUninstalled(status)) uninstalled ??= revision;
-      seen = await find(api, inputs);
-    }
-    const replaced = replacedRevision([newest, seen.newest], inputs.versions);
-    // The version that Helm is about to replace must not start: the data may already be another's.
-    const kept = seen.surveyed.filter((one) => replaced === undefined || !isWorkload(one));
-    await repair(session, api, kept, inputs.namespace);
-    const running = newest ?? seen.newest;
-    if (running !== undefined) await beginUpgrade(session, running, inputs);
-    // Whatever is left, Helm has to reinstall the release.
-    if (uninstalled !== undefined) return { description: insteadOf(uninstalled) };
-    // Only Helm starts these workloads again, so it has to run, whatever the state says about it.
-    if (replaced !== undefined) return { description: insteadOf(replaced) };
-    return { description: descriptionOf(seen.failed ?? seen.deployed, values) };
+    if (found.work !== undefined) await awaitForeignLease(session, api, inputs.release);
+    let seen: Found = found;
+    let description = descriptionOf(undefined, values);
+    const isNew = !waited && found.newest === undefined && found.pending === undefined;
+    if (isNew) return { description };
+    await beginUpgrade(session, inputs, {
+      read: async () => (seen = await find(api, inputs)).newest,
+      async repair() {
+        ({ seen, description } = await reconcile(session, api, inputs, seen, values));
+        return seen.newest;
+      },
+    });
+    return { description };
   } finally {
     api.close();
   }
+}
+
+/** Deletes the records of unfinished revisions, and repairs the objects. @returns also the description for Helm */
+async function reconcile(
+  session: Session,
+  api: KubernetesApi,
+  inputs: ReleaseObjectsInputs,
+  found: Found,
+  values: ReleaseObjectsInputs["values"],
+): Promise<{ seen: Found; description: string }> {
+  let seen = found;
+  let uninstalled: number | undefined;
+  while (seen.pending !== undefined) {
+    const { revision, status } = seen.pending;
+    session.progress(`deleting the record of ${status} revision ${revision}`);
+    await (isUninstalled(status) ? forgetUninstalled : forget)(api, seen.pending);
+    if (isUninstalled(status)) uninstalled ??= revision;
+    seen = await find(api, inputs);
+  }
+  const replaced = replacedRevision([found.newest, seen.newest], inputs.versions);
+  // The version that Helm is about to replace must not start: the data may already be another's.
+  const kept = seen.surveyed.filter((one) => replaced === undefined || !isWorkload(one));
+  await repair(session, api, kept, inputs.namespace);
+  // Only Helm reinstalls the release, or starts those workloads again, so it has to run, whatever the state says about it.
+  const former = uninstalled ?? replaced;
+  const description =
+    former === undefined ? descriptionOf(seen.failed ?? seen.deployed, values) : insteadOf(former);
+  return { seen, description };
 }
 
 /**
  * A backup or restore starts again what it has stopped, so replica counts and suspended jobs are no drift. The entry `busy`
  * makes the run wait for it before Helm runs.
  */
-function duringWork(work: string | undefined, differences: Record<string, string>) {
+function duringWork(work: Lease | undefined, differences: Record<string, string>) {
   if (work === undefined) return differences;
   const others = Object.entries(differences).filter(
     ([path]) => !/ spec\.(replicas|suspend)$/.test(path),
   );
   return {
     ...Object.fromEntries(others),
-    busy: `${work} is running, and \`pulumi up\` waits for it`,
+    busy: `${describeOperation(work)} is running, and \`pulumi up\` waits for it`,
   };
 }
 
@@ -200,8 +220,8 @@ interface Found extends Records {
   readonly surveyed: readonly Surveyed[];
   /** The pods of the failed revision that are not ready, and why. */
   readonly unready: readonly string[];
-  /** The backup, restore or import that is running. */
-  readonly work: string | undefined;
+  /** The Lease of another operation that is running. */
+  readonly work: Lease | undefined;
   /** The versions that its data belong to; undefined if it is not installed. */
   readonly versions: Versions | undefined;
   readonly warnings: readonly string[];
@@ -228,7 +248,7 @@ async function find(
     versions: await versionsFound(getFrom(api), records, surveyed),
     warnings: await policyWarnings(api, release, objects),
     // After the survey: a backup takes its Lease before it stops anything.
-    work: await runningWork(api, { namespace, release }),
+    work: await foreignLease(api, release),
     unready: failed === undefined ? [] : await unreadyPods(getFrom(api), failed),
   };
 }

@@ -1,7 +1,8 @@
 import type { Session } from "../../../../provider/kind";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { poll } from "../../../../provider/poll";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { applyReleased, createReleased, quotable } from "./applying";
+import { finishDeletion } from "./claims";
 import { renewOutlived } from "./outlived";
 import { Resources, within } from "./resources";
 import { isAccount, leaving, missing, type Surveyed } from "./survey";
@@ -31,10 +32,17 @@ export async function repair(
       ));
     const { path } = place;
     const objectState = differences[""];
+    const isDeleted = objectState === missing || objectState === leaving;
+    if (isDeleted && object.kind === "PersistentVolumeClaim")
+      await finishDeletion(
+        session,
+        api,
+        object.metadata.namespace ?? namespace,
+        object.metadata.name,
+      );
     if (objectState === leaving)
       await awaited(session, `${name} to be gone`, () => isGone(api, path));
-    const apply =
-      objectState === missing || objectState === leaving ? createReleased : applyReleased;
+    const apply = isDeleted ? createReleased : applyReleased;
     const applied = await apply(api, path, within(object, place));
     if ("refusal" in applied) throw new Error(`${name}: ${quotable(object, applied.refusal)}`);
     if (isAccount(object)) await renewOutlived(session, api, path);

@@ -1,6 +1,6 @@
 import type { Live } from "../../../../provider/kind";
 import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import { announce } from "../../live/upgrade/begin";
+import { announce } from "../../live/upgrade/announce";
 import { progressOf, versionsIn, versionsOfData } from "../../live/upgrade/record";
 import { sameVersions, type Versions } from "../../upgrade/versions";
 import type { Records } from "./record";

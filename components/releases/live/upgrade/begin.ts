@@ -1,124 +1,202 @@
 import type { HostAccess } from "../../../../provider/access";
-import type { Announcement, Session } from "../../../../provider/kind";
-import { longestBackupSeconds, releasesScriptPath } from "../../../backups/live/places";
+import type { Session } from "../../../../provider/kind";
 import { versionLines } from "../../../backups/live/archive-comment";
+import { borgEnvironment } from "../../../backups/live/borg";
+import { releaseSettingsPath } from "../../../backups/live/places";
 import { fieldsOf } from "../../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import { allowAdvice } from "../../schema/allowances";
-import { describeChanges, type Revised } from "../../upgrade/changes";
+import { inheritedHolder } from "../../../lifecycle/lease";
+import { Operation } from "../../../lifecycle/operation";
+import { type Named, runStep } from "../../../lifecycle/steps";
 import { chartVersionKey, sameVersions, type Versions } from "../../upgrade/versions";
+import { type Declared, needsOldVersion } from "./announce";
 import { Cluster } from "./cluster";
+import { pullImages } from "./images";
 import type { UpgradePlan } from "./plan";
 import {
+  halfRestored,
   hasClaims,
-  type Named,
+  type Progress,
   progressOf,
+  unfinishedRollback,
   versionsIn,
   versionsOfData,
   writeRecord,
 } from "./record";
 import { askWebApps, isAnswer } from "./web-apps";
 
-/** A release as it is declared. */
-export interface Declared extends Named, Revised {
-  readonly upgrade: UpgradePlan;
+/** What `pulumi up` does to an installed release in any case. */
+export interface Reconciliation {
+  /** Reads its newest revision. */
+  read(): Promise<StoredRelease | undefined>;
+  /** Deletes the records of unfinished revisions, and repairs drift. @returns its newest revision afterwards */
+  repair(): Promise<StoredRelease | undefined>;
 }
 
-/** Helm runs such a hook before it changes the workloads, and the hook may need them. */
-const needsOldVersion = ({ hooks = [] }: StoredRelease) =>
-  hooks.some(({ events }) => events?.includes("pre-upgrade"));
+/** The upgrades that Helm is working on, by release. They keep their Lease until their ReleaseCheck, in this same process. */
+const underWay = new Map<string, Operation>();
 
-/**
- * The line that says what a run does to a release, and the warning of an upgrade without a backup.
- * @param from the versions that its data belong to
- */
-export function announce(newest: StoredRelease, from: Versions, declared: Declared): Announcement {
-  const { release, upgrade } = declared;
-  const isUpgrade = !sameVersions(from, declared.versions);
-  const isBackedUp = isUpgrade && upgrade.backupHost !== false && hasClaims(newest);
-  const before = { versions: isUpgrade ? from : versionsIn(newest), values: newest.config ?? {} };
-  const hook = needsOldVersion(newest) ? ", and then started again for its pre-upgrade hook" : "";
-  const parts = [
-    ...describeChanges(before, declared, isBackedUp),
-    ...(isBackedUp ? [`backed up first${hook}`] : []),
-  ];
-  return {
-    lines: parts.length === 0 ? [] : [`${release}: ${parts.join("; ")}`],
-    warnings: isUpgrade && upgrade.warns ? unprotected(newest, declared) : [],
-  };
-}
-
-function unprotected(newest: StoredRelease, { release, upgrade: { paths } }: Declared): string[] {
-  const advice = hasClaims(newest)
-    ? `Add \`${release}: {}\` to \`backups.releases\`, and it is backed up first`
-    : paths.length > 0 && `Copy ${paths.join(", ")} first`;
-  if (advice === false) return [];
-  return [
-    `releases.${release}: the new version starts on its data without a backup, and the old one may be unable to read them ` +
-      `afterwards. ${advice}. ${allowAdvice(release, "upgrade-without-backup")}.`,
-  ];
-}
-
-/**
- * Notes which web apps answer, and backs the release up. It stays stopped until Helm starts the new version.
- * @throws Error if the backup fails. Its host then starts the old version again.
- */
-export async function beginUpgrade(
-  session: Session,
-  newest: StoredRelease,
-  declared: Declared,
-): Promise<void> {
-  const { members, workers, webApps, backupHost } = declared.upgrade;
-  if (members.length === 0) return;
-  const cluster = await Cluster.through(session, members);
-  const progress = await progressOf(cluster.get, declared);
-  const from = versionsOfData(newest, progress);
-  if (sameVersions(from, declared.versions)) return;
-  const { record, images, isHeld, hasStarted } = progress;
-  // The repair of a failed upgrade has to reach the state before that one, and keeps its backup.
-  const isRepair = hasStarted && record?.restored === undefined;
-  if (isRepair) {
-    // Even if the old images return, the data are no longer theirs.
-    await writeRecord(cluster, declared, { ...record!, images: "" });
-  } else {
-    const responses = await askWebApps(cluster, workers, declared.namespace, webApps);
-    const answering = responses.filter(isAnswer).map(({ url }) => url);
-    const answered = isHeld && record !== undefined ? record.answered : answering;
-    await writeRecord(cluster, declared, { from, images, answered });
-  }
-  if (backupHost === false || !hasClaims(newest)) return;
-  await backUp(session, backupHost, declared, {
-    upgrade: isRepair ? "repair" : "first",
-    // The script itself records the images.
-    recorded: chartVersionKey in from ? versionLines(from) : "",
-    needed_running: needsOldVersion(newest) ? "yes" : "",
+/** The operation that `beginUpgrade` has left open, or else a new one. */
+export function upgradeOperation(
+  { session, access }: Cluster,
+  { release, namespace, upgrade: { members } }: Named & { readonly upgrade: UpgradePlan },
+  inherited: string | undefined,
+): Operation | Promise<Operation> {
+  const open = underWay.get(release);
+  underWay.delete(release);
+  if (open !== undefined && !open.session.signal.aborted) return open;
+  const say = (line: string) => session.progress(line);
+  return Operation.begin({
+    name: "upgrade",
+    release,
+    namespace,
+    session,
+    members,
+    access,
+    say,
+    inherited,
   });
 }
 
-const BACK_UP = `export upgrade recorded needed_running declared_stopped; sh ${releasesScriptPath} "$release"`;
+/**
+ * Everything before Helm. If the versions change, it pulls the images, notes which web apps answer, and backs the release up, which
+ * then stays stopped until Helm starts the new version.
+ * @throws Error if any of that fails. The old version keeps running then.
+ */
+export async function beginUpgrade(
+  session: Session,
+  declared: Declared,
+  reconciliation: Reconciliation,
+  inherited = inheritedHolder(declared.release),
+): Promise<void> {
+  const { members } = declared.upgrade;
+  if (members.length === 0) {
+    const newest = await reconciliation.read();
+    if (newest !== undefined) await pull(session, declared, versionsIn(newest));
+    return void (await reconciliation.repair());
+  }
+  const cluster = await Cluster.through(session, members);
+  const operation = await upgradeOperation(cluster, declared, inherited);
+  const fenced = new Cluster(operation.session, cluster.access);
+  const needsCheck = await prepare(operation, fenced, declared, reconciliation).catch(
+    (error: unknown) => operation.fail(error),
+  );
+  if (needsCheck) underWay.set(declared.release, operation);
+  else await operation.end("succeeded");
+}
+
+/** @throws Error if the release would start on half of a backup, or on the data of other versions */
+export function refuseUnfinishedRollback(
+  { record, isHeld }: Progress,
+  { release, versions, upgrade }: Pick<Declared, "release" | "versions" | "upgrade">,
+): void {
+  if (record?.restored === undefined || !isHeld) return;
+  if (record.restored === halfRestored || !sameVersions(record.from, versions))
+    throw new Error(unfinishedRollback(release, upgrade.stack));
+}
+
+/** @returns whether the release has the record of an upgrade now */
+async function prepare(
+  operation: Operation,
+  cluster: Cluster,
+  declared: Declared,
+  { read, repair }: Reconciliation,
+): Promise<boolean> {
+  const { versions, upgrade } = declared;
+  const before = await read();
+  const progress = await noteAttempt(cluster, declared, before);
+  const { record, isHeld, hasStarted } = progress;
+  refuseUnfinishedRollback(progress, declared);
+  if (before !== undefined) await pull(cluster.session, declared, versionsOfData(before, progress));
+  const repaired = await repair();
+  const newest = before ?? repaired;
+  if (newest === undefined) return false;
+
+  const from = versionsOfData(newest, progress);
+  if (sameVersions(from, versions)) {
+    // The repair has set only what the chart declares, which need not include the number of replicas.
+    if (isHeld && record === undefined && !operation.isInherited)
+      await operation.step("start", { reasons: ["backup", "upgrade", "command"] });
+    return record !== undefined;
+  }
+  // A further attempt has to reach the state before the first one, and keeps its backup.
+  const isRetry = record?.restored === undefined && (hasStarted || record?.attempted === true);
+  if (!isRetry) await beginRecord(cluster, declared, from, progress);
+  // Even if the old images return, the data are no longer theirs.
+  else if (hasStarted) await writeRecord(cluster, declared, { ...record!, images: "" });
+  if (upgrade.backupHost !== false && hasClaims(newest))
+    await backUp(operation, upgrade.backupHost, declared, { newest, from, isRetry });
+  return true;
+}
+
+/**
+ * Once Helm has begun a revision with other versions, a hook or an init container may have converted the data. This is recorded,
+ * because the repair may delete that revision.
+ */
+async function noteAttempt(
+  cluster: Cluster,
+  named: Named,
+  newest: StoredRelease | undefined,
+): Promise<Progress> {
+  const progress = await progressOf(cluster.get, named);
+  const { record } = progress;
+  if (record === undefined || record.restored !== undefined || record.attempted) return progress;
+  if (newest === undefined || sameVersions(versionsIn(newest), record.from)) return progress;
+  const attempted = { ...record, attempted: true } as const;
+  await writeRecord(cluster, named, attempted);
+  return { ...progress, record: attempted };
+}
+
+async function beginRecord(
+  cluster: Cluster,
+  declared: Declared,
+  from: Versions,
+  { record, images, isHeld }: Progress,
+) {
+  const { workers, webApps } = declared.upgrade;
+  const responses = await askWebApps(cluster, workers, declared.namespace, webApps);
+  const answering = responses.filter(isAnswer).map(({ url }) => url);
+  const answered = isHeld && record !== undefined ? record.answered : answering;
+  await writeRecord(cluster, declared, { from, images, answered });
+}
+
+const notUpgraded = (release: string, reason: string) =>
+  `${release} was not upgraded and keeps its present version, because ${reason.trim()}\nRemove the cause, and run \`pulumi up\` again`;
+
+async function pull(session: Session, declared: Declared, known: Versions): Promise<void> {
+  if (sameVersions(known, declared.versions)) return;
+  await pullImages(session, { ...declared, known }, declared.upgrade.nodes).catch(
+    ({ message }: Error) => {
+      throw new Error(notUpgraded(declared.release, message));
+    },
+  );
+}
 
 async function backUp(
-  session: Session,
+  { session, holder }: Operation,
   access: HostAccess,
-  { release, values }: Declared,
-  settings: Readonly<Record<string, string>>,
+  { release, namespace, values }: Declared,
+  { newest, from, isRetry }: { newest: StoredRelease; from: Versions; isRetry: boolean },
 ): Promise<void> {
   const stoppedOf = (kind: string, pods: unknown) =>
     Object.entries(fieldsOf(pods)).flatMap(([name, pod]) =>
       fieldsOf(pod)["replicas"] === 0 ? `${kind}/${name}` : [],
     );
-  const stopped = [
-    ...stoppedOf("Deployment", values["pods"]),
-    ...stoppedOf("CronJob", values["jobs"]),
-  ];
-  const vars = { release, ...settings, declared_stopped: stopped.join(" ") };
+  const upgrade = {
+    is_retry: isRetry,
+    // The backup itself records the images.
+    recorded: chartVersionKey in from ? versionLines(from) : "",
+    needs_running: needsOldVersion(newest),
+    staying: [...stoppedOf("Deployment", values["pods"]), ...stoppedOf("CronJob", values["jobs"])],
+  };
+  const given = { settings: releaseSettingsPath, upgrade };
   session.progress(`backing up ${release} before its upgrade`);
   try {
-    await session.run(access, { text: BACK_UP, vars }, { timeoutSeconds: longestBackupSeconds });
+    const request = { step: "back_up", release, namespace, holder, arguments: given } as const;
+    await runStep(session, access, request, { prelude: borgEnvironment });
   } catch (error) {
     throw new Error(
-      `${release} was not upgraded and keeps its present version, because its backup has failed: ${(error as Error).message.trim()}\n` +
-        "Remove the cause, and run `pulumi up` again. To upgrade without a backup, add " +
+      `${notUpgraded(release, `its backup has failed: ${(error as Error).message}`)}. To upgrade without a backup, add ` +
         `\`allow: [upgrade-without-backup]\` to releases.${release}`,
     );
   }

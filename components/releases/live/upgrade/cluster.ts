@@ -5,7 +5,7 @@ import type { Get } from "../../../kubernetes/live/api/helm-records";
 import { readyControlPlane } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 
-/** The functions of upgrade.sh and hold.sh. */
+/** The functions of upgrade.sh. */
 export const upgradeScript = shellScripts(__dirname, "upgrade.sh", nodeConstants);
 
 /** The API through `kubectl` on a control plane, for commands too, which have no kubeconfig. */

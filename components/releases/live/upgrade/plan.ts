@@ -10,6 +10,14 @@ export interface WebAppBackend {
   readonly port: number;
 }
 
+/** A node that may need the images of a release. */
+export interface ImageNode {
+  readonly access: HostAccess;
+  readonly architecture: string;
+  /** If so, it runs only the pods that name it as their `host`. */
+  readonly isTainted: boolean;
+}
+
 /** What happens around a change of a release's versions. */
 export interface UpgradePlan {
   /** The stack's name, for advice. */
@@ -22,10 +30,12 @@ export interface UpgradePlan {
   readonly paths: readonly string[];
   /** They are asked before and after. */
   readonly webApps: readonly WebAppBackend[];
-  /** The control planes. Empty if there is neither a backup nor a web app, and so nothing to do. */
+  /** The control planes. Empty if there is neither a backup nor a web app, and so nothing to record. */
   readonly members: readonly HostAccess[];
   /** The hosts that ask the web apps. */
   readonly workers: readonly HostAccess[];
+  /** They pull the new images first. Empty for a chart. */
+  readonly nodes: readonly ImageNode[];
 }
 
 /** The last sentence of the error of a failed upgrade. */

@@ -1,12 +1,9 @@
+import { command } from "../../../../inventory/suggest";
 import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import type { Named } from "../../../lifecycle/steps";
 import { localDirectory } from "../../../volumes/live/local-disk";
 import { type Versions, versionsOf } from "../../upgrade/versions";
 import { type Cluster, itemsAt, upgradeScript } from "./cluster";
-
-export interface Named {
-  readonly release: string;
-  readonly namespace: string;
-}
 
 /**
  * An upgrade or rollback that has begun, and has not been found to work yet. It is a ConfigMap, since the run that began it may
@@ -21,7 +18,16 @@ export interface UpgradeRecord {
   readonly answered: readonly string[];
   /** The backup whose data a rollback has put in place. @default absent: it is an upgrade */
   readonly restored?: string;
+  /** Helm has begun a revision with other versions. @default absent: no run has seen one */
+  readonly attempted?: true;
 }
+
+/** The value of `restored` while a rollback exchanges the data. */
+export const halfRestored = "unfinished";
+
+export const unfinishedRollback = (release: string, stack: string) =>
+  `an interrupted rollback has left ${release} stopped; finish it first with \`${command("rollback", `${release} --stack ${stack}`)}\`, ` +
+  "and the same --at if it had one";
 
 const nameOf = (release: string) => `croft.${release}.upgrade`;
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { describeArchive, stalePathWarnings } from "../../components/lifecycle/data/archives";
-import type { SiteContext } from "../../commands/site";
-import { planBackups } from "../../components/backups/plan";
-import { FakeSession } from "../components/kubernetes/fake-session";
-import { siteOf, stackDocument } from "../support/stacks";
+import type { SiteContext } from "../../../commands/site";
+import { planBackups } from "../../../components/backups/plan";
+import { describeArchive, stalePathWarnings } from "../../../components/lifecycle/data/archives";
+import { FakeSession } from "../../components/kubernetes/fake-session";
+import { siteOf, stackDocument } from "../../support/stacks";
 
 const site = siteOf({ ...stackDocument("lab"), backups: { to: "gate:/srv/backups" } });
 const plan = planBackups(site).find(({ host }) => host.name === "node1")!;

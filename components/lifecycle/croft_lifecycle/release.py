@@ -1,0 +1,151 @@
+"""What the cluster has of one release. Nothing here changes it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from .kubectl import Kubectl, Object
+from .lease import annotation
+
+LOCAL_DIRECTORY = "/srv/croft-local"
+HELM_RELEASE = "meta.helm.sh/release-name"
+JOB_LABEL = "croft.internal/job-of"
+
+
+def name_of(item: Object) -> str:
+    return str(item["metadata"]["name"])
+
+
+def reference(item: Object) -> str:
+    return f"{item['kind']}/{name_of(item)}"
+
+
+def labels_of(item: Object) -> dict[str, str]:
+    return dict(item["metadata"].get("labels", {}))
+
+
+def is_cron_job(workload: Object) -> bool:
+    return bool(workload["kind"] == "CronJob")
+
+
+def pod_spec(workload: Object) -> Object:
+    return dict(workload["spec"].get("jobTemplate", workload)["spec"]["template"]["spec"])
+
+
+def containers(spec: Object) -> list[Object]:
+    """With the init containers, which include the sidecars."""
+    return [*spec.get("initContainers", []), *spec["containers"]]
+
+
+def statuses(pod: Object) -> list[Object]:
+    return [*pod["status"].get("initContainerStatuses", []), *pod["status"].get("containerStatuses", [])]
+
+
+def templates(workload: Object) -> list[str]:
+    """The claim templates of a StatefulSet. Each replaces the pod's volume of the same name."""
+    return [name_of(one) for one in workload["spec"].get("volumeClaimTemplates", [])]
+
+
+def mounted_claims(spec: Object, replaced: Collection[str] = ()) -> set[str]:
+    volumes = [one for one in spec.get("volumes", []) if one["name"] not in replaced]
+    return {one["persistentVolumeClaim"]["claimName"] for one in volumes if "persistentVolumeClaim" in one}
+
+
+def selects(workload: Object, item: Object) -> bool:
+    selector, labels = workload["spec"]["selector"], labels_of(item)
+
+    def matches(rule: Object) -> bool:
+        found = labels.get(rule["key"]) in rule["values"] if rule.get("values") else rule["key"] in labels
+        return found == (rule["operator"] in ("In", "Exists"))
+
+    return selector.get("matchLabels", {}).items() <= labels.items() and all(
+        map(matches, selector.get("matchExpressions", []))
+    )
+
+
+@dataclass(frozen=True)
+class Release:
+    kubectl: Kubectl
+    name: str
+    namespace: str
+    # Their pods stay in the API, but cannot write.
+    offline_nodes: Collection[str] = ()
+
+    def workloads(self) -> list[Object]:
+        listed = self.kubectl.items(self.namespace, "deployments,statefulsets,cronjobs")
+        return [one for one in listed if annotation(one, HELM_RELEASE) == self.name]
+
+    def live_pods(self) -> list[Object]:
+        """The pods of the whole namespace that can write."""
+        return [
+            pod
+            for pod in self.kubectl.items(self.namespace, "pods")
+            if pod["status"].get("phase") not in ("Failed", "Succeeded")
+            and pod["spec"].get("nodeName") not in self.offline_nodes
+        ]
+
+    def pods(self, workloads: list[Object] | None = None) -> list[Object]:
+        """Those of its Deployments and StatefulSets."""
+        owners = [one for one in workloads or self.workloads() if not is_cron_job(one)]
+        return [pod for pod in self.live_pods() if any(selects(owner, pod) for owner in owners)]
+
+    def unready(self) -> list[str]:
+        counts = [(one, one["status"].get("readyReplicas", 0)) for one in self.workloads() if not is_cron_job(one)]
+        return [
+            f"{reference(one)} has {ready} of {one['spec']['replicas']} pods ready"
+            for one, ready in counts
+            if ready < one["spec"]["replicas"]
+        ]
+
+    def local_names(self, spec: Object) -> set[str]:
+        pattern = re.compile(re.escape(f"{LOCAL_DIRECTORY}/{self.namespace}/") + "([^/]+)/data")
+        paths = [one["hostPath"]["path"] for one in spec.get("volumes", []) if one.get("hostPath", {}).get("type")]
+        return {match[1] for match in map(pattern.fullmatch, paths) if match}
+
+    def volumes(self) -> dict[str, str | None]:
+        """The node of each local volume, and None for each claim that Helm or a StatefulSet has created."""
+        workloads = self.workloads()
+        sets = [one for one in workloads if one["kind"] == "StatefulSet"]
+        found: dict[str, str | None] = {
+            name_of(claim): None
+            for claim in self.kubectl.items(self.namespace, "pvc")
+            if annotation(claim, HELM_RELEASE) == self.name or any(selects(one, claim) for one in sets)
+        }
+        # Last, since the claim of a volume that has just become local may still exist.
+        for spec in map(pod_spec, workloads):
+            if node := spec.get("nodeSelector", {}).get("kubernetes.io/hostname"):
+                found.update(dict.fromkeys(self.local_names(spec), node))
+        return dict(sorted(found.items()))
+
+    def deleted_claims(self) -> list[str]:
+        """Claims that it mounts, and that are gone or will go with their last pod. It could not start again without them."""
+        intact = {
+            name_of(one)
+            for one in self.kubectl.items(self.namespace, "pvc")
+            if "deletionTimestamp" not in one["metadata"]
+        }
+        return sorted(
+            {claim for one in self.workloads() for claim in mounted_claims(pod_spec(one), templates(one))} - intact
+        )
+
+    def user_of(self, volumes: Collection[str]) -> str | None:
+        """Any pod that mounts one of these volumes."""
+        for pod in self.live_pods():
+            if not (mounted_claims(pod["spec"]) | self.local_names(pod["spec"])).isdisjoint(volumes):
+                return name_of(pod)
+        return None
+
+    def images(self) -> dict[str, str]:
+        """By container. Croft's own containers have "--" in their names, and are left out."""
+        every = [one for workload in self.workloads() for one in containers(pod_spec(workload))]
+        return {one["name"]: one["image"] for one in every if "--" not in one["name"]}
+
+    def ready_pod(self, container: str) -> str | None:
+        for pod in self.pods():
+            if "deletionTimestamp" not in pod["metadata"] and any(
+                one["name"] == container and one["ready"] for one in statuses(pod)
+            ):
+                return name_of(pod)
+        return None

@@ -1,0 +1,50 @@
+"""The settings of the backups of releases, which `pulumi up` stores as JSON. components/backups/render-releases.ts describes them."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass
+from pathlib import Path
+
+from .errors import Failure
+
+NOT_SET_UP = "its backups are not set up yet; run `pulumi up` first"
+
+
+@dataclass(frozen=True)
+class ReleaseSettings:
+    namespace: str
+    before: dict[str, str]
+    allow: list[str]
+    paths: list[str]
+
+
+@dataclass(frozen=True)
+class Settings:
+    repository: str
+    node: str
+    directory: str
+    keep: dict[str, int]
+    releases: dict[str, ReleaseSettings]
+    stall_seconds: float
+    resume_unit: str
+    rsync_options: list[str]
+    files: dict[str, Path]
+    scripts: dict[str, str]
+
+    @staticmethod
+    def load(path: str) -> Settings:
+        if not Path(path).exists():
+            raise Failure(NOT_SET_UP)
+        fields = json.loads(Path(path).read_text())
+        fields["releases"] = {name: ReleaseSettings(**its) for name, its in fields["releases"].items()}
+        fields["files"] = {name: Path(its) for name, its in fields["files"].items()}
+        return Settings(**fields)
+
+
+def read_note(path: Path) -> str:
+    """Empty if there is none."""
+    try:
+        return path.read_text().strip()
+    except FileNotFoundError:
+        return ""

@@ -1,0 +1,149 @@
+import type { Host, Site } from "../../../inventory/site";
+import { didYouMean } from "../../../inventory/suggest";
+import { UsageError } from "../../../inventory/usage-error";
+import { accessOf } from "../../../provider/access";
+import { OfflineError, UnreachableError } from "../../../provider/ssh/errors";
+import { rows } from "../../../provider/text";
+import { releaseSeries } from "../../backups/live/places";
+import { backupServers, type HostBackupPlan, planBackups } from "../../backups/plan";
+import type { Release } from "../../releases/schema";
+import { hasVolumes } from "../../volumes/plan";
+import type { DataContext } from "../context";
+import { runWatched } from "../watchdog";
+import { allArchivesOf, type Archive, archiveScript, type Reader } from "./archives";
+
+/** A backup, and the host that reads it. */
+export type Kept = Archive & { readonly by: Reader };
+
+/** The option of the commands that choose a backup of a release. */
+export interface RepositoryChoice {
+  /** The hosts whose repositories are not searched. @default none */
+  readonly skipRepositories?: readonly string[];
+}
+
+/** The repository of a present or former host. */
+interface Repository {
+  readonly name: string;
+  /** The ways to read it. A later one is tried if the host of the one before cannot be reached. */
+  readonly readers: readonly Reader[];
+  /** Its host, if that is no control plane now. Only its own notes say whether it has ever backed up a release. */
+  readonly unlikely?: Reader | undefined;
+}
+
+/** Only a host that backs something up gets it. */
+const hasPassphrase = (site: Site, host: Host) =>
+  planBackups(site).some((plan) => plan.host === host);
+
+async function findRepositories(context: DataContext): Promise<Repository[]> {
+  const { site } = context;
+  if (site.backups === undefined) return [];
+  const { to } = site.backups;
+  const plans = planBackups(site);
+  const isOn = ({ host }: HostBackupPlan) => host.state === "present";
+  const isControlPlane = ({ host }: HostBackupPlan) => host.roles.includes("control-plane");
+  const describe = (name: string, detours: readonly Reader[]): Repository => {
+    const own = plans.filter((plan) => plan.host.name === name && isOn(plan));
+    return {
+      name,
+      readers: [...own, ...detours],
+      unlikely: own.find((one) => !isControlPlane(one)),
+    };
+  };
+  if (!("folder" in to)) {
+    // An external server cannot be listed. It may admit one host's key to the repository of another.
+    const others = plans.filter(isOn).filter(isControlPlane);
+    return plans
+      .filter((plan) => isOn(plan) || isControlPlane(plan))
+      .map(({ host: { name }, repository }) =>
+        describe(
+          name,
+          others.filter(({ host }) => host.name !== name).map(({ host }) => ({ host, repository })),
+        ),
+      );
+  }
+  const servers = backupServers(site, to).toSorted(
+    (a, b) => Number(hasPassphrase(site, b)) - Number(hasPassphrase(site, a)),
+  );
+  const script = { text: archiveScript("list_repositories"), vars: { folder: to.folder } };
+  return firstReachable(servers, async (host) => {
+    const { stdout } = await runWatched(context, accessOf(host), `reading ${to.folder}`, script);
+    return rows(stdout).map((name) =>
+      describe(name, [{ host, repository: `${to.folder}/${name}` }]),
+    );
+  });
+}
+
+async function firstReachable<Way, T>(
+  ways: readonly Way[],
+  ask: (way: Way) => Promise<T>,
+): Promise<T> {
+  let failure: unknown = new Error("no host that could read it is on");
+  for (const way of ways) {
+    try {
+      return await ask(way);
+    } catch (error) {
+      if (!(error instanceof UnreachableError || error instanceof OfflineError)) throw error;
+      failure = error;
+    }
+  }
+  throw failure;
+}
+
+/**
+ * Searches the repositories of all present and former hosts, since any of them may once have been the first control plane.
+ * @returns the backups of each release, oldest first, and why repositories could not be read, by host
+ */
+export async function releaseArchives(
+  context: DataContext,
+  { skipRepositories = [] }: RepositoryChoice = {},
+) {
+  const repositories = await findRepositories(context);
+  const names = repositories.map(({ name }) => name);
+  const unknown = skipRepositories.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new UsageError(
+      `--skip-repository: there is no repository of ${unknown}; ${didYouMean(unknown, names)}`,
+    );
+  const unreadable = new Map<string, string>();
+  const lists = repositories
+    .filter(({ name }) => !skipRepositories.includes(name))
+    .map(({ name, readers, unlikely }) =>
+      firstReachable(readers, async (by) => {
+        if (!hasPassphrase(context.site, by.host))
+          throw new Error(
+            `only ${by.host.name} can reach it, and has no passphrase, since it backs nothing up; add /etc to \`backups.folders\`, and run \`pulumi up\``,
+          );
+        const step = by === unlikely ? "list_archives_if_free" : "list_archives";
+        return (await allArchivesOf(by, context, step)).map((one): Kept => ({ ...one, by }));
+      }).catch(({ message }: Error) => (unreadable.set(name, message.trim()), [])),
+    );
+  // Their names end with the time in UTC.
+  const all = (await Promise.all(lists)).flat().sort((a, b) => (a.name < b.name ? -1 : 1));
+  const of = (release: string) =>
+    all.filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`));
+  return { of, unreadable };
+}
+
+/** The backups of one release, oldest first. @throws UsageError if some may be missing, or if it has none and will get none */
+export async function backupsOfRelease(
+  { name }: Release,
+  choice: RepositoryChoice,
+  context: DataContext,
+): Promise<Kept[]> {
+  const { site } = context;
+  if (!hasVolumes(site)) throw new UsageError(`${name} has no volumes`);
+  const { of, unreadable } = await releaseArchives(context, choice);
+  if (unreadable.size > 0)
+    throw new UsageError(
+      [
+        ...[...unreadable].map(([host, why]) => `The repository of ${host} cannot be read: ${why}`),
+        `Nothing was changed, since the newest backup of ${name} may be there. Remove the cause, or go on with the other ` +
+          `repositories by adding ${[...unreadable.keys()].map((host) => `--skip-repository ${host}`).join(" ")}`,
+      ].join("\n"),
+    );
+  if (of(name).length === 0 && !site.backups?.releases?.some((one) => one.name === name))
+    throw new UsageError(
+      `${name} has no backups of its own: \`backups.releases\` does not name it`,
+    );
+  return of(name);
+}

@@ -1,0 +1,66 @@
+import type { Session } from "../../../../provider/kind";
+import { poll } from "../../../../provider/poll";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import { provisionerName } from "../../../kubernetes/provisioner-name";
+import { itemsAt } from "../../live/upgrade/cluster";
+import { getFrom } from "./record";
+
+interface PersistentVolume {
+  readonly metadata: { readonly annotations?: Readonly<Record<string, string>> };
+  readonly spec: {
+    readonly claimRef?: { readonly namespace: string; readonly name: string };
+    readonly persistentVolumeReclaimPolicy: string;
+  };
+}
+
+interface MountingPod {
+  readonly metadata: { readonly name: string; readonly ownerReferences?: readonly unknown[] };
+  readonly spec: {
+    readonly nodeName?: string;
+    readonly terminationGracePeriodSeconds: number;
+    readonly volumes?: readonly {
+      readonly persistentVolumeClaim?: { readonly claimName: string };
+    }[];
+  };
+}
+
+/**
+ * Lets the deletion of a claim finish, so that it can be created again. Kubernetes keeps it for as long as a pod uses it. Only
+ * Croft's provisioner is known to keep the data, so the pods of other claims are left alone.
+ * @throws Error at the timeout
+ */
+export async function finishDeletion(
+  session: Session,
+  api: KubernetesApi,
+  namespace: string,
+  claim: string,
+): Promise<void> {
+  const hasVolume = async () =>
+    (await itemsAt<PersistentVolume>(getFrom(api), "/api/v1/persistentvolumes")).some(
+      ({ metadata, spec: { claimRef, persistentVolumeReclaimPolicy } }) =>
+        metadata.annotations?.["pv.kubernetes.io/provisioned-by"] === provisionerName &&
+        persistentVolumeReclaimPolicy === "Delete" &&
+        claimRef?.namespace === namespace &&
+        claimRef.name === claim,
+    );
+  if (!(await hasVolume())) return;
+  const pods = `/api/v1/namespaces/${namespace}/pods`;
+  const users = (await itemsAt<MountingPod>(getFrom(api), pods)).filter(
+    ({ spec }) =>
+      spec.nodeName && spec.volumes?.some((one) => one.persistentVolumeClaim?.claimName === claim),
+  );
+  const bare = users.find(({ metadata }) => !metadata.ownerReferences?.length)?.metadata.name;
+  if (bare !== undefined)
+    throw new Error(
+      `the deleted claim ${namespace}/${claim} cannot be recreated while the pod ${bare} uses it; run \`kubectl -n ${namespace} delete pod ${bare}\`, and this again`,
+    );
+  for (const { metadata } of users)
+    await api.request({ method: "DELETE", path: `${pods}/${metadata.name}` });
+  // The old volume goes first, or the provisioner would mark the folder as unused after the new claim has adopted it.
+  session.progress(`waiting for the deleted claim ${claim} to be gone; its data stay`);
+  const seconds = 180 + Math.max(0, ...users.map(({ spec }) => spec.terminationGracePeriodSeconds));
+  if (!(await poll(session, seconds, async () => !(await hasVolume()) || undefined)))
+    throw new Error(
+      `waited ${seconds} s for the PersistentVolume of the deleted claim ${namespace}/${claim} to be gone; \`kubectl describe pv\` says why`,
+    );
+}

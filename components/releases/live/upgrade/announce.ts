@@ -1,0 +1,48 @@
+import type { Announcement } from "../../../../provider/kind";
+import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import type { Named } from "../../../lifecycle/steps";
+import { allowAdvice } from "../../schema/allowances";
+import { describeChanges, type Revised } from "../../upgrade/changes";
+import { sameVersions, type Versions } from "../../upgrade/versions";
+import type { UpgradePlan } from "./plan";
+import { hasClaims, versionsIn } from "./record";
+
+/** A release as it is declared. */
+export interface Declared extends Named, Revised {
+  readonly upgrade: UpgradePlan;
+}
+
+/** Helm runs such a hook before it changes the workloads, and the hook may need them. */
+export const needsOldVersion = ({ hooks = [] }: StoredRelease) =>
+  hooks.some(({ events }) => events?.includes("pre-upgrade"));
+
+/**
+ * The line that says what a run does to a release, and the warning of an upgrade without a backup.
+ * @param from the versions that its data belong to
+ */
+export function announce(newest: StoredRelease, from: Versions, declared: Declared): Announcement {
+  const { release, upgrade } = declared;
+  const isUpgrade = !sameVersions(from, declared.versions);
+  const isBackedUp = isUpgrade && upgrade.backupHost !== false && hasClaims(newest);
+  const before = { versions: isUpgrade ? from : versionsIn(newest), values: newest.config ?? {} };
+  const hook = needsOldVersion(newest) ? ", and then started again for its pre-upgrade hook" : "";
+  const parts = [
+    ...describeChanges(before, declared, isBackedUp),
+    ...(isBackedUp ? [`backed up first${hook}`] : []),
+  ];
+  return {
+    lines: parts.length === 0 ? [] : [`${release}: ${parts.join("; ")}`],
+    warnings: isUpgrade && upgrade.warns ? unprotected(newest, declared) : [],
+  };
+}
+
+function unprotected(newest: StoredRelease, { release, upgrade: { paths } }: Declared): string[] {
+  const advice = hasClaims(newest)
+    ? `Add \`${release}: {}\` to \`backups.releases\`, and it is backed up first`
+    : paths.length > 0 && `Copy ${paths.join(", ")} first`;
+  if (advice === false) return [];
+  return [
+    `releases.${release}: the new version starts on its data without a backup, and the old one may be unable to read them ` +
+      `afterwards. ${advice}. ${allowAdvice(release, "upgrade-without-backup")}.`,
+  ];
+}

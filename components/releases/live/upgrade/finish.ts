@@ -1,0 +1,58 @@
+import type { Session } from "../../../../provider/kind";
+import { inheritedHolder } from "../../../lifecycle/lease";
+import type { Named } from "../../../lifecycle/steps";
+import { describeVersions, type Versions } from "../../upgrade/versions";
+import { refuseUnfinishedRollback, upgradeOperation } from "./begin";
+import { Cluster } from "./cluster";
+import { lastLogLines, podsOfRelease } from "./logs";
+import { rollbackAdvice, type UpgradePlan } from "./plan";
+import { progressOf, readRecord, removeRecord, type UpgradeRecord } from "./record";
+import { answerSeconds, awaitWebApps, describeResponse, isAnswer, urlOf } from "./web-apps";
+
+interface Checked extends Named {
+  readonly versions: Versions;
+  readonly upgrade: UpgradePlan;
+  /** They are masked in logs. */
+  readonly secrets: readonly string[];
+}
+
+/** After Helm: checks that the new version works, removes the upgrade's record, and frees the Lease. @throws Error if it does not work */
+export async function finishUpgrade(
+  session: Session,
+  inputs: Checked,
+  inherited = inheritedHolder(inputs.release),
+): Promise<void> {
+  const cluster = await Cluster.through(session, inputs.upgrade.members);
+  if ((await readRecord(cluster.get, inputs)) === undefined) return;
+  const operation = await upgradeOperation(cluster, inputs, inherited);
+  await operation.complete(async () => {
+    const progress = await progressOf(cluster.get, inputs);
+    refuseUnfinishedRollback(progress, inputs);
+    const { record } = progress;
+    // A rollback removes its record when it has done the rest.
+    if (record === undefined || (operation.isInherited && record.restored !== undefined)) return;
+    // Helm sets only what the chart declares, which need not include the number of replicas.
+    await operation.step("start", { reasons: ["upgrade", "command"] });
+    await check(cluster, record, inputs);
+  });
+}
+
+async function check(cluster: Cluster, record: UpgradeRecord, inputs: Checked): Promise<void> {
+  const { release, namespace, versions, upgrade } = inputs;
+  const apps = upgrade.webApps.filter((app) => record.answered.includes(urlOf(app)));
+  const responses = await awaitWebApps(cluster, upgrade.workers, namespace, apps);
+  const failing = responses.filter((one) => !isAnswer(one));
+  if (failing.length === 0) return removeRecord(cluster, inputs);
+
+  const pods = await podsOfRelease(cluster, inputs);
+  const changes = describeVersions(record.from, versions);
+  const which = changes.length === 0 ? "" : ` (${changes.join(", ")})`;
+  throw new Error(
+    [
+      `the upgrade of ${release}${which} has failed: ${failing.map(describeResponse).join(", and ")} after ` +
+        `${answerSeconds} s, although it answered before.`,
+      ...(await lastLogLines(cluster, namespace, pods, inputs.secrets)),
+      `If it only needs more time, run \`pulumi up\` again. ${rollbackAdvice(release, upgrade)}`,
+    ].join("\n"),
+  );
+}

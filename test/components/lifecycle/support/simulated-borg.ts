@@ -1,0 +1,64 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { failing, printing } from "./simulated-cluster";
+
+interface Archive {
+  name: string;
+  readonly comment: string;
+  /** Texts by path. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+/** The commands of Borg that the lifecycle uses, on flat folders of text files. The real one takes too long for hundreds of operations. */
+export class SimulatedBorg {
+  archives: Archive[] = [];
+
+  /** @returns shell text */
+  run([action, ...args]: readonly string[], folder: string): string {
+    const option = (name: string) => (args.includes(name) ? args[args.indexOf(name) + 1]! : "");
+    const at = args.findIndex((one) => one.includes("::"));
+    const [name, rest] = [args[at]?.split("::")[1], args.slice(at + 1)];
+    const matching = this.archives.filter((one) =>
+      one.name.startsWith(option("--glob-archives").slice(0, -1)),
+    );
+    if (action === "delete") this.archives = this.archives.filter((one) => !matching.includes(one));
+    if (name === undefined) {
+      if (action !== "list") return "";
+      const archives = matching.map((one) => ({ name: one.name, start: one.name.split("@")[2] }));
+      return printing(
+        args.includes("--json") ? { archives } : archives.map((one) => one.name).join("\n"),
+      );
+    }
+    const archive = this.archives.find((one) => one.name === name);
+    if (action === "create") {
+      if (archive) return failing(`Archive ${name} already exists`, 2);
+      const paths = rest.flatMap((path) =>
+        readdirSync(join(folder, path)).map((file) => join(path, file)),
+      );
+      const files = Object.fromEntries(
+        paths.map((path) => [path, readFileSync(join(folder, path), "utf8")]),
+      );
+      this.archives.push({ name, comment: option("--comment"), files });
+      return "";
+    }
+    if (archive === undefined) return failing(`Archive ${name} does not exist`, 2);
+    const files = Object.entries(archive.files);
+    if (action === "info")
+      return printing({
+        archives: [{ comment: archive.comment, stats: { nfiles: files.length, original_size: 0 } }],
+      });
+    if (action === "list") {
+      const lines = files.map(([path, text]) =>
+        args.includes("--short") ? dirname(path) : `${text.length} ${path}`,
+      );
+      return printing([...new Set(lines)].join("\n"));
+    }
+    if (action === "rename") archive.name = rest[0]!;
+    else
+      for (const [path, text] of files.filter(([path]) => dirname(path) === rest[0])) {
+        mkdirSync(join(folder, "data"), { recursive: true });
+        writeFileSync(join(folder, path.slice(path.indexOf("/"))), text);
+      }
+    return "";
+  }
+}
