@@ -41,6 +41,12 @@ export const buildOnly = (release: string, stack: string) =>
 
 export const up = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
 
+/** The URNs of the undeclared resources that depend on a target. Pulumi refuses to run unless they are targets too. */
+export const untargetedDeletions = (output: string): string[] =>
+  [...output.matchAll(/Resource '(.*?)' will be destroyed but was not specified/g)].map(
+    ([, urn]) => urn!,
+  );
+
 /** As a local backend and Pulumi Cloud say it. */
 const locked = /the stack is currently locked|Another update is currently in progress/;
 /** A `pulumi up` that has just freed a release's Lease, or that has met this command's, ends soon. */

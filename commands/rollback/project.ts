@@ -23,6 +23,7 @@ import { withRole } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import {
   buildOnly,
+  untargetedDeletions,
   guardTarget,
   requireUnlocked,
   targetedPulumi,
@@ -57,7 +58,7 @@ export interface Project {
 /** Its Ingresses with their certificates, and its servers in the load balancers. No release has a dot or a blank in its name. */
 const routeTargets = ({ name }: Release) => [
   ...["", ".*", " exempt"].map((rest) => `**::web-${name}${rest}`),
-  `**:HaproxyServer::*.release-${name}.*`,
+  `**:Server::*.release-${name}.*`,
 ];
 
 /** What the routes of all releases share: Traefik with its middlewares and logins, the load balancers, and the firewalls. */
@@ -72,10 +73,13 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
   const sources = loadArtifacts(site);
   const { registries } = new Published(loginsOfStacks(project));
   const pulumi = targetedPulumi(stack, context);
+  /** They depend on the release, so they cannot wait for the other routes. */
+  let removedRoutes: string[] = [];
   // The Services of a release's ports have a hash of the release.
   const targetsOf = ({ name }: Release) => [
     guardTarget,
     ...volumeTargets(site),
+    ...removedRoutes,
     "**:KeptImages::*",
     ...["releases", "ports", "policies"].map((layer) => `**::${layer}-${name}`),
   ];
@@ -127,7 +131,11 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
             : lockImage(release.name, key, versions[key]!),
         ),
       );
-      const { succeeded, output } = await pulumi(["preview"], targetsOf(release));
+      const preview = () => pulumi(["preview"], targetsOf(release));
+      const first = await preview();
+      const isOwnRoute = new RegExp(`::web-${release.name}($|[. ])`);
+      removedRoutes = untargetedDeletions(first.output).filter((urn) => isOwnRoute.test(urn));
+      const { succeeded, output } = removedRoutes.length === 0 ? first : await preview();
       if (!succeeded)
         throw new UsageError(`${output}\nNothing was changed, since \`pulumi up\` would fail.`);
       return () =>

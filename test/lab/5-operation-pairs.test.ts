@@ -14,18 +14,20 @@ import { newImage, oldImage, versionedBook } from "./support/versioned-book";
 
 const stack = "operations";
 const address = addressIn(stack, 11);
+/** The exit code of curl. */
+const connectionRefused = 7;
 const long = { timeout: 2_400_000 };
 
 function declare({
   image = oldImage,
   host = "two",
-  name = "book",
+  names = ["book"],
   port = 8088,
   migration = "true",
 } = {}): void {
   const book = {
     ...versionedBook(image, migration, { local: true }, { host }),
-    page: { name, service: "guestbook", port: 8080 },
+    page: names.map((name) => ({ name, service: "guestbook", port: 8080 })),
     expose: { port, service: "guestbook", servicePort: 8080 },
   };
   const sections = {
@@ -112,7 +114,7 @@ let beforeUpgrade: string[];
 
 test("a backup waits for an upgrade", long, async () => {
   beforeUpgrade = await rows("before the upgrade");
-  declare({ image: newImage, name: "renamed", port: 8089 });
+  declare({ image: newImage, names: ["renamed", "added"], port: 8089 });
   await losingNoRow("upgrade", async () => {
     const [, output] = await Promise.all([
       site.up(),
@@ -147,7 +149,11 @@ test(
     ];
     for (const url of ["https://book.lab.internal/", `http://${address}:8088/`])
       expect((await curl(...retrying, url)).stdout).toContain("before the upgrade");
-    expect(await site.preview()).toEqual([]);
+    expect((await curl(`http://${address}:8089/`)).code).toBe(connectionRefused);
+    // A targeted run keeps what other resources have depended on.
+    expect((await site.up()).map(({ op, name }) => `${op} ${name}`).sort()).toEqual(
+      ["one", "two"].map((host) => `delete balancer-${host}.release-book.8089.${host}`),
+    );
   },
 );
 

@@ -10,7 +10,7 @@ import { bookOn } from "./support/book";
 import { Ledger, ledgerRelease } from "./support/cephfs/ledger";
 import { consistencyTests, mounterOf } from "./support/cephfs/matrix";
 import { inventoryOf, kubernetes } from "./support/own-site";
-import { expectUpgradeSteps, releasedProject, updateCroft } from "./support/released";
+import { expectUpgradeSteps, releasedProject, releasedSite, updateCroft } from "./support/released";
 import { LabSite } from "./support/site";
 
 const [stack, commit] = ["moving", "e2896ccf"];
@@ -39,7 +39,7 @@ const { croft, must } = bookOn(() => site, stack);
 beforeAll(async () => {
   LabSite.declare(stack, inventory);
   project = releasedProject(commit, stack);
-  site = (await LabSite.bare(stack)).in(project);
+  site = await releasedSite(project, stack);
   await site.up();
 });
 afterAll(async () => {

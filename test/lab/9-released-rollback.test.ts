@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { releasesScriptPath, resumeUnit } from "../../components/backups/live/places";
 import { bookOn } from "./support/book";
 import { inventoryOf, kubernetes } from "./support/own-site";
-import { expectUpgradeSteps, releasedProject, updateCroft } from "./support/released";
+import { expectUpgradeSteps, releasedProject, releasedSite, updateCroft } from "./support/released";
 import { eventually, LabSite } from "./support/site";
 import { newImage, oldImage, versionedBook } from "./support/versioned-book";
 
@@ -28,7 +28,7 @@ const { must, kubectl, rows } = bookOn(() => site, stack);
 beforeAll(async () => {
   declare(oldImage);
   project = releasedProject("e2896ccf", stack);
-  site = (await LabSite.bare(stack)).in(project);
+  site = await releasedSite(project, stack);
   await site.up();
   await rows("before the upgrade");
   declare(newImage);

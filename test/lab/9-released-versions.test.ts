@@ -9,7 +9,7 @@ import { stringify } from "yaml";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
 import { addressesIn } from "./support/own-site";
-import { expectUpgradeSteps, releasedProject, updateCroft } from "./support/released";
+import { expectUpgradeSteps, releasedProject, releasedSite, updateCroft } from "./support/released";
 import { eventually, LabSite } from "./support/site";
 
 const stack = "released";
@@ -100,7 +100,7 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
   beforeAll(async () => {
     LabSite.declare(stack, stringify(inventory, { aliasDuplicateObjects: false }));
     project = releasedProject(commit, stack);
-    site = (await LabSite.bare(stack)).in(project);
+    site = await releasedSite(project, stack);
     await site.up();
   }, long.timeout);
   afterAll(async () => {

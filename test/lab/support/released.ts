@@ -1,9 +1,18 @@
 /** A project's folder with a released version of Croft, which is built from the repository's history. */
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect } from "vitest";
+import { LabSite } from "./site";
 import type { Step } from "./steps";
 
 /** @returns a temporary folder with that version and the stack's inventory */
@@ -13,6 +22,15 @@ export function releasedProject(commit: string, stack: string): string {
   execFileSync("bash", ["-o", "pipefail", "-c", build, project]);
   cpSync(`stacks/${stack}.yaml`, join(project, `stacks/${stack}.yaml`));
   return project;
+}
+
+/** Bare hosts for that project. The released versions do not know the field by which the lab marks an overlay as a twin's. */
+export async function releasedSite(project: string, stack: string): Promise<LabSite> {
+  const site = await LabSite.bare(stack);
+  const overlay = site.environment["CROFT_OVERLAY"]!;
+  const CROFT_OVERLAY = overlay.replace(/\.yaml$/, "-released.yaml");
+  writeFileSync(CROFT_OVERLAY, readFileSync(overlay, "utf8").replace(/^twinNetwork: .*\n/m, ""));
+  return site.in(project, { CROFT_OVERLAY });
 }
 
 /** Puts this version into that folder, as `git pull` and a build would. */

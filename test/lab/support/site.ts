@@ -52,8 +52,8 @@ export class LabSite {
   ) {}
 
   /** The same hosts and state, with all commands but the lab's own running in another project's folder. */
-  in(project: string): LabSite {
-    return new LabSite(this.environment, this.stack, project);
+  in(project: string, variables: NodeJS.ProcessEnv): LabSite {
+    return new LabSite({ ...this.environment, ...variables }, this.stack, project);
   }
 
   /** For the lab's own commands only, before there are hosts. */
