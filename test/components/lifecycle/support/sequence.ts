@@ -30,7 +30,7 @@ const stalling = /^(borg|mv|df) /;
 
 /** All that an operation may fail with: its fault, a bad version, and refusals that say what to do first. */
 const expectedErrors = [
-  /^killed|: killed|has made no progress/,
+  /\bkilled\b|has made no progress/,
   /Helm has timed out|it is not ready/,
   /an interrupted .* has left page stopped|of page is running|also upgrades page|is still on|has made no backup/,
   /^a move is unfinished/,
