@@ -35,6 +35,10 @@ export const guardTarget = "**:ReleaseData::releases";
 export const volumeTargets = (site: Site) =>
   planLocalVolumes(site) ? ["**:LocalVolumes::volumes"] : [];
 
+/** A release, its network policies, and the Services of its ports, which have a hash of the release. */
+export const releaseTargets = (name: string) =>
+  ["releases", "ports", "policies"].map((layer) => `**::${layer}-${name}`);
+
 /** The command that builds a release's images, and leaves the release alone. */
 export const buildOnly = (release: string, stack: string) =>
   `pulumi up --stack ${stack} --target '**:BuiltImages::releases-${release}'`;

@@ -6,7 +6,14 @@ import { moveAdvice } from "../../components/releases/data/relocations";
 import { renderContainers } from "../../components/releases/render";
 import type { Release } from "../../components/releases/schema";
 import { UsageError } from "../command-line";
-import { guardTarget, requireUnlocked, targetedPulumi, up, volumeTargets } from "../pulumi";
+import {
+  guardTarget,
+  releaseTargets,
+  requireUnlocked,
+  targetedPulumi,
+  up,
+  volumeTargets,
+} from "../pulumi";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import { checkVersions } from "./prepare";
@@ -26,7 +33,7 @@ export interface Engine {
 export function engineOf(stack: string, context: CommandContext & SiteContext): Engine {
   const targetsOf = (releases: readonly string[]) => [
     ...volumeTargets(context.site),
-    ...releases.map((name) => `**::releases-${name}`),
+    ...releases.flatMap(releaseTargets),
   ];
   const pulumi = targetedPulumi(stack, context);
   const refusal = (output: string) =>

@@ -25,6 +25,7 @@ import {
   buildOnly,
   untargetedDeletions,
   guardTarget,
+  releaseTargets,
   requireUnlocked,
   targetedPulumi,
   up,
@@ -75,13 +76,12 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
   const pulumi = targetedPulumi(stack, context);
   /** They depend on the release, so they cannot wait for the other routes. */
   let removedRoutes: string[] = [];
-  // The Services of a release's ports have a hash of the release.
   const targetsOf = ({ name }: Release) => [
     guardTarget,
     ...volumeTargets(site),
     ...removedRoutes,
     "**:KeptImages::*",
-    ...["releases", "ports", "policies"].map((layer) => `**::${layer}-${name}`),
+    ...releaseTargets(name),
   ];
 
   const declared = ({ name, chart, values }: Release) => {
