@@ -85,6 +85,8 @@ export class Sequence {
     const all = round.map((planned) => ({ planned, act: this.actionOf(planned) }));
     const results = await Promise.all(all.map(({ planned, act }) => this.attempt(planned, act)));
     await this.unit?.ended;
+    if (round.length === 1)
+      this.expect(results, "an undisturbed upgrade or rollback succeeds").toEqual([true]);
     if (this.cluster.note !== "2 command")
       this.expect(this.cluster.replicas, "a backup's stop ends by itself").toBe(2);
     for (const operation of operations)
