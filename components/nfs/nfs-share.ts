@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Site } from "../../inventory/site";
+import { File } from "../../provider/kinds/file/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
@@ -75,11 +76,17 @@ export class NfsShare extends pulumi.ComponentResource {
     const mounts = plan.clients.map(({ name: client }) => {
       const { access } = hosts[client]!;
       const after = server && service ? [service, ...mesh.between([client, server.name])] : [];
-      // First, since systemd sets up no automount over a directory that is mounted already.
+      // systemd starts no automount without its mount unit. The Service below overrides this file.
+      const loadable = new File(
+        `${name}-${client}-unit`,
+        { access, path: `/usr/lib/systemd/system/${unit}`, content: renderMount(plan) },
+        on(client, []),
+      );
+      // Before the mount, since systemd sets up no automount over a directory that is mounted already.
       const onDemand = new Service(
         `${name}-${client}-automount`,
         { access, unit: unitOf(mountPoint, "automount"), unitText: renderAutomount(plan) },
-        on(client, after),
+        on(client, [...after, loadable]),
       );
       const exported = { access, nas: plan.source.name, remote: renderRemote(plan), mountPoint };
       // After the automount: a node that the NAS refuses must not have an empty folder to write into.

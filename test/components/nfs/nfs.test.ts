@@ -103,13 +103,20 @@ test("the Raspberry Pis' charts get their volumes on it", async () => {
     "nfs-pi1",
     "nfs-pi2",
     "nfs-pi2-automount",
+    "nfs-pi2-unit",
     "nfs-pi3",
     "nfs-pi3-automount",
+    "nfs-pi3-unit",
     "nfs-pi4",
     "nfs-pi4-automount",
+    "nfs-pi4-unit",
   ]);
   const before = ancestors(resources).get("kubernetes:apps/v1:Deployment volumes");
   expect([...before!]).toContain("croft:host:Service nfs-pi4");
+  // systemd refuses to start an automount without it.
+  expect([...ancestors(resources).get("croft:host:Service nfs-pi4-automount")!]).toContain(
+    "croft:host:File nfs-pi4-unit",
+  );
 });
 
 const withNas = {
@@ -137,6 +144,7 @@ test("a NAS is tried from each host before it is used, and gets no resource itse
     .map(({ type, name }) => `${type} ${name}`);
   const expected = ["pi1", "pi2", "pi3", "pi4"].flatMap((name) => [
     `croft:host:Service nfs-${name}-automount`,
+    `croft:host:File nfs-${name}-unit`,
     `croft:nfs:NasExport nfs-${name}`,
     `croft:host:Service nfs-${name}`,
   ]);
