@@ -45,6 +45,7 @@ exec 3<&0 </dev/null
   kill -TERM 0
 } <&3 2>/dev/null &
 exec 3<&-
-tail -c +1 -f "$dir/log" | sed -u '/^@end$/q'
+# The tail of uutils notices the closed pipe only after its interval.
+tail -s 0.05 -c +1 -f "$dir/log" | sed -u '/^@end$/q'
 cd "$dir" && tail -c 16384 err >0.err && set -- 0.* why && printf '@files\n' && wc -c -- "$@" && cat -- "$@"
 wait

@@ -33,7 +33,7 @@ refresh_folders() {
 free_mebibytes() {
   reserved=0
   [ "$(stat -Lc %d "$1")" != "$(stat -Lc %d /var/lib/kubelet 2>/dev/null)" ] || reserved=$RESERVED_MEBIBYTES
-  df -Pm "$1" | awk -v reserved="$reserved" 'NR == 2 { print ($4 > reserved ? $4 - reserved : 0) }'
+  df -P -B 1048576 "$1" | awk -v reserved="$reserved" 'NR == 2 { print ($4 > reserved ? $4 - reserved : 0) }'
 }
 
 # Prints how many MiB a copy of the folder $1 needs. A file that is copied again exists twice for a moment.

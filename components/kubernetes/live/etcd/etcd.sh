@@ -29,7 +29,7 @@ drop_member() {
 # Whether etcd's disk has no room for its next WAL segment. etcd then exits, and comes back by itself once there is room,
 # with its data intact.
 # See etcd, server/storage/wal: SegmentSizeBytes
-etcd_full() { [ "$(df -Pm /var/lib/etcd | awk 'NR == 2 { print $4 }')" -lt 64 ]; }
+etcd_full() { [ "$(df -P -B 1048576 /var/lib/etcd | awk 'NR == 2 { print $4 }')" -lt 64 ]; }
 
 list_members() {
   on_node
