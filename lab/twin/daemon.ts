@@ -54,6 +54,8 @@ export async function ensureDaemon(progress: Progress): Promise<Daemon> {
   progress("docker: no daemon answers; starting the lab's own");
   const child = spawn("dockerd", daemonArguments(), {
     detached: true,
+    // It serves other labs too, and may outlive a temporary folder of its caller.
+    env: { ...process.env, TMPDIR: "/tmp" },
     stdio: ["ignore", out, out],
   });
   let failed: string | undefined;
