@@ -99,7 +99,7 @@ change_guarded() {
   ( eval "$guard_change" )
   code=$?
   # Before `changed`, since a slow change has outlived its first deadline, which counts again from then on.
-  if [ "$code" = 0 ]; then due $PROOF_SECONDS "$guard_dir"; fi
+  if [ "$code" = 0 ]; then due "${guard_proof:-$PROOF_SECONDS}" "$guard_dir"; fi
   : >"$guard_dir/changed"
   [ "$code" != 0 ] || exit 0
   due 0 "$guard_dir"

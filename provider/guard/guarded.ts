@@ -4,10 +4,11 @@ import type { Answer, Script } from "../kind";
 import { answerOf } from "../ssh/answer";
 import { probeCommand } from "../ssh/boot";
 import { RemoteError, UnreachableError, unusable } from "../ssh/errors";
+import { usesAgent } from "../ssh/login";
 import type { Pool } from "../ssh/pool";
 import { renderProbes } from "../ssh/script";
 import type { Guard } from "./guard";
-import { CHANGE_SECONDS, CONFIRM_SECONDS, PROOF_SECONDS } from "./revert";
+import { AGENT_PROOF_SECONDS, CHANGE_SECONDS, CONFIRM_SECONDS, PROOF_SECONDS } from "./revert";
 import { CONFIRM, GUARDED, REVERTED, REVERTING } from "./shell";
 
 /** How long to wait for a host that has to restore its old state first, including a reboot. */
@@ -27,9 +28,14 @@ export async function guarded(
   run: (script: Script) => Promise<Answer>,
 ): Promise<Answer> {
   const id = pool.nextWork();
+  await pool.connect(access, true);
+  const proof = usesAgent(await pool.keyring.credentialsFor(access))
+    ? AGENT_PROOF_SECONDS
+    : PROOF_SECONDS;
   const vars = {
     ...script.vars,
     guard_id: id,
+    guard_proof: String(proof),
     guard_paths: guard.paths.join("\n"),
     guard_units: guard.units.join(" "),
     guard_network: guard.network ? "yes" : "no",
@@ -42,7 +48,8 @@ export async function guarded(
     try {
       const { code, stderr } = await confirm(pool, access, id);
       if (code === 0) return answer;
-      if (code === REVERTED) throw cutOff(access, refusal, "the host has restored the old state");
+      if (code === REVERTED)
+        throw cutOff(access, proof, refusal, "the host has restored the old state");
       refusal ||= code === REVERTING ? "it came too late" : `exit code ${code}: ${stderr.trim()}`;
     } catch (error) {
       if (!(error instanceof UnreachableError)) throw error;
@@ -51,14 +58,14 @@ export async function guarded(
     await sleep(1_000);
   }
   const outcome =
-    `it restores the old state ${CHANGE_SECONDS + PROOF_SECONDS} s after the change began, ` +
+    `it restores the old state ${CHANGE_SECONDS + proof} s after the change began, ` +
     "but has not answered since";
-  throw cutOff(access, refusal, outcome);
+  throw cutOff(access, proof, refusal, outcome);
 }
 
-function cutOff(access: HostAccess, refusal: string, outcome: string): RemoteError {
+function cutOff(access: HostAccess, proof: number, refusal: string, outcome: string): RemoteError {
   const why = refusal === "" ? "the connection was lost" : refusal;
-  const message = `no new connection succeeded within ${PROOF_SECONDS} s of this change (${why}): ${outcome}`;
+  const message = `no new connection succeeded within ${proof} s of this change (${why}): ${outcome}`;
   return new RemoteError(access.host, -1, message);
 }
 

@@ -7,6 +7,8 @@ import { GONE_SECONDS } from "../ssh/unit";
  */
 export const CHANGE_SECONDS = 45;
 export const PROOF_SECONDS = 30;
+/** In its place if an SSH agent signs, which may ask its user about the new connection. */
+export const AGENT_PROOF_SECONDS = 75;
 /** Seconds that a confirmation may take. */
 export const CONFIRM_SECONDS = 20;
 

@@ -6,7 +6,9 @@ import type { Credentials } from "./credentials";
 import { UnreachableError } from "./errors";
 import { forward } from "./forward";
 import { fingerprint, parseHostKey, type PinnedKey, signatureAlgorithms } from "./host-key";
+import { APPROVAL_SECONDS, Login } from "./login";
 
+const TOO_MANY_KEYS = /Too many authentication failures/;
 const CONNECT_MILLISECONDS = 10_000;
 /** The connection is closed after three unanswered keepalives: a host that was switched off is noticed within 20 seconds. */
 const KEEPALIVE = { keepaliveInterval: 5_000, keepaliveCountMax: 3 };
@@ -40,6 +42,7 @@ export async function openConnection(
   credentials: Credentials,
   through?: Client,
   milliseconds = CONNECT_MILLISECONDS,
+  login = new Login(credentials),
 ): Promise<Client> {
   const failed = (step: string, reason: string) => new UnreachableError([{ access, step, reason }]);
   let pinned: PinnedKey;
@@ -52,8 +55,15 @@ export async function openConnection(
   const sock = through && (await forward(through, access, milliseconds));
   const client = new Client();
   let seen: Buffer | undefined;
-  await new Promise<void>((resolve, reject) => {
-    client.once("ready", resolve);
+  let timer: NodeJS.Timeout | undefined;
+  const loggingIn = `logging in as ${access.user}`;
+  const isLoggedIn = await new Promise<boolean>((resolve, reject) => {
+    const expire = (after: number, step: string, what: string) => {
+      clearTimeout(timer);
+      timer = setTimeout(() => reject(failed(step, `${what} within ${after / 1000} s`)), after);
+    };
+    expire(milliseconds, "connecting", "no answer");
+    client.once("ready", () => resolve(true));
     // Stays for the connection's lifetime: an unhandled error event would crash the process.
     client.on("error", (error: Error & { level?: string }) => {
       if (seen !== undefined && !seen.equals(pinned.blob)) {
@@ -62,17 +72,14 @@ export async function openConnection(
         reject(
           failed("checking its host key", `it offers no ${pinned.type} key, but one is pinned`),
         );
-      } else if (error.level === "client-authentication") {
-        // macOS always has an agent, which is empty after a boot, while `ssh` finds the key in ~/.ssh by itself.
-        const advice =
-          "agent" in credentials
-            ? " in the SSH agent; add yours with ssh-add, or set CROFT_SSH_KEY to its path"
-            : "";
+      } else if (error.level === "client-authentication" || TOO_MANY_KEYS.test(error.message)) {
+        if (login.canContinue) return resolve(false);
+        const advice = credentials.advice && `; ${credentials.advice}`;
+        reject(failed(loggingIn, `the host accepts none of our keys${advice}`));
+      } else if (error.level === "agent") {
         reject(
-          failed(`logging in as ${access.user}`, `the host accepts none of our keys${advice}`),
+          failed(loggingIn, "the SSH agent has not signed; try again, and approve its request"),
         );
-      } else if (error.level === "client-timeout") {
-        reject(failed("connecting", `no answer within ${milliseconds / 1000} s`));
       } else {
         reject(failed("connecting", error.message));
       }
@@ -81,13 +88,15 @@ export async function openConnection(
       reject(failed("connecting", "the connection was lost before login")),
     );
     client.connect({
-      ...credentials,
+      authHandler: login.handler(access.user, () =>
+        expire(APPROVAL_SECONDS * 1000, loggingIn, "the SSH agent gave no approval"),
+      ),
       ...KEEPALIVE,
       ...(sock ? { sock } : {}),
       host: access.address,
       port: access.port,
       username: access.user,
-      readyTimeout: milliseconds,
+      readyTimeout: 0,
       algorithms: {
         serverHostKey: signatureAlgorithms(pinned.type) as ServerHostKeyAlgorithm[],
       },
@@ -96,7 +105,14 @@ export async function openConnection(
         return key.equals(pinned.blob);
       },
     });
-  });
+  })
+    .catch((error: unknown) => {
+      client.destroy();
+      throw error;
+    })
+    .finally(() => clearTimeout(timer));
+  if (!isLoggedIn) return openConnection(access, credentials, through, milliseconds, login);
+  login.succeeded();
   client.setNoDelay(true);
   trace({ event: "connect", host: access.host, milliseconds: Date.now() - started });
   return client;

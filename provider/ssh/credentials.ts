@@ -1,59 +1,129 @@
-import { readFileSync } from "node:fs";
-import { utils } from "ssh2";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { OpenSSHAgent, type ParsedKey } from "ssh2";
+import type { HostAccess } from "../access";
+import { type SshConfig, sshConfigOf } from "./config";
 import { CredentialsError } from "./errors";
+import { type Identity, namedKey, publicKeyOf, readKey } from "./identity";
 
-/** How this process authenticates; never part of the state. */
-export type Credentials =
-  { readonly privateKey: Buffer; readonly passphrase?: string } | { readonly agent: string };
+/** A password manager may have to be unlocked before it lists its keys. */
+const AGENT_SECONDS = 45;
 
-/**
- * From CROFT_SSH_KEY (path of a private key, its passphrase in CROFT_SSH_KEY_PASSPHRASE) or else the agent. If a key is
- * named, the agent is not used: it might offer so many keys that the server disconnects before ours.
- * @throws CredentialsError saying what to set.
- */
-export function findCredentials(env: NodeJS.ProcessEnv = process.env): Credentials {
-  const path = env["CROFT_SSH_KEY"];
-  if (path === undefined || path === "") {
-    const agent = env["SSH_AUTH_SOCK"];
-    if (agent === undefined || agent === "") {
-      throw new CredentialsError(
-        "no SSH key: set CROFT_SSH_KEY to the path of a private key, or start an agent (SSH_AUTH_SOCK)",
-      );
-    }
-    return { agent };
-  }
-  const passphrase = env["CROFT_SSH_KEY_PASSPHRASE"];
-  let privateKey: Buffer;
-  try {
-    privateKey = readFileSync(path);
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    throw refusal(path, UNREADABLE[code ?? ""] ?? message);
-  }
-  const key = utils.parseKey(privateKey, passphrase);
-  if (key instanceof Error) throw refusal(path, faultOf(key, passphrase));
-  if (!(Array.isArray(key) ? key[0] : key)?.isPrivateKey())
-    throw refusal(path, "is a public key; use the private key, which is the file without .pub");
-  return passphrase === undefined ? { privateKey } : { privateKey, passphrase };
+/** The key that `croft init` creates if the user has none that ssh2 can use. */
+export const ownKeyPath = (env: NodeJS.ProcessEnv) =>
+  join(env["HOME"] ?? "/", ".ssh", "croft_ed25519");
+
+/** How to log in to one host. */
+export interface Credentials {
+  /** In the order in which they are offered. */
+  readonly identities: readonly Identity[];
+  /** What to do if the host accepts none of them; empty for CROFT_SSH_KEY. */
+  readonly advice: string;
 }
 
-const UNREADABLE: Readonly<Record<string, string>> = {
-  ENOENT: "does not exist; use the path of a private key",
-  EISDIR: "is a directory; use the path of a private key in it",
-  EACCES: "is not readable by you; use a private key that is",
-};
+type KeySources = Pick<SshConfig, "identityFiles" | "identitiesOnly" | "agent">;
 
-function refusal(path: string, reason: string): CredentialsError {
-  return new CredentialsError(`CROFT_SSH_KEY: ${path} ${reason}`);
+/** The user's keys: CROFT_SSH_KEY alone, or else Croft's own key and those that `ssh` would offer. */
+export class Keyring {
+  private readonly hosts = new Map<string, Promise<Credentials>>();
+  private readonly agents = new Map<string, Promise<Identity[] | Error>>();
+  private named: ParsedKey | undefined;
+
+  constructor(private readonly env: NodeJS.ProcessEnv) {}
+
+  /** @throws CredentialsError if there is no key to offer */
+  credentialsFor(access: HostAccess): Promise<Credentials> {
+    const key = `${access.host} ${access.user}@${access.address}:${access.port}`;
+    if (!this.hosts.has(key)) this.hosts.set(key, this.find(access));
+    return this.hosts.get(key)!;
+  }
+
+  private async find(access: HostAccess): Promise<Credentials> {
+    const path = this.env["CROFT_SSH_KEY"];
+    if (path) return { identities: [await this.namedIdentity(path, access)], advice: "" };
+    const sources = await this.sourcesOf(access);
+    const { held, failures } = await this.inAgents(sources);
+    const files = [ownKeyPath(this.env), ...sources.flatMap(({ identityFiles }) => identityFiles)];
+    const found = [...new Set(files)].map((file) => ({ file, identity: identityOf(file, held) }));
+    const unusable = found.filter(({ file, identity }) => !identity && existsSync(file));
+    const all = [
+      ...found.flatMap(({ identity }) => identity ?? []),
+      ...(sources.some(({ identitiesOnly }) => identitiesOnly) ? [] : held),
+    ];
+    const advice = [
+      ...failures,
+      ...unusable.map(({ file }) => whyUnusable(file)),
+      "add yours to the SSH agent with ssh-add, or set CROFT_SSH_KEY to its path",
+    ].join("; ");
+    if (all.length === 0) throw new CredentialsError(`no SSH key: ${advice}`);
+    return { identities: all.filter((one) => withKey(all, one.key) === one), advice };
+  }
+
+  /** A public key selects one key of the agent, as it does for `ssh -i`. */
+  private async namedIdentity(path: string, access: HostAccess): Promise<Identity> {
+    const key = (this.named ??= namedKey(path, this.env["CROFT_SSH_KEY_PASSPHRASE"]));
+    if (key.isPrivateKey()) return { key, name: path };
+    const identity = withKey((await this.inAgents(await this.sourcesOf(access))).held, key);
+    if (identity !== undefined) return identity;
+    throw new CredentialsError(
+      `CROFT_SSH_KEY: ${path} is a public key that no SSH agent has; use the private key, which is the file without .pub`,
+    );
+  }
+
+  /** A `Host` block may name the host or its address. Without OpenSSH, there is only the agent. */
+  private sourcesOf({ host, address, port, user }: HostAccess): Promise<KeySources[]> {
+    const agent = this.env["SSH_AUTH_SOCK"] || undefined;
+    const fallback = () => ({ identityFiles: [], identitiesOnly: false, agent });
+    const options = ["-l", user, "-p", String(port)];
+    return Promise.all(
+      [host, address].map((name) => sshConfigOf(name, options, this.env).catch(fallback)),
+    );
+  }
+
+  private async inAgents(sources: readonly KeySources[]) {
+    const sockets = [...new Set(sources.flatMap(({ agent }) => agent ?? []))];
+    for (const socket of sockets)
+      if (!this.agents.has(socket)) this.agents.set(socket, listAgent(socket));
+    const answers = await Promise.all(sockets.map((socket) => this.agents.get(socket)!));
+    return {
+      held: answers.flatMap((answer) => (answer instanceof Error ? [] : answer)),
+      failures: answers.flatMap((answer) => (answer instanceof Error ? answer.message : [])),
+    };
+  }
 }
 
-/** Turns the library's message, which says what it found, into what to do. */
-function faultOf({ message }: Error, passphrase: string | undefined): string {
-  if (/no passphrase given/i.test(message))
-    return "is protected by a passphrase; set CROFT_SSH_KEY_PASSPHRASE to it, or use an agent";
-  if (passphrase !== undefined && /passphrase|decrypt|integrity/i.test(message))
-    return "cannot be decrypted with CROFT_SSH_KEY_PASSPHRASE; set that to its passphrase";
-  if (/unsupported key format/i.test(message))
-    return "is not a private key; use one that ssh-keygen created";
-  return `cannot be read as a private key: ${message}`;
+const withKey = (identities: readonly Identity[], key: ParsedKey) =>
+  identities.find((one) => publicKeyOf(one) === publicKeyOf({ key }));
+
+/** The file's own key, or else the agent's key that it stands for. */
+function identityOf(file: string, held: readonly Identity[]): Identity | undefined {
+  const key = [readKey(file), readKey(`${file}.pub`)].find(
+    (one): one is ParsedKey => !(one instanceof Error),
+  );
+  if (key === undefined) return undefined;
+  return key.isPrivateKey() ? { key, name: file } : withKey(held, key);
+}
+
+function whyUnusable(file: string): string {
+  const isSupported = [file, `${file}.pub`].some((path) => !(readKey(path) instanceof Error));
+  return isSupported
+    ? `${file} is not in the SSH agent`
+    : `Croft cannot use ${file} (for a FIDO key, see "SSH keys" in docs/security.md)`;
+}
+
+/** ssh2 leaves out the keys that it cannot use. */
+function listAgent(agent: string): Promise<Identity[] | Error> {
+  return new Promise((resolve) => {
+    const fail = (reason: string) => resolve(new Error(`the SSH agent at ${agent} ${reason}`));
+    const timer = setTimeout(
+      fail,
+      AGENT_SECONDS * 1000,
+      `gave no answer within ${AGENT_SECONDS} s`,
+    );
+    new OpenSSHAgent(agent).getIdentities((error, keys = []) => {
+      clearTimeout(timer);
+      if (error) return fail("cannot be reached");
+      resolve((keys as ParsedKey[]).map((key) => ({ key, name: key.comment, agent })));
+    });
+  });
 }

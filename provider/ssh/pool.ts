@@ -4,8 +4,8 @@ import type { Client } from "ssh2";
 import type { HostAccess } from "../access";
 import { trace } from "../trace";
 import type { RemoteCommand } from "./boot";
-import { type Credentials, findCredentials } from "./credentials";
 import { isAway, isStarting, openConnection } from "./connect";
+import { Keyring } from "./credentials";
 import { type Failure, OfflineError, UnreachableError } from "./errors";
 import { exchange, type Exchange, type Reply } from "./exchange";
 import { Slots } from "./slots";
@@ -52,12 +52,14 @@ export class Pool {
   private readonly engine = randomBytes(4).toString("hex");
   private works = 0;
   private readonly handshakes = new Slots(HANDSHAKES);
-  private credentials: Credentials | undefined;
+  readonly keyring: Keyring;
 
   constructor(
-    private readonly env: NodeJS.ProcessEnv = process.env,
+    env: NodeJS.ProcessEnv = process.env,
     private readonly connectMilliseconds?: number,
-  ) {}
+  ) {
+    this.keyring = new Keyring(env);
+  }
 
   /** A unique name for one piece of work: the engine that requests it, and a number. */
   nextWork(): string {
@@ -131,8 +133,8 @@ export class Pool {
    * @throws UnreachableError
    */
   async afresh(access: HostAccess, remoteCommand: RemoteCommand): Promise<Reply> {
-    this.credentials ??= findCredentials(this.env);
-    const client = await openConnection(access, this.credentials, await this.through(access, true));
+    const credentials = await this.keyring.credentialsFor(access);
+    const client = await openConnection(access, credentials, await this.through(access, true));
     try {
       return await exchange(client, { remoteCommand, user: access.user });
     } catch (error) {
@@ -215,7 +217,7 @@ export class Pool {
     connection: Connection,
     waitForHost: boolean,
   ): Promise<Client> {
-    const credentials = (this.credentials ??= findCredentials(this.env));
+    const credentials = await this.keyring.credentialsFor(access);
     const deadline = Date.now() + (connection.known ? RETURN_MILLISECONDS : TIMEOUT_MILLISECONDS);
     for (;;) {
       try {

@@ -35,5 +35,5 @@ test.runIf(has("sshd"))("a command that has failed exits", async () => {
   });
   onTestFinished(() => void (child.kill(), agent.close()));
   const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, "exit")]);
-  expect([stderr, code]).toEqual([expect.stringContaining("no answer within 10 s"), 1]);
+  expect([stderr, code]).toEqual([expect.stringContaining("no answer within 45 s"), 1]);
 });

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { findCredentials } from "../../provider/ssh/credentials";
-import { CredentialsError, AlreadyReportedError } from "../../provider/ssh/errors";
+import { Keyring } from "../../provider/ssh/credentials";
+import { AlreadyReportedError, CredentialsError } from "../../provider/ssh/errors";
 import { Outages } from "../../provider/ssh/outages";
 import { Pool } from "../../provider/ssh/pool";
 import { needs } from "../support/prerequisites";
@@ -23,17 +23,19 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const find = (name: string, passphrase?: string) =>
-  findCredentials({
+  new Keyring({
     CROFT_SSH_KEY: join(folder, name),
     ...(passphrase !== undefined && { CROFT_SSH_KEY_PASSPHRASE: passphrase }),
-  });
+  }).credentialsFor({ host: "nas", address: "192.0.2.1", port: 22, user: "root", hostKey: "" });
 
 test.each([
   ["plain", undefined],
   ["locked", "sesame"],
   ["pem", "sesame"],
-])("the key file %s opens with %s", (name, passphrase) =>
-  expect(find(name, passphrase)).toMatchObject({ privateKey: expect.any(Buffer) as unknown }),
+])("the key file %s opens with %s", async (name, passphrase) =>
+  expect((await find(name, passphrase)).identities.map(({ key }) => key.isPrivateKey())).toEqual([
+    true,
+  ]),
 );
 
 test.each([
@@ -41,15 +43,18 @@ test.each([
   ["pem", undefined, "pem is protected by a passphrase"],
   ["locked", "wrong", "locked cannot be decrypted with CROFT_SSH_KEY_PASSPHRASE"],
   ["pem", "wrong", "pem cannot be decrypted with CROFT_SSH_KEY_PASSPHRASE"],
-  ["plain.pub", undefined, "plain.pub is a public key; use the private key"],
+  ["plain.pub", undefined, "plain.pub is a public key that no SSH agent has; use the private key"],
   ["letter", undefined, "letter is not a private key; use one that ssh-keygen created"],
   ["nothing", undefined, "nothing does not exist; use the path of a private key"],
   ["", undefined, "is a directory; use the path of a private key in it"],
-])("the key file %s with the passphrase %s is refused, with advice", (name, passphrase, advice) => {
-  const failure = () => find(name, passphrase);
-  expect(failure).toThrow(CredentialsError);
-  expect(failure).toThrow(advice);
-});
+])(
+  "the key file %s with the passphrase %s is refused, with advice",
+  async (name, passphrase, advice) => {
+    const failure = find(name, passphrase);
+    await expect(failure).rejects.toThrow(CredentialsError);
+    await expect(failure).rejects.toThrow(advice);
+  },
+);
 
 // Broken by: reporting it for each of a site's hundreds of resources.
 test("an error that affects all resources is reported once", async () => {

@@ -7,9 +7,9 @@ import { afterAll, describe, expect, test } from "vitest";
 import { UnreachableError } from "../../provider/ssh/errors";
 import { Pool } from "../../provider/ssh/pool";
 import { Probes } from "../../provider/ssh/probes";
+import { has } from "../support/prerequisites";
 import { openSession } from "./support/sessions";
 import { Sshd } from "./support/sshd";
-import { has } from "../support/prerequisites";
 
 // Not proved here: hardware keys, certificates, and sudo that asks for a password through PAM.
 
@@ -47,7 +47,7 @@ describe.runIf(has("sshd"))("ways to log in", () => {
     // The agent offers its keys in the order in which they were added: the rejected one comes first.
     add("other");
     expect(await messageOf(whoami(sshd, { SSH_AUTH_SOCK: agent }))).toContain(
-      "logging in as root: the host accepts none of our keys in the SSH agent; add yours with ssh-add, or set CROFT_SSH_KEY",
+      "logging in as root: the host accepts none of our keys; add yours to the SSH agent with ssh-add, or set CROFT_SSH_KEY",
     );
     add("user");
     expect(await whoami(sshd, { SSH_AUTH_SOCK: agent })).toBe("root");
