@@ -17,6 +17,8 @@ const allowed = {
   "commands/init": [...site, "commands/*$", "commands/trust"],
   // It restores a release's volumes, and writes its versions.
   "commands/rollback": [...site, "commands/*$", "commands/restore", "commands/update"],
+  // It backs up the state.
+  "commands/up": [...site, "commands/*$", "commands/backup"],
   "commands/*": [...site, "commands/*$"],
   "program/croft": ["program", "commands/run"],
   "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],

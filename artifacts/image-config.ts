@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import { probeCommandOf } from "../inventory/foreign-fields";
 import { architectures } from "../inventory/schema/host";
 import type { LockRow } from "./lock";
 import type { Registries } from "./registry";
@@ -53,12 +54,12 @@ export async function readImage(
     const { config } =
       only ?? (await configurationOf((await read<Manifest>("manifests", entry.digest)).value));
     const volumes = Object.keys(config?.Volumes ?? {}).map((path) => posix.resolve("/", path));
-    const healthcheck = commandOf(config?.Healthcheck?.Test ?? []);
+    const healthcheck = probeCommandOf(config?.Healthcheck?.Test ?? ["NONE"]);
     facts.push({
       architecture,
       sha256,
       volumes: volumes.sort(),
-      ...(healthcheck && { healthcheck }),
+      ...(healthcheck !== "none" && healthcheck.length > 0 && { healthcheck }),
     });
   }
   if (facts.length > 0) return facts;
@@ -75,8 +76,3 @@ export async function readImage(
 
 const nameOf = ({ os = "unknown", architecture = "unknown" }: Platform = {}) =>
   `${os}/${architecture}`;
-
-function commandOf([kind, ...words]: readonly string[]): readonly string[] | undefined {
-  if (kind === "CMD-SHELL") return ["/bin/sh", "-c", ...words];
-  return kind === "CMD" ? words : undefined;
-}

@@ -1,5 +1,5 @@
 import { passwordSetting } from "../components/registries/schema";
-import { readStackSecret } from "../inventory/stack-secret";
+import { readStackSecret, type Workspace } from "../inventory/pulumi-cli";
 import type { Login, Logins } from "./registry";
 import { inventoriesOf } from "./stated";
 
@@ -7,23 +7,22 @@ import { inventoriesOf } from "./stated";
  * The logins of the `registries` in the project's inventories. A password is read when a registry first asks for it, from the
  * first stack that has it, so that locking public images needs neither Pulumi nor a passphrase.
  */
-export function loginsOfStacks(project: string): Logins {
+export function loginsOfStacks(workspace: Workspace): Logins {
   const read = async (host: string): Promise<Login | undefined> => {
     const key = `croft:${passwordSetting(host)}`;
     let failure: Error | undefined;
-    for (const { stack, inventory } of inventoriesOf(project)) {
+    for (const { stack, inventory } of inventoriesOf(workspace.project)) {
       const { registries } = (inventory ?? {}) as {
         registries?: Record<string, { username?: unknown } | null> | null;
       };
       const username = registries?.[host]?.username;
       if (typeof username !== "string") continue;
+      const ifMissing = (reason: string) =>
+        `the password of ${host} cannot be read (${reason}); set it with "pulumi config set --secret --stack ${stack} ${key}"`;
       try {
-        return { username, password: await readStackSecret(stack, key) };
+        return { username, password: await readStackSecret(stack, key, workspace, ifMissing) };
       } catch (error) {
-        failure ??= new Error(
-          `the password of ${host} cannot be read (${(error as Error).message}); set it with ` +
-            `"pulumi config set --secret --stack ${stack} ${key}"`,
-        );
+        failure ??= error as Error;
       }
     }
     if (failure !== undefined) throw failure;

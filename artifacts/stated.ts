@@ -1,27 +1,29 @@
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { parse } from "yaml";
 import { defaults } from "../components/kubernetes/schema";
 import { type ImageReference, parseImage } from "../inventory/image-reference";
+import { inventoryData } from "../inventory/parse";
 import { inventoryOf, stacksOf } from "../inventory/project";
 import type { Site } from "../inventory/site";
 import { type ArtifactRow, catalogue } from "./catalogue";
 import { chartsIn, type WantedChart } from "./charts";
 import { rowKey } from "./lock";
-import { clusterImagesOf, type Versions, versions } from "./versions";
+import { clusterImagesOf, startPageImage, type Versions, versions } from "./versions";
 
 /** The sections in which an inventory states versions. */
-export type Stating = Pick<Site, "kubernetes" | "storage" | "monitoring"> & {
+export type Stating = Pick<Site, "kubernetes" | "storage" | "monitoring" | "web"> & {
   readonly releases?: readonly {
     readonly programs?: readonly { readonly image: ImageReference; readonly build?: object }[];
   }[];
 };
 
 /** The pinned versions, replaced by those that a site states. */
-export function versionsOf({ kubernetes, storage, releases = [] }: Stating): Versions {
+export function versionsOf({ kubernetes, storage, web, releases = [] }: Stating): Versions {
   const images = releases.flatMap(({ programs = [] }) =>
     programs.flatMap(({ image, build }) => (build ? [] : image)),
   );
+  // First, since an artifact is found by its name, and a release may have another tag.
+  if (web?.startPage) images.unshift(startPageImage);
   return {
     ...versions,
     ...(kubernetes
@@ -75,21 +77,15 @@ export function inventoriesOf(project: string): { stack: string; inventory: unkn
   return stacksOf(project).flatMap((stack) => {
     const path = inventoryOf(project, stack);
     const file = resolve(project, path);
-    return existsSync(file) ? [{ stack, inventory: parsed(path, readFileSync(file, "utf8")) }] : [];
+    return existsSync(file)
+      ? [{ stack, inventory: inventoryData(readFileSync(file, "utf8"), path) }]
+      : [];
   });
-}
-
-function parsed(path: string, text: string): unknown {
-  try {
-    return parse(text);
-  } catch (error) {
-    throw new Error(`${path}: ${(error as Error).message}`);
-  }
 }
 
 /** The versions that an inventory states. @param inventory as parsed from YAML; it may have faults */
 export function statedIn(inventory: unknown): Stating {
-  const { kubernetes, storage, monitoring } = (inventory ?? {}) as Partial<Stating>;
+  const { kubernetes, storage, monitoring, web } = (inventory ?? {}) as Partial<Stating>;
   const programs = imagesIn(inventory).map((image) => ({ image }));
   return {
     ...(typeof kubernetes?.version === "string"
@@ -97,6 +93,7 @@ export function statedIn(inventory: unknown): Stating {
       : {}),
     ...(typeof storage?.version === "string" ? { storage } : {}),
     ...(monitoring?.logs ? { monitoring } : {}),
+    ...(web?.startPage ? { web } : {}),
     ...(programs.length > 0 ? { releases: [{ programs }] } : {}),
   };
 }

@@ -92,6 +92,12 @@ export const versions: Versions = {
   victoriaLogs: "1.52.0",
 };
 
+/** The start page's web server, since Traefik serves no files. It is locked like the image of a release. */
+export const startPageImage: ImageReference = {
+  repository: "docker.io/library/busybox",
+  tag: "1.37.0",
+};
+
 /** Binaries for the workstation, which never reach a host. */
 export const workstationVersions = {
   pulumi: "3.259.0",

@@ -1,4 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
+import { projectFolder, stacksOf } from "../inventory/project";
+import { selectedStack, type Workspace } from "../inventory/pulumi-cli";
 import { didYouMean } from "../inventory/suggest";
 import { UsageError } from "../inventory/usage-error";
 
@@ -31,12 +33,24 @@ export function parseLine<const Its extends Options>(line: readonly string[], op
   return parseArgs({ args, options, allowPositionals: true });
 }
 
-/** Like `parseLine`, for a command that requires `--stack`. @param others its other options @throws UsageError */
+/** Like `parseLine`, for a command that works on a stack. @param others its other options @throws UsageError */
 export function parseStackLine<const Its extends Options>(line: readonly string[], others: Its) {
   const { values, positionals } = parseLine<Its>(line, { ...others, stack: { type: "string" } });
-  const { stack } = values as { readonly stack?: string };
+  const { stack = defaultStack({ project: projectFolder(process.cwd()), env: process.env }) } =
+    values as { readonly stack?: string };
   if (!stack) throw new UsageError(missingStack());
   return { stack, values, positionals };
+}
+
+/** The stack that is meant without `--stack`: the selected one, or the project's only one. */
+export function defaultStack(workspace: Workspace): string | undefined {
+  const { project, env } = workspace;
+  // npm has consumed a `--stack`, which may have named another one.
+  if (env["npm_config_stack"] !== undefined) return undefined;
+  const stacks = stacksOf(project);
+  const name = env["PULUMI_STACK"] || (stacks.length === 1 ? stacks[0] : selectedStack(workspace));
+  // Pulumi may qualify it with an organisation and the project.
+  return name?.split("/").at(-1);
 }
 
 /** The only positional argument of a command that works on one release. @throws UsageError */
@@ -67,6 +81,6 @@ function refuseOptions(args: string[], options: Options): void {
 /** The message for a missing `--stack`. `npm run` consumes an option before `--`, and turns it into a variable. */
 export function missingStack(env: NodeJS.ProcessEnv = process.env): string {
   return env["npm_config_stack"] === undefined
-    ? "--stack is missing; write it like --stack home"
+    ? "--stack is missing; write it like --stack home, or run `pulumi stack select home`"
     : "--stack is missing; it goes after `--`, so that npm passes it on";
 }

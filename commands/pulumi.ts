@@ -1,32 +1,11 @@
-import { spawn } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { inheritedVariable } from "../components/lifecycle/lease";
 import { heldLeases } from "../components/lifecycle/operation";
 import { planLocalVolumes } from "../components/volumes/plan";
+import { passphraseVariable, runPulumi } from "../inventory/pulumi-cli";
 import type { Site } from "../inventory/site";
 import { UsageError } from "./command-line";
-import type { CommandContext } from "./run";
-
-/** The file with a stack's configuration. */
-export function configFileOf(stack: string, { project, env }: CommandContext): string {
-  return resolve(project, env["PULUMI_OPTION_CONFIG_FILE"] ?? `Pulumi.${stack}.yaml`);
-}
-
-/** The environment for a Pulumi that cannot prompt. It asks for the stack's passphrase if that is missing. */
-export async function withPassphrase(
-  stack: string,
-  context: CommandContext,
-): Promise<NodeJS.ProcessEnv> {
-  const { env, askSecretly } = context;
-  const file = configFileOf(stack, context);
-  const isNeeded = existsSync(file) && readFileSync(file, "utf8").includes("encryptionsalt:");
-  const isGiven = "PULUMI_CONFIG_PASSPHRASE" in env || "PULUMI_CONFIG_PASSPHRASE_FILE" in env;
-  if (!isNeeded || isGiven || askSecretly === undefined) return env;
-  const passphrase = await askSecretly(`Passphrase of the stack ${stack}: `);
-  return { ...env, PULUMI_CONFIG_PASSPHRASE: passphrase };
-}
+import { type CommandContext, onTerminal } from "./run";
 
 /** The resource that records where the volumes of releases are. */
 export const guardTarget = "**:ReleaseData::releases";
@@ -60,21 +39,11 @@ const lockedSeconds = 60;
  * Runs Pulumi for the resources whose URNs match, with the Leases that this command has. It asks for the passphrase at most once.
  */
 export function targetedPulumi(stack: string, context: CommandContext) {
-  let environment: Promise<NodeJS.ProcessEnv> | undefined;
   const run = async (args: readonly string[], targets: readonly string[]) => {
-    const env = await (environment ??= withPassphrase(stack, context));
-    const all = [...args, "--stack", stack, "--non-interactive", "--color", "never"];
-    const child = spawn("pulumi", [...all, ...targets.flatMap((urn) => ["--target", urn])], {
-      cwd: context.project,
-      env: { ...env, [inheritedVariable]: heldLeases().join(" ") },
-      stdio: ["ignore", "pipe", "pipe"],
-    });
-    let output = "";
-    for (const stream of [child.stdout, child.stderr])
-      stream.setEncoding("utf8").on("data", (text: string) => (output += text));
-    child.on("error", ({ message }) => (output += `${message}; see that Pulumi is installed`));
-    const code = await new Promise((resolve) => child.on("close", resolve));
-    return { succeeded: code === 0, output: output.trim() };
+    const all = [...args, "--color", "never", ...targets.flatMap((urn) => ["--target", urn])];
+    const variables = { [inheritedVariable]: heldLeases().join(" ") };
+    const { succeeded, output } = await runPulumi(stack, all, context, { variables });
+    return { succeeded, output };
   };
   return async (...given: Parameters<typeof run>) => {
     const deadline = Date.now() + lockedSeconds * 1000;
@@ -96,4 +65,22 @@ export async function requireUnlocked(pulumi: ReturnType<typeof targetedPulumi>)
   const { succeeded, output } = await pulumi(up, ["**:Nothing::*"]);
   if (!succeeded)
     throw new UsageError(`${output}\nNothing was stopped, since \`pulumi up\` would fail.`);
+}
+
+/** Runs Pulumi on the user's terminal. @returns whether it has succeeded */
+export async function attachedPulumi(
+  stack: string,
+  args: readonly string[],
+  context: CommandContext,
+): Promise<boolean> {
+  await passphraseVariable(stack, context);
+  // Pulumi gets Ctrl-C too, and needs time to save the state.
+  const wait = () => undefined;
+  process.on("SIGINT", wait);
+  try {
+    return (await onTerminal(context, () => runPulumi(stack, args, context, { attached: true })))
+      .succeeded;
+  } finally {
+    process.off("SIGINT", wait);
+  }
 }

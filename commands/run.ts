@@ -1,4 +1,5 @@
 import { createInterface } from "node:readline/promises";
+import { askHidden, interruptible } from "../inventory/hidden-prompt";
 import { InventoryError } from "../inventory/inventory-error";
 import { projectFolder } from "../inventory/project";
 import { UsageError } from "./command-line";
@@ -21,7 +22,15 @@ export interface Dialogue {
   readonly ask?: (question: string) => Promise<string>;
   /** Does not show what is typed. @default absent: nobody is there */
   readonly askSecretly?: (question: string) => Promise<string>;
+  /** Leaves the terminal to a child process meanwhile. @default absent: there is none */
+  readonly lendTerminal?: <Result>(work: () => Promise<Result>) => Promise<Result>;
 }
+
+/** For a child process that may ask questions itself. */
+export const onTerminal = <Result>({ lendTerminal }: Dialogue, work: () => Promise<Result>) =>
+  lendTerminal ? lendTerminal(work) : work();
+
+export const isYes = (answer: string) => /^y(es)?$/i.test(answer.trim());
 
 /** What every command is given. */
 export interface CommandContext extends Dialogue {
@@ -66,13 +75,13 @@ export async function agreed({ ask, say }: Dialogue, act: string): Promise<boole
     say(`Nothing was changed: there is nobody to ask. Add --yes to ${act}.`);
     return false;
   }
-  if ((await ask(`${act[0]?.toUpperCase()}${act.slice(1)}? [yes, no] `)).trim() === "yes")
-    return true;
+  if (isYes(await ask(`${act[0]?.toUpperCase()}${act.slice(1)}? [yes, no] `))) return true;
   say("Nothing was changed.");
   return false;
 }
 
-const openLines = () => createInterface({ input: process.stdin, output: process.stdout });
+const openLines = () =>
+  interruptible(createInterface({ input: process.stdin, output: process.stdout }));
 
 /** Reads from the start, so that nothing that is entered before a question counts as its answer. */
 class Terminal {
@@ -80,21 +89,18 @@ class Terminal {
 
   readonly questions = {
     ask: (question: string) => this.lines.question(question),
-    askSecretly: async (question: string) => {
-      this.lines.close();
-      // Turns the terminal's echo off, and has no output for its own.
-      const hidden = createInterface({ input: process.stdin, terminal: true });
-      // The standard output may be redirected to a file.
-      process.stderr.write(question);
-      try {
-        return await hidden.question("");
-      } finally {
-        hidden.close();
-        process.stderr.write("\n");
-        this.lines = openLines();
-      }
-    },
+    askSecretly: (question: string) => this.lend(() => askHidden(question)),
+    lendTerminal: <Result>(work: () => Promise<Result>) => this.lend(work),
   };
+
+  private async lend<Result>(work: () => Promise<Result>): Promise<Result> {
+    this.lines.close();
+    try {
+      return await work();
+    } finally {
+      this.lines = openLines();
+    }
+  }
 
   close(): void {
     this.lines.close();

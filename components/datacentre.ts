@@ -3,38 +3,38 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../artifacts/resolve";
 import { projectFolder } from "../inventory/project";
 import type { Site } from "../inventory/site";
-import { ServiceAddresses } from "./service-addresses/service-addresses";
 import { Backups } from "./backups/backups";
 import { passphraseFaults } from "./backups/plan";
+import { bucketKeyFaults } from "./backups/plan-copy";
 import { Builds } from "./builds/builds";
 import { withBuiltTags } from "./builds/tags";
-import { bucketKeyFaults } from "./backups/plan-copy";
 import { NameServers } from "./dns/name-servers";
 import { planExposure } from "./exposure";
 import { ManagedHost } from "./host/managed-host";
-import type { PowerPasswords } from "./power/switching";
 import { apiProvider } from "./kubernetes/api-provider";
 import { KubernetesCluster } from "./kubernetes/kubernetes-cluster";
 import { LoadBalancer } from "./loadbalancer/load-balancer";
+import { proxyHosts, webAppUrl } from "./loadbalancer/plan";
 import { VirtualIp } from "./loadbalancer/virtual-ip";
-import { webAppUrl, proxyHosts } from "./loadbalancer/plan";
+import { LogCollection } from "./logs/log-collection";
 import { DynamicDnsClient, dynamicDnsFaults } from "./mesh/dynamic-dns";
 import { dynamicDnsSetting } from "./mesh/endpoint-schema";
-import { LogCollection } from "./logs/log-collection";
 import { Mesh } from "./mesh/mesh";
+import { MetricsServer } from "./metrics-server/metrics-server";
 import { Monitoring } from "./monitoring/monitoring";
 import { grafanaFaults, receiverFaults } from "./monitoring/plan";
 import { NetworkPolicies } from "./network-policies/network-policies";
 import { NfsShare } from "./nfs/nfs-share";
 import type { DatacentreOutputs } from "./outputs";
 import { Ports } from "./ports/ports";
+import type { PowerPasswords } from "./power/switching";
 import { refuse } from "./refuse";
-import { secretValueFaults, type StackSecret } from "./releases/secrets/values";
 import { Releases } from "./releases/releases";
+import { secretValueFaults, type StackSecret } from "./releases/secrets/values";
 import { Scripts } from "./scripts/scripts";
+import { ServiceAddresses } from "./service-addresses/service-addresses";
 import { CephStorage } from "./storage/ceph-storage";
 import { objectsUrl } from "./storage/objects";
-import { MetricsServer } from "./metrics-server/metrics-server";
 import { upsPasswordFaults, UpsShutdown } from "./ups/ups-shutdown";
 import { lockFaults } from "./validate-lock";
 import { hasVolumes } from "./volumes/plan";
@@ -176,6 +176,11 @@ export class Datacentre extends pulumi.ComponentResource {
       site.kubernetes?.networkPolicies &&
       new NetworkPolicies("policies", { site, hosts, kubernetes, artifacts }, within);
 
+    const web =
+      provider && site.web
+        ? new Web("web", { site, hosts, artifacts, provider, dnsVariables, stackSecret }, within)
+        : undefined;
+
     let releases: Releases | undefined;
     if (kubernetes && provider && site.releases.length > 0) {
       const { superKubeconfig: kubeconfig, otherServers, serverName, ready } = kubernetes;
@@ -192,7 +197,12 @@ export class Datacentre extends pulumi.ComponentResource {
       const builds = Builds.isNeeded(site)
         ? new Builds("builds", { site, hosts, mesh, artifacts, nodes }, within)
         : undefined;
-      const before = { standsOn, built: builds?.images, backups: backups?.ofReleases };
+      const before = {
+        standsOn,
+        built: builds?.images,
+        backups: backups?.ofReleases,
+        caBundles: web?.caBundles,
+      };
       const args = { ...api, ...before, site, artifacts, stackSecret };
       releases = new Releases("releases", args, within);
       builds?.removeOldAfter(releases.done);
@@ -200,12 +210,7 @@ export class Datacentre extends pulumi.ComponentResource {
         new Ports("ports", { site, hosts, releases: releases.made }, within);
     }
 
-    let web: Web | undefined;
-    if (provider && site.web !== undefined) {
-      const made = releases?.made ?? new Map();
-      const args = { site, hosts, artifacts, provider, releases: made, dnsVariables, stackSecret };
-      web = new Web("web", args, within);
-    }
+    web?.addRoutes(releases?.made ?? new Map());
 
     if (kubernetes && site.kubernetes?.metricsServer)
       new MetricsServer("usage", { site, hosts, kubernetes, artifacts }, within);

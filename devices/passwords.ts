@@ -1,4 +1,4 @@
-import { readStackSecret } from "../inventory/stack-secret";
+import { readStackSecret, type Workspace } from "../inventory/pulumi-cli";
 
 /** The stack secret and environment variable for the password of each kind of device, and for the MaaS API key. */
 export const names = {
@@ -14,13 +14,20 @@ export const names = {
 export type Passwords = (kind: keyof typeof names) => Promise<string>;
 
 /** From the environment, or else the stack's secrets, which are read once. */
-export function passwordsOf(stack: string, environment = process.env): Passwords {
+export function passwordsOf(stack: string, workspace: Workspace): Passwords {
   const known = new Map<string, Promise<string>>();
   return (kind) => {
     const { secret, variable } = names[kind];
-    const set = environment[variable];
+    const set = workspace.env[variable];
     if (set) return Promise.resolve(set);
-    const reading = known.get(kind) ?? secretOf(stack, secret, variable);
+    const reading =
+      known.get(kind) ??
+      readStackSecret(
+        stack,
+        secret,
+        workspace,
+        (reason) => `${missingMessage(secret, variable)} (${reason})`,
+      );
     known.set(kind, reading);
     return reading;
   };
@@ -41,10 +48,4 @@ export async function knownPassword(
 function missingMessage(secret: string, variable: string): string {
   const what = secret === "maasKey" ? "MaaS API key" : "password";
   return `there is no ${what}: set ${variable}, or run \`pulumi config set --secret ${secret}\``;
-}
-
-function secretOf(stack: string, secret: string, variable: string): Promise<string> {
-  return readStackSecret(stack, secret).catch(({ message }: Error) => {
-    throw new Error(`${missingMessage(secret, variable)} (${message})`);
-  });
 }

@@ -1,3 +1,4 @@
+import { withAllReleases } from "../components/backups/schema/all-releases";
 import { sections } from "../components/schema";
 import { defaults } from "./defaults";
 import type { Draft, DraftHost } from "./draft";
@@ -10,7 +11,7 @@ import { sortedEntries } from "./sorted-entries";
 
 /** The site that an inventory without faults describes, with all defaults filled in. */
 export function siteOf(inventory: Inventory, draft: Draft): Site {
-  return {
+  return withAllReleases({
     name: inventory.site,
     hosts: draft.hosts.map((host) => hostOf(host, draft.hosts)),
     peers: sortedEntries(inventory.peers).map(([name, peer]) => ({
@@ -32,7 +33,7 @@ export function siteOf(inventory: Inventory, draft: Draft): Site {
       ...(inventory.artifacts?.mirror && { mirror: inventory.artifacts.mirror }),
     },
     timeServers: inventory.timeServers ?? [...defaults.timeServers],
-  };
+  });
 }
 
 function hostOf(host: DraftHost, all: readonly DraftHost[]): Host {

@@ -34,7 +34,12 @@ export function inventoryJsonSchema(): JsonSchema {
       Object.assign(jsonSchema, entry, { type: ["object", "array"], items: entry });
     },
   });
-  return { $schema, title: "Croft inventory", ...rest } as JsonSchema;
+  return {
+    $schema,
+    title: "Croft inventory",
+    ...rest,
+    patternProperties: { "^x-": {} },
+  } as JsonSchema;
 }
 
 export function renderJsonSchema(schema: JsonSchema): string {

@@ -1,5 +1,6 @@
 import { isScalar, LineCounter, type Node, parseDocument } from "yaml";
 import type { Fault } from "./fault";
+import { InventoryError } from "./inventory-error";
 import { codeOf } from "./one-line";
 import { type Position, positionKey, type Source, type SourceText } from "./source";
 import { syntaxFaults } from "./syntax-faults";
@@ -15,8 +16,7 @@ export interface Parsed {
 const maxLength = 2 ** 20;
 
 /**
- * Parses YAML 1.2 into plain data with positions. Anchors, aliases, merge keys and tags are refused on purpose: an
- * inventory is read by people, and only those who know the rules see what these do.
+ * Parses YAML 1.2 into plain data with positions. Aliases and merge keys are expanded, and tags are refused.
  *
  * @param least the minimum content of such a file, suggested if it is empty
  */
@@ -67,6 +67,14 @@ export function parseYaml({ file, text: written }: SourceText, least: string): P
   const walk = new Walk(document, at, positions);
   const value = walk.node(document.contents as Node, []);
   return { source: { value, positions }, faults: walk.faults };
+}
+
+/** An inventory as plain data that is not validated; undefined if the text is empty. @throws InventoryError if it cannot be parsed */
+export function inventoryData(text: string, file = "inventory"): unknown {
+  if (/^(\s|#.*(\n|$))*$/.test(text)) return undefined;
+  const { source, faults } = parseYaml({ file, text }, "one key");
+  if (faults.length > 0) throw new InventoryError(faults);
+  return source.value;
 }
 
 /** Faults that show that a file is not text. Parsing it would give as many faults as bytes, and none of them would help. */

@@ -10,14 +10,21 @@ export function projectFolder(from: string): string {
   return parent === from ? process.cwd() : projectFolder(parent);
 }
 
+interface ProjectSettings {
+  readonly runtime?: { readonly options?: { readonly typescript?: boolean } };
+  readonly backend?: { readonly url?: string };
+}
+
+/** The project's Pulumi.yaml; empty if it has none. */
+export function settingsOf(project: string): ProjectSettings {
+  const file = join(project, "Pulumi.yaml");
+  return ((existsSync(file) && parse(readFileSync(file, "utf8"))) || {}) as ProjectSettings;
+}
+
 /** Whether Pulumi compiles the project's program, as it does unless Pulumi.yaml says otherwise. */
 export function runsTypeScript(project: string): boolean {
-  const file = join(project, "Pulumi.yaml");
-  if (!existsSync(file)) return false;
-  const settings = parse(readFileSync(file, "utf8")) as {
-    runtime?: { options?: { typescript?: boolean } };
-  } | null;
-  return settings?.runtime?.options?.typescript !== false;
+  const { runtime } = settingsOf(project);
+  return runtime !== undefined && runtime.options?.typescript !== false;
 }
 
 /** Names of the stacks that have a Pulumi.<stack>.yaml. */

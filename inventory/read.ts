@@ -1,6 +1,5 @@
+import { withDefaultHost } from "../components/releases/schema/default-host";
 import { siteOf } from "./build";
-import { crossFindings } from "./validate/all";
-import type { ChartPlace, LayerValidation } from "./validate/contract";
 import { type Draft, draftOf } from "./draft";
 import { withFittingExamples } from "./examples";
 import { type Fault, type Finding, inReadingOrder, type Path, renderFault } from "./fault";
@@ -13,6 +12,8 @@ import { inventory as schema } from "./schema/inventory";
 import type { Site } from "./site";
 import { isMapping, locate, type Source, type SourceText } from "./source";
 import { overlaidAsTwin } from "./twin/overlay";
+import { crossFindings } from "./validate/all";
+import type { ChartPlace, LayerValidation } from "./validate/contract";
 
 /** The texts of an inventory, and a way to check the charts it names. */
 export interface Texts {
@@ -53,7 +54,8 @@ export interface Examination {
 
 /** @throws InventoryError when a text cannot be read at all */
 export function examine(layers: readonly LayerValidation[], texts: Texts): Examination {
-  const { source, faults: unreadable, twin } = sourceOf(texts);
+  const { source: written, faults: unreadable, twin } = sourceOf(texts);
+  const source = { ...written, value: withDefaultHost(written.value) };
   const files = [texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];
   // A partly parsed file is missing values that were written, and faults about those would mislead.
   if (unreadable.length > 0) throw new InventoryError(inReadingOrder(unreadable, files));

@@ -12,7 +12,10 @@ and validation in an editor, begin the file with this line:
 # yaml-language-server: $schema=schema.json
 \`\`\`
 
-The file is plain YAML 1.2, without anchors, aliases, merge keys, tags, directives or duplicate keys. It is validated before
+Anchors, aliases and merge keys (\`<<\`) work, and may repeat up to 1 MiB of text. As in a Compose file, a top-level key that begins
+with \`x-\` is ignored, and can hold them. A command that edits a shared value changes it only where it is meant to.
+
+The file is YAML 1.2, without tags, directives or duplicate keys. It is validated before
 anything runs. All faults are reported at once, each with its location, what is wrong, and what to write instead:
 
 \`\`\`text

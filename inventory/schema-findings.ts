@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type Finding, type Path, pathText } from "./fault";
+import { foreignValue } from "./foreign-fields";
 import { codeOf, onOneLine } from "./one-line";
 import { metaAt, schemaAt } from "./schema-at";
 import { inventory } from "./schema/inventory";
@@ -35,7 +36,8 @@ function findings(issue: z.core.$ZodIssue): Finding[] {
     return issue.errors[Array.isArray(issue.input) ? 1 : 0]!.flatMap((inner) =>
       findings({ ...inner, path: [...path, ...inner.path] }),
     );
-  if (issue.code !== "unrecognized_keys") return [{ path, reason: reason(issue, path) }];
+  if (issue.code !== "unrecognized_keys")
+    return [{ path, reason: foreignValue(path, issue.input) ?? reason(issue, path) }];
   const around = isMapping(issue.input) ? issue.input : {};
   return issue.keys.map((key) => unknownKey([...path, key], around));
 }

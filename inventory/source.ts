@@ -56,3 +56,11 @@ export function ownValue<Value>(
 ): Value | undefined {
   return Object.hasOwn(mapping, name) ? mapping[name] : undefined;
 }
+
+/** The value at a path of keys in plain data. */
+export function valueAt(data: unknown, path: Path): unknown {
+  return path.reduce(
+    (value, key) => (isMapping(value) ? ownValue(value, String(key)) : undefined),
+    data,
+  );
+}

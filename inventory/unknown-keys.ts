@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { type Finding, type Path, pathText } from "./fault";
-import { inventory } from "./schema/inventory";
+import { foreignKey } from "./foreign-fields";
 import { schemaAt, shapeAt } from "./schema-at";
+import { inventory } from "./schema/inventory";
 import { isMapping } from "./source";
 import { suggest } from "./suggest";
 
@@ -20,6 +21,8 @@ export function unknownKey(path: Path, mapping: Readonly<Record<string, unknown>
       "is unknown here; remove it, and write the repository's URL and the chart's name together, like `chart: https://charts.example.org/wiki` and `version: 1.2.3`";
     return { path, reason };
   }
+  const foreign = foreignKey(path, mapping);
+  if (foreign !== undefined) return foreign;
   const absent = known.filter((other) => !Object.hasOwn(mapping, other));
   const similar = suggest(key, absent);
   // Misspelt `values` may look like a release of that name.

@@ -1,4 +1,14 @@
-import { type Document, isAlias, isMap, isScalar, isSeq, type Node, type YAMLMap } from "yaml";
+import {
+  type Alias,
+  type Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  type Node,
+  visit,
+  type YAMLMap,
+} from "yaml";
 import { type Fault, type Path, pathText } from "./fault";
 import { notIndented } from "./not-indented";
 import { type Position, positionKey } from "./source";
@@ -8,27 +18,34 @@ const deepest = 64;
 
 export const tooDeep = `is nested more than ${deepest} levels deep; flatten it`;
 
+/** Maximum number of characters that aliases may repeat: as many as a file may have. */
+const mostRepeated = 2 ** 20;
+
 export const noTags = "tags (!name) are not supported; write a plain value";
 
 /** Turns YAML nodes into plain data, and notes the position of each part and everything that an inventory may not use. */
 export class Walk {
   readonly faults: Fault[] = [];
+  private readonly targets = new Map<Alias, Node | undefined>();
+  private readonly expanding = new Set<Alias>();
+  private repeated = 0;
 
   constructor(
     private readonly document: Document.Parsed,
     private readonly at: (offset: number) => Position,
     private readonly positions: Map<string, Position>,
-  ) {}
+  ) {
+    // An alias means the last anchor of its name before it.
+    const anchors = new Map<string, Node>();
+    visit(document, {
+      Alias: (_, alias) => void this.targets.set(alias, anchors.get(alias.source)),
+      Value: (_, node) => void (node.anchor && anchors.set(node.anchor, node)),
+    });
+  }
 
   node(node: Node | null, path: Path): unknown {
     if (node === null) return null;
-    if (isAlias(node)) {
-      this.fault(node, path, "aliases (*) are not supported; write the value out");
-      return undefined;
-    }
-    if ("anchor" in node && node.anchor !== undefined) {
-      this.fault(node, path, "anchors (&) are not supported; write the value out where it is used");
-    }
+    if (isAlias(node)) return this.expand(node, path, (target) => this.node(target, path));
     if (node.tag !== undefined) this.fault(node, path, noTags);
     if (!isScalar(node) && path.length >= deepest) {
       this.fault(node, path.slice(0, 3), tooDeep);
@@ -45,7 +62,53 @@ export class Walk {
     return isScalar(node) ? node.value : undefined;
   }
 
-  private mapping(map: YAMLMap, path: Path): Record<string, unknown> {
+  private expand<Result>(
+    alias: Alias,
+    path: Path,
+    read: (target: Node) => Result,
+  ): Result | undefined {
+    const target = this.targets.get(alias);
+    const refuse = (reason: string) => void this.fault(alias, path, reason);
+    if (this.repeated > mostRepeated) return undefined;
+    if (target === undefined)
+      return refuse(
+        `there is no anchor &${alias.source} above; write the value out, in quotes if it begins with *`,
+      );
+    const [start, end] = target.range!;
+    if (start <= alias.range![0] && alias.range![0] < end) {
+      // Every further use of it would be reported too.
+      this.repeated = Infinity;
+      return refuse(`*${alias.source} is inside its own anchor; write the value out`);
+    }
+    this.repeated += end - start;
+    if (this.repeated > mostRepeated)
+      return refuse(`aliases repeat more than ${mostRepeated} characters; use fewer of them`);
+    if (this.expanding.size >= deepest) return refuse(tooDeep);
+    this.expanding.add(alias);
+    const result = read(target);
+    this.expanding.delete(alias);
+    return result;
+  }
+
+  /** The entries that one source of a merge key adds. @see yaml.org/type/merge.html */
+  private merged(node: Node, path: Path, taken: readonly string[]): [string, unknown][] {
+    if (isAlias(node))
+      return this.expand(node, path, (target) => this.merged(target, path, taken)) ?? [];
+    if (isMap(node)) return Object.entries(this.mapping(node, path, taken));
+    this.fault(
+      node,
+      [...path, "<<"],
+      "must be a mapping; write an alias of one, like `<<: *common`",
+    );
+    return [];
+  }
+
+  /** @param taken keys to leave out, since the mapping that this one is merged into has them */
+  private mapping(
+    map: YAMLMap,
+    path: Path,
+    taken: readonly string[] = [],
+  ): Record<string, unknown> {
     const entries = new Map<string, unknown>();
     const outside = notIndented(map, path);
     for (const { section, first } of outside) {
@@ -62,8 +125,19 @@ export class Walk {
       // 1 and true are names too if they are left of the colon.
       const name = typeof keyNode.value === "string" ? keyNode.value : String(keyNode.source);
       const inner = [...path, name];
-      if (name === "<<") {
-        this.fault(keyNode, inner, "merge keys are not supported; write the fields out");
+      // As in a Compose file, such a section only holds anchors.
+      if (path.length === 0 && name.startsWith("x-")) continue;
+      if (name === "<<" && keyNode.type === "PLAIN") {
+        const own = map.items.map((pair) => String(pair.key));
+        for (const source of isSeq(value) ? value.items : [value])
+          for (const [field, its] of this.merged((source ?? keyNode) as Node, path, [
+            ...taken,
+            ...own,
+            ...entries.keys(),
+          ]))
+            entries.set(field, its);
+      } else if (taken.includes(name)) {
+        continue;
       } else if (name === "__proto__") {
         this.fault(keyNode, inner, "this name is not supported; choose another");
       } else if (entries.has(name)) {
@@ -78,7 +152,7 @@ export class Walk {
   }
 
   private place(path: Path, offset: number, value: Node | null): void {
-    const written = deceptive(value);
+    const written = deceptive(isAlias(value) ? (this.targets.get(value) ?? null) : value);
     const position = { ...this.at(offset), ...(written === undefined ? {} : { written }) };
     this.positions.set(positionKey(path), position);
   }
@@ -96,10 +170,11 @@ function deceptive(node: Node | null): string | undefined {
   if (!isScalar(node) || node.type !== "PLAIN" || node.source === undefined) return undefined;
   const { value, source } = node;
   if (typeof value === "string") return /^(yes|no|on|off)$/i.test(value) ? source : undefined;
-  // Whoever writes 0o644 means it. A number that is too large to be exact, or not finite, is refused for that reason.
+  if (typeof value === "boolean") return String(value) === source ? undefined : source;
+  if (/^0[ox]/.test(source)) return source;
+  // A number that is too large to be exact, or not finite, is refused for that reason.
   const exact = typeof value === "number" && (Number.isSafeInteger(value) || value % 1 !== 0);
-  const plain = String(value) === source || /^0[ox]/.test(source);
-  return exact && Number.isFinite(value) && !plain ? source : undefined;
+  return exact && Number.isFinite(value) && String(value) !== source ? source : undefined;
 }
 
 function offsetOf(node: Node | null, around: Node): number {

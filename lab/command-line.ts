@@ -1,4 +1,8 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { UsageError } from "../commands/command-line";
+import { stacksOf } from "../inventory/project";
+import { projectRoot } from "./paths";
 
 /** A parsed command line. */
 export interface CommandLine {
@@ -26,7 +30,9 @@ export function parseCommandLine(
   const end = args.indexOf("--");
   const own = end === -1 ? [...args] : args.slice(0, end);
   const rest = end === -1 ? [] : args.slice(end + 1);
-  let stack = "lab";
+  const stacks = stacksOf(projectRoot());
+  let stack =
+    stacks.length === 1 && !existsSync(join(projectRoot(), "stacks/lab.yaml")) ? stacks[0]! : "lab";
   const positionals: string[] = [];
   while (own.length > 0) {
     const arg = own.shift() ?? "";

@@ -7,9 +7,9 @@ import { SUBCOMMANDS } from "./subcommands";
 /** What users can set in the environment of `pulumi` and `npx croft`. A test compares the names with the source. */
 export const environmentVariables = {
   CROFT_SSH_KEY:
-    "Path of the private key that Croft logs in to hosts with. Without it, Croft uses the SSH agent.",
+    "Path of the only key that Croft logs in to hosts with. A public key selects that key of the SSH agent. Without it, Croft uses [the keys that `ssh` would](security.md#ssh-keys).",
   CROFT_SSH_KEY_PASSPHRASE: "Passphrase of that key.",
-  SSH_AUTH_SOCK: "Socket of the SSH agent.",
+  SSH_AUTH_SOCK: "Socket of the SSH agent, unless the SSH configuration has an `IdentityAgent`.",
   CROFT_OVERLAY: "Path of a YAML file that is merged over the [inventory](inventory.md).",
   CROFT_MAAS_KEY: "API key of [MaaS](maas.md), in place of the secret `maasKey`.",
   CROFT_IPMI_PASSWORD: "In place of the secret `ipmiPassword`.",
@@ -84,7 +84,8 @@ ${table("variable", environmentVariables)}
 
 ## Stack secrets
 
-Set each with \`pulumi config set --secret NAME\`. A site needs only those of the features that it uses. The one setting that is
+Set each with \`pulumi config set --secret NAME\`. A site needs only those of the features that it uses. \`npx croft up\`
+generates \`backupPassphrase\`, \`secretSeed\`, \`grafanaPassword\`, and \`upsPassword\` for a NUT server of the site's own. The one setting that is
 not secret is \`croft:inventory\`, the path of the stack's inventory. Its default is \`stacks/STACK.yaml\`.
 
 ${table("secret", stackSecrets)}

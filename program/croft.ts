@@ -10,7 +10,7 @@ const usage = `npx croft COMMAND [ARGUMENT...]
 
 ${rows.join("")}
 \`npx croft COMMAND --help\` describes a command, and \`npx croft --version\` prints Croft's version.
-To preview and change real machines, use \`pulumi preview\` and \`pulumi up\`.
+--stack is optional if the project has only one stack, or one is selected by \`pulumi stack select\` or PULUMI_STACK.
 `;
 
 function version(): string {

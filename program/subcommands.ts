@@ -13,8 +13,16 @@ type Subcommand = { readonly summary: string } & (
 /** The subcommands of `npx croft`, in the order of its help. Each is loaded only when it runs. */
 export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   init: {
-    summary: "write the files of a new site",
+    summary: "prepare machines, and write the files of a new site",
     load: async () => (await import("../commands/init/command.js")).initCommand,
+  },
+  preview: {
+    summary: "show how the machines differ from the inventory",
+    load: async () => (await import("../commands/up/command.js")).previewCommand,
+  },
+  up: {
+    summary: "make the machines match the inventory",
+    load: async () => (await import("../commands/up/command.js")).upCommand,
   },
   check: {
     summary: "validate the inventory and the lock file, and list what the site would have",

@@ -102,7 +102,12 @@ async function reasonsFor(
   try {
     const { passwordsOf } = await import("../devices/passwords.js");
     const { reasonsOfMaas } = await import("../devices/maas/ask.js");
-    return await reasonsOfMaas(site, stack, await passwordsOf(stack)("maas"), silent);
+    return await reasonsOfMaas(
+      site,
+      stack,
+      await passwordsOf(stack, { project: process.cwd(), env: process.env })("maas"),
+      silent,
+    );
   } catch {
     // The connection error is still reported, only without the details from MaaS.
     return [];

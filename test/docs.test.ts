@@ -1,6 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { parseMachine } from "../commands/init/arguments";
+import { siteFiles } from "../commands/init/files";
+import { layers } from "../components/layers";
+import { uncoveredWarnings } from "../components/lifecycle/data/coverage";
+import { examine } from "../inventory/read";
+import { siteWithoutHostKeys } from "../inventory/without-host-keys";
 import { suiteFiles } from "./run/suite/files";
 
 const pages = [
@@ -51,4 +57,15 @@ test("the lab's page names every file of the suite", () => {
   const page = textOf("docs/lab.md");
   const names = suiteFiles.map(({ name }) => name).map((file) => file.replace(/^lab\//, ""));
   expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
+});
+
+test("the README's example is the site that `init` writes, and `check` has no warning for it", () => {
+  const examined = (text: string) => examine(layers, { inventory: { file: "home.yaml", text } });
+  const example = examined(/^```yaml\n([^]*?)^```/m.exec(textOf("README.md"))![1]!);
+  const site = siteWithoutHostKeys(example);
+  expect([...example.warnings, ...uncoveredWarnings(site)]).toEqual([]);
+  const machines = ["nuc=me@192.168.1.11", "nas=me@192.168.1.12"].map(parseMachine);
+  const written = siteFiles("home", machines, "", { to: "nas:/srv/backups" })["stacks/home.yaml"]!;
+  const [, release] = /^```yaml\n([^]*?)^```/m.exec(textOf("docs/first-site.md"))!;
+  expect(site).toEqual(siteWithoutHostKeys(examined(written + release)));
 });

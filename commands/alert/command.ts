@@ -22,7 +22,7 @@ import { onSite, type SiteContext } from "../site";
 import { printable, table } from "../table";
 import { type Result, resultsOf } from "./results";
 
-const usage = `${command("alert", "--test --stack STACK")}
+const usage = `${command("alert", "--test [--stack STACK]")}
 
 Sends one test message from the monitoring host to each receiver of \`monitoring.alerts\`, and prints what it answered. The exit
 status is 1 if any did not accept it.`;

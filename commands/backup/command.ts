@@ -7,16 +7,16 @@ import { acceptSizes } from "./sizes";
 import { readStack } from "./stack";
 import { backUpState } from "./state";
 
-const usage = `${command("backup", "state --stack STACK")}
+const usage = `${command("backup", "state [--stack STACK]")}
 
 Saves the stack's Pulumi state, configuration file and inventory to the site's backups. The stack's secrets stay
 encrypted with its own passphrase. \`${command("restore", "state")}\` restores them.
 
-${command("backup", "--release RELEASE --stack STACK")}
+${command("backup", "--release RELEASE [--stack STACK]")}
 
 Backs up a release that is listed in \`backups.releases\` now, like the nightly backup. The release is stopped briefly.
 
-${command("backup", "accept-sizes --stack STACK")}
+${command("backup", "accept-sizes [--stack STACK]")}
 
 Accepts the current size of every backup that has shrunk to less than half. The status then stops reporting it, and older
 backups of a release are pruned again.
@@ -48,7 +48,7 @@ export const backupCommand: Command<BackupArgs> = {
   work: onSite(async (args, context) => {
     if (args.acceptSizes) return acceptSizes(context);
     return args.release === undefined
-      ? backUpState(await readStack(context.project, args.stack), context)
+      ? backUpState(await readStack(args.stack, context), context)
       : backUpRelease(args.release, context);
   }),
 };

@@ -1,8 +1,5 @@
-import { execFile } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { promisify } from "node:util";
 import { readInventory } from "../../inventory/project";
+import { configTextOf, pulumiOutput, type Workspace } from "../../inventory/pulumi-cli";
 
 /** The parts of a stack that exist only on the workstation. */
 export interface Stack {
@@ -15,22 +12,11 @@ export interface Stack {
 }
 
 /** @throws Error with Pulumi's error message if there is no such stack */
-export async function readStack(project: string, name: string): Promise<Stack> {
-  const settings = process.env["PULUMI_OPTION_CONFIG_FILE"] ?? join(project, `Pulumi.${name}.yaml`);
+export async function readStack(name: string, workspace: Workspace): Promise<Stack> {
   return {
     name,
-    state: await exported(project, name),
-    settings: existsSync(settings) ? readFileSync(settings, "utf8") : "",
-    inventory: readInventory(project, name),
+    state: await pulumiOutput(name, ["stack", "export"], workspace, { withoutSecrets: true }),
+    settings: configTextOf(name, workspace),
+    inventory: readInventory(workspace.project, name),
   };
-}
-
-async function exported(cwd: string, name: string): Promise<string> {
-  const args = ["stack", "export", "--stack", name, "--non-interactive"];
-  try {
-    return (await promisify(execFile)("pulumi", args, { cwd, maxBuffer: 1 << 30 })).stdout;
-  } catch (error) {
-    const { stderr, message } = error as Error & { stderr?: string };
-    throw new Error(`pulumi ${args.join(" ")}: ${stderr?.trim() || message}`);
-  }
 }

@@ -4,12 +4,15 @@ import type { ArtifactSources } from "../../artifacts/resolve";
 import { outOfSupport } from "../../artifacts/support";
 import { withBuiltTags } from "../../components/builds/tags";
 import { layers } from "../../components/layers";
+import { uncoveredWarnings } from "../../components/lifecycle/data/coverage";
 import { imageWarnings } from "../../components/releases/containers/images";
 import { sharedWriterWarnings } from "../../components/releases/data/shared-writers";
 import { lockFaults } from "../../components/validate-lock";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { textsOf } from "../../inventory/load";
+import { settingsOf } from "../../inventory/project";
+import { wasCreated } from "../../inventory/pulumi-cli";
 import { examine } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
@@ -19,10 +22,11 @@ import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
 import { renderSummary } from "./render";
 
-const usage = `${command("check", "--stack STACK")}
+const usage = `${command("check", "[--stack STACK]")}
 
-Validates the stack's inventory and lock file, and lists what the site would have. It contacts no host, and needs neither
-the Pulumi CLI nor a secret, so it also suits a CI job. The exit status is 1 if there is a fault, and otherwise 0.
+Validates the stack's inventory and lock file, and lists what the site would have. It warns of volumes that no backup
+covers. It contacts no host, and needs neither the Pulumi CLI nor a secret, so it also suits a CI job.
+The exit status is 1 if there is a fault, and otherwise 0.
 
 A new site, which has no host keys and no lock file yet, is valid without them.`;
 
@@ -48,20 +52,28 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
   validateContexts(site, context.project);
   const { lock } = site.artifacts;
   const isNew = !existsSync(lock) && site.hosts.every(({ hostKey }) => hostKey === "");
-  if (!isNew) {
-    if (examination.faults.length > 0) throw new InventoryError(examination.faults);
+  // `init` has pinned the keys, and `up` will create both the stack and the lock file.
+  const isPrepared =
+    !existsSync(lock) &&
+    settingsOf(context.project).backend !== undefined &&
+    !wasCreated(stack, context);
+  if (!isNew && examination.faults.length > 0) throw new InventoryError(examination.faults);
+  if (!isNew && !isPrepared) {
     const artifacts = loadArtifacts(site);
     validateLock(site, artifacts);
     for (const text of imageWarnings(site, artifacts)) say(`warning: ${text}`);
   }
-  for (const text of sharedWriterWarnings(site)) say(`warning: ${text}`);
+  for (const text of [...sharedWriterWarnings(site), ...uncoveredWarnings(site)])
+    say(`warning: ${text}`);
   for (const text of outOfSupport(site, new Date().toISOString().slice(0, 10)))
     say(`warning: ${text}`);
   say(`${renderSummary(site)}\n`);
   say(
     isNew
       ? `${files.inventory} is valid. Before the first \`pulumi up\`, run \`${command("trust", `--stack ${stack}`)}\` and \`${command("lock")}\`.`
-      : `${files.inventory} and ${lock} are valid.`,
+      : isPrepared
+        ? `${files.inventory} is valid. \`${command("up")}\` will write ${lock}.`
+        : `${files.inventory} and ${lock} are valid.`,
   );
   return true;
 }

@@ -74,7 +74,9 @@ function describeLayers(site: Site): Record<string, string | undefined> {
     monitoring:
       monitoring &&
       `Prometheus${monitoring.grafana ? " and Grafana" : ""} on ${listNames(withRole(site, "monitoring"))}`,
-    backups: backups && `Borg, every night, to ${describeTarget(backups.to)}`,
+    backups:
+      backups &&
+      `Borg, every night, to ${describeTarget(backups.to)}${backups.releases?.length ? `, with ${listNames(backups.releases)}` : ""}`,
   };
 }
 

@@ -13,7 +13,7 @@ import type { Command } from "../run";
 import { onSite } from "../site";
 import { drill, type DrillArgs } from "./drill";
 
-const usage = `${command("drill", "RELEASE --stack STACK [--at TIME]")}
+const usage = `${command("drill", "RELEASE [--stack STACK] [--at TIME]")}
 
 Restores the last backup of a release into a scratch namespace, and starts the release on it as the inventory declares it now.
 It waits until the copy is ready, asks its web apps, runs the commands in \`backups.releases.RELEASE.check\`, and removes the copy.

@@ -5,8 +5,8 @@ import { onSite } from "../site";
 import { type DataArgs, importData } from "./data/data";
 import { type FileArgs, importFile } from "./import-file";
 
-const usage = `npx croft import FILE --stack STACK [--release NAME] [--env-file FILE] [--from HOST:/FOLDER]
-npx croft import --data HOST:/FOLDER RELEASE:/PATH --stack STACK [--yes]
+const usage = `npx croft import FILE [--stack STACK] [--release NAME] [--env-file FILE] [--from HOST:/FOLDER]
+npx croft import --data HOST:/FOLDER RELEASE:/PATH [--stack STACK] [--yes]
 
 The first form converts a Docker Compose file into one release in the inventory, and stores its passwords and tokens as
 stack secrets. It lists what it leaves out, and changes no host.

@@ -16,6 +16,7 @@ export function keepLocal(
   leader: ContainerConfig,
   site: Site,
 ): void {
+  if (site.volumes?.defaultHost !== undefined) return;
   if (site.hosts.filter(isNode).length < 2 || !database.test(imageName(service))) return;
   // A volume that is read-only or has a name is a mapping. Other containers use it too, and may run elsewhere.
   const own = Object.entries(volumes).filter(

@@ -2,24 +2,23 @@ import { isUtf8 } from "node:buffer";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, relative, resolve } from "node:path";
-import { fullName } from "../../components/releases/secrets/secrets";
 import { layers } from "../../components/layers";
-import { rewrite } from "../../inventory/edit";
+import { fullName } from "../../components/releases/secrets/secrets";
+import { claimsVolumes } from "../../components/volumes/plan";
+import { type Edit, rewrite, withValues } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";
 import { printable } from "../../inventory/one-line";
 import { examine, readSite, type Texts } from "../../inventory/read";
-import { claimsVolumes } from "../../components/volumes/plan";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import { filesOf } from "../site";
-import { withReleaseBackup } from "./backups";
+import { storeSecrets } from "../store-secrets";
 import { loadProject, type ReadPath } from "./compose/load";
 import { containerName, slug } from "./members";
 import type { OldPlace } from "./mounts";
 import { type ImportPlan, planImport } from "./plan";
-import { renderRelease, withRelease } from "./render";
+import { renderRelease } from "./render";
 import { renderReport } from "./report";
-import { storeSecrets } from "./settings";
 
 /** The parsed command line. */
 export interface FileArgs {
@@ -42,10 +41,9 @@ export async function importFile(args: FileArgs, context: CommandContext): Promi
     value === undefined ? [] : [[fullName(plan.release, name), value] as const],
   );
   await storeSecrets(args.stack, secrets, context);
-  rewrite(resolve(context.project, files.inventory), (text) => {
-    const edited = withRelease(text, plan.release, renderRelease(plan));
-    return isBackedUp ? withReleaseBackup(edited, plan.release)! : edited;
-  });
+  const edits: Edit[] = [[["releases", plan.release], renderRelease(plan)]];
+  if (isBackedUp) edits.push([["backups", "releases", plan.release], {}]);
+  rewrite(resolve(context.project, files.inventory), (text) => withValues(text, ...edits));
   for (const line of report) context.say(printable(line));
   return true;
 }
@@ -77,7 +75,7 @@ export function convert(
       `${inventory.file} already has ${release} in \`web.pages\`; remove it there, or add --release with another name`,
     );
   const faultsWith = (config: object) => {
-    const text = withRelease(inventory.text, release, config);
+    const text = withValues(inventory.text, [["releases", release], config]);
     return examine(layers, { ...texts, inventory: { ...inventory, text } }).faults;
   };
   const plan = planImport({
@@ -100,12 +98,12 @@ export function convert(
         "\n  ",
       ),
     );
-  const text = withRelease(inventory.text, release, renderRelease(plan));
+  const text = withValues(inventory.text, [["releases", release], renderRelease(plan)]);
   const { releases } = readSite(layers, { ...texts, inventory: { ...inventory, text } });
   const needsBackups =
     site.backups !== undefined && claimsVolumes(releases.find(({ name }) => name === release)!);
-  const isBackedUp = needsBackups && withReleaseBackup(text, release) !== undefined;
-  const backups = isBackedUp ? "added" : needsBackups ? "missing" : undefined;
+  const isBackedUp = needsBackups && !site.backups?.allReleases;
+  const backups = isBackedUp ? "added" : needsBackups ? "covered" : undefined;
   const domain = site.web?.domain;
   const report = renderReport(plan, { stack, old, inventory: inventory.file, domain, backups });
   return { plan, report, isBackedUp };

@@ -174,6 +174,7 @@ function hostOf(
   const known = userOf(need, site)?.host ?? old?.host.replace(/^.*@/, "");
   const { name } =
     workers.find((it) => it.name === known || it.address === known) ??
+    workers.find((it) => it.name === site.volumes?.defaultHost) ??
     workers.find(({ facing, state }) => facing === "home" && state !== "offline") ??
     workers[0]!;
   if (name !== known)

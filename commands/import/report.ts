@@ -14,7 +14,7 @@ export interface ReportArgs {
   readonly domain: string | undefined;
   readonly old: OldPlace | undefined;
   /** What has become of its entry in `backups.releases`. @default absent: it needs none */
-  readonly backups?: "added" | "missing" | undefined;
+  readonly backups?: "added" | "covered" | undefined;
 }
 
 const indented = (lines: Iterable<string>) => [...lines].map((line) => `  ${line}`);
@@ -45,7 +45,7 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
             "Only the home network and the mesh are admitted, until you write `from: internet` in a `page`.",
           ]
         : []),
-      ...(args.backups ? [describeBackups(release)[args.backups]] : []),
+      ...(args.backups ? [backupNotes[args.backups]] : []),
       ...(set.length > 0 ? [`Stored as secrets of the stack: ${shortList(set)}.`] : []),
       ...(unneeded.length > 0 ? [`Not imported: ${shortList(unneeded)}.`] : []),
     ]),
@@ -56,11 +56,12 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
   ];
 }
 
-const describeBackups = (release: string) => ({
+const backupNotes = {
   added:
     "It is in `backups.releases`, so it is stopped briefly for a backup every night and before each upgrade.",
-  missing: `Add \`${release}: {}\` to \`backups.releases\` by hand, since that section could not be edited.`,
-});
+  covered:
+    "`backups.allReleases` covers it, so it is stopped briefly for a backup every night and before each upgrade.",
+};
 
 function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
   const { release, secrets, copies, programs } = plan;

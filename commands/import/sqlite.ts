@@ -13,7 +13,7 @@ export function reportSqlite(
   { volumes = {}, environment = {} }: ContainerConfig,
   { site, members }: { readonly site: Site; readonly members: readonly Member[] },
 ): void {
-  if (site.nfs === undefined || site.storage !== undefined) return;
+  if (site.nfs === undefined || site.storage !== undefined || site.volumes?.defaultHost) return;
   const hasServer = members.some((it) => server.test(imageName(it.service)));
   const hasSqlite =
     /sqlite/i.test(Object.entries(environment).join()) ||

@@ -1,82 +1,54 @@
 import { packageRoot } from "../../inventory/project";
 import { architectures, roles } from "../../inventory/schema/host";
-import { command, didYouMean } from "../../inventory/suggest";
-import { parseLine, UsageError } from "../command-line";
-import type { Command, CommandContext } from "../run";
-import type { NewHost } from "./files";
-import { survey } from "./survey";
+import { command } from "../../inventory/suggest";
+import { UsageError } from "../command-line";
+import { type Command, type CommandContext, isYes } from "../run";
+import {
+  form,
+  type InitArgs,
+  type Machine,
+  parseInit,
+  parseMachine,
+  type SwitchArgs,
+} from "./arguments";
+import { setUp } from "./set-up";
 import { switchToTypeScript } from "./typescript";
-import { type InitArgs, writeSite } from "./write";
-
-const form = "HOST=[USER@]ADDRESS[,ATTRIBUTE...]";
+import { writeSite } from "./write";
 
 /** The attributes that can follow a machine's address. */
 const attributes = `  ${roles.join(", ")}
                        its roles. If no machine has a role, they form a Kubernetes cluster
-  ${architectures.join(", ")}         its architecture; amd64 by default
+  ${architectures.join(", ")}         its architecture, if it is not inspected; amd64 by default
   /dev/disk/by-id/...  a disk for storage; everything on it will be erased`;
 
-const usage = `${command("init", `NAME [${form}]... [--typescript]`)}
+const usage = `${command("init", `NAME [${form}]... [--backups DESTINATION] [--yes] [--typescript]`)}
 ${command("init", "--typescript")}
 
-Creates the files of a new site in this folder, and overwrites nothing. NAME is the name of the site and of its stack.
-In a terminal, it prompts for the machines if none is given, and offers to detect their architecture, memory and empty
-disks over SSH. Each ATTRIBUTE is one of these:
+Creates a site in this folder, with DNS, HTTPS, volumes and backups, and overwrites nothing. NAME is the name of the site
+and of its stack. Write each machine as you would for \`ssh\`; ADDRESS may be an alias from ~/.ssh/config. It inspects
+the machines, lists what they lack, such as your key or sudo without a password, and asks before it changes them.
+
+HOST is the machine's name in the inventory; by default its alias or its hostname. Each ATTRIBUTE is one of these:
 
 ${attributes}
 
-With --typescript, the Pulumi program is an index.ts, to which you can add resources of your own. In an existing project,
-this replaces the index.js that init has written, and edits Pulumi.yaml, package.json and .gitignore.
+  --backups DESTINATION  HOST:/FOLDER, ssh://USER@SERVER/FOLDER, or none
+  --yes                  do not ask for confirmation. Without a terminal, known_hosts must have the host keys
+  --typescript           make the Pulumi program an index.ts, to which you can add resources of your own. In an existing
+                         project, this replaces the index.js, and edits Pulumi.yaml, package.json and .gitignore
 
-Example: ${command("init", "home pi1=192.168.1.21,arm64,control-plane pi2=admin@192.168.1.22,arm64,worker")}`;
+If every machine has a HOST, and there is neither --backups nor --yes, the machines are contacted only if you agree in a
+terminal. Otherwise you get a minimal inventory, without host keys, DNS and backups.
 
-/** Parses one machine argument. @throws UsageError */
-export function parseMachine(text: string): NewHost {
-  const [, name, user, address, rest = ""] =
-    /^([^=]+)=(?:([^@,]+)@)?([^,]+)(?:,(.*))?$/.exec(text) ?? [];
-  if (name === undefined || address === undefined)
-    throw new UsageError(`${text} is not a machine; write it as ${form}`);
-  const given = rest.split(",").filter((attribute) => attribute !== "");
-  const known: readonly string[] = [...roles, ...architectures];
-  const invalid = given.find(
-    (attribute) => !known.includes(attribute) && !attribute.startsWith("/dev/"),
-  );
-  if (invalid !== undefined)
-    throw new UsageError(`${name}: ${invalid} is unknown; ${didYouMean(invalid, known)}`);
-  const architecture = architectures.find((one) => given.includes(one));
-  return {
-    name,
-    address,
-    ...(user === undefined ? {} : { user }),
-    ...(architecture === undefined ? {} : { architecture }),
-    roles: roles.filter((role) => given.includes(role)),
-    disks: given.filter((attribute) => attribute.startsWith("/dev/")),
-  };
-}
-
-/** The command line that only switches an existing project to TypeScript. */
-interface SwitchArgs {
-  readonly typescript: true;
-}
-
-/** @throws UsageError */
-export function parseInit(line: readonly string[]): InitArgs | SwitchArgs {
-  const { values, positionals } = parseLine(line, { typescript: { type: "boolean" } });
-  const { typescript = false } = values;
-  const [site, ...machines] = positionals;
-  if (site === undefined && typescript) return { typescript };
-  if (site === undefined || site.includes("="))
-    throw new UsageError("the site's name is missing; write one like home");
-  return { site, machines: machines.map(parseMachine), typescript };
-}
-
-type Ask = (question: string) => Promise<string>;
+Example: ${command("init", "home me@192.168.1.11 me@192.168.1.12")}`;
 
 export const initCommand: Command<InitArgs | SwitchArgs> = { usage, parse: parseInit, work: init };
 
-async function init(args: InitArgs | SwitchArgs, context: CommandContext): Promise<boolean> {
+const offer = "Inspect them over SSH, and write a complete site? [yes or no] ";
+
+async function init(given: InitArgs | SwitchArgs, context: CommandContext): Promise<boolean> {
   const { project, say, ask } = context;
-  if (!("site" in args)) {
+  if (!("site" in given)) {
     const written = switchToTypeScript(project, packageRoot());
     say(
       written.length === 0
@@ -85,33 +57,34 @@ async function init(args: InitArgs | SwitchArgs, context: CommandContext): Promi
     );
     return true;
   }
-  let { machines } = args;
-  if (ask !== undefined) {
-    if (machines.length === 0) machines = await askForMachines(say, ask);
-    const answer = machines.length > 0 ? await ask(`${offer} [yes or no] `) : "no";
-    if (answer.trim() === "yes") machines = await survey({ ...args, machines }, context);
-  }
+  const machines =
+    given.machines.length === 0 && ask ? await askForMachines(say, ask) : given.machines;
   if (machines.length === 0)
-    throw new UsageError("a site needs a machine; write one like pi1=192.168.1.21");
-  const written = writeSite({ ...args, machines }, project, packageRoot());
-  const stack = `--stack ${args.site}`;
-  say(`Written: ${written.join(", ")}
-
-Next:${written.includes("package.json") ? "\n  npm install" : ""}
-  ${command("lab", stack)}    # try the site on throw-away hosts
-  ${command("trust", stack)}    # compare the machines' host keys
-  ${command("lock")}    # lock the hashes of what they download
-  pulumi stack init ${args.site} && pulumi preview`);
+    throw new UsageError("a site needs a machine; write one like me@192.168.1.21");
+  const args = { ...given, machines };
+  const inspects =
+    Boolean(args.yes ?? args.backups) ||
+    machines.some(({ name }) => name === "") ||
+    (ask !== undefined && isYes(await ask(offer)));
+  const site = inspects ? await setUp(args, context) : args;
+  if (site === undefined) return false;
+  const written = writeSite(site, project, packageRoot());
+  const stack = written.includes("Pulumi.yaml") ? "" : `--stack ${args.site}`;
+  const steps = [
+    ...(written.includes("package.json") ? ["npm install"] : []),
+    ...(inspects ? [] : [`${command("trust", stack)}    # compare the machines' host keys`]),
+    command("up", stack),
+  ];
+  say(`Written: ${written.join(", ")}\n\n${["Next:", ...steps].join("\n  ")}`);
   return true;
 }
 
-const offer = "Detect their architecture, memory and empty disks over SSH?";
-
-async function askForMachines(say: (line: string) => void, ask: Ask): Promise<NewHost[]> {
-  say(
-    `Machines of the site, as HOST=[USER@]ADDRESS[,ATTRIBUTE...]. Each ATTRIBUTE is one of these:\n\n${attributes}\n`,
-  );
-  const machines: NewHost[] = [];
+async function askForMachines(
+  say: (line: string) => void,
+  ask: (question: string) => Promise<string>,
+): Promise<Machine[]> {
+  say(`Machines of the site, as ${form}. Each ATTRIBUTE is one of these:\n\n${attributes}\n`);
+  const machines: Machine[] = [];
   for (;;) {
     const answer = (await ask("Machine (leave empty to finish): ")).trim();
     if (answer === "") return machines;

@@ -1,10 +1,16 @@
 import { versions } from "../../artifacts/versions";
-import { isPublic } from "../../inventory/network";
+import { isPublic, parseAddress } from "../../inventory/network";
+import { onOneLine } from "../../inventory/one-line";
+import { localBackend } from "../local-backend";
 
 /** A machine of the new site, as far as its owner has described it. */
 export interface NewHost {
   readonly name: string;
   readonly address: string;
+  /** What the workstation connects to, if not to `address`. */
+  readonly ssh?: string;
+  readonly port?: number;
+  readonly jump?: string;
   readonly user?: string;
   readonly architecture?: string;
   readonly roles: readonly string[];
@@ -16,6 +22,11 @@ export interface NewHost {
   readonly notes?: readonly string[];
 }
 
+/** The fields of `backups` that the user chooses. */
+export type BackupChoice = { readonly to: string; readonly hostKey?: string } | "none";
+
+export const cephMountPoint = "/srv/home";
+
 /** A file of a new site: its path in the project's folder, and its text. */
 export type Files = Readonly<Record<string, string>>;
 
@@ -23,7 +34,7 @@ export type Files = Readonly<Record<string, string>>;
 const containerd = "2.3.8";
 
 /** The files that every project has, whatever its sites. @param croft where npm gets Croft from */
-export function projectFiles(croft: string): Files {
+export function projectFiles(croft: string, withBackend = false): Files {
   return {
     "package.json": `${JSON.stringify({ private: true, dependencies: { croft } }, undefined, 2)}\n`,
     "Pulumi.yaml": `name: croft
@@ -39,7 +50,8 @@ plugins:
   providers:
     - name: croft
       path: node_modules/croft/provider/bin
-`,
+${withBackend ? localBackend.settings : ""}`,
+    ...(withBackend && { [localBackend.ignoreFile]: localBackend.ignored }),
     // Not `main` in Pulumi.yaml: the engine would start everything in that folder, and look for charts there.
     "index.js": `// The program that Pulumi runs. The site is described in stacks/.
 module.exports = require("croft");
@@ -52,10 +64,15 @@ module.exports = require("croft");
  * The files of one site. Unconfirmed host keys are left out.
  * @param schema path of the inventory's schema from `stacks/`, for editors
  */
-export function siteFiles(site: string, machines: readonly NewHost[], schema: string): Files {
+export function siteFiles(
+  site: string,
+  machines: readonly NewHost[],
+  schema: string,
+  complete?: BackupChoice,
+): Files {
   return {
     [`Pulumi.${site}.yaml`]: `config:\n  croft:inventory: stacks/${site}.yaml\n`,
-    [`stacks/${site}.yaml`]: renderInventory(site, withRoles(machines), schema),
+    [`stacks/${site}.yaml`]: renderInventory(site, withRoles(machines), schema, complete),
   };
 }
 
@@ -69,7 +86,12 @@ function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
   }));
 }
 
-function renderInventory(site: string, machines: readonly NewHost[], schema: string): string {
+function renderInventory(
+  site: string,
+  machines: readonly NewHost[],
+  schema: string,
+  complete?: BackupChoice,
+): string {
   const having = (...roles: string[]) =>
     machines.filter((machine) => roles.some((role) => machine.roles.includes(role))).length;
   const architectures = [...new Set(machines.map(({ architecture = "amd64" }) => architecture))];
@@ -104,7 +126,7 @@ web:
   domain: ${site}.internal
   certificates: own
   from: home
-`,
+${complete ? "  # A page at the domain itself, with the web apps and the root certificate.\n  startPage: true\n" : ""}`,
     having("storage") > 0 &&
       `
 # Ceph, with one filesystem that every node of the cluster mounts.
@@ -112,16 +134,54 @@ storage:
   version: ${versions.ceph}
   replicas: ${Math.min(3, having("storage"))}
   filesystem:
-    mountPoint: /srv/home
+    mountPoint: ${cephMountPoint}
 `,
     having("monitoring") > 0 &&
       `
 monitoring:
   keep: 90d
 `,
+    ...(complete ? completingSections(machines, complete) : []),
   ]
     .filter((part) => part !== false)
     .join("");
+}
+
+/** The worker that gets the volumes; undefined with Ceph. */
+export function dataHostOf(machines: readonly NewHost[]): string | undefined {
+  if (machines.some(({ roles }) => roles.includes("storage"))) return undefined;
+  const workers = withRoles(machines).filter(({ roles }) => roles.includes("worker"));
+  return (workers.find(({ address }) => !isPublic(address)) ?? workers[0])?.name;
+}
+
+function completingSections(machines: readonly NewHost[], backups: BackupChoice) {
+  const servers = machines
+    .filter(({ address }) => parseAddress(address) && !isPublic(address))
+    .slice(0, 2);
+  const dataHost = dataHostOf(machines);
+  return [
+    servers.length > 0 &&
+      `
+# DNS servers for the site's names. The router hands out their addresses.
+dns:
+  hosts: [${servers.map(({ name }) => name).join(", ")}]
+`,
+    machines.some(({ roles }) => roles.includes("worker")) &&
+      (dataHost === undefined
+        ? "\n# Volumes are on the CephFS.\nvolumes: {}\n"
+        : `
+# A container's volumes are on the disk of its \`host\`, or else of this one.
+volumes:
+  defaultHost: ${dataHost}
+`),
+    backups !== "none" &&
+      `
+# Every night: /etc and /home of each host, the cluster, and the volumes of every release.
+backups:
+  to: ${onOneLine(backups.to)}
+${backups.hostKey ? `  hostKey: ${backups.hostKey}\n` : ""}  allReleases: true
+`,
+  ];
 }
 
 /** Two for each worker that is probably a Raspberry Pi, four for each other. At most eight, since each is a Helm run on the workstation. */
@@ -133,16 +193,7 @@ function parallelReleases(machines: readonly NewHost[]): number {
 }
 
 function renderHost(machine: NewHost, index: number, someAway: boolean): string {
-  const {
-    name,
-    address,
-    user,
-    architecture = "amd64",
-    roles,
-    disks,
-    hostKey,
-    notes = [],
-  } = machine;
+  const { name, address, architecture = "amd64", roles, disks, hostKey, notes = [] } = machine;
   const facing = isPublic(address) ? "facing: internet # it gets a firewall" : "behind: home";
   const lines = [
     ...notes.map((note) => `# ${note}`),
@@ -150,7 +201,9 @@ function renderHost(machine: NewHost, index: number, someAway: boolean): string 
     `address: ${address}`,
     `mesh: 10.66.0.${index + 1}`,
     ...(hostKey === undefined ? [] : [`hostKey: ${hostKey}`]),
-    ...(user === undefined ? [] : [`user: ${user}`]),
+    ...(["ssh", "port", "user", "jump"] as const).flatMap((field) =>
+      machine[field] === undefined ? [] : `${field}: ${machine[field]}`,
+    ),
     ...(someAway ? [facing] : []),
     `roles: [${roles.join(", ")}]`,
     ...(disks.length === 0 ? [] : ["disks:", ...disks.map((disk) => `  - ${disk}`)]),

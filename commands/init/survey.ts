@@ -1,18 +1,18 @@
+import { setTimeout as pause } from "node:timers/promises";
 import type { HostAccess } from "../../provider/access";
-import { shellFile } from "../../provider/shell-file";
-import { Pool } from "../../provider/ssh/pool";
+import type { Pool } from "../../provider/ssh/pool";
 import { Probes } from "../../provider/ssh/probes";
-import type { CommandContext } from "../run";
-import { fetchHostKey } from "../trust/handshake";
-import { accept } from "../trust/trust";
+import type { Dialogue } from "../run";
 import type { NewHost } from "./files";
-import type { InitArgs } from "./write";
+import type { Inspected } from "./inspect";
+import { machineScript } from "./script";
 
-const GATHER_FACTS = shellFile(__dirname, "look.sh");
+const REBOOT_SECONDS = 300;
 
 /** The facts that are detected on a machine. */
 export interface Found {
   readonly architecture: string;
+  readonly hasMemoryCgroup?: boolean;
   /** In GiB, rounded. */
   readonly memory: number;
   /** Paths of its empty disks under /dev/disk/by-id/. */
@@ -21,50 +21,41 @@ export interface Found {
 
 /** Reads a machine, and changes nothing. @throws UnreachableError, RemoteError */
 export async function gatherFacts(access: HostAccess, pool: Pool): Promise<Found> {
-  const { facts, stdout } = await new Probes(pool).ask(access, { text: GATHER_FACTS }, false);
+  const { facts, stdout } = await new Probes(pool).ask(
+    access,
+    { text: machineScript("report_machine") },
+    true,
+  );
   return {
     architecture: facts["architecture"] ?? "",
+    hasMemoryCgroup: "cgroup" in facts,
     memory: Math.round(Number(facts["memory"]) / 2 ** 20),
     emptyDisks: stdout.split("\n").filter((line) => line !== ""),
   };
 }
 
-/**
- * Detects what the user has not specified about the machines. Logs in only after the user has confirmed the host key. An
- * unreachable machine stays as it was described.
- */
+/** Reads a prepared machine as every later command will, which also proves that the key and sudo work. @throws Error */
 export async function survey(
-  { site, machines }: InitArgs,
-  context: Omit<CommandContext, "project">,
-): Promise<NewHost[]> {
-  const pool = new Pool(context.env);
-  const keys = new Map<string, string>();
-  const known: NewHost[] = [];
-  const args = { stack: site, replace: [], fingerprints: new Map<string, string>() };
-  try {
-    for (const machine of machines) {
-      const { name, address, user = "root" } = machine;
-      const access = { host: name, address, port: 22, user, hostKey: "" };
-      try {
-        const hostKey = await fetchHostKey(access, pool);
-        const subject = { name, address, port: 22, user, offline: false };
-        if (!(await accept(subject, hostKey, keys, args, context))) {
-          known.push(machine);
-          continue;
-        }
-        keys.set(name, hostKey);
-        known.push(
-          completed({ ...machine, hostKey }, await gatherFacts({ ...access, hostKey }, pool)),
+  { host, access, facts }: Inspected,
+  pool: Pool,
+  { say }: Dialogue,
+): Promise<NewHost> {
+  if (facts.withoutCgroup) {
+    say(`Waiting for ${host.name} to reboot.`);
+    const deadline = Date.now() + REBOOT_SECONDS * 1000;
+    while (!(await gatherFacts(access, pool).catch(() => undefined))?.hasMemoryCgroup) {
+      if (Date.now() > deadline)
+        throw new Error(
+          `${host.name} is not back with a memory cgroup after ${REBOOT_SECONDS} s; check ${facts.withoutCgroup} there`,
         );
-      } catch (error) {
-        context.say(`${name}: ${error instanceof Error ? error.message : String(error)}`);
-        known.push({ ...machine, ...(keys.has(name) && { hostKey: keys.get(name)! }) });
-      }
+      await pause(5000);
     }
-  } finally {
-    await pool.close();
   }
-  return known;
+  const found = await gatherFacts(access, pool);
+  const machine = completed(host, found);
+  const disks = machine.disks.map((disk) => `\n  Ceph will use the empty disk ${disk}.`).join("");
+  say(`${host.name} is ready: ${found.architecture}, ${found.memory} GiB of memory.${disks}`);
+  return machine;
 }
 
 /** What the user specified takes precedence. A storage host uses all its empty disks if none is named. */

@@ -1,28 +1,27 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { subjectsOf } from "../trust/subjects";
-import { type NewHost, projectFiles, siteFiles } from "./files";
+import { type BackupChoice, type NewHost, projectFiles, siteFiles } from "./files";
 import { refuseOwnProgram, switchToTypeScript } from "./typescript";
 
-/** The parsed command line. */
-export interface InitArgs {
+export interface NewSite {
   /** Name of the site and of its stack. */
   readonly site: string;
-  /** Empty if none is named. */
   readonly machines: readonly NewHost[];
   /** Whether the program is to be an index.ts. */
   readonly typescript: boolean;
+  /** The backups of a complete site. @default absent: a minimal one, without DNS, volumes, start page and backend */
+  readonly complete?: BackupChoice;
 }
 
 /**
- * Writes those files of a new site that do not exist yet.
+ * Those files of a new site that do not exist yet, with their texts.
  * @param project folder of the project, which may be empty
  * @param croft folder of the running Croft
- * @returns their paths, relative to the project
  * @throws InventoryError if the machines do not make a valid site; Error if it exists already
  */
-export function writeSite(args: InitArgs, project: string, croft: string): string[] {
-  const { site, machines, typescript } = args;
+export function filesToWrite(args: NewSite, project: string, croft: string): [string, string][] {
+  const { site, machines, typescript, complete } = args;
   const inventory = `stacks/${site}.yaml`;
   if (existsSync(join(project, inventory)))
     throw new Error(`${inventory} exists already; edit it, or choose another name`);
@@ -30,18 +29,25 @@ export function writeSite(args: InitArgs, project: string, croft: string): strin
     ? "schema.json"
     : "../node_modules/croft/stacks/schema.json";
   const files = {
-    ...(existsSync(join(project, "Pulumi.yaml")) ? {} : projectFiles(sourceOf(croft))),
-    ...siteFiles(site, machines, schema),
+    ...(existsSync(join(project, "Pulumi.yaml"))
+      ? {}
+      : projectFiles(sourceOf(croft), complete !== undefined)),
+    ...siteFiles(site, machines, schema, complete),
   };
   subjectsOf({ file: inventory, text: files[inventory] ?? "" });
   if (typescript) refuseOwnProgram(project, croft);
-  const missing = Object.entries(files).filter(([path]) => !existsSync(join(project, path)));
+  return Object.entries(files).filter(([path]) => !existsSync(join(project, path)));
+}
+
+/** Writes them. @returns their paths, relative to the project */
+export function writeSite(args: NewSite, project: string, croft: string): string[] {
+  const missing = filesToWrite(args, project, croft);
   for (const [path, text] of missing) {
     mkdirSync(dirname(join(project, path)), { recursive: true });
     writeFileSync(join(project, path), text);
   }
   const written = missing.map(([path]) => path);
-  if (!typescript) return written;
+  if (!args.typescript) return written;
   const all = new Set([...written, ...switchToTypeScript(project, croft)]);
   return [...all].filter((path) => path !== "index.js");
 }

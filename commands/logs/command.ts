@@ -12,7 +12,7 @@ import { type Source, sourcesOf } from "./sources";
 const defaults = { since: "1h", tail: "10000" };
 const POLL_SECONDS = 2;
 
-const usage = `${command("logs", "NAME --stack STACK [--since TIME] [--tail LINES] [--follow] [--direct]")}
+const usage = `${command("logs", "NAME [--stack STACK] [--since TIME] [--tail LINES] [--follow] [--direct]")}
 
 Prints the logs of a release's pods, or the journal of a host, with times in UTC. They come from VictoriaLogs on a site with
 \`monitoring.logs\`, and otherwise from what the hosts still have.

@@ -1,19 +1,19 @@
-import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { MaasClient } from "../../devices/maas/client";
 import { passwordsOf } from "../../devices/passwords";
-import { rewrite, withHostField } from "../../inventory/edit";
+import { rewrite, withValues } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
+import { attachedPulumi } from "../pulumi";
 import type { Command } from "../run";
 import { filesOf } from "../site";
 import { makeHostKey } from "./host-key";
 import { acts, maas, type MaasArgs } from "./maas";
 import { maasSiteOf } from "./site";
 
-const usage = `${command("maas", "[deploy|reset [HOST...]] --stack STACK [--yes]")}
+const usage = `${command("maas", "[deploy|reset [HOST...]] [--stack STACK] [--yes]")}
 
 Without a subcommand, derives each host's roles from its MaaS tags and writes them into the stack's inventory.
 The subcommands apply to the named hosts, or else to all hosts that MaaS knows.
@@ -45,23 +45,14 @@ export const maasCommand: Command<MaasArgs> = {
     return maas(args, {
       ...context,
       site,
-      client: new MaasClient(site.maas.url, await passwordsOf(stack)("maas")),
+      client: new MaasClient(site.maas.url, await passwordsOf(stack, context)("maas")),
       makeHostKey,
-      write: (host, field, written) =>
+      write: (host, field, value) =>
         rewrite(join(project, files.inventory), (text) =>
-          withHostField(text, host, field, written),
+          withValues(text, [["hosts", host, field], value]),
         ),
-      converge: () => converge(stack, project),
+      converge: () => attachedPulumi(stack, ["up", "--yes", "--skip-preview"], context),
       pause: (seconds) => sleep(seconds * 1000),
     });
   },
 };
-
-function converge(stack: string, cwd: string): Promise<boolean> {
-  const args = ["up", "--yes", "--skip-preview", "--stack", stack];
-  const child = spawn("pulumi", args, { cwd, stdio: "inherit" });
-  return new Promise((resolve, reject) => {
-    child.once("error", reject);
-    child.once("close", (code) => resolve(code === 0));
-  });
-}

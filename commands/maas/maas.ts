@@ -8,7 +8,7 @@ import {
 } from "../../devices/maas/remarks";
 import { didYouMean } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
-import type { Dialogue } from "../run";
+import { type Dialogue, isYes } from "../run";
 import type { HostKey } from "./host-key";
 
 export const acts = ["deploy", "reset"] as const;
@@ -30,7 +30,7 @@ export interface MaasContext extends Dialogue {
   readonly client: Pick<MaasClient, "machines" | "allocate" | "deploy" | "release">;
   readonly makeHostKey: () => HostKey;
   /** Writes one field of a host into the inventory. @param written the value, as YAML on one line */
-  readonly write: (host: string, field: string, written: string) => void;
+  readonly write: (host: string, field: string, value: unknown) => void;
   /** `pulumi up`. @returns whether it succeeded */
   readonly converge: () => Promise<boolean>;
   readonly pause: (seconds: number) => Promise<void>;
@@ -75,7 +75,7 @@ function writeRoles(known: readonly Known[], { stack }: MaasArgs, context: MaasC
     const roles = rolesOf(site, machine);
     if (roles === undefined || roles.join() === host.roles.join()) return host;
     try {
-      write(host.name, "roles", `[${roles.join(", ")}]`);
+      write(host.name, "roles", roles);
       say(`${host.name}: ${roles.join(", ")}`);
     } catch (error) {
       say((error as Error).message);
@@ -137,7 +137,7 @@ async function reset(
   say(`1. release ${names}: everything on their disks is lost`);
   say(`2. install Ubuntu's ${site.maas.ubuntu} there`);
   say("3. pulumi up");
-  if (!args.yes && (ask === undefined || (await ask("Do it? [yes, no] ")).trim() !== "yes")) {
+  if (!args.yes && (ask === undefined || !isYes(await ask("Do it? [yes, no] ")))) {
     say(`Nothing was changed.${ask ? "" : " There is nobody to ask; add --yes."}`);
     return false;
   }

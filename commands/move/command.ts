@@ -5,7 +5,7 @@ import { onSite } from "../site";
 import { engineOf } from "./engine";
 import { move, type MoveArgs } from "./move";
 
-const usage = `${command("move", "--stack STACK [--yes]")}
+const usage = `${command("move", "[--stack STACK] [--yes]")}
 
 Moves the data of volumes to where the inventory now declares them. First add or remove \`local: true\` in a volume, or change
 the \`host\` of a container with a local volume. The command copies the data while the release runs, stops it, copies the rest,

@@ -8,7 +8,7 @@ import { filesOf } from "../site";
 import { renderReport, type Report } from "./render";
 import { platformOf, survey } from "./survey";
 
-const usage = `${command("outdated", "[RELEASE[/CONTAINER]...] --stack STACK [--json]")}
+const usage = `${command("outdated", "[RELEASE[/CONTAINER]...] [--stack STACK] [--json]")}
 
 Lists newer versions of the inventory's images and published charts, and of Kubernetes, containerd and Ceph. With names, it
 checks only those releases. It compares only tags of the same shape, and notices when a tag like \`latest\` has moved. It
@@ -37,7 +37,7 @@ async function outdated(args: OutdatedArgs, context: CommandContext): Promise<bo
   const subjects = isWholeSite
     ? [...site.releases.flatMap(partsOf), ...platformOf(site)]
     : partsNamed(site, args.names);
-  const published = new Published(loginsOfStacks(context.project));
+  const published = new Published(loginsOfStacks(context));
   const report: Report = {
     versions: await survey(subjects, sources, published, showProgress),
     ownCharts: site.releases

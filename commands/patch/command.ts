@@ -1,3 +1,4 @@
+import { isPresent } from "../../components/health/duties";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { Pool } from "../../provider/ssh/pool";
@@ -6,12 +7,11 @@ import type { Command } from "../run";
 import { onSite } from "../site";
 import { Lock } from "./lock";
 import { patch, type PatchArgs } from "./patch";
-import { isPresent } from "../../components/health/duties";
 import { stepsOn } from "./steps";
 
 const WAIT_MINUTES = "15";
 
-const usage = `${command("patch", "[HOST...] --stack STACK [--security] [--wait MINUTES] [--yes]")}
+const usage = `${command("patch", "[HOST...] [--stack STACK] [--security] [--wait MINUTES] [--yes]")}
 
 Shows the distribution's updates for each host, which hosts must reboot, and what is unavailable meanwhile. After you confirm,
 it drains, updates and reboots one host after another, and stops at the first that does not come back. Run it again to

@@ -1,14 +1,14 @@
 import { spawnSync } from "node:child_process";
 import { resolve } from "node:path";
+import { pulumiOutput } from "../../inventory/pulumi-cli";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
-import { withPassphrase } from "../pulumi";
 import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
 import { writeFiles } from "./files";
 import { type Outputs, type PeerArgs, planPeer } from "./plan";
 
-const usage = `${command("peer", "NAME --stack STACK [--qr] [--no-dns] [--tinc FOLDER] [--ceph FOLDER]")}
+const usage = `${command("peer", "NAME [--stack STACK] [--qr] [--no-dns] [--tinc FOLDER] [--ceph FOLDER]")}
 
 Prints the WireGuard configuration of one of the inventory's peers, as the last \`pulumi up\` has made it. It contains the peer's
 private key. With --tinc or --ceph, it writes files instead.
@@ -36,38 +36,32 @@ export function parsePeer(line: readonly string[]): PeerArgs {
   return { stack, name, qr, dns: !noDns, tinc, ceph };
 }
 
-/** Runs a program with data that must not be in its arguments. @returns its output @throws UsageError */
-function outputOf(
-  program: string,
-  args: readonly string[],
-  options: { readonly cwd?: string; readonly env: NodeJS.ProcessEnv; readonly input?: string },
-  ifItFails: string,
-): string {
-  const { status, stdout, stderr, error } = spawnSync(program, args, {
-    ...options,
-    encoding: "utf8",
-    maxBuffer: 1 << 28,
-  });
-  if (status === 0) return stdout;
-  const isMissing = (error as NodeJS.ErrnoException | undefined)?.code === "ENOENT";
-  const reason = isMissing ? `${program} is not installed` : (error?.message ?? stderr.trim());
-  throw new UsageError(`${reason}\n${ifItFails}`);
-}
-
 async function outputsOf(stack: string, context: CommandContext): Promise<Outputs> {
   // Says which stacks there are, if this is none.
   filesOf(stack, context);
-  const args = ["stack", "output", "--json", "--show-secrets", "--stack", stack];
-  const options = { cwd: context.project, env: await withPassphrase(stack, context) };
-  const advice = `The peers' keys are in the state of the stack ${stack}, which Pulumi could not read.`;
-  return JSON.parse(outputOf("pulumi", [...args, "--non-interactive"], options, advice)) as Outputs;
+  const args = ["stack", "output", "--json", "--show-secrets"];
+  const text = await pulumiOutput(stack, args, context).catch(({ message }: Error) => {
+    throw new UsageError(
+      `${message}\nThe peers' keys are in the state of the stack ${stack}, which Pulumi could not read.`,
+    );
+  });
+  return JSON.parse(text) as Outputs;
 }
 
 function qrCodeOf(input: string, { env }: CommandContext): string {
   const advice =
     "The QR code needs the package qrencode, and holds about 15 hosts. Without --qr, the command prints a file that the " +
     "WireGuard app can import.";
-  return outputOf("qrencode", ["--type=ansiutf8"], { env, input }, advice);
+  const { status, stdout, stderr, error } = spawnSync("qrencode", ["--type=ansiutf8"], {
+    env,
+    input,
+    encoding: "utf8",
+  });
+  if (status === 0) return stdout;
+  const isMissing = (error as NodeJS.ErrnoException | undefined)?.code === "ENOENT";
+  throw new UsageError(
+    `${isMissing ? "qrencode is not installed" : (error?.message ?? stderr.trim())}\n${advice}`,
+  );
 }
 
 export const peerCommand: Command<PeerArgs> = {

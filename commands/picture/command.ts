@@ -1,15 +1,15 @@
 import { writeFileSync } from "node:fs";
 import { layers } from "../../components/layers";
 import { inventoryOf, readInventory } from "../../inventory/project";
+import { examine } from "../../inventory/read";
 import { command } from "../../inventory/suggest";
 import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
-import { examine } from "../../inventory/read";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
 import { planPicture } from "./plan";
 import { renderPicture } from "./render";
 
-const usage = `${command("picture", "--stack STACK [--to FILE]")}
+const usage = `${command("picture", "[--stack STACK] [--to FILE]")}
 
 Draws a diagram of the stack's site as SVG. It reads only the inventory, and contacts no host.
 

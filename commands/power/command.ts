@@ -14,7 +14,7 @@ import { onSite } from "../site";
 import { holdData } from "./ceph";
 import { acts, power, type PowerArgs } from "./power";
 
-const usage = `${command("power", "off|on|status|cycle [HOST...] --stack STACK [--yes]")}
+const usage = `${command("power", "off|on|status|cycle [HOST...] [--stack STACK] [--yes]")}
 
 Switches the named hosts, or all hosts of the site, off and on in the right order. It shows its steps and asks before it
 changes anything. Before it shuts down named hosts, it checks whether etcd and Ceph can spare them, and shows the reason
@@ -48,7 +48,7 @@ export const powerCommand: Command<PowerArgs> = {
   usage,
   parse: parsePower,
   work: onSite((args, context) => {
-    const passwords = passwordsOf(args.stack);
+    const passwords = passwordsOf(args.stack, context);
     return power(args, {
       ...context,
       switchOf: (host) => switchOf(host.power, passwords),

@@ -14,21 +14,21 @@ import { fetchCopy, withFetchedCopy } from "./copy";
 import { restore, type RestoreArgs } from "./restore";
 import { restoreState } from "./state";
 
-const usage = `${command("restore", "--stack STACK [HOST [PATH [--to FOLDER]]] [--cluster] [--at TIME] [--yes]")}
+const usage = `${command("restore", "[--stack STACK] [HOST [PATH [--to FOLDER]]] [--cluster] [--at TIME] [--yes]")}
 
 Without a PATH, lists the backups of all hosts of the stack, or of HOST. With a PATH, restores that file or folder on HOST.
 It shows what will be overwritten, and asks for confirmation before it changes anything.
 
-${command("restore", "--release RELEASE --stack STACK [--at TIME] [--yes]")}
+${command("restore", "--release RELEASE [--stack STACK] [--at TIME] [--yes]")}
 
 Restores the volumes of one release while the others keep running. The previous data is kept next to the restored data.
 If it is interrupted, run it again.
 
-${command("restore", "state --stack STACK [--at TIME]")}
+${command("restore", "state [--stack STACK] [--at TIME]")}
 
 Fetches the stack's Pulumi state, as saved by \`${command("backup", "state")}\`, into restored/STACK in this project.
 
-${command("restore", "--fetch-copy --stack STACK [--at TIME] [--yes]")}
+${command("restore", "--fetch-copy [--stack STACK] [--at TIME] [--yes]")}
 
 Downloads the copy of the backups from the bucket of \`backups.copyTo\`, to a folder beside the site's repositories. If it is
 interrupted, run it again.

@@ -12,7 +12,7 @@ import { onSite } from "../site";
 import { projectOf } from "./project";
 import { rollback, type RollbackArgs } from "./rollback";
 
-const usage = `${command("rollback", "RELEASE --stack STACK [--at TIME] [--yes]")}
+const usage = `${command("rollback", "RELEASE [--stack STACK] [--at TIME] [--yes]")}
 
 Brings back the versions and the data that a release had before its last upgrade. It restores the backup that \`pulumi up\` made
 then, writes its versions into the inventory and the lock file, and runs \`pulumi up\` for that release alone. The newer data are

@@ -23,11 +23,11 @@ import { withRole } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import {
   buildOnly,
-  untargetedDeletions,
   guardTarget,
   releaseTargets,
   requireUnlocked,
   targetedPulumi,
+  untargetedDeletions,
   up,
   volumeTargets,
 } from "../pulumi";
@@ -72,7 +72,7 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
   // The paths of the lock file and of charts are relative to it.
   process.chdir(project);
   const sources = loadArtifacts(site);
-  const { registries } = new Published(loginsOfStacks(project));
+  const { registries } = new Published(loginsOfStacks(context));
   const pulumi = targetedPulumi(stack, context);
   /** They depend on the release, so they cannot wait for the other routes. */
   let removedRoutes: string[] = [];

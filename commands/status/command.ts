@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { askHosts } from "../../components/health/survey";
 import { layers } from "../../components/layers";
 import { loadSite } from "../../inventory/load";
 import { command } from "../../inventory/suggest";
@@ -7,12 +8,11 @@ import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
 import { renderReport } from "./render";
 import { planQuestions, type Report, reportOf } from "./report";
-import { askHosts } from "../../components/health/survey";
 
 const WATCH_SECONDS = 30;
 const CLEAR_SCREEN = "\x1b[H\x1b[2J";
 
-const usage = `${command("status", "--stack STACK [--json] [--watch]")}
+const usage = `${command("status", "[--stack STACK] [--json] [--watch]")}
 
 Lists the problems that need your attention with their remedies, and then the state of each host and layer.
 It changes nothing. The exit status is 0 if nothing needs you, and otherwise 1.

@@ -2,15 +2,14 @@ import { releaseSeries } from "../../components/backups/live/places";
 import { planReleaseBackups } from "../../components/backups/plan";
 import { clusterObjects } from "../../components/health/cluster-objects";
 import { askedFor, type Survey } from "../../components/health/topic";
+import { isInFolders, pathVolumes } from "../../components/lifecycle/data/coverage";
 import { declaredLocations } from "../../components/lifecycle/data/locations";
 import { placeOfClaim, volumesOf } from "../../components/lifecycle/data/release-volumes";
-import { isWithin } from "../../components/releases/containers/containers";
 import type { Release } from "../../components/releases/schema";
 import { size } from "../../components/units";
 import { localFolder } from "../../components/volumes/live/local-disk";
 import { localVolumes } from "../../components/volumes/local";
 import { claimFolder } from "../../components/volumes/plan";
-import type { Host, Site } from "../../inventory/site";
 import { rows, words } from "../../provider/text";
 
 /** A folder with the data of an application. */
@@ -61,29 +60,6 @@ export function parseSizeNote(note: string | undefined) {
 export function releaseBackupFacts(survey: Survey) {
   const by = planReleaseBackups(survey.site)?.by.host;
   return askedFor(survey, "backup").find(({ host, answer }) => host === by && answer)?.facts;
-}
-
-function isInFolders({ backups }: Site, ...paths: readonly string[]): boolean {
-  return (backups?.folders ?? []).some(
-    (folder) => folder === "/" || paths.some((path) => isWithin(path, folder)),
-  );
-}
-
-/** The writable `path` volumes of all releases, each once, with the host that measures it. */
-export function pathVolumes(
-  site: Site,
-): { release: Release; host: Host; folder: string; covered: boolean }[] {
-  const all = site.releases.flatMap((release) => {
-    const declared = (release.programs ?? []).flatMap(({ volumes }) => volumes);
-    // Both lists are in the same order. The folder differs from the path on the host that shares it.
-    return volumesOf(site, release).flatMap(({ host, folder }, at) => {
-      const volume = declared[at]!;
-      if (!("path" in volume) || volume.readOnly || /^\/(dev|proc|run|sys|var\/run)\//.test(folder))
-        return [];
-      return { release, host, folder, covered: isInFolders(site, folder, volume.path) };
-    });
-  });
-  return [...new Map(all.map((one) => [`${one.host.name}:${one.folder}`, one])).values()];
 }
 
 /** All volumes that the hosts have reported. */

@@ -3,7 +3,7 @@ import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
 import { trust, type TrustArgs } from "./trust";
 
-const usage = `${command("trust", "--stack STACK [HOST...] [--replace HOST]... [--fingerprint HOST=SHA256:...]...")}
+const usage = `${command("trust", "[--stack STACK] [HOST...] [--replace HOST]... [--fingerprint HOST=SHA256:...]...")}
 
 Fetches the public ed25519 SSH host keys of the named hosts, or of all hosts of the stack, shows their fingerprints, and
 pins those that you confirm in the inventory. It logs in only to the jump hosts on the way.

@@ -1,11 +1,11 @@
 import { resolve } from "node:path";
-import { rewrite, withHostKey } from "../../inventory/edit";
+import { rewrite, withValues } from "../../inventory/edit";
 import { inventoryOf, readInventory } from "../../inventory/project";
 import { command, didYouMean } from "../../inventory/suggest";
 import { fingerprint, parseHostKey } from "../../provider/ssh/host-key";
 import { Pool } from "../../provider/ssh/pool";
 import { UsageError } from "../command-line";
-import type { CommandContext } from "../run";
+import { type CommandContext, isYes } from "../run";
 import { fetchHostKey } from "./handshake";
 import { accessTo, inWaves, type Subject, subjectsOf } from "./subjects";
 
@@ -56,7 +56,7 @@ export async function trust(args: TrustArgs, context: CommandContext): Promise<b
           complete = false;
         } else if (found.key !== subject.pinned) {
           keys.set(name, found.key);
-          rewrite(path, (text) => withHostKey(text, name, found.key));
+          rewrite(path, (text) => withValues(text, [["hosts", name, "hostKey"], found.key]));
           context.say(`${name}: written into ${file}`);
         }
       }
@@ -135,7 +135,7 @@ export async function accept(
   const answer = (
     await ask(`  Compare with ${onTheMachine}.\n  Is it the same? [yes, no, or paste it] `)
   ).trim();
-  if (answer === "yes" || answer === seen) return true;
+  if (isYes(answer) || answer === seen) return true;
   return refuse(answer.startsWith("SHA256:") ? "the fingerprints differ" : "not confirmed");
 }
 

@@ -24,7 +24,7 @@ import { consequencesOf } from "./consequences";
 import { lockChoice, type Locked } from "./lock-choice";
 import { writeVersions } from "./write-versions";
 
-const usage = `${command("update", "RELEASE[/CONTAINER]... --stack STACK [--major | --to VERSION]")}
+const usage = `${command("update", "RELEASE[/CONTAINER]... [--stack STACK] [--major | --to VERSION]")}
 
 Writes the newest versions of the releases' images or published charts into the inventory, and locks them. It stays within the
 major version, and keeps the inventory's comments. It contacts no host of the site: \`pulumi up\` applies the change.
@@ -95,7 +95,7 @@ async function update(args: UpdateArgs, context: CommandContext): Promise<boolea
   const { site, sources } = loadVersions(files);
   const parts = partsNamed(site, args.names);
   if (args.to !== undefined) validateTo(parts, args.to);
-  const published = new Published(loginsOfStacks(project));
+  const published = new Published(loginsOfStacks(context));
   const otherImages = otherImagesOf(project, args.stack, site, parts);
   const locking = { project, sources, registries: published.registries, otherImages };
 

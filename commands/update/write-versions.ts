@@ -1,17 +1,16 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { parseDocument } from "yaml";
 import { type LockRow, parseLock, renderLock, rowKey } from "../../artifacts/lock";
-import { withPin } from "../../components/builds/pin";
 import { layers } from "../../components/layers";
-import { rewrite, withString } from "../../inventory/edit";
+import { type Edit, rewrite, withValues } from "../../inventory/edit";
 import { type Path, pathText } from "../../inventory/fault";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
 import { type SiteFiles, textsOf } from "../../inventory/load";
+import { inventoryData } from "../../inventory/parse";
 import { projectFolder } from "../../inventory/project";
 import type { PublishedChart } from "../../inventory/published-chart";
 import { examine } from "../../inventory/read";
-import type { SourceText } from "../../inventory/source";
+import { isMapping, type SourceText, valueAt } from "../../inventory/source";
 import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
 
 /** What a release is to run. */
@@ -44,7 +43,11 @@ export function writeVersions(
   const project = files.project ?? projectFolder(process.cwd());
   const { inventory, overlay } = textsOf(files);
   const before = overlay ? [inventory, overlay] : [inventory];
-  const after = versions.reduce(withVersion, before);
+  const changes = versions.flatMap((version) => changesOf(before, version));
+  const after = before.map((one) => {
+    const edits = changes.filter(({ holder }) => holder === one).map(({ edit }) => edit);
+    return { ...one, text: withValues(one.text, ...edits) };
+  });
   const { lock } = siteWithoutHostKeys(
     examine(layers, { inventory: after[0]!, ...(after[1] && { overlay: after[1] }) }),
   ).artifacts;
@@ -54,36 +57,51 @@ export function writeVersions(
   return [...changed.map(({ file }) => file), ...(isLockChanged ? [lock] : [])];
 }
 
-function withVersion(texts: SourceText[], version: NewVersion): SourceText[] {
+/** An edit, and the text that it belongs in. */
+interface Change {
+  readonly holder: SourceText;
+  readonly edit: Edit;
+}
+
+function changesOf(texts: readonly SourceText[], version: NewVersion): Change[] {
   const release = ["releases", version.release];
-  if ("chart" in version) {
-    const withUrl = edited(texts, [...release, "chart"], () => version.chart.url);
-    return edited(withUrl, [...release, "version"], () => version.chart.version);
-  }
+  if ("chart" in version)
+    return [
+      changeAt(texts, [...release, "chart"], () => version.chart.url),
+      changeAt(texts, [...release, "version"], () => version.chart.version),
+    ];
   const isSingle =
     version.container === version.release &&
     ["image", "build"].some((field) => holderOf(texts, [...release, field]));
   const container = [...release, ...(isSingle ? [] : ["programs", version.container])];
-  const building = holderOf(texts, [...container, "build"]);
-  if (building === undefined)
-    return edited(texts, [...container, "image"], (old) => spelled(version.image, old));
-  const text = withPin(building.text, [...container, "build"], version.image.tag);
-  return texts.map((one) => (one === building ? { ...one, text } : one));
+  const pinned = (build: unknown) => ({
+    ...(isMapping(build) ? build : { context: build }),
+    pin: version.image.tag,
+  });
+  return holderOf(texts, [...container, "build"])
+    ? [changeAt(texts, [...container, "build"], pinned)]
+    : [changeAt(texts, [...container, "image"], (old) => spelled(version.image, String(old)))];
 }
+
+const valueIn = ({ text, file }: SourceText, path: Path) =>
+  valueAt(inventoryData(text, file), path);
 
 /** The text whose value counts: an overlay comes last, and replaces the inventory's. */
 function holderOf(texts: readonly SourceText[], path: Path): SourceText | undefined {
-  return [...texts].reverse().find(({ text }) => parseDocument(text).hasIn(path));
+  return texts.findLast((one) => valueIn(one, path) !== undefined);
 }
 
-function edited(texts: SourceText[], path: Path, change: (old: string) => string): SourceText[] {
+function changeAt(
+  texts: readonly SourceText[],
+  path: Path,
+  change: (old: unknown) => unknown,
+): Change {
   const holder = holderOf(texts, path);
   if (holder === undefined)
-    throw new Error(`${texts[0]!.file} has no ${pathText(path)}; write there: ${change("")}`);
-  const value = change(String(parseDocument(holder.text).getIn(path)));
-  return texts.map((one) =>
-    one === holder ? { ...one, text: withString(one.text, path, value) } : one,
-  );
+    throw new Error(
+      `${texts[0]!.file} has no ${pathText(path)}; write there: ${String(change(""))}`,
+    );
+  return { holder, edit: [path, change(valueIn(holder, path))] };
 }
 
 /** Keeps a short name such as "mariadb". */

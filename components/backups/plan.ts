@@ -102,7 +102,7 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
   return {
     by: all.find(({ host }) => host.state === "present") ?? all[0]!,
     directory: volumesDirectory(site),
-    releases: named.map(({ name, before }) => {
+    releases: named.map(({ name, before, mayBeStateless }) => {
       const release = site.releases.find((one) => one.name === name)!;
       const { namespace, programs = [], allow = [] } = release;
       const stopped = programs.filter(({ replicas }) => replicas === 0).map(({ pod }) => pod);
@@ -114,6 +114,7 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
         namespace,
         before: Object.fromEntries(running),
         allow,
+        ...(mayBeStateless && { mayBeStateless }),
         paths: writablePaths(release),
       };
     }),

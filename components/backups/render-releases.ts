@@ -38,9 +38,9 @@ function settingsOf({ by, directory, releases }: ReleaseBackupsPlan, keep: Backu
     directory,
     keep,
     releases: Object.fromEntries(
-      releases.map(({ name, namespace, before, allow, paths }) => [
+      releases.map(({ name, namespace, before, allow, paths, mayBeStateless }) => [
         name,
-        { namespace, before, allow, paths },
+        { namespace, before, allow, paths, may_be_stateless: mayBeStateless },
       ]),
     ),
     stall_seconds: stallSeconds,

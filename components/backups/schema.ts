@@ -13,6 +13,8 @@ export interface Backups {
   readonly keep: { readonly daily: number; readonly weekly: number; readonly monthly: number };
   /** In name order. @default absent: no release is backed up separately */
   readonly releases?: readonly ReleaseBackup[];
+  /** If so, `releases` has those too that the inventory does not list. */
+  readonly allReleases?: true;
   /** The S3 bucket that gets a copy of the repositories. @default absent: there is no copy */
   readonly copyTo?: z.infer<typeof bucket>;
 }
@@ -22,7 +24,9 @@ export interface ReleaseBackup {
   readonly name: string;
   /** Shell commands by the name of the container that runs them, in their order. */
   readonly before: Readonly<Record<string, string>>;
-  /** Likewise, for the copy of a drill. @default absent: none */
+  /** For a chart that only `allReleases` covers, and that may have no volume. */
+  readonly mayBeStateless?: true;
+  /** Like `before`, for the copy of a drill. @default absent: none */
   readonly check?: Readonly<Record<string, string>>;
 }
 
@@ -184,6 +188,13 @@ const schema = z
           "shared filesystem are backed up only once.",
       )
       .meta({ default: defaults.folders }),
+    allReleases: z
+      .boolean()
+      .optional()
+      .describe(
+        "Backs up every release that has a volume as if `releases` listed it, unless it has `allow: [no-backup]`.",
+      )
+      .meta({ default: false, examples: [true] }),
     releases: named(release)
       .optional()
       .describe(
@@ -228,6 +239,7 @@ export const backupsSection = section(
         weekly: backups.keep?.weekly ?? defaults.keep.weekly,
         monthly: backups.keep?.monthly ?? defaults.keep.monthly,
       },
+      ...(backups.allReleases && { allReleases: true }),
       ...(backups.copyTo && { copyTo: backups.copyTo }),
       ...(backups.releases && {
         releases: sortedEntries(backups.releases).map(([name, { before = {}, check }]) => ({

@@ -6,14 +6,18 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { packageRoot } from "../../inventory/project";
 import type { Host, Site } from "../../inventory/site";
-import { ReleaseCheck } from "./kinds/release-check/resource";
-import { ReleaseObjects } from "./kinds/release-objects/resource";
 import { surroundingsOf } from "./artifacts";
 import { chartDigest } from "./charts/digest";
 import { chartMetadata } from "./charts/metadata";
-import { dataGuard } from "./data/guard";
 import { imageWarnings } from "./containers/images";
+import { trustsSiteCa } from "./containers/site-ca";
+import { dataGuard } from "./data/guard";
 import { Installations } from "./install/installation";
+import { helmSecondsOf } from "./install/slow-images";
+import { ReleaseCheck } from "./kinds/release-check/resource";
+import { ReleaseObjects } from "./kinds/release-objects/resource";
+import { planReleases, unusedTemplates, withCharts } from "./plan";
+import { mentionsIn } from "./secrets/secrets";
 import {
   pullSecretValues,
   registryPasswords,
@@ -22,9 +26,6 @@ import {
   type StackSecret,
   valuesWithSecrets,
 } from "./secrets/values";
-import { planReleases, unusedTemplates, withCharts } from "./plan";
-import { mentionsIn } from "./secrets/secrets";
-import { helmSecondsOf } from "./install/slow-images";
 import { planUpgrade } from "./upgrade/plan";
 import { versionsOf } from "./upgrade/versions";
 
@@ -45,6 +46,8 @@ export interface ReleasesArgs {
   readonly standsOn: readonly pulumi.Resource[];
   /** The images that are built for each release, by its name. @default none */
   readonly built?: ReadonlyMap<string, pulumi.Resource> | undefined;
+  /** What containers with `trustSiteCa` mount. @default none */
+  readonly caBundles?: readonly pulumi.Resource[] | undefined;
   /** The host that backs up releases, and what it needs for that. @default absent: no release is backed up */
   readonly backups?: { readonly host: Host; readonly ready: pulumi.Resource } | undefined;
 }
@@ -94,7 +97,8 @@ export class Releases extends pulumi.ComponentResource {
     ]);
     for (const plan of plans) {
       const resourceName = `${name}-${plan.name}`;
-      const timeout = helmSecondsOf(site.releases.find((one) => one.name === plan.name));
+      const release = site.releases.find((one) => one.name === plan.name);
+      const timeout = helmSecondsOf(release);
       const values = {
         ...valuesWithSecrets(plan, secretValues),
         ...pullSecretValues(site, plan, args.stackSecret),
@@ -110,7 +114,8 @@ export class Releases extends pulumi.ComponentResource {
       const base = before.length === 0 ? [...args.standsOn, ...(guard ? [guard] : [])] : before;
       // A build must end before the release is stopped for its backup, and leave it alone if it fails.
       const built = args.built?.get(plan.name);
-      const needs = built === undefined ? base : [...base, built];
+      const bundles = (release && trustsSiteCa(release) && args.caBundles) || [];
+      const needs = [...base, ...(built ? [built] : []), ...bundles];
       const turn = upgrade.backupHost
         ? installations.turnAfter([...needs, args.backups!.ready])
         : undefined;

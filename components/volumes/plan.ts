@@ -28,7 +28,11 @@ export function hasVolumes({ volumes, releases }: Site): boolean {
 /** Whether any volume may be one that is not local. */
 export function usesProvisioner({ volumes, releases }: Site): boolean {
   const all = releases.flatMap(({ programs = [] }) => programs.flatMap((one) => one.volumes));
-  return volumes !== undefined || all.some((one) => "claim" in one && !("local" in one));
+  const mayBeForCharts = volumes?.defaultHost === undefined || releases.some(({ chart }) => chart);
+  return (
+    (volumes !== undefined && mayBeForCharts) ||
+    all.some((one) => "claim" in one && !("local" in one))
+  );
 }
 
 /** Where the site's volumes are, or would be. */

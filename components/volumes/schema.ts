@@ -8,6 +8,8 @@ export interface Volumes {
   readonly class: string;
   /** Claims whose data may be erased, "NAMESPACE/NAME", sorted. @default none */
   readonly erase: readonly string[];
+  /** The containers have it as `local` and `host` already. @default absent: volumes are not local by default */
+  readonly defaultHost?: string;
   /** Claims whose data a release may leave behind, likewise. @default absent: none */
   readonly abandon?: readonly string[];
 }
@@ -30,6 +32,13 @@ const schema = z
       .optional()
       .describe("Name of the StorageClass, which is the cluster's default.")
       .meta({ default: volumesDefaults.class, examples: ["shared"] }),
+    defaultHost: dnsLabel
+      .optional()
+      .describe(
+        "Makes the volumes of releases from images [local](local-volumes.md), unless they say `local: false`. A container " +
+          "with such a volume and without a `host` runs on this worker.",
+      )
+      .meta({ examples: ["node1"] }),
     erase: z
       .array(claim)
       .optional()
@@ -58,6 +67,7 @@ export const volumesSection = section(
     volumes && {
       class: volumes.class ?? volumesDefaults.class,
       erase: [...(volumes.erase ?? [])].sort(),
+      ...(volumes.defaultHost && { defaultHost: volumes.defaultHost }),
       ...(volumes.abandon && { abandon: [...volumes.abandon].sort() }),
     },
 );

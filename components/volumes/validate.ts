@@ -1,8 +1,9 @@
-import type { LayerValidation } from "../../inventory/validate/contract";
-import { clusterAdvice } from "../../inventory/validate/roles";
 import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
 import { isNode } from "../../inventory/site";
+import { didYouMean } from "../../inventory/suggest";
+import type { LayerValidation } from "../../inventory/validate/contract";
+import { clusterAdvice } from "../../inventory/validate/roles";
 import { sharingSections } from "../shared-files";
 import { sharingLine } from "./live/own-disk";
 
@@ -25,10 +26,11 @@ function volumesFindings(draft: Draft): Finding[] {
   const reason =
     `volumes on ${nodes.length} nodes need a shared filesystem, but there is no \`storage\` or \`nfs\` section; ` +
     `add one like \`${sharingLine(first.name)}\`, which keeps the volumes that ${first.name} has`;
-  // These two lists also apply to local volumes. VolumesPlace refuses the run if a chart still has a claim.
+  // All fields but `class` also apply to local volumes. VolumesPlace refuses the run if a chart still has a claim.
   const fields = Object.keys(inventory.volumes ?? {});
-  const onlyLists = fields.length > 0 && !fields.includes("class");
-  const needing = "volumes" in inventory && !onlyLists ? path : claimPaths(draft)[0];
+  const onlyLocal =
+    (fields.length > 0 || isRefused(["volumes", "defaultHost"])) && !fields.includes("class");
+  const needing = "volumes" in inventory && !onlyLocal ? path : claimPaths(draft)[0];
   return needing === undefined ? [] : [{ path: needing, reason }];
 }
 
@@ -62,4 +64,14 @@ function nasFindings({ inventory, hosts }: Draft): Finding[] {
   return [{ path: ["nfs", "host"], reason }];
 }
 
-export const volumesValidation: LayerValidation = { findings: volumesFindings };
+function defaultHostFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
+  const host = inventory.volumes?.defaultHost;
+  const workers = hosts.filter(({ roles }) => roles.includes("worker")).map(({ name }) => name);
+  if (host === undefined || !rolesKnown || workers.includes(host)) return [];
+  const reason = `${host} is not a host with the role worker; ${didYouMean(host, workers)}`;
+  return [{ path: ["volumes", "defaultHost"], reason }];
+}
+
+export const volumesValidation: LayerValidation = {
+  findings: (draft) => [...volumesFindings(draft), ...defaultHostFindings(draft)],
+};

@@ -1,10 +1,11 @@
 import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
+import { startPageImage } from "../../artifacts/versions";
 import { pathText } from "../../inventory/fault";
 import { type Role, type Site, withRole } from "../../inventory/site";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import type { ComponentFault } from "../refuse";
-import { type Audience, isPublicWebApp, type Login, type Page } from "../releases/schema/page";
 import type { Release } from "../releases/schema";
+import { type Audience, isPublicWebApp, type Login, type Page } from "../releases/schema/page";
 import { homeNetworks, usesFromHome } from "./access";
 import type { Authentication } from "./access-schema";
 import { logins, providersManual } from "./dns-providers";
@@ -49,6 +50,8 @@ export interface OutsidePlan {
   readonly pages: readonly (OutsideWebApp & { readonly host: string })[];
   /** Networks whose clients are not from the internet. */
   readonly home: readonly string[];
+  /** @default absent: the start page's middleware is not needed */
+  readonly hasStartPage?: true;
 }
 
 export interface WebPlan {
@@ -65,6 +68,8 @@ export interface WebPlan {
   readonly guarded: readonly Route[];
   /** One for each host name of `pages`. */
   readonly certified: readonly CertifiedApp[];
+  /** @default absent: the site has none */
+  readonly startPage?: Route;
   /** @default absent: Traefik reads no files */
   readonly outside?: OutsidePlan;
   /** @default absent: no web app has a login */
@@ -98,10 +103,12 @@ export function planWeb(site: Site): WebPlan | undefined {
     pages: routes.map((route) => ({ ...route, priority: priorityOf(route, routes) })),
     guarded: charts.flatMap((release) => routesOf(release, web)).filter(isRestricted),
     certified: certifiedApps(site.releases, web.domain),
+    ...(web.startPage && { startPage: { host: web.domain, from: "home" } }),
     ...(readsFiles && {
       outside: {
         pages: (web.pages ?? []).map((page) => ({ ...page, host: `${page.name}.${web.domain}` })),
         home: homeNetworks(site),
+        ...(web.startPage && { hasStartPage: true }),
       },
     }),
     ...(authentication && { authentication }),
@@ -157,10 +164,10 @@ function certifiedApps(releases: readonly Release[], domain: string): CertifiedA
 export type Route = Pick<WebAppPlan, "host" | "path" | "from" | "login"> &
   Partial<Pick<OutsideWebApp, "url">>;
 
-/** All ingress routes, including those to web apps outside the cluster. */
+/** All ingress routes, the start page first, including those to web apps outside the cluster. */
 export function webAppRoutes(site: Site): Route[] {
-  const { pages = [], outside } = planWeb(site) ?? {};
-  return [...pages, ...(outside?.pages ?? [])];
+  const { pages = [], outside, startPage } = planWeb(site) ?? {};
+  return [...(startPage ? [startPage] : []), ...pages, ...(outside?.pages ?? [])];
 }
 
 /** Fully qualified names of all web apps, each once: "wiki.home.internal". */
@@ -218,6 +225,7 @@ export function webArtifactFaults(site: Site, sources: ArtifactSources): Compone
   };
   return artifactFaults(sources, [
     ...on("worker", "traefik"),
+    ...(site.web.startPage ? on("worker", startPageImage.repository) : []),
     ...(site.web.acme?.dns ? on("control-plane", "lego") : []),
   ]);
 }

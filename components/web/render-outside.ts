@@ -12,7 +12,10 @@ type App = OutsidePlan["pages"][number];
  * define a middleware nor skip the verification of a backend's certificate.
  * @see doc.traefik.io, "Routing Configuration", "File"
  */
-export function renderOutside({ pages, home }: OutsidePlan, authentication?: Authentication) {
+export function renderOutside(
+  { pages, home, hasStartPage }: OutsidePlan,
+  authentication?: Authentication,
+) {
   const serviceOf = ({ name, url }: App) =>
     [name, { loadBalancer: { servers: [{ url }], serversTransport: "device" } }] as const;
   // Traefik refuses a file with an empty section.
@@ -20,7 +23,13 @@ export function renderOutside({ pages, home }: OutsidePlan, authentication?: Aut
   const http = {
     routers: ifAny(Object.fromEntries(pages.flatMap((app) => routersOf(app, authentication)))),
     services: ifAny(Object.fromEntries(pages.map(serviceOf))),
-    middlewares: { home: { ipAllowList: { sourceRange: home } } },
+    middlewares: {
+      home: { ipAllowList: { sourceRange: home } },
+      // Otherwise a browser would show an old start page for a tenth of its age.
+      ...(hasStartPage && {
+        uncached: { headers: { customResponseHeaders: { "Cache-Control": "no-cache" } } },
+      }),
+    },
     // No public CA issues certificates for private addresses.
     serversTransports: ifAny({ device: { insecureSkipVerify: true } }),
   };

@@ -112,13 +112,16 @@ export const rules = [
   { apiGroups: ["networking.k8s.io"], resources: ["ingresses/status"], verbs: ["update"] },
 ];
 
-/** The web apps outside the cluster, whose certificates are in Traefik's namespace. */
-export function outsideApps({ outside }: WebPlan): CertifiedApp[] {
-  return (outside?.pages ?? []).map(({ name, host }) => ({
-    id: name,
-    namespace: traefik,
-    host,
-  }));
+/** No web app outside the cluster has a dot in its name. */
+export const startPageId = `${traefik}.start`;
+
+/** The start page and the web apps outside the cluster, whose certificates are in Traefik's namespace. */
+export function outsideApps({ outside, startPage }: WebPlan): CertifiedApp[] {
+  const all = [
+    ...(outside?.pages ?? []),
+    ...(startPage ? [{ ...startPage, name: startPageId }] : []),
+  ];
+  return all.map(({ name, host }) => ({ id: name, namespace: traefik, host }));
 }
 
 /** The Secret in Traefik's namespace with the wildcard certificate, on a site with a DNS provider. */
@@ -178,7 +181,10 @@ export function renderIngress(
 ) {
   const { namespace, host, path } = app;
   const paths = ingressPaths(app, backendOf(app));
-  const middlewares = middlewaresOf(app, authentication);
+  const middlewares = [
+    ...middlewaresOf(app, authentication),
+    ...(app.id === startPageId ? ["uncached"] : []),
+  ];
   // The rule for the exact path is shorter than that for "/", so it cannot have the default priority.
   const annotations =
     (path !== undefined || middlewares.length > 0) && routerAnnotations(middlewares, app.priority);

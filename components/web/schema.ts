@@ -7,8 +7,8 @@ import {
   hostOf,
   httpUrl,
   named,
-  text,
   oneOf,
+  text,
 } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { suggest } from "../../inventory/suggest";
@@ -23,6 +23,8 @@ export interface Web {
   readonly acme?: Acme;
   /** In name order. @default absent: none */
   readonly pages?: readonly OutsideWebApp[];
+  /** @default absent: it has none */
+  readonly startPage?: boolean;
   /** Who may visit the web apps of releases that do not say it themselves. @default absent: everybody */
   readonly from?: Audience;
   /** @default absent: no web app has a login */
@@ -158,6 +160,14 @@ const schema = z
       })
       .optional()
       .describe("An ACME certificate authority to use instead of Let's Encrypt."),
+    startPage: z
+      .boolean()
+      .optional()
+      .describe(
+        "A static page at the `domain` itself, for the home network and the mesh only. It links to all web apps, and " +
+          "offers the root certificate of the site's own CA.",
+      )
+      .meta({ default: false, examples: [true] }),
     pages: named(backend)
       .optional()
       .describe(
@@ -195,6 +205,7 @@ export const webSection = section(schema.optional(), (web): Web | undefined => {
   const names = {
     domain,
     ...(pages.length > 0 && { pages }),
+    ...(web.startPage && { startPage: true }),
     ...(web.from && { from: web.from }),
     ...(authentication && { authentication }),
   };

@@ -1,3 +1,5 @@
+import type { Draft, DraftHost } from "../../inventory/draft";
+import { type Finding, pathText } from "../../inventory/fault";
 import {
   type LayerValidation,
   type Listener,
@@ -5,9 +7,8 @@ import {
   type ValidationContext,
 } from "../../inventory/validate/contract";
 import { workerFindings } from "../../inventory/validate/roles";
-import type { Draft, DraftHost } from "../../inventory/draft";
-import { type Finding, pathText } from "../../inventory/fault";
 import { draftPages } from "../releases/schema/page";
+import { draftContainers, found } from "../releases/validate/drafts";
 import { accessFindings } from "./validate-access";
 import { outsideFindings } from "./validate-outside";
 
@@ -49,6 +50,26 @@ function resolverFindings({ inventory: { web }, isRefused }: Draft): Finding[] {
   return [{ path: ["web", "dnsResolvers"], reason: "is for a `dnsProvider`; remove this" }];
 }
 
+/** Fields that do not work with every kind of certificate. */
+function issuerFindings(draft: Draft): Finding[] {
+  const { web } = draft.inventory;
+  const lacksCa = web ? web.certificates === "letsencrypt" : !draft.isRefused(["web"]);
+  return [
+    ...found(
+      ["web", "startPage"],
+      web?.startPage &&
+        web.dnsProvider &&
+        "is at the domain itself, which a wildcard certificate does not cover; remove this",
+    ),
+    ...draftContainers(draft).flatMap(({ path, config }) =>
+      found(
+        [...path, "trustSiteCa"],
+        config.trustSiteCa && lacksCa && "is for a site with `web.certificates: own`; remove this",
+      ),
+    ),
+  ];
+}
+
 function sectionFindings({ inventory, isRefused }: Draft): Finding[] {
   if ("web" in inventory || isRefused(["web"])) return [];
   const reason =
@@ -88,6 +109,7 @@ function webFindings(draft: Draft, { isTwin }: ValidationContext): Finding[] {
     ...(isAlone ? workerFindings(draft, "web", "the reverse proxy needs a cluster") : []),
     ...certificateFindings(draft),
     ...resolverFindings(draft),
+    ...issuerFindings(draft),
     ...outsideFindings(draft),
     ...accessFindings(draft, isTwin),
     ...sectionFindings(draft),

@@ -15,15 +15,17 @@ import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import { type Site, withRole } from "../../inventory/site";
 import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
+import { trustsSiteCa } from "../releases/containers/site-ca";
 import type { StackSecret } from "../releases/secrets/values";
 import { AcmeCertificates } from "./acme-certificates";
+import { caBundles } from "./ca-bundles";
 import { PageAuthority } from "./certificate-authority";
 import { loginSecret } from "./login";
-import { type CertifiedApp, planWeb, serviceFaults, webAppUrls } from "./plan";
+import { type CertifiedApp, planWeb, serviceFaults, webAppUrls, type WebPlan } from "./plan";
 import {
   certificateName,
-  outsideApps,
   ingressName,
+  outsideApps,
   renderExemptIngress,
   renderIngress,
   renderKeyring,
@@ -34,6 +36,7 @@ import {
 } from "./render";
 import { renderFallback } from "./render-fallback";
 import { renderOutside } from "./render-outside";
+import { startPage } from "./start-page";
 
 export interface WebArgs {
   /** A site with a `web` section. */
@@ -43,8 +46,6 @@ export interface WebArgs {
   /** Must have passed `webArtifactFaults`. */
   readonly artifacts: ArtifactSources;
   readonly provider: Provider;
-  /** The releases that the web apps belong to, by name. */
-  readonly releases: ReadonlyMap<string, Release>;
   /** The DNS provider's variables, by name; secret. Must have passed `dnsVariableFaults`. */
   readonly dnsVariables: Readonly<Record<string, pulumi.Input<string>>>;
   /** Where the passwords of `web.users` come from. Must have passed `userPasswordFaults`. */
@@ -58,7 +59,7 @@ export interface WebArgs {
  * Secret for each host name, or else the AcmeCertificates; an Ingress for each entry of a release's `page`, and a second one
  * if paths are exempt from its login; a ConfigMap with the routes to the other web apps and the home's networks; a Secret
  * with the login; an Ingress for the other web apps' certificates, or for the wildcard; a fallback Ingress and its Service, if
- * a release from a chart has a restricted route.
+ * a release from a chart has a restricted route; the start page; a CA bundle on each worker, if a container needs it.
  *
  * Delete removes the ingress routes and keeps the releases.
  */
@@ -68,6 +69,16 @@ export class Web extends pulumi.ComponentResource {
   readonly authority: pulumi.Output<string> | undefined;
   /** URLs of the web apps, by the names that `webAppUrls` gives them. */
   readonly pages: Readonly<Record<string, string>>;
+  /** What containers with `trustSiteCa` need; empty if there are none. */
+  readonly caBundles: readonly pulumi.Resource[];
+  private readonly parts: {
+    readonly name: string;
+    readonly args: WebArgs;
+    readonly plan: WebPlan;
+    readonly namespace: Namespace;
+    readonly daemons: DaemonSet;
+    readonly authority: PageAuthority | undefined;
+  };
 
   constructor(name: string, args: WebArgs, opts?: pulumi.ComponentResourceOptions) {
     const { site } = args;
@@ -120,21 +131,33 @@ export class Web extends pulumi.ComponentResource {
       new Ingress(`${name}.fallback`, ingress, { ...within, dependsOn: [backend] });
     }
 
-    const { acme, pages, certified } = plan;
-    const { releases } = args;
+    const all = [...plan.certified, ...outsideApps(plan)];
+    const authority = plan.acme
+      ? undefined
+      : new PageAuthority(name, { site: site.name, pages: all }, { parent: this });
+    const workers = withRole(site, "worker").map((host) => args.hosts[host.name]!);
+    this.authority = authority?.certificate;
+    this.caBundles = site.releases.some(trustsSiteCa)
+      ? caBundles(name, workers, this.authority!, this)
+      : [];
+    this.pages = webAppUrls(site);
+    this.parts = { name, args, plan, namespace, daemons, authority };
+  }
+
+  /** The second half, since a release may need the CA, and its routes need the release. @param releases by name */
+  addRoutes(releases: ReadonlyMap<string, Release>): void {
+    const { name, args, plan, namespace, daemons, authority } = this.parts;
+    const { site, provider } = args;
+    const { acme, pages, certified, authentication } = plan;
+    const within = { parent: this, provider };
     const outside = outsideApps(plan);
-    const all = [...certified, ...outside];
     const certificates =
       acme &&
       new AcmeCertificates(
         name,
-        { ...args, plan: { ...plan, acme }, traefik: daemons },
+        { ...args, releases, plan: { ...plan, acme }, traefik: daemons },
         { parent: this },
       );
-    const authority =
-      acme === undefined
-        ? new PageAuthority(name, { site: site.name, pages: all }, { parent: this })
-        : undefined;
     const certificateOf = (app: CertifiedApp): pulumi.Resource => {
       if (certificates) return certificates.pages[app.id]!;
       const { certificate, key } = authority!.pages[app.id]!;
@@ -191,8 +214,9 @@ export class Web extends pulumi.ComponentResource {
         });
     }
 
-    this.authority = authority?.certificate;
-    this.pages = webAppUrls(site);
+    if (plan.startPage)
+      startPage(`${name}.start`, args, this.authority, { ...within, dependsOn: [daemons] });
+
     this.registerOutputs({ authority: this.authority, pages: this.pages });
   }
 }

@@ -17,10 +17,14 @@ export function scalarFindings({ isRefused }: Draft, written: readonly Written[]
     if (path.some((_, index) => isRefused(path.slice(0, index + 1)))) return [];
     const value: unknown = parse(text);
     const free = path[0] === "releases" && path[2] === "values";
+    const becomesText = !free && ["environment", "args", "options"].includes(String(path.at(-2)));
+    const inQuotes = { path, reason: `${text} is read as ${String(value)}; put it in quotes` };
+    // Where a number or a boolean is expected, whoever writes 0o644 or True means it.
+    if (typeof value === "boolean" || /^0[ox]/.test(text))
+      return becomesText ? [{ ...inQuotes, warning: true }] : [];
     if (typeof value === "number") {
       const octal = /^0[0-7]+$/.test(text) ? `, 0o${text.slice(1)} if it is octal` : "";
-      if (path[0] === "releases" && !free && ["environment", "args"].includes(String(path.at(-2))))
-        return [{ path, reason: `${text} is read as ${value}; put it in quotes` }];
+      if (becomesText) return [inQuotes];
       const instead = free ? `${octal}, or "${text}" in quotes` : "";
       const reason = `${text} is read as ${value}; write ${value}${instead}`;
       return [{ path, reason }];

@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { parse } from "yaml";
 import { chartsIn } from "../../artifacts/charts";
 import { statedIn, versionsOf } from "../../artifacts/stated";
+import { inventoryData } from "../../inventory/parse";
 import { readInventory } from "../../inventory/project";
 import { Engine } from "../engine/engine";
 import { withForecast } from "../forecast";
@@ -12,8 +12,8 @@ import { hostsLock, limitsRecord, projectRoot } from "../paths";
 import { ensurePlugins } from "../plugins/install";
 import type { Progress } from "../progress";
 import { withFileLock } from "../toolchain/file-lock";
-import { requireGoFor } from "../toolchain/go-build";
 import { goBinary } from "../toolchain/go-binaries";
+import { requireGoFor } from "../toolchain/go-build";
 import { ensureToolchain, ensureWireguardGo } from "../toolchain/toolchain";
 import { ensureWorkstation } from "../toolchain/workstation";
 import { raiseLimits } from "../twin/limits";
@@ -47,7 +47,7 @@ export async function raiseHosts(
   inventory?: string,
 ): Promise<Raised> {
   // Checks that may fail come before the slow steps.
-  const stated = parse(readInventory(projectRoot(), stack, inventory)) as unknown;
+  const stated = inventoryData(readInventory(projectRoot(), stack, inventory)) as unknown;
   if (process.getuid?.() !== 0) {
     throw new Error("run the lab as root: it starts a Docker daemon and attaches disks");
   }

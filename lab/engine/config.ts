@@ -1,9 +1,10 @@
 import { parse, stringify } from "yaml";
 import { receiverSettings } from "../../components/monitoring/alerts-schema";
+import type { Release } from "../../components/releases/schema";
 import { secretSettings } from "../../components/releases/secrets/secrets";
 import { upsPasswordSetting } from "../../components/ups/schema";
 import { userPasswordSetting } from "../../components/web/access-schema";
-import type { Release } from "../../components/releases/schema";
+import { inventoryData } from "../../inventory/parse";
 
 interface StackConfig {
   readonly config?: Record<string, unknown>;
@@ -47,7 +48,7 @@ export function renderConfig(
 
 /** The same in every lab, so that a recreated lab can still use its data. The inventory may have faults. */
 function declaredSecrets(inventory: string): Record<string, string> {
-  const { releases, web, monitoring, ups } = (parse(inventory) ?? {}) as {
+  const { releases, web, monitoring, ups } = (inventoryData(inventory) ?? {}) as {
     monitoring?: { alerts?: unknown } | null;
     ups?: unknown;
     web?: { users?: unknown } | null;

@@ -1,4 +1,5 @@
-import { workstationVersions, versions } from "../../artifacts/versions";
+import { pulumiRelease } from "../../artifacts/pulumi-release";
+import { versions, workstationVersions } from "../../artifacts/versions";
 
 /** A binary for the workstation, as offered on its own release page. */
 export interface Release {
@@ -20,7 +21,6 @@ export interface Tool {
 }
 
 const { pulumi, helm } = workstationVersions;
-const pulumiRelease = `https://github.com/pulumi/pulumi/releases/download/v${pulumi}`;
 const helmRelease = `https://get.helm.sh/helm-v${helm}-linux-amd64.tar.gz`;
 const etcd = versions.etcdImage.replace(/-\d+$/, "");
 const etcdRelease = `https://github.com/etcd-io/etcd/releases/download/v${etcd}`;
@@ -37,8 +37,7 @@ export const tools: readonly Tool[] = [
     name: "pulumi",
     version: pulumi,
     release: {
-      url: `${pulumiRelease}/pulumi-v${pulumi}-linux-x64.tar.gz`,
-      checksum: `${pulumiRelease}/pulumi-${pulumi}-checksums.txt`,
+      ...pulumiRelease("linux", "x64"),
       members: {
         pulumi: "pulumi/pulumi",
         "pulumi-language-nodejs": "pulumi/pulumi-language-nodejs",

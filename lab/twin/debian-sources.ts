@@ -7,6 +7,7 @@ import {
   TESTING,
   withoutCompanions,
 } from "./recipe";
+import { run } from "./run";
 
 const apt = "/etc/apt";
 
@@ -31,4 +32,9 @@ export function debianSources(release: DebianRelease): string {
   const sources = found.replaceAll(new RegExp(`\\b${own}\\b`, "g"), release);
   // Testing gets its fixes in the suite itself, and a mirror need not have the others.
   return release === TESTING ? withoutCompanions(release, sources) : sources;
+}
+
+/** How the workstation's apt treats an expired list of packages, as a line for apt.conf; empty by default. */
+export async function expirySetting(): Promise<string> {
+  return (await run("apt-config", ["dump", "Acquire::Check-Valid-Until"])).stdout;
 }

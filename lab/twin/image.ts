@@ -17,7 +17,8 @@ import { run } from "./run";
 
 const isPreloaded = () => process.env["CROFT_TEST_PRELOADED"] === "1";
 /** The cache keeps one image of each. */
-const variant = () => (isPreloaded() ? "twin-preloaded" : "twin");
+const variant = () =>
+  `twin${isPreloaded() ? "-preloaded" : ""}${hostRelease(process.env) === "trixie" ? "-trixie" : ""}`;
 
 /**
  * The image for the twin's hosts, built unless this recipe has been built before.

@@ -1,4 +1,4 @@
-import { parse } from "yaml";
+import { inventoryData } from "../../inventory/parse";
 import type { HostFacts } from "./plan";
 
 interface Shape {
@@ -17,7 +17,7 @@ interface HostShape {
  * @param text the inventory, YAML
  */
 export function hostFacts(text: string): HostFacts[] {
-  const parsed = parse(text) as Shape | null;
+  const parsed = inventoryData(text) as Shape | null;
   return Object.entries(parsed?.hosts ?? {})
     .map(([name, own]) => ({ name, own: own ?? {} }))
     .filter(({ own }) => own.state !== "offline")
@@ -30,7 +30,7 @@ export function hostFacts(text: string): HostFacts[] {
 
 /** The virtual IP, if the inventory has one. @param text the inventory, YAML */
 export function virtualIpIn(text: string): string | undefined {
-  const address = (parse(text) as Shape | null)?.kubernetes?.address;
+  const address = (inventoryData(text) as Shape | null)?.kubernetes?.address;
   return isText(address) ? address : undefined;
 }
 

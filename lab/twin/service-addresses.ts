@@ -1,5 +1,5 @@
-import { parse } from "yaml";
 import { stemOf } from "../../inventory/address-range";
+import { inventoryData } from "../../inventory/parse";
 
 interface Shape {
   readonly kubernetes?: { readonly serviceAddresses?: unknown } | null;
@@ -17,7 +17,7 @@ export interface TwinServices {
  * @param beside an address in that network
  */
 export function twinServices(inventory: string, beside: string | undefined): TwinServices {
-  const { kubernetes, releases } = (parse(inventory) ?? {}) as Shape;
+  const { kubernetes, releases } = (inventoryData(inventory) ?? {}) as Shape;
   const ranges = kubernetes?.serviceAddresses;
   const moved = (text: unknown) => String(text).replace(/(\d+\.){3}/g, `${stemOf(beside)}.`);
   if (!Array.isArray(ranges) || ranges.every((range) => moved(range) === range)) return {};

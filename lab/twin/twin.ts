@@ -1,6 +1,6 @@
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
-import { parse } from "yaml";
 import { pathText } from "../../inventory/fault";
+import { inventoryData } from "../../inventory/parse";
 import { readInventory } from "../../inventory/project";
 import { command } from "../../inventory/suggest";
 import { isolate } from "../../inventory/twin/endpoints";
@@ -13,10 +13,10 @@ import { ensureFirewall } from "./firewall";
 import { ensureHosts } from "./hosts";
 import { ensureImage } from "./image";
 import { hostFacts, virtualIpIn } from "./inventory";
-import { twinServices } from "./service-addresses";
-import { debianArchitecture, renderOverlay, type MirrorFacts } from "./overlay";
+import { debianArchitecture, type MirrorFacts, renderOverlay } from "./overlay";
 import { planTwin, type TwinHost, type TwinPlan } from "./plan";
 import { removeHost } from "./remove";
+import { twinServices } from "./service-addresses";
 
 /** The throw-away hosts of one stack, for the lab's commands and the tests. */
 export class Twin {
@@ -76,7 +76,7 @@ export class Twin {
     const image = await ensureImage(this.docker, progress);
     await this.ensureFirewall();
     const names = this.plan.hosts.map(({ name }) => name);
-    const { changes } = isolate(parse(this.inventory), this.plan.network.subnet, names);
+    const { changes } = isolate(inventoryData(this.inventory), this.plan.network.subnet, names);
     for (const { path, reason } of changes) progress(`twin: ${pathText(path)} ${reason}`);
     const hostKeys = await ensureHosts(
       this.docker,
@@ -103,7 +103,7 @@ export class Twin {
 
   /** Blocks the way to the real site. It must precede the start of any host. */
   ensureFirewall(): Promise<void> {
-    return ensureFirewall(this.plan.network, parse(this.inventory));
+    return ensureFirewall(this.plan.network, inventoryData(this.inventory));
   }
 
   /** Whether the inventory has a host of this name. */

@@ -83,7 +83,7 @@ test("a fault in a stack's YAML is reported with the inventory's path", () => {
   const project = mkdtempSync(join(tmpdir(), "croft-stated-"));
   writeFileSync(join(project, "Pulumi.home.yaml"), "config: { croft:inventory: home.yaml }\n");
   writeFileSync(join(project, "home.yaml"), "hosts: a: b\n");
-  expect(() => statedByStacks(project)).toThrow(/^home.yaml: Nested mappings/);
+  expect(() => statedByStacks(project)).toThrow("home.yaml:1:8: a second `name: value` begins");
 });
 
 // Broken by: one set of tags for all versions of Kubernetes. kubeadm's images would then be pulled without a locked digest.

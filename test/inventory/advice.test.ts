@@ -24,6 +24,8 @@ const leadingOn: Readonly<Record<string, RegExp>> = {
   // To take the role storage from a host is a decision about its disks too.
   "a host that contradicts its class's roles, on which other things stand":
     /own class" leads to hosts.den.disks/,
+  // A folder of the host ties the container to one worker.
+  "invalid volumes": /if \/a is the folder of the host" leads to releases.app.host/,
   // The first answer names the shared address too, in other words.
   "two hosts at one address, of which the mesh would find one":
     /write 22" leads to hosts.den.address/,

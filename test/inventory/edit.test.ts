@@ -1,5 +1,11 @@
-import { expect, test } from "vitest";
-import { withHostKey } from "../../inventory/edit";
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { type Edit, withValues } from "../../inventory/edit";
+import { inventoryData } from "../../inventory/parse";
+import { isMapping, valueAt } from "../../inventory/source";
+
+const withHostKey = (text: string, host: string, value: string) =>
+  withValues(text, [["hosts", host, "hostKey"], value]);
 
 const key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMW+HOcFruZGPnp6EXsgzmIdUYuJGKP+wuxX2z4KGtHH";
 const old = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
@@ -44,7 +50,7 @@ test("in braces, a new key is written inside them", () => {
 
 test.each([
   ["plain", `hostKey: ${old}  # since 2024`, `hostKey: ${key}  # since 2024`],
-  ["quoted", `hostKey: "${old} root@nas"`, `hostKey: ${key}`],
+  ["quoted", `hostKey: "${old} root@nas"`, `hostKey: "${key}"`],
   ["empty", "hostKey:", `hostKey: ${key}`],
   ["empty with a comment", "hostKey:   # to be learned", `hostKey: ${key}   # to be learned`],
   ["empty quotes", 'hostKey: ""  # to be learned', `hostKey: ${key}  # to be learned`],
@@ -68,15 +74,77 @@ test("a second host's key leaves the first one alone", () => {
   expect(diff(block, twice)).toHaveLength(3);
 });
 
-test.each([
-  ["a host that is not there", "hosts: { nas: { address: 192.168.1.11 } }\n", "den"],
-  [
-    "a key over several lines",
-    "hosts:\n  nas:\n    address: a\n    hostKey: >-\n      ssh\n    port: 22\n",
-    "nas",
-  ],
-])("%s is an error that has the line to write", (_, text, host) => {
-  expect(() => withHostKey(text, host, key)).toThrow(
-    `hosts.${host} cannot be edited safely; write there by hand: hostKey: ${key}`,
+test("what cannot be edited is an error that has the value to write", () => {
+  expect(() => withHostKey("hosts:\n  nas: { hostKey }\n", "nas", key)).toThrow(
+    `hosts.nas.hostKey cannot be edited safely; write there by hand: ${key}`,
   );
+});
+
+describe("with a new release, the layout", () => {
+  const added = "  new:\n    image: a:1\n";
+  test.each([
+    ["releases: { a: 1 }\n", "releases: { a: 1, new: { image: a:1 } }\n"],
+    ["site:   x # mine", `site:   x # mine\n\nreleases:\n${added}`],
+    ["releases: {} # none\nweb: 1\n", `releases: # none\n${added}web: 1\n`],
+    [
+      "releases:\n  a: {x: 1}\n# off\n\n  b: 2\n  # c: 3\n\n# Web\nweb: 1\n",
+      `releases:\n  a: {x: 1}\n# off\n\n  b: 2\n  # c: 3\n${added}\n# Web\nweb: 1\n`,
+    ],
+    ["releases:\r\n    a: 1\r\n", "releases:\r\n    a: 1\r\n    new:\r\n        image: a:1\r\n"],
+  ])("%j stays", (before, after) =>
+    expect(withValues(before, [["releases", "new"], { image: "a:1" }])).toBe(after),
+  );
+});
+
+test.each([
+  [
+    "backups:\n  to: a # far\n\n# next\nweb: {}\n",
+    "backups:\n  to: a # far\n  releases: { shop: {} }\n\n# next\nweb: {}\n",
+  ],
+  ["backups:\n  to: a", "backups:\n  to: a\n  releases: { shop: {} }\n"],
+  ["backups: { to: a }\n", "backups: { to: a, releases: { shop: {} } }\n"],
+  ["backups:\n  releases: {}\n", "backups:\n  releases: { shop: {} }\n"],
+  [
+    "backups:\n  releases: { wiki: {} } # one\n",
+    "backups:\n  releases: { wiki: {}, shop: {} } # one\n",
+  ],
+  [
+    "backups:\r\n  releases:\r\n    wiki:\r\n      before: { db: x }\r\n  to: a\r\n",
+    "backups:\r\n  releases:\r\n    wiki:\r\n      before: { db: x }\r\n    shop: {}\r\n  to: a\r\n",
+  ],
+])("%j becomes %j", (text, edited) =>
+  expect(withValues(text, [["backups", "releases", "shop"], {}])).toBe(edited),
+);
+
+describe("anchors", () => {
+  const text = "a: &app\n  image: &image x:1\nb:\n  <<: *app\nc:\n  image: *image\nd: *app\n";
+  const edited = (...names: string[]) =>
+    withValues(text, ...names.map((name): Edit => [[name, "image"], "x:2"]));
+
+  test("stay if all their users change", () =>
+    expect(edited("d", "c", "b", "a")).toBe(text.replace("x:1", "x:2")));
+
+  // Broken by: editing the anchor alone, which would upgrade or roll back other releases too.
+  test.each(["a", "b", "c", "d"])("an edit of %s changes no other", (name) =>
+    expect(inventoryData(edited(name))).toEqual({
+      ...(inventoryData(text) as object),
+      [name]: { image: "x:2" },
+    }),
+  );
+});
+
+test("every value of an example can be replaced, and every mapping gets a key", () => {
+  const text = readFileSync("stacks/trio.yaml", "utf8");
+  const pathsIn = (value: unknown): string[][] =>
+    isMapping(value)
+      ? [
+          ["added"],
+          ...Object.entries(value).flatMap(([key, inner]) =>
+            pathsIn(inner).map((rest) => [key, ...rest]),
+          ),
+        ]
+      : [[]];
+  for (const path of pathsIn(inventoryData(text)))
+    for (const value of ["1.10, #a", { image: "a:1", ports: [80] }])
+      expect(valueAt(inventoryData(withValues(text, [path, value])), path)).toEqual(value);
 });

@@ -1,116 +1,243 @@
 /**
- * The commands of docs/first-site.md, typed into a terminal of a new home directory, outside the checkout. The machines are bare
- * hosts of a twin that the test creates and removes, so only their addresses, architecture and user differ from the page. Not
- * proved here: `croft lock` and Pulumi's downloads, which need the internet. The lab's mirror, lock file and plugins replace them.
+ * docs/first-site.md, typed into the terminal of a new user, with the package of the last commit. The machines have password
+ * login and sudo with a password, and only their addresses differ from the page. Not proved here: upstream's release pages,
+ * registries and plugins, which the lab's mirror replaces, and a router's DHCP, for which the user's resolv.conf is edited.
  */
-import { execFileSync } from "node:child_process";
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
-import { homedir, tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { parse, stringify } from "yaml";
-import { cacheFolder, stackPaths } from "../../lab/paths";
-import { inGate, suiteTest } from "./support/gate";
-import { addressIn } from "./support/own-site";
+import { X509Certificate } from "node:crypto";
+import { appendFileSync, readFileSync } from "node:fs";
+import type { Page } from "playwright-core";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
+import { withBrowser } from "./support/browser";
+import { machine, reportFigures } from "./support/figures";
+import { suiteTest } from "./support/gate";
+import { type Answer, asInstalled, NewUser, password } from "./support/new-user";
+import { addressIn, inventoryOf, kubernetes } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { inTerminal } from "./support/terminal";
 
 const stack = "machines";
-const addressOf = (n: number) => addressIn(stack, n);
-const paths = stackPaths(process.cwd(), stack);
+const [nuc, nas] = [addressIn(stack, 11), addressIn(stack, 12)];
 const long = { timeout: 3_600_000 };
+const gitea = "https://git.home.internal";
 
-/** The shell blocks of a step of the page. */
-function commandsOf(step: number): string {
+/** The code blocks of a section of the page. */
+function blocksOf(heading: string, language = "sh"): string[] {
   const sections = readFileSync("docs/first-site.md", "utf8").split(/^## /m);
-  const section = sections.find((text) => text.startsWith(`${step}. `))!;
-  return [...section.matchAll(/^```sh\n([^]*?)^```/gm)].map(([, text]) => text).join("");
+  const section = sections.find((text) => text.startsWith(heading))!;
+  return [...section.matchAll(new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\``, "gm"))].map(
+    ([, text]) => text!.replace("192.168.1.11", nuc).replace("192.168.1.12", nas),
+  );
 }
 
-/** Replaces a text that the page must have. */
-function replaced(text: string, from: string | RegExp, to: string): string {
-  expect(text).toMatch(from);
-  return text.replace(from, () => to);
-}
+const passphrase = "a passphrase of the test";
+const unlock: Answer = ["Passphrase of the stack home:", passphrase];
+const confirmUpdate: Answer = ["Do you want to perform this update?", "y"];
+const yes: Answer = ["[yes, no]", "y"];
 
-const machines = `pi1=${addressOf(21)},amd64,control-plane pi2=${addressOf(22)},amd64,worker`;
+let user: NewUser;
+let machines: LabSite;
+const authority = () => user.read("datacentre/home-ca.crt");
+const browse = (use: (page: Page) => Promise<void>) =>
+  withBrowser({ launcher: user.launcher, authority: authority() }, use);
+const kubectl = (args: string) =>
+  machines.on("nuc", `kubectl --kubeconfig /etc/kubernetes/admin.conf ${args}`);
+const api = (method: string, path: string, more = "") =>
+  user.type(
+    `curl -fsS --retry 10 -u 'me:${password}' -X ${method} ${gitea}/api/v1/${path} ${more}`,
+  );
 
-const sources = inGate ? ["its tarball"] : ["its tarball", "a Git URL"];
+beforeAll(async () => {
+  user = new NewUser();
+  const { busybox, gitea, olderGitea, python } = applicationRecipes;
+  // They only fill the mirror.
+  const releases = Object.fromEntries(
+    [busybox, gitea, olderGitea, python].map(({ image }, n) => [`app${n}`, { image }]),
+  );
+  LabSite.declare(
+    stack,
+    inventoryOf(stack, { nuc: ["control-plane"], nas: ["worker"] }, { kubernetes, releases }),
+  );
+  machines = await LabSite.bare(stack);
+  for (const host of ["nuc", "nas"]) await asInstalled(machines, host);
+});
+afterAll(async () => {
+  await LabSite.remove(stack);
+  user.remove();
+});
 
-describe.each(sources)("Croft installed from %s", long, (source) => {
-  let home: string;
-  let environment: NodeJS.ProcessEnv;
-  const type = (folder: string, text: string, ...answers: (readonly [string, string])[]) =>
-    inTerminal(`set -e; cd ~/${folder}\n${text}`, environment, answers);
+test("the package installs", async () => {
+  // npm would install into this folder instead, were it not for --prefix.
+  user.write("package.json", "{}");
+  await user.type(`git clone --quiet ${process.cwd()} croft; cd croft\n${blocksOf("1.")[0]}`);
+  expect(user.read("datacentre/package.json")).toContain("croft");
+  user.useMirrorOf(stack);
+});
 
-  beforeAll(() => {
-    home = mkdtempSync(join(tmpdir(), "croft-home-"));
-    execFileSync("git", ["clone", "--quiet", ".", join(home, "croft")]);
-    for (const folder of [".cache", ".ssh", ".pulumi"]) mkdirSync(join(home, folder));
-    symlinkSync(cacheFolder(), join(home, ".cache/croft"));
-    for (const name of [".npm", ".npmrc"])
-      if (existsSync(join(homedir(), name))) symlinkSync(join(homedir(), name), join(home, name));
-    writeFileSync(join(home, ".gitconfig"), "[user]\nname = Test\nemail = test@example.org\n");
-    const own = Object.entries(process.env).filter(
-      ([name]) => !/^(npm_|CI$|NODE_ENV$)/i.test(name),
+test("init prepares the machines, and writes a site that is valid", async () => {
+  const login: Answer[] = [
+    ["Is it the same?", "y"],
+    ["'s password:", password],
+  ];
+  const sudo: Answer = ["[sudo] password for me:", password];
+  const shown = await user.type(blocksOf("2.")[0]!, ...login, ...login, yes, sudo, sudo, [
+    "[nas:/srv/backups]",
+    "",
+  ]);
+  expect(shown).not.toContain(password);
+  expect(await user.type("npx croft check")).not.toContain("warning");
+});
+
+test("up brings up the site, and its advice makes the start page open", long, async () => {
+  const shown = await user.type(
+    blocksOf("3.")[0]!,
+    ["New passphrase", passphrase],
+    ["Repeat it:", passphrase],
+    confirmUpdate,
+  );
+  expect(shown).toContain("Downloading Pulumi");
+  expect(shown).toContain("The state of home is in the backups of nas.");
+  expect(shown).toContain("https://home.internal is ready. Two things are left on your side:");
+  expect(shown).not.toContain(passphrase);
+  const [, noted] = /the passphrase of the backups: (\w+)/.exec(shown)!;
+  expect((await machines.on("nas", "cat /etc/borgmatic/croft/passphrase")).trim()).toBe(noted);
+  expect(user.read("datacentre/Pulumi.home.yaml")).not.toContain(noted);
+
+  const [, ...servers] = /hand out (\S+) and (\S+) for DNS/.exec(shown)!;
+  user.write(".system/etc/resolv.conf", servers.map((one) => `nameserver ${one}\n`).join(""));
+  await user.type(/sudo cp .*/.exec(shown)![0]);
+  const served = await user.type("curl -fsSi https://home.internal/ca.crt");
+  expect(served).toContain(authority());
+  expect(served).toContain("cache-control: no-cache");
+  expect(served).toContain("application/x-x509-ca-cert");
+  await withBrowser({ launcher: user.launcher }, async (page) => {
+    await expect(page.goto("https://home.internal")).rejects.toThrow("ERR_CERT_AUTHORITY_INVALID");
+  });
+});
+
+test("an application is added, and nothing is left to do", async () => {
+  const client = `  client: { image: "${applicationRecipes.python.image}", command: [sleep, infinity], trustSiteCa: true }\n`;
+  appendFileSync(user.path("datacentre/stacks/home.yaml"), blocksOf("4.", "yaml")[0] + client);
+  const shown = await user.type(blocksOf("4.")[0]!, unlock, confirmUpdate);
+  expect(await user.type("npx croft check")).toContain("to nas:/srv/backups, with git");
+  expect(shown).toContain("https://home.internal is ready.\n");
+  await machines.on("nuc", "test -d /srv/croft-local/git/git-var-lib-gitea/data");
+});
+
+test("the start page fits a phone, and leads to Gitea without a warning", () =>
+  browse(async (page) => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    await page.goto("https://home.internal");
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(360);
+    expect(await page.innerText("body")).toContain(
+      new X509Certificate(authority()).fingerprint256.replaceAll(":", " "),
     );
-    environment = { ...Object.fromEntries(own), HOME: home, CROFT_CACHE: cacheFolder() };
-  });
-  afterAll(async () => {
-    await type("datacentre", "npx croft lab down --stack home").catch(() => undefined);
-    await LabSite.remove(stack);
-    rmSync(home, { recursive: true });
-  });
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await page.getByRole("link", { name: "git.home.internal" }).click();
+    await page.getByRole("button", { name: "Install Gitea" }).click();
+    await page.getByRole("link", { name: "Register", exact: true }).click({ timeout: 180_000 });
+    const fields = { user_name: "me", email: "me@example.org", password, retype: password };
+    for (const [name, value] of Object.entries(fields)) await page.fill(`#${name}`, value);
+    await page.getByRole("button", { name: "Register Account" }).click();
+    await page.waitForURL(`${gitea}/`);
+  }));
 
-  test("writes an inventory", async () => {
-    let text = replaced(commandsOf(2), /pi1=.*/, machines);
-    if (source === "a Git URL") {
-      text = replaced(text, /^npm ci .*\n/, "");
-      text = replaced(text, /~\/croft-.*\.tgz/, "--allow-git=root git+file://$HOME/croft");
-    }
-    await type("croft", text, ["[yes or no]", "no"]);
-    const { version } = JSON.parse(readFileSync("package.json", "utf8")) as { version: string };
-    expect(await type("datacentre", "npx croft --version")).toContain(version);
+test("git pushes a repository", async () => {
+  await api("POST", "user/repos", "-d name=notes");
+  await user.type(
+    `git init -qb main ~/notes; cd ~/notes; echo Feed the hens. >README.md; git add .; git commit -qm first; git push ${gitea}/me/notes.git main`,
+    ["Username for", "me"],
+    ["Password for", password],
+  );
+});
+
+// Broken by: a bundle without the site's CA, or with nothing else. Python 3.13 verifies strictly.
+test("a container with trustSiteCa verifies the site's certificates", async () => {
+  const code = `import ssl, urllib.request as r; print(r.urlopen("${gitea}").status, len(ssl.create_default_context().get_ca_certs()) > 50)`;
+  const run = (before: string) =>
+    kubectl(`-n client exec deployment/client -- ${before} python3 -c '${code}'`);
+  expect(await run("")).toBe("200 True\n");
+  await expect(run("env -u SSL_CERT_FILE")).rejects.toThrow("CERTIFICATE_VERIFY_FAILED");
+});
+
+suiteTest("an upgrade is rolled back", async () => {
+  const [upgrade, rollback] = blocksOf("5.");
+  expect(await user.type(upgrade!, unlock, confirmUpdate)).toContain("backed up first");
+  expect(await api("GET", "version")).toContain("1.25.5");
+  await user.type(rollback!, unlock, yes);
+  expect(await api("GET", "version")).toContain("1.25.4");
+});
+
+test("the repository is back after a restore", async () => {
+  const [backup, restore] = blocksOf("6.");
+  await user.type(backup!);
+  await api("DELETE", "repos/me/notes");
+  expect(await api("GET", "user/repos")).toBe("[]\n");
+  await user.type(restore!, yes);
+  await api("GET", "repos/me/notes");
+  await user.type(`git clone -q ${gitea}/me/notes.git ~/restored`);
+  expect(user.read("restored/README.md")).toBe("Feed the hens.\n");
+  await browse(async (page) => {
+    await page.goto(`${gitea}/me/notes`);
+    expect(await page.innerText("body")).toContain("Feed the hens.");
   });
+});
 
-  test("pins the keys of the machines, and checks the site", async () => {
-    const inventory = readFileSync(join(home, "datacentre/stacks/home.yaml"), "utf8");
-    LabSite.declare(stack, replaced(inventory, "site: home", `site: ${stack}`));
-    await LabSite.bare(stack);
-    cpSync(paths.sshKey, join(home, ".ssh/id_ed25519"));
-    const { artifacts } = parse(readFileSync(paths.overlay, "utf8")) as { artifacts: object };
-    writeFileSync(join(home, "mirror.yaml"), stringify({ artifacts }));
-    environment["CROFT_OVERLAY"] = join(home, "mirror.yaml");
+test("plain Pulumi needs only the passphrase, and a preview in a pipe is short", async () => {
+  user.environment["PULUMI_CONFIG_PASSPHRASE"] = passphrase;
+  await user.type(`${blocksOf("Using Pulumi")[0]!.trim()} --expect-no-changes`);
+  await user.type("pulumi up --yes --skip-preview --expect-no-changes; npx croft backup state");
+  for (const host of ["nuc", "nas"]) await machines.on(host, "systemctl start croft-backup");
+  await user.type("npx croft preview >~/preview.txt 2>&1; cat ~/preview.txt; npx croft status");
+  expect(user.read("preview.txt")).toMatch(/^(.*\n){1,5}Resources:\n +\d+ unchanged\n$/);
+});
 
-    const yes = ["Is it the same?", "yes"] as const;
-    await type("datacentre", commandsOf(3), yes, yes);
-    await type("datacentre", commandsOf(5));
-  });
+suiteTest("the site fits on the machines that the README names", async () => {
+  const script = `cat /proc/[0-9]*/smaps_rollup 2>/dev/null | awk '/^Pss:/ { sum += $2 } END { printf "%d ", sum / 1024 }'
+du -smxc / /var 2>/dev/null | tail -n 1 | cut -f 1`;
+  const rows = [];
+  for (const [host, what, mebibytes] of [
+    ["nuc", "control plane and worker, with Gitea", 4096],
+    ["nas", "worker, with the backups", 1024],
+  ] as const) {
+    const [memory, disk] = (await machines.on(host, script)).split(" ").map(Number);
+    expect(memory).toBeLessThan(mebibytes);
+    expect(disk).toBeLessThan(16_000);
+    rows.push(`| ${what} | ${memory} | ${disk} |`);
+  }
+  await reportFigures(
+    "A first site",
+    `Measured by \`npm run test:lab -- --record 9-first-site\` on ${machine()}.
 
-  if (source === "its tarball")
-    suiteTest("rehearses the site in the lab", async () => {
-      const said = await type("datacentre", `unset CROFT_OVERLAY\n${commandsOf(6)}`);
-      expect(said).toContain("Stack home is up");
-    });
+The two hosts of [Your first site](first-site.md) at its end. Memory is the proportional set size of all processes, and disk is \`du\`. The hosts
+are containers with the lab's images, so neither includes a kernel.
 
-  test("brings up the site, and a second preview is empty", async () => {
-    symlinkSync(join(paths.pulumiHome, "plugins"), join(home, ".pulumi/plugins"));
-    // Pulumi takes the home directory from the user database.
-    environment["PULUMI_HOME"] = join(home, ".pulumi");
-    environment["PULUMI_CONFIG_PASSPHRASE"] = "a passphrase";
-    environment["PULUMI_SKIP_UPDATE_CHECK"] = "true";
-    const afterwards = `pulumi preview --expect-no-changes\nnpx croft status --stack home`;
-    // The arrow key selects "yes".
-    const confirmation = ["Do you want to perform this update?", "\x1b[A"] as const;
-    await type("datacentre", `${commandsOf(7)}${afterwards}`, confirmation);
-  });
+| host | MiB of memory | MiB of disk |
+| --- | --- | --- |
+${rows.join("\n")}
+`,
+  );
+});
+
+suiteTest("the site is rehearsed in the lab", async () => {
+  await LabSite.remove(stack);
+  // The lab's daemon must not start in the user's mount namespace.
+  const { HOME, PATH, CROFT_CACHE } = user.environment;
+  const type = (text: string) =>
+    inTerminal(`set -e; cd ~/datacentre\n${text}`, { ...process.env, HOME, PATH, CROFT_CACHE }, []);
+  onTestFinished(async () => void (await type("npx croft lab down")));
+  expect(await type(blocksOf("Rehearsing").join(""))).toContain("Stack home is up");
+});
+
+suiteTest("the package also installs from a Git URL", async () => {
+  const other = new NewUser();
+  onTestFinished(() => other.remove());
+  const install =
+    "mkdir datacentre; cd datacentre; npm install --prefix . --allow-git=root git+file://$HOME/croft";
+  await other.type(`git clone --quiet ${process.cwd()} croft; ${install}`);
+  const shown = await other.type("npx croft init home nuc=192.168.1.11; npx croft check", [
+    "[yes or no]",
+    "no",
+  ]);
+  expect(shown).toContain("stacks/home.yaml is valid");
 });

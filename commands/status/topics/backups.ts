@@ -112,6 +112,7 @@ function releaseProblems(survey: Survey): Problem[] {
     const note = facts[`sizes:${releaseSeries}${name}`];
     if ((note ?? facts[`cached:${name}`] ?? "") === "") {
       const own = listVolumes(survey).filter((one) => one.isClaim && one.release?.name === name);
+      if (own.length === 0 && release.mayBeStateless) return [];
       const sizes = own.length === 0 ? [undefined] : own.map(({ bytes }) => bytes);
       const lease = runningOperations(survey).get(name);
       const advice =

@@ -1,6 +1,7 @@
 import { planReleaseBackups } from "../../../components/backups/plan";
 import { releaseOfContainer } from "../../../components/health/cluster-objects";
 import { askedFor, type Problem, type Survey, type Topic } from "../../../components/health/topic";
+import { pathVolumes } from "../../../components/lifecycle/data/coverage";
 import { planAwaitedFolders, writablePaths } from "../../../components/releases/data/host-folders";
 import { unmountedProbe, unmountedProblems } from "../../../components/releases/live/unmounted";
 import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
@@ -18,7 +19,7 @@ import type { Host, Site } from "../../../inventory/site";
 import { command } from "../../../inventory/suggest";
 import { rows } from "../../../provider/text";
 import { statusScript } from "../script";
-import { describeSize, listVolumes, pathVolumes, type Volume } from "../volume-list";
+import { describeSize, listVolumes, type Volume } from "../volume-list";
 
 const CLAIMS = statusScript("report_claims");
 const PATHS = statusScript("report_paths");

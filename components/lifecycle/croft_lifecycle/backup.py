@@ -82,6 +82,8 @@ class Backup:
             raise Failure(
                 f"an interrupted restore, rollback, move or import has left {release.name} stopped; run that command again"
             )
+        if self.declared.may_be_stateless and not (self.upgrade or release.volumes() or release.deleted_claims()):
+            return self.note_stateless()
         was_ready = not release.unready()
         self.start()
         readers = NodeReaders(release.kubectl)
@@ -97,6 +99,14 @@ class Backup:
                 f"its volumes are backed up, but it is not ready {READY_SECONDS} s after its restart: {', '.join(unready)}"
             )
         print(f"{release.name} is backed up; it was stopped for {self.downtime:.0f} s.")
+
+    def note_stateless(self) -> None:
+        """Without a note of sizes, `status` would take the claims in its namespace for this release's, and miss a backup."""
+        note = self.settings.files["sizes"] / f"release@{self.release.name}"
+        note.parent.mkdir(exist_ok=True)
+        if not note.exists():
+            note.write_text("nothing 0 0\n")
+        print(f"{self.release.name} has no volume to back up.")
 
     def back_up(self, sources: Sources) -> None:
         if set(self.release.deleted_claims()) - set(sources.volumes):

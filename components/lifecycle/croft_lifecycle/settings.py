@@ -17,6 +17,7 @@ class ReleaseSettings:
     before: dict[str, str]
     allow: list[str]
     paths: list[str]
+    may_be_stateless: bool = False
 
 
 @dataclass(frozen=True)

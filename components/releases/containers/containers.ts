@@ -4,11 +4,12 @@ import { sortedEntries } from "../../../inventory/sorted-entries";
 import { dataStopSeconds, defaultStopSeconds } from "../../kubernetes/live/pods/stopping";
 import { type Build, buildOf, builtImage } from "../schema/build";
 import {
-  containerDefaults,
   type ContainerConfig,
+  containerDefaults,
   millicoresOf,
   secondsOf,
 } from "../schema/container";
+import { caVariables } from "./site-ca";
 
 export interface ContainerPort {
   readonly port: number;
@@ -68,6 +69,8 @@ export interface Container {
   readonly schedule?: string;
   /** Where it exposes metrics. @default absent: it is not scraped */
   readonly metrics?: { readonly port: number; readonly path: string };
+  /** Whether it mounts the `caBundle`. */
+  readonly trustSiteCa?: true;
   /** @default absent: any worker */
   readonly host?: string;
 }
@@ -117,7 +120,8 @@ function containerOf(
     ...(build && { build }),
     entrypoint: config.entrypoint ?? [],
     command: config.command ?? [],
-    environment: asStrings(config.environment),
+    environment: asStrings({ ...(config.trustSiteCa && caVariables), ...config.environment }),
+    ...(config.trustSiteCa && { trustSiteCa: true }),
     files: config.files ?? {},
     ports: portsOf([...pagePorts, ...(config.ports ?? [])]),
     volumes: sortedEntries(config.volumes ?? {}).map(([mountPath, written]) => {

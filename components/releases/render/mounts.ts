@@ -7,6 +7,7 @@ import {
   isWithin,
   shortHash,
 } from "../containers/containers";
+import { caBundle } from "../containers/site-ca";
 import { filled, literally, type Surroundings, type Values } from "./values";
 
 /** A key of a Secret, in which the reader of a preview recognises the file. */
@@ -68,6 +69,7 @@ export function mountsOf(container: Container, around: Surroundings): Mount[] {
       name: `tmpfs-${shortHash(name + mountPath)}`,
       mountPath,
     })),
+    ...(container.trustSiteCa ? [caMount] : []),
     ...devices.flatMap((path) => {
       const type = deviceTypes.find(([pattern]) => pattern.test(path))?.[1];
       return type === undefined ? [] : [{ source: { hostPath: { path, type } }, mountPath: path }];
@@ -84,6 +86,12 @@ const deviceTypes: readonly (readonly [RegExp, string])[] = [
   [/^\/dev\/disk\/by-\w+\/./, "BlockDevice"],
   [/^\/dev\/(dri|snd|dvb|bus\/usb)$/, "Directory"],
 ];
+
+const caMount: Mount = {
+  source: { hostPath: { path: caBundle.onHost, type: "File" } },
+  mountPath: caBundle.inContainer,
+  readOnly: true,
+};
 
 export const hostRoot: Mount = {
   source: { hostPath: { path: "/" } },

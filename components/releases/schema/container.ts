@@ -3,9 +3,9 @@ import { parseImage } from "../../../inventory/image-reference";
 import { shown } from "../../../inventory/one-line";
 import { absolutePath, dnsLabel, labelPattern, text } from "../../../inventory/schema/texts";
 import { longestStopSeconds } from "../../kubernetes/live/pods/stopping";
-import { buildField } from "./build";
 import { capability } from "../containers/capabilities";
 import { parseSchedule } from "../containers/schedule";
+import { buildField } from "./build";
 
 export const containerDefaults = { memory: "1Gi", replicas: 1, metricsPath: "/metrics" } as const;
 
@@ -92,11 +92,7 @@ const stopTimeout = numberOrText(
 
 const volume = z.union(
   [
-    text((value) =>
-      value.startsWith("/")
-        ? `${shown(value)} is a folder, not a size; write { path: ${shown(value)} }`
-        : sizeReason(value),
-    ),
+    text(sizeReason),
     z.strictObject({
       size: text(sizeReason).optional(),
       name: dnsLabel.optional(),
@@ -159,6 +155,13 @@ export const containerFields = {
       "Contents of small read-only files, by path in the container. They may contain `$(secret:NAME)`.",
     )
     .meta({ examples: [{ "/etc/motd": "Welcome" }] }),
+  trustSiteCa: z
+    .boolean()
+    .optional()
+    .describe(
+      "Makes the container [trust the site's own CA](web.md#trusting-the-ca-in-containers), besides the public ones.",
+    )
+    .meta({ default: false, examples: [true] }),
   ports: z
     .array(port)
     .optional()

@@ -2,6 +2,9 @@ import type { Draft } from "../../../inventory/draft";
 import { type Finding, pathText } from "../../../inventory/fault";
 import { labelReason } from "../../../inventory/schema/texts";
 import { didYouMean } from "../../../inventory/suggest";
+import { hostNetwork, isWithin } from "../containers/containers";
+import { containerFields } from "../schema/container";
+import { composeHabitFindings } from "./compose-habits";
 import {
   type DraftContainer,
   draftContainers,
@@ -9,8 +12,6 @@ import {
   found,
   hasSource,
 } from "./drafts";
-import { containerFields } from "../schema/container";
-import { hostNetwork, isWithin } from "../containers/containers";
 import { jobFindings } from "./jobs";
 import { pageFindings } from "./pages";
 import { isGuest, podFindings, podMembers } from "./pods";
@@ -36,6 +37,7 @@ export function containerFindings(draft: Draft): Finding[] {
           missingImage,
       ),
       ...podFindings(draft, container, containers),
+      ...composeHabitFindings(container),
       ...jobFindings(draft, container, containers),
       ...hostFindings(draft, container, containers),
       ...Object.keys(container.config.environment ?? {}).flatMap((name) =>
@@ -117,7 +119,7 @@ function hostFindings(
   if (host !== undefined)
     return found(
       path,
-      !workers.includes(host) &&
+      ![...workers, draft.inventory.volumes?.defaultHost].includes(host) &&
         `${host} is not a host with the role worker; ${didYouMean(host, workers)}`,
     );
   const [local] = podMembers(container, all)

@@ -11,7 +11,7 @@ import {
 import { join } from "node:path";
 import { cacheFolder, packageRoot } from "../../paths";
 import type { Progress } from "../../progress";
-import { debianSources } from "../../twin/debian-sources";
+import { debianSources, expirySetting } from "../../twin/debian-sources";
 import { type DebianRelease, expiryHooks } from "../../twin/recipe";
 import { run } from "../../twin/run";
 import { searchPath, writeLayout } from "./layout";
@@ -135,8 +135,7 @@ export async function buildCephImage(wanted: string, progress: Progress): Promis
     progress(`ceph image: installing Ceph on Debian ${release} (about a minute)`);
     const rootfs = join(work, "rootfs.tar");
     // No part of the recipe, since it leaves no trace in the image.
-    const expiry = await run("apt-config", ["dump", "Acquire::Check-Valid-Until"]);
-    const args = [...rootfsArguments(source), ...expiryHooks(expiry.stdout)];
+    const args = [...rootfsArguments(source), ...expiryHooks(await expirySetting())];
     await run("mmdebstrap", [...args, release, rootfs, "-"], {
       input: debianSources(release),
       timeoutSeconds: 1200,

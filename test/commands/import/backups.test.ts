@@ -1,25 +1,5 @@
 import { expect, test } from "vitest";
-import { withReleaseBackup } from "../../../commands/import/backups";
 import { imported } from "../../support/compose";
-
-test.each([
-  [
-    "backups:\n  to: a # far\n\n# next\nweb: {}\n",
-    "backups:\n  to: a # far\n  releases: { shop: {} }\n\n# next\nweb: {}\n",
-  ],
-  ["backups:\n  to: a", "backups:\n  to: a\n  releases: { shop: {} }\n"],
-  ["backups: { to: a }\n", "backups: { to: a, releases: { shop: {} } }\n"],
-  ["backups:\n  releases: {}\n", "backups:\n  releases: { shop: {} }\n"],
-  [
-    "backups:\n  releases: { wiki: {} } # one\n",
-    "backups:\n  releases: { wiki: {}, shop: {} } # one\n",
-  ],
-  [
-    "backups:\r\n  releases:\r\n    wiki:\r\n      before: { db: x }\r\n  to: a\r\n",
-    "backups:\r\n  releases:\r\n    wiki:\r\n      before: { db: x }\r\n    shop: {}\r\n  to: a\r\n",
-  ],
-  ["web: {}\n", undefined],
-])("%j becomes %j", (text, edited) => expect(withReleaseBackup(text, "shop")).toBe(edited));
 
 test.each([
   ["backups and a volume", "[data:/data]", { to: "ssh://u@box.example.com/./home" }, true],

@@ -3,7 +3,6 @@
  */
 import { describe, expect, test } from "vitest";
 import { interpolate, parseEnv, unset } from "../../../commands/import/compose/variables";
-import { withRelease } from "../../../commands/import/render";
 import { alone, imported, plain } from "../../support/compose";
 
 const [image, service] = ["a:1", "shop"];
@@ -303,22 +302,4 @@ describe("bad input", () => {
     ["a: { ports: [80] }", "services.a: it has no image"],
     ["a_b: { image: a }\n  a-b: { image: a }", "would be called a-b, as a_b is"],
   ])("%j", (services, message) => expect(() => imported(services)).toThrow(message));
-});
-
-describe("the inventory's layout", () => {
-  const added = "  new:\n    image: a:1\n";
-  test.each([
-    ["site:   x # mine", `site:   x # mine\n\nreleases:\n${added}`],
-    ["releases: {} # none\nweb: 1\n", `releases: # none\n${added}web: 1\n`],
-    [
-      "releases:\n  a: {x: 1}\n# off\n\n  b: 2\n  # c: 3\n\n# Web\nweb: 1\n",
-      `releases:\n  a: {x: 1}\n# off\n\n  b: 2\n  # c: 3\n${added}\n# Web\nweb: 1\n`,
-    ],
-    ["releases:\r\n    a: 1\r\n", "releases:\r\n    a: 1\r\n    new:\r\n        image: a:1\r\n"],
-  ])("%j stays", (before, after) => expect(withRelease(before, "new", { image })).toBe(after));
-
-  test("braces are not edited", () =>
-    expect(() => withRelease("releases: { a: 1 }\n", "new", { image })).toThrow(
-      "cannot be edited safely",
-    ));
 });

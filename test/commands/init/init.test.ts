@@ -4,10 +4,10 @@ import { tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { parseMachine, parseInit } from "../../../commands/init/command";
+import { type InitArgs, parseInit, parseMachine } from "../../../commands/init/arguments";
 import { projectFiles, siteFiles } from "../../../commands/init/files";
 import { completed, gatherFacts } from "../../../commands/init/survey";
-import { type InitArgs, writeSite } from "../../../commands/init/write";
+import { writeSite } from "../../../commands/init/write";
 import { layers } from "../../../components/layers";
 import { readSite } from "../../../inventory/read";
 import type { Site } from "../../../inventory/site";
@@ -118,7 +118,7 @@ test("what the owner has said counts, and a storage host gives all its empty dis
 });
 
 test.each([
-  ["a", "a is not a machine; write it as HOST=[USER@]ADDRESS[,ATTRIBUTE...]"],
+  ["a=", "a= is not a machine; write it as [HOST=][USER@]ADDRESS[,ATTRIBUTE...]"],
   ["a=1.2.3.4,wroker", "a: wroker is unknown; did you mean worker?"],
 ])("%s is refused", (text, reason) => expect(() => parseMachine(text)).toThrow(reason));
 

@@ -3,10 +3,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { parseInit } from "../../../commands/init/command";
+import { type InitArgs, parseInit } from "../../../commands/init/arguments";
 import { type Files, projectFiles } from "../../../commands/init/files";
 import { switchToTypeScript } from "../../../commands/init/typescript";
-import { type InitArgs, writeSite } from "../../../commands/init/write";
+import { writeSite } from "../../../commands/init/write";
 import { runsTypeScript } from "../../../inventory/project";
 
 const root = join(__dirname, "../../..");

@@ -6,7 +6,7 @@ import { maas } from "../../../commands/maas/maas";
 import { maasSiteOf } from "../../../commands/maas/site";
 import { MaasClient } from "../../../devices/maas/client";
 import { remarks } from "../../../devices/maas/remarks";
-import { withHostField } from "../../../inventory/edit";
+import { withValues } from "../../../inventory/edit";
 import { InventoryError } from "../../../inventory/inventory-error";
 import { parseHostKey } from "../../../provider/ssh/host-key";
 import { MaasSimulator } from "../../devices/maas/simulator";
@@ -57,7 +57,7 @@ async function does(args: string, { key = simulator.key, reply = "yes" } = {}): 
     say: (line) => lines.push(line),
     ask: () => Promise.resolve(reply),
     makeHostKey,
-    write: (...field) => void (text = withHostField(text, ...field)),
+    write: (host, field, value) => void (text = withValues(text, [["hosts", host, field], value])),
     converge: async () => ((converged += 1), true),
     pause: () => Promise.resolve(),
   });

@@ -104,7 +104,7 @@ ${more.inner ? `    hostKey: ${more.inner}\n` : ""}${more.extra ?? ""}mesh: { ki
   });
 
   // Broken by: taking silence, or anything but yes, for consent.
-  test.each(["", "y", "no", "yes please"])("the answer %j means no", async (answer) => {
+  test.each(["", "n", "no", "yes please"])("the answer %j means no", async (answer) => {
     const text = inventory();
     const { complete, said, written } = await run(text, ["gate"], [answer]);
     expect([complete, written]).toEqual([false, text]);

@@ -74,7 +74,7 @@ test.each([
     `stacks/home.yaml has no releases.db.programs.db.image; write there: ${repository}:11.8`,
   ],
   [
-    '\n  db: { image: "maria\\x64b:11.4" }\n',
+    "\n  db:\n    ? image # at: one\n    : mariadb:11.4\n",
     "releases.db.image cannot be edited safely; write there by hand: mariadb:11.8",
   ],
 ])("nothing is written if the image cannot be: %j", (releases, message) => {
@@ -99,10 +99,10 @@ test("the inventory stays if the lock file cannot be written, and the same call 
 
 test.each([
   ["build: ../toy # mine", "build: { context: ../toy, pin: PIN } # mine"],
-  ["build: { context: . }", "build: { pin: PIN, context: . }"],
+  ["build: { context: . }", "build: { context: ., pin: PIN }"],
   [
     "build:\n      # mine\n      context: .",
-    "build:\n      # mine\n      pin: PIN\n      context: .",
+    "build:\n      # mine\n      context: .\n      pin: PIN",
   ],
   ["build: { context: ., pin: src-aaaaaaaaaaaa }", "build: { context: ., pin: PIN }"],
   ["programs: { toy: { build: . } }", "programs: { toy: { build: { context: ., pin: PIN } } }"],

@@ -74,24 +74,19 @@ export const cases = faultCases("the text", [
       ["namespace: visits", "namespace: &name visits"],
       ["greeting: hello", "greeting: *name"],
     ],
-    faults: [
-      "site.yaml:61:22 releases.visits.namespace: anchors (&) are not supported; write the value out where it is used",
-      "site.yaml:65:17 releases.visits.values.greeting: aliases (*) are not supported; write the value out",
-    ],
+    faults: [],
   },
   {
     title: "an alias of nothing",
     edits: [["greeting: hello", "greeting: *nothing"]],
     faults: [
-      "site.yaml:65:17 releases.visits.values.greeting: aliases (*) are not supported; write the value out",
+      "site.yaml:65:17 releases.visits.values.greeting: there is no anchor &nothing above; write the value out, in quotes if it begins with *",
     ],
   },
   {
     title: "a merge key",
     edits: [["greeting: hello", "<<: { a: 1 }"]],
-    faults: [
-      "site.yaml:65:7 releases.visits.values.<<: merge keys are not supported; write the fields out",
-    ],
+    faults: [],
   },
   {
     title: "a tag",

@@ -89,6 +89,10 @@ const elsewhere: readonly Step[] = [
 const here: readonly Step[] = [
   [/^is unknown; did you mean (\w+)\?/, (o, key) => o.rename(key)],
   [/; rename it (?:.* like|to) (\S+)$/, (o, key) => o.rename(key)],
+  [
+    /; (?:replace the entry )?with `(\S+): (.*)` if/,
+    (o, key, value) => [o.remove(), o.type(value, [...o.around, key])],
+  ],
   [/; write (\{.*\})$/, (o, mapping) => o.type(mapping)],
   [/; did you mean (\S+)\?/, (o, value) => o.respell(String(parse(value)))],
   [/; write (\S+) wherever this name appears/, (o, name) => o.respell(name)],

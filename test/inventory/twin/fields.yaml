@@ -124,6 +124,7 @@ noOutsideAddress:
   - nfs.host
   - nfs.mountPoint
   - volumes.class
+  - volumes.defaultHost
   - volumes.erase
   - volumes.abandon
   - registries.*.username
@@ -151,6 +152,7 @@ noOutsideAddress:
   - releases.*.capabilities.add
   - releases.*.capabilities.drop
   - releases.*.readOnlyRoot
+  - releases.*.trustSiteCa
   - releases.*.tmpfs.*
   - releases.*.stopTimeout
   - releases.*.host
@@ -175,6 +177,7 @@ noOutsideAddress:
   - releases.*.after
   - builds.hosts
   - web.domain
+  - web.startPage
   - web.acme.authority
   - web.fromInternet
   - web.from
@@ -195,6 +198,7 @@ noOutsideAddress:
   - backups.hostKey
   - backups.repositories.*.hostKey
   - backups.folders
+  - backups.allReleases
   - backups.copyTo.bucket
   - backups.copyTo.region
   - scripts.*.hosts

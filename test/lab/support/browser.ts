@@ -1,5 +1,5 @@
 /** Debian's Chromium without a window, for what only a browser shows: logins, cookies, redirects and trust in the site's CA. */
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium, type Page } from "playwright-core";
@@ -10,9 +10,11 @@ import { run } from "../../../lab/twin/run";
 /** How a device in the home network finds and trusts a site's web apps. */
 export interface BrowserArgs {
   /** `web.domain`. No name outside it resolves. */
-  readonly domain: string;
+  readonly domain?: string;
   /** What the names in the domain resolve to: a load balancer, or the only worker. */
-  readonly address: string;
+  readonly address?: string;
+  /** In place of those two: a command that runs Chromium with a resolver that knows the names. */
+  readonly launcher?: string;
   /** The root certificate as PEM: the stack output `webAuthority`. @default absent: for plain HTTP */
   readonly authority?: string;
 }
@@ -23,7 +25,7 @@ export interface BrowserArgs {
  * @throws Error of `use`, with the URL and the text of the tab at that moment
  */
 export async function withBrowser<T>(
-  { domain, address, authority }: BrowserArgs,
+  { domain, address, launcher = "", authority }: BrowserArgs,
   use: (page: Page) => Promise<T>,
 ): Promise<T> {
   await ensureWorkstation(stderrProgress(), [
@@ -33,10 +35,14 @@ export async function withBrowser<T>(
   const home = mkdtempSync(join(tmpdir(), "croft-browser-"));
   try {
     if (authority !== undefined) await trust(authority, home);
+    const executablePath = join(home, "chromium");
+    writeFileSync(executablePath, `#!/bin/sh\nexec ${launcher} /usr/bin/chromium "$@"\n`, {
+      mode: 0o755,
+    });
     const browser = await chromium.launch({
-      executablePath: "/usr/bin/chromium",
+      executablePath,
       env: { PATH: process.env["PATH"], HOME: home },
-      args: [`--host-resolver-rules=MAP *.${domain} ${address}, MAP * ~NOTFOUND`],
+      args: launcher ? [] : [`--host-resolver-rules=MAP *.${domain} ${address}, MAP * ~NOTFOUND`],
     });
     try {
       const page = await browser.newPage();

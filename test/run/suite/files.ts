@@ -34,7 +34,8 @@ const table: Record<Needs, { gate: string; rest: string }> = {
       5-data-guards 5-library-and-jobs 5-local-volumes 5-logs-and-metrics 5-operation-pairs 5-release-backups
       5-scripts 7-access 7-foreign-ingress 7-mesh-migration 9-first-site`,
     rest: `1-application-life 2-host-kinds 5-docker-migration 5-parallel-releases 5-routes-and-clients 5-single-node
-      5-slow-images 6-lockout 6-transient-units 7-ipv6-mesh 8-expired-certificates 9-released-rollback`,
+      5-slow-images 6-lockout 6-transient-units 7-ipv6-mesh 8-expired-certificates 9-fresh-machines
+      9-released-rollback 9-ubuntu-userland`,
   },
   alone: {
     gate: "7-ups",

@@ -1,3 +1,4 @@
+. ../../memory-cgroup.sh
 . ../../../../provider/systemd.sh
 
 # Facts about the SSH server of this connection, which is the ancestor process that init has started:
@@ -63,14 +64,8 @@ read_machine() {
   fact memory "$(sed -n 's/^MemTotal: *\([0-9]*\) kB$/\1/p' /proc/meminfo)"
   fact now "$(date +%s)"
   fact init "$(cat /proc/1/comm)"
-  if grep -qw memory /sys/fs/cgroup/cgroup.controllers 2>/dev/null || [ -d /sys/fs/cgroup/memory ]; then
-    fact cgroups yes
-  fi
-  # Of a Raspberry Pi; the last one counts. Where the file has moved, one in the old place may contain only a note about
-  # that.
-  for file in /boot/cmdline.txt /boot/firmware/cmdline.txt /boot/firmware/current/cmdline.txt; do
-    if [ -f "$file" ]; then fact command_line "$file"; fi
-  done
+  if has_memory_cgroup; then fact cgroups yes; fi
+  fact command_line "$(command_line_file)"
   fact page "$(getconf PAGE_SIZE)"
   # After an error of its disk, ext4 of Linux 6.15 and later refuses writes while it is still mounted "rw".
   halted=$(awk '$4 ~ /emergency_ro/ { printf " %s ", $2 }' /proc/mounts)

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { Upstream } from "../../../../artifacts/upstream";
+import { unpackCondaPackage } from "../../../toolchain/conda-forge";
 import { sha256OfFile } from "../../../toolchain/hash";
 import { run } from "../../../twin/run";
 import type { Downloads } from "./recipe";
@@ -40,5 +41,16 @@ export const wheels = (list: string): Downloads => ({
       ],
       { timeoutSeconds: 1800 },
     );
+  },
+});
+
+/** Unpacked below /usr/local. @param list lines of a SHA-256, a name, a version and a build string */
+export const condaPackages = (list: string): Downloads => ({
+  origin: "conda-forge",
+  list,
+  async fetch(file, tree) {
+    const lines = readFileSync(file, "utf8").matchAll(/^(\w+) +(\S+) (\S+) (\S+)$/gm);
+    for (const [, sha256 = "", name = "", version = "", build = ""] of lines)
+      await unpackCondaPackage({ name, version, build, sha256 }, join(tree, "usr/local"));
   },
 });

@@ -1,12 +1,28 @@
 import type { ArtifactRow } from "../../../../artifacts/catalogue";
+import { startPageImage } from "../../../../artifacts/versions";
+import { taggedImage } from "../../../../inventory/image-reference";
 import { goBinary } from "../../../toolchain/go-binaries";
 import { searchPath } from "../layout";
-import { jars, wheels } from "./downloads";
+import { condaPackages, jars, wheels } from "./downloads";
 import type { ApplicationRecipe } from "./recipe";
 
 const java = ["openjdk-21-jre-headless", "kcat"];
 const python = ["python3", "python3-pymysql", "libstdc++6"];
 const postgresData = "/var/lib/postgresql/data";
+
+const gitea = (version: string): ApplicationRecipe => ({
+  image: `docker.gitea.com/gitea:${version}-rootless`,
+  packages: ["bash", "git"],
+  programs: { "usr/local/bin/docker-entrypoint.sh": "gitea.sh" },
+  user: { name: "git", id: 1000, folders: ["var/lib/gitea", "etc/gitea"] },
+  downloads: condaPackages(`gitea-${version}.txt`),
+  start: {
+    entrypoint: ["/usr/local/bin/docker-entrypoint.sh"],
+    env: [searchPath, "HOME=/var/lib/gitea/git", "GITEA_WORK_DIR=/var/lib/gitea"],
+    volumes: ["/etc/gitea", "/var/lib/gitea"],
+    user: "1000:1000",
+  },
+});
 
 /** Each has the entry point, variables, paths and user of the official image, as far as Croft's examples use them. */
 export const applicationRecipes = {
@@ -73,6 +89,14 @@ export const applicationRecipes = {
       user: "65534",
     },
   },
+  busybox: {
+    image: taggedImage(startPageImage),
+    packages: [],
+    programs: {},
+    start: { cmd: ["sh"] },
+  },
+  gitea: gitea("1.25.5"),
+  olderGitea: gitea("1.25.4"),
   // The lab's own, so there is no official one.
   guestbook: {
     image: "croft.internal/guestbook:1.0.0",

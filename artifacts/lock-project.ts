@@ -1,0 +1,84 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import type { Workspace } from "../inventory/pulumi-cli";
+import { UsageError } from "../inventory/usage-error";
+import type { ArtifactRow } from "./catalogue";
+import { downloadChart } from "./chart-download";
+import { keepCharts } from "./charts";
+import { readImage } from "./image-config";
+import { lockImages } from "./images";
+import { learn, learnHash } from "./learn";
+import { parseLock, renderLock, rowKey } from "./lock";
+import { loginsOfStacks } from "./logins";
+import { Registries, registryAt, splitReference } from "./registry";
+import { chartsOfStacks, isUsedBy, statedByStacks, versionsOf, wantedRows } from "./stated";
+import { patientUpstream } from "./upstream";
+
+export interface Locked {
+  /** "artifacts/lock.yaml: 50 rows, 2 new" */
+  readonly summary: string;
+  /** A line for each artifact that could not be read. */
+  readonly problems: readonly string[];
+  /** Whether everything that an inventory uses has its hash. */
+  readonly isComplete: boolean;
+}
+
+/** Brings a lock file and the project's charts in line with the inventories of all stacks. @throws UsageError if that file has faults */
+export async function lockProject(
+  file: string,
+  workspace: Workspace,
+  progress: (line: string) => void,
+): Promise<Locked> {
+  const { project } = workspace;
+  const { rows: known, faults } = existsSync(file)
+    ? parseLock(readFileSync(file, "utf8"))
+    : { rows: [], faults: [] };
+  if (faults.length > 0)
+    throw new UsageError(faults.map(({ path, reason }) => `${file} ${path}: ${reason}`).join("\n"));
+  const upstream = patientUpstream();
+  const registries = new Registries(loginsOfStacks(workspace));
+  const fetchHash = async (row: ArtifactRow) => {
+    await upstream.reach(
+      row.kind === "image" ? registryAt(splitReference(row.source).host) : row.source,
+    );
+    return learnHash(row, upstream, registries);
+  };
+  const sites = statedByStacks(project);
+  const wanted = wantedRows(sites);
+  const learned = await learn(known, fetchHash, wanted);
+  const images = await lockImages(
+    known,
+    sites.flatMap((site) => versionsOf(site).images ?? []),
+    async (repository, reference) => {
+      await upstream.reach(registryAt(repository.split("/")[0]!));
+      progress(`reading ${repository}`);
+      return readImage(registries, repository, reference);
+    },
+  );
+  const charts = await keepCharts(project, known, chartsOfStacks(project), (chart) =>
+    downloadChart(chart, registries),
+  );
+  const rows = [...learned.rows, ...images.rows, ...charts.rows];
+  const missed = [...learned.missed, ...images.missed, ...charts.missed];
+  // If there are no rows, an absent file stays absent: an empty one would look intentional.
+  if (rows.length > 0) {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, renderLock(rows));
+  }
+  const fresh = rows.filter((row) => !known.includes(row)).length;
+  // These are locked in advance where possible, so that adding their layer needs no new hashes.
+  const unused = wanted.filter((row) => !sites.some((site) => isUsedBy(site, row))).map(rowKey);
+  const isNeeded = (line: string) => !unused.some((key) => line.startsWith(`${key}: `));
+  return {
+    summary: `${file}: ${rows.length} rows, ${fresh} new`,
+    problems: [
+      ...missed.map(
+        (line) => `no hash for ${line}${isNeeded(line) ? "" : " (no inventory uses it yet)"}`,
+      ),
+      ...images.unread.map(
+        (line) => `warning: the architectures and volumes stay unchecked for ${line}`,
+      ),
+    ],
+    isComplete: !missed.some(isNeeded),
+  };
+}

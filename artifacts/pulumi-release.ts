@@ -1,0 +1,39 @@
+import { createHash } from "node:crypto";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { basename, join } from "node:path";
+import type { Upstream } from "./upstream";
+import { workstationVersions } from "./versions";
+
+/** The archive with Pulumi's CLI, and the file with its SHA-256. Pulumi names platforms and processors as Node.js does. */
+export function pulumiRelease(platform: string, processor: string) {
+  const { pulumi: version } = workstationVersions;
+  const folder = `https://github.com/pulumi/pulumi/releases/download/v${version}`;
+  return {
+    url: `${folder}/pulumi-v${version}-${platform}-${processor}.tar.gz`,
+    checksum: `${folder}/pulumi-${version}-checksums.txt`,
+  };
+}
+
+/** Puts the CLI and its language hosts into a folder. @throws Error if the download fails, or has another hash */
+export async function installPulumi(
+  folder: string,
+  upstream: Pick<Upstream, "checksum" | "download">,
+): Promise<void> {
+  const { url, checksum } = pulumiRelease(process.platform, process.arch);
+  const expected = await upstream.checksum(checksum, basename(url));
+  mkdirSync(folder, { recursive: true });
+  const work = mkdtempSync(join(folder, ".download-"));
+  try {
+    const file = join(work, basename(url));
+    await upstream.download(url, file);
+    const actual = createHash("sha256").update(readFileSync(file)).digest("hex");
+    if (actual !== expected) throw new Error(`${url} has the SHA-256 ${actual}, not ${expected}`);
+    await (await import("tar")).extract({ file, cwd: work });
+    // `pulumi` itself comes last, so an interrupted installation counts as none.
+    const others = readdirSync(join(work, "pulumi")).filter((name) => name !== "pulumi");
+    for (const name of [...others, "pulumi"])
+      renameSync(join(work, "pulumi", name), join(folder, name));
+  } finally {
+    rmSync(work, { recursive: true });
+  }
+}

@@ -1,0 +1,75 @@
+import { architectures, roles } from "../../inventory/schema/host";
+import { didYouMean } from "../../inventory/suggest";
+import { parseLine, UsageError, yesOption } from "../command-line";
+import type { NewHost } from "./files";
+
+export const form = "[HOST=][USER@]ADDRESS[,ATTRIBUTE...]";
+
+/** A machine on the command line. Its `address` may be an alias in the SSH configuration, and its `name` may be empty. */
+export type Machine = Pick<
+  NewHost,
+  "name" | "address" | "user" | "architecture" | "roles" | "disks"
+>;
+
+export interface InitArgs {
+  /** Name of the site and of its stack. */
+  readonly site: string;
+  /** Empty if none is named. */
+  readonly machines: readonly Machine[];
+  /** Whether the program is to be an index.ts. */
+  readonly typescript: boolean;
+  /** A destination, or "none". @default absent: the user is asked */
+  readonly backups?: string;
+  readonly yes?: boolean;
+}
+
+/** The command line that only switches an existing project to TypeScript. */
+export interface SwitchArgs {
+  readonly typescript: true;
+}
+
+/** Parses one machine argument. @throws UsageError */
+export function parseMachine(text: string): Machine {
+  const [, name = "", user, address, rest = ""] =
+    /^(?:([^=,]+)=)?(?:([^@,=]+)@)?([^,=@\s]+)(?:,(.*))?$/.exec(text) ?? [];
+  if (address === undefined) throw new UsageError(`${text} is not a machine; write it as ${form}`);
+  const given = rest.split(",").filter((attribute) => attribute !== "");
+  const known: readonly string[] = [...roles, ...architectures];
+  const invalid = given.find(
+    (attribute) => !known.includes(attribute) && !attribute.startsWith("/dev/"),
+  );
+  if (invalid !== undefined)
+    throw new UsageError(
+      `${name || address}: ${invalid} is unknown; ${didYouMean(invalid, known)}`,
+    );
+  const architecture = architectures.find((one) => given.includes(one));
+  return {
+    name,
+    address,
+    ...(user === undefined ? {} : { user }),
+    ...(architecture === undefined ? {} : { architecture }),
+    roles: roles.filter((role) => given.includes(role)),
+    disks: given.filter((attribute) => attribute.startsWith("/dev/")),
+  };
+}
+
+/** @throws UsageError */
+export function parseInit(line: readonly string[]): InitArgs | SwitchArgs {
+  const { values, positionals } = parseLine(line, {
+    typescript: { type: "boolean" },
+    backups: { type: "string" },
+    ...yesOption,
+  });
+  const { typescript = false, backups, yes } = values;
+  const [site, ...machines] = positionals;
+  if (site === undefined && typescript) return { typescript };
+  if (site === undefined || /[=@]/.test(site))
+    throw new UsageError("the site's name is missing; write one like home");
+  return {
+    site,
+    machines: machines.map(parseMachine),
+    typescript,
+    ...(backups && { backups }),
+    ...(yes && { yes }),
+  };
+}

@@ -1,0 +1,105 @@
+import { lookup } from "node:dns/promises";
+import { userInfo } from "node:os";
+import { isLoopback, isPublic, parseAddress } from "../../inventory/network";
+import type { HostAccess } from "../../provider/access";
+import { sshConfigOf } from "../../provider/ssh/config";
+import { CredentialsError, UnreachableError } from "../../provider/ssh/errors";
+import type { Pool } from "../../provider/ssh/pool";
+import { UsageError } from "../command-line";
+import type { CommandContext } from "../run";
+import type { Machine } from "./arguments";
+import type { NewHost } from "./files";
+import { confirmedHostKey } from "./host-key";
+import { type Facts, nameOf, parseFacts, unfitness } from "./plan";
+import { machineScript } from "./script";
+import { SystemSsh } from "./system-ssh";
+
+/** A machine that the user's `ssh` has logged in to. */
+export interface Inspected {
+  readonly given: Machine;
+  readonly host: NewHost;
+  readonly access: HostAccess;
+  readonly facts: Facts;
+  /** Whether Croft's own SSH client can log in. */
+  readonly acceptsKey: boolean;
+  readonly ssh: SystemSsh;
+}
+
+/** Reads a machine, and changes nothing. The caller closes its `ssh`. @param earlier the machines before it @throws Error */
+export async function inspect(
+  given: Machine,
+  earlier: readonly Inspected[],
+  pool: Pool,
+  context: CommandContext,
+): Promise<Inspected> {
+  const { address: destination } = given;
+  const config = await sshConfigOf(destination, given.user ? ["-l", given.user] : [], context.env);
+  const { hostname: address, port, proxy } = config;
+  // The default user of HOST=ADDRESS is root, as in the inventory.
+  const user =
+    given.user ?? (given.name && config.user === userInfo().username ? "root" : config.user);
+  const jump = earlier.find(
+    (one) => one.given.address === proxy?.replace(/^.*@|:\d+$/g, ""),
+  )?.access;
+  const route = {
+    host: given.name || destination,
+    address,
+    port,
+    user,
+    hostKey: "",
+    ...(jump && { jump }),
+  };
+  const keys = new Map(earlier.map(({ access }) => [access.host, access.hostKey]));
+  const hostKey = await confirmedHostKey(route, config, keys, pool, context).catch(
+    (error: Error) => {
+      if (proxy === undefined || error instanceof UsageError) throw error;
+      throw new UsageError(
+        `${error.message}\nssh reaches ${destination} through ${proxy}. Croft can only use a jump host that is part of the site ` +
+          "and has your key already; name it before this machine",
+      );
+    },
+  );
+  const ssh = new SystemSsh(destination, { ...route, hostKey }, config, context);
+  try {
+    const facts = parseFacts(await ssh.read("the login", machineScript("inspect")));
+    const fault = unfitness(given, facts);
+    if (fault !== undefined) throw new UsageError(`${destination} ${fault}`);
+    const name = nameOf(given, facts, [...keys.keys()]);
+    const access = { ...route, host: name, hostKey };
+    const host = {
+      ...{ ...given, name, user, hostKey, architecture: facts.architecture },
+      ...(await addressesOf(address, facts)),
+      ...(port !== 22 && { port }),
+      ...(jump && { jump: jump.host }),
+    };
+    return { given, host, access, facts, ssh, acceptsKey: await canLogIn(access, pool) };
+  } catch (error) {
+    ssh.close();
+    throw error;
+  }
+}
+
+/** DNS records need an IP address, and one that the other hosts reach too. */
+async function addressesOf(
+  hostname: string,
+  facts: Facts,
+): Promise<Pick<NewHost, "address" | "ssh">> {
+  if (parseAddress(hostname) && !isLoopback(hostname)) return { address: hostname };
+  const resolved = await lookup(hostname, 4).then(
+    ({ address }) => address,
+    () => hostname,
+  );
+  return { address: isPublic(resolved) ? resolved : facts.address || resolved, ssh: hostname };
+}
+
+async function canLogIn(access: HostAccess, pool: Pool): Promise<boolean> {
+  try {
+    await pool.connect(access, false);
+    return true;
+  } catch (error) {
+    const isRefused =
+      error instanceof UnreachableError && error.message.includes("none of our keys");
+    if (isRefused || error instanceof CredentialsError) return false;
+    throw error;
+  }
+}

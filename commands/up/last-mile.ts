@@ -1,0 +1,101 @@
+import { spawnSync } from "node:child_process";
+import { lookup } from "node:dns/promises";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { get } from "node:https";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { planDns } from "../../components/dns/plan";
+import { planWeb, webAppRoutes } from "../../components/web/plan";
+import type { Site } from "../../inventory/site";
+import type { CommandContext } from "../run";
+import { authorityFile, renderLastMile } from "./render";
+
+/** Traefik needs a moment to load a new route and its certificate. */
+const READY_SECONDS = 30;
+
+/** The trusted CAs of Debian and Arch, and of Fedora. Node.js has a list of its own, which no other application uses. */
+const systemBundles = ["/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt"];
+
+/** Tests the start page, or else the first web app, from this workstation, and prints what is missing. @param state as exported */
+export async function lastMile(
+  site: Site,
+  state: string,
+  { project, say }: CommandContext,
+): Promise<void> {
+  const [route] = webAppRoutes(site);
+  if (route === undefined) return;
+  const { host, path = "" } = route;
+  const authority = authorityIn(state);
+  const address =
+    planDns(site)?.records.find(({ name }) => name === host)?.addresses[0] ?? planWeb(site)!.front;
+  const ask = (at: string, ca = authority) => failureOf(at, host, path, ca);
+  const deadline = Date.now() + READY_SECONDS * 1000;
+  const resolved = await lookup(host).then(
+    (found) => found.address,
+    () => undefined,
+  );
+  let resolves: boolean, failure: string | undefined;
+  for (; ; await pause(1000)) {
+    failure = await ask(address);
+    resolves =
+      resolved !== undefined &&
+      (resolved === address ? failure : await ask(resolved)) === undefined;
+    if (resolves || failure === undefined || Date.now() > deadline) break;
+  }
+  let isTrusted = authority === undefined;
+  if (authority !== undefined) {
+    const file = join(project, authorityFile(site));
+    writeFileSync(file, authority);
+    const bundle = systemBundles.find(existsSync);
+    isTrusted =
+      process.platform === "darwin"
+        ? spawnSync("security", ["verify-cert", "-l", "-L", "-c", file]).status === 0
+        : bundle !== undefined &&
+          (await ask(resolves ? resolved! : address, readFileSync(bundle, "utf8"))) === undefined;
+  }
+  const found = {
+    route,
+    address,
+    resolved,
+    resolves,
+    isTrusted,
+    authority,
+    failure: resolves ? undefined : failure,
+  };
+  say(`\n${renderLastMile(site, found, process.platform)}`);
+}
+
+function authorityIn(state: string): string | undefined {
+  const { deployment } = JSON.parse(state) as {
+    deployment: { resources: { outputs?: { webAuthority?: unknown } }[] };
+  };
+  return deployment.resources
+    .map(({ outputs }) => outputs?.webAuthority)
+    .find((one) => typeof one === "string");
+}
+
+/** Why a request with a verified certificate fails; undefined if it does not. */
+function failureOf(
+  address: string,
+  host: string,
+  path: string,
+  ca?: string,
+): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    const options = {
+      host: address,
+      servername: host,
+      headers: { host },
+      path,
+      ca,
+      agent: false,
+      timeout: 5000,
+    };
+    const request = get(options, (response) => {
+      resolve(response.statusCode! >= 500 ? `HTTP ${response.statusCode}` : undefined);
+      response.destroy();
+    });
+    request.on("timeout", () => request.destroy(new Error("no answer within 5 s")));
+    request.on("error", ({ message }) => resolve(message));
+  });
+}

@@ -1,0 +1,39 @@
+import { existsSync } from "node:fs";
+import { relative, resolve } from "node:path";
+import { loadArtifacts } from "../../artifacts/load";
+import { lockProject } from "../../artifacts/lock-project";
+import { layers } from "../../components/layers";
+import { lockFaults } from "../../components/validate-lock";
+import { defaults } from "../../inventory/defaults";
+import { textsOf } from "../../inventory/load";
+import { readSite } from "../../inventory/read";
+import type { Site } from "../../inventory/site";
+import { UsageError } from "../command-line";
+import type { CommandContext } from "../run";
+import { filesOf } from "../site";
+
+/** The stack's site, after locking what it needs. No registry is asked if nothing is missing. @throws InventoryError, UsageError */
+export async function lockedSite(stack: string, context: CommandContext): Promise<Site> {
+  const { project, say } = context;
+  // A published chart may not be in the project yet.
+  const site = readSite(layers, { ...textsOf(filesOf(stack, context)), chartAt: () => "chart" });
+  const file = relative(project, resolve(project, site.artifacts.lock));
+  // A mirror with a lock file of its own, such as the lab's, serves other bytes than upstream.
+  if ((site.artifacts.mirror && file !== defaults.lock) || isLocked(site)) return site;
+  say("Locking the hashes of what the hosts download.");
+  const { summary, problems, isComplete } = await lockProject(file, context, (line) =>
+    say(`  ${line}`),
+  );
+  // What is missing may belong to another stack. Pulumi reports the faults that locking cannot correct.
+  if (!isComplete && !isLocked(site)) throw new UsageError(problems.join("\n"));
+  say(summary);
+  return site;
+}
+
+function isLocked(site: Site): boolean {
+  const charts = site.releases.flatMap(({ published, chart }) => (published ? chart! : []));
+  return (
+    [site.artifacts.lock, ...charts].every(existsSync) &&
+    lockFaults(site, loadArtifacts(site)).length === 0
+  );
+}

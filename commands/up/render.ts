@@ -1,0 +1,81 @@
+import { planDns } from "../../components/dns/plan";
+import type { Route } from "../../components/web/plan";
+import { certificateFingerprint } from "../../components/web/render-start-page";
+import type { Site } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
+
+/** What the workstation has found out about one route. */
+export interface LastMile {
+  readonly route: Pick<Route, "host" | "path">;
+  /** Where the site serves it. */
+  readonly address: string;
+  /** Why it cannot be reached there. */
+  readonly failure: string | undefined;
+  /** The answer of the workstation's resolver. */
+  readonly resolved: string | undefined;
+  /** Whether that leads to the site. */
+  readonly resolves: boolean;
+  /** The root certificate of the site's own CA. */
+  readonly authority: string | undefined;
+  readonly isTrusted: boolean;
+}
+
+/** The root certificate's file in the project. */
+export const authorityFile = ({ name }: Site) => `${name}-ca.crt`;
+
+/** The last lines of `croft up`. */
+export function renderLastMile(site: Site, found: LastMile, platform: string): string {
+  const { route, address, failure, authority } = found;
+  const url = `https://${route.host}${route.path ?? ""}`;
+  if (failure !== undefined)
+    return `This workstation cannot open ${url} at ${address}: ${failure}.\n\`${command("status")}\` shows whether it works inside the site.`;
+  const steps = [
+    ...(found.resolves ? [] : [dnsStep(site, found)]),
+    ...(found.isTrusted ? [] : [trustStep(site, platform)]),
+  ];
+  const left = ["", " One thing is left on your side:", " Two things are left on your side:"][
+    steps.length
+  ];
+  const source = site.web?.startPage ? "that page" : authorityFile(site);
+  return [
+    `${url} is ready.${left}`,
+    ...steps.map((lines, index) => `${index + 1}. ${lines.join("\n   ")}`),
+    ...(authority === undefined
+      ? []
+      : [
+          `Other devices get the root certificate from ${source}. Its SHA-256 fingerprint is\n  ${certificateFingerprint(authority)}`,
+        ]),
+  ].join("\n\n");
+}
+
+function dnsStep(site: Site, { route: { host }, address, resolved }: LastMile): string[] {
+  const problem = resolved
+    ? `${host} resolves to ${resolved}, where the site does not answer.`
+    : `${host} does not resolve here yet.`;
+  const servers = planDns(site)?.servers.map((server) => server.address);
+  if (servers === undefined)
+    return [
+      problem,
+      `Add \`dns: {}\` to the inventory, or point the name at ${address} in your own DNS server.`,
+    ];
+  return [
+    problem,
+    `In your router's DHCP settings, hand out ${servers.join(" and ")} for DNS, and reconnect this workstation.`,
+    "Leave the router's own upstream servers as they are (docs/dns.md).",
+  ];
+}
+
+function trustStep(site: Site, platform: string): string[] {
+  const file = authorityFile(site);
+  const problem = "This workstation does not trust the site's CA yet.";
+  return platform === "darwin"
+    ? [
+        `${problem} Run:`,
+        `  sudo security add-trusted-cert -d -r trustRoot -k /Library/Keychains/System.keychain ${file}`,
+      ]
+    : [
+        `${problem} On Debian and Ubuntu, run:`,
+        `  sudo cp ${file} /usr/local/share/ca-certificates/ && sudo update-ca-certificates`,
+        `Chrome and Firefox have their own stores, so import ${file} in their certificate settings too.`,
+      ];
+}

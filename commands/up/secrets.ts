@@ -1,0 +1,64 @@
+import { randomBytes } from "node:crypto";
+import { secretSettings, seedSetting } from "../../components/releases/secrets/secrets";
+import { upsPasswordSetting } from "../../components/ups/schema";
+import { pulumiOutput } from "../../inventory/pulumi-cli";
+import type { Site } from "../../inventory/site";
+import { readStack } from "../backup/stack";
+import { UsageError } from "../command-line";
+import type { CommandContext } from "../run";
+import { storeSecrets } from "../store-secrets";
+
+const backupSetting = "backupPassphrase";
+
+/** The stack secrets that a site needs, and that may have any value. */
+export function generableSecrets({ backups, releases, monitoring, ups }: Site): string[] {
+  return [
+    ...(backups ? [backupSetting] : []),
+    ...([...secretSettings(releases).values()].includes(seedSetting) ? [seedSetting] : []),
+    ...(monitoring?.grafana ? ["grafanaPassword"] : []),
+    ...(ups && !("server" in ups) ? [upsPasswordSetting] : []),
+  ];
+}
+
+/**
+ * Generates those that the stack lacks.
+ * @param isWatched whether the output goes to a person, and not to a log
+ * @returns what the user has to write down
+ * @throws UsageError if existing backups have another passphrase
+ */
+export async function ensureSecrets(
+  stack: string,
+  site: Site,
+  isWatched: boolean,
+  context: CommandContext,
+): Promise<string[]> {
+  const config = JSON.parse(await pulumiOutput(stack, ["config", "--json"], context)) as object;
+  const missing = generableSecrets(site).filter((name) => !(`croft:${name}` in config));
+  if (missing.length === 0) return [];
+  if (
+    missing.includes(backupSetting) &&
+    (await readStack(stack, context)).state.includes(':HostBackup"')
+  )
+    throw new UsageError(
+      `the site has backups, but Pulumi.${stack}.yaml has lost their passphrase; bring back that file, or run ` +
+        `\`pulumi config set --secret ${backupSetting}\` with the one that you wrote down`,
+    );
+  const secrets = new Map(missing.map((name) => [name, randomBytes(16).toString("hex")]));
+  await storeSecrets(stack, [...secrets], context);
+  const valueOf = (name: string) =>
+    isWatched ? secrets.get(name)! : `\`pulumi config get ${name} --stack ${stack}\` prints it`;
+  return [
+    `\nGenerated and encrypted in Pulumi.${stack}.yaml: ${missing.join(", ")}. Commit that file.`,
+    ...(secrets.has(backupSetting)
+      ? [
+          "Write these down, and keep them away from this workstation and the site. A restore without the workstation needs both:",
+          "  the passphrase of the stack",
+          `  the passphrase of the backups: ${valueOf(backupSetting)}`,
+        ]
+      : []),
+    ...(secrets.has("grafanaPassword")
+      ? [`The password of Grafana's user admin: ${valueOf("grafanaPassword")}`]
+      : []),
+    "",
+  ];
+}

@@ -1,0 +1,78 @@
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { rewrite } from "../../inventory/edit";
+import { readInventory, settingsOf, stacksOf } from "../../inventory/project";
+import {
+  hasBackend,
+  isPassphraseExported,
+  pulumiOutput,
+  runPulumi,
+  wasCreated,
+} from "../../inventory/pulumi-cli";
+import { command } from "../../inventory/suggest";
+import { UsageError } from "../command-line";
+import { localBackend } from "../local-backend";
+import type { CommandContext } from "../run";
+
+/** Creates the stack if it has never existed. @returns the environment, with the passphrase that was chosen @throws UsageError */
+export async function ensureStack(
+  stack: string,
+  context: CommandContext,
+): Promise<NodeJS.ProcessEnv> {
+  // A misspelt name must not become a stack.
+  readInventory(context.project, stack);
+  ensureBackend(context);
+  const { succeeded, stderr } = await runPulumi(stack, ["stack", "--show-name"], context, {
+    withoutSecrets: true,
+  });
+  if (succeeded) return context.env;
+  if (!stderr.includes("no stack named")) throw new UsageError(stderr);
+  // With an empty state, a run would give running hosts new keys and CAs.
+  if (wasCreated(stack, context))
+    throw new UsageError(
+      `Pulumi.${stack}.yaml belongs to a stack whose state is not in this backend. Copy it from the workstation that has it, or ` +
+        `get it from the backups with \`${command("restore", `state --stack ${stack}`)}\`. ` +
+        `If the site was never brought up, run \`pulumi stack init ${stack}\`.`,
+    );
+  const env = { ...context.env, ...(await newPassphrase(stack, context)) };
+  await pulumiOutput(stack, ["stack", "init", "--secrets-provider", "passphrase"], {
+    ...context,
+    env,
+  });
+  context.say(`Created the stack ${stack}.`);
+  return env;
+}
+
+function ensureBackend(context: CommandContext): void {
+  const { project, say } = context;
+  if (!hasBackend(context)) {
+    const existing = stacksOf(project).find((stack) => wasCreated(stack, context));
+    if (existing !== undefined)
+      throw new UsageError(
+        `Pulumi is not logged in; run \`pulumi login\` with the backend that has the stack ${existing}`,
+      );
+    rewrite(join(project, "Pulumi.yaml"), (text) => `${text.trimEnd()}\n${localBackend.settings}`);
+    say(`Pulumi.yaml now names the backend ${localBackend.url}.`);
+  }
+  const file = join(project, localBackend.ignoreFile);
+  if (settingsOf(project).backend?.url !== localBackend.url || existsSync(dirname(file))) return;
+  mkdirSync(dirname(file));
+  writeFileSync(file, localBackend.ignored);
+}
+
+async function newPassphrase(stack: string, { env, askSecretly, say }: CommandContext) {
+  if (isPassphraseExported(env)) return {};
+  if (askSecretly === undefined)
+    throw new UsageError(
+      `the new stack ${stack} needs a passphrase; run this in a terminal, or export PULUMI_CONFIG_PASSPHRASE`,
+    );
+  say(
+    "A passphrase encrypts the site's keys and secrets. Write it down, since it cannot be recovered.",
+  );
+  for (;;) {
+    const passphrase = await askSecretly(`New passphrase of the stack ${stack}: `);
+    if (passphrase === "") say("It must not be empty.");
+    else if (passphrase !== (await askSecretly("Repeat it: "))) say("The two differ.");
+    else return { PULUMI_CONFIG_PASSPHRASE: passphrase };
+  }
+}

@@ -1,0 +1,24 @@
+import type { Site } from "../../../inventory/site";
+import { allows } from "../../releases/schema/allowances";
+import { claimsVolumes } from "../../volumes/plan";
+import type { ReleaseBackup } from "../schema";
+
+/** The site with `backups.allReleases` written out in `backups.releases`. Only the cluster knows whether a chart has volumes. */
+export function withAllReleases(site: Site): Site {
+  const { backups } = site;
+  if (!backups?.allReleases) return site;
+  const listed = backups.releases ?? [];
+  const others = site.releases
+    .filter(
+      (release) =>
+        !allows(release, "no-backup") && !listed.some(({ name }) => name === release.name),
+    )
+    .filter((release) => release.chart !== undefined || claimsVolumes(release))
+    .map(({ name, chart }): ReleaseBackup => ({
+      name,
+      before: {},
+      ...(chart && { mayBeStateless: true }),
+    }));
+  const releases = [...listed, ...others].sort((one, other) => (one.name < other.name ? -1 : 1));
+  return { ...site, backups: { ...backups, releases } };
+}

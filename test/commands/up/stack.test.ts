@@ -1,0 +1,130 @@
+/** What `croft up` does before it runs the engine, with the real Pulumi CLI. */
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { installPulumi } from "../../../artifacts/pulumi-release";
+import { defaultStack } from "../../../commands/command-line";
+import { ensureSecrets } from "../../../commands/up/secrets";
+import { ensureStack } from "../../../commands/up/stack";
+import { passwordsOf } from "../../../devices/passwords";
+import { pulumiOutput } from "../../../inventory/pulumi-cli";
+import { cacheFolder } from "../../../lab/paths";
+import { smallSite } from "../../inventory/support/small-site";
+import { needs } from "../../support/prerequisites";
+
+needs("engine");
+
+/** A project with the stack `home`, which no backend has yet. @param typed the answers to hidden questions */
+function newProject(...typed: string[]) {
+  const project = mkdtempSync(join(tmpdir(), "croft-up-"));
+  onTestFinished(() => rmSync(project, { recursive: true }));
+  const at = (name: string) => join(project, name);
+  mkdirSync(at("stacks"));
+  writeFileSync(at("Pulumi.yaml"), "name: croft\nruntime: nodejs\n");
+  for (const name of ["Pulumi.home.yaml", "stacks/home.yaml"]) writeFileSync(at(name), "{}\n");
+  const env = {
+    PATH: join(cacheFolder(), "bin"),
+    PULUMI_HOME: at(".pulumi"),
+    PULUMI_SKIP_UPDATE_CHECK: "true",
+    USER: "me",
+    HOME: project,
+  };
+  const askSecretly = async () => typed.shift() ?? expect.fail("one question too many");
+  return { project, env, at, say: () => undefined, askSecretly };
+}
+
+const site = smallSite(
+  'backups: { to: "nas:/srv/backups" }\nreleases: { a: { image: "a:1", secrets: { key: generated } } }',
+);
+
+test("a new stack gets a local backend and a confirmed passphrase, and its secrets are generated once", async () => {
+  const context = newProject("", "one", "other", "sesame", "sesame", "sesame");
+  await expect(ensureStack("hom", context)).rejects.toThrow("did you mean home?");
+  expect(await ensureStack("home", context)).toMatchObject({ PULUMI_CONFIG_PASSPHRASE: "sesame" });
+  expect(readdirSync(context.at(".state"))).toEqual([".gitignore", ".pulumi"]);
+
+  const notes = (await ensureSecrets("home", site, false, context)).join("\n");
+  const config = readFileSync(context.at("Pulumi.home.yaml"), "utf8");
+  const value = (await pulumiOutput("home", ["config", "get", "backupPassphrase"], context)).trim();
+  expect(notes).toContain("backupPassphrase, secretSeed");
+  expect(value).toMatch(/^[0-9a-f]{32}$/);
+  expect(notes + config).not.toContain(value);
+  expect(await ensureSecrets("home", site, false, context)).toEqual([]);
+  expect(readFileSync(context.at("Pulumi.home.yaml"), "utf8")).toBe(config);
+});
+
+test("a stack that has existed is not created again, and a backend of the user's is not replaced", async () => {
+  const context = newProject("sesame", "sesame");
+  mkdirSync(context.at("own"));
+  const loggedIn = {
+    ...context,
+    env: { ...context.env, PULUMI_BACKEND_URL: `file://${context.at("own")}` },
+  };
+  await ensureStack("home", loggedIn);
+  rmSync(context.at(".pulumi"), { recursive: true });
+  await expect(ensureStack("home", context)).rejects.toThrow("run `pulumi login`");
+  expect(existsSync(context.at(".state"))).toBe(false);
+  rmSync(context.at("own/.pulumi"), { recursive: true });
+  await expect(ensureStack("home", loggedIn)).rejects.toThrow("restore state");
+});
+
+// Broken by: generating whatever is missing. Nobody could open the existing repositories with the new one.
+test("the passphrase of existing backups is not replaced", async () => {
+  const context = newProject("sesame", "sesame", "sesame");
+  await ensureStack("home", context);
+  const type = "croft:backups:HostBackup";
+  const deployment = { resources: [{ urn: `urn:pulumi:home::croft::${type}::nas`, type }] };
+  await pulumiOutput("home", ["stack", "import"], context, {
+    input: JSON.stringify({ version: 3, deployment }),
+  });
+  await expect(ensureSecrets("home", site, false, context)).rejects.toThrow(
+    "has lost their passphrase",
+  );
+});
+
+test("a device's password is read with the typed passphrase, and a wrong one is not taken for a missing secret", async () => {
+  const context = newProject("sesame", "sesame", "sesame");
+  const env = await ensureStack("home", context);
+  await pulumiOutput(
+    "home",
+    ["config", "set", "--secret", "maasKey"],
+    { ...context, env },
+    { input: "a:b:c" },
+  );
+  expect(await passwordsOf("home", context)("maas")).toBe("a:b:c");
+  await expect(passwordsOf("home", context)("ipmi")).rejects.toThrow("there is no password");
+  const wrong = { ...context, env: { ...env, PULUMI_CONFIG_PASSPHRASE: "wrong" } };
+  await expect(passwordsOf("home", wrong)("maas")).rejects.toThrow(
+    /^maasKey cannot be decrypted: .*incorrect passphrase/,
+  );
+});
+
+test("without --stack, the only stack or the selected one is meant", async () => {
+  const context = newProject("sesame", "sesame");
+  const meant = (more = {}) => defaultStack({ ...context, env: { ...context.env, ...more } });
+  expect([meant(), meant({ npm_config_stack: "true" })]).toEqual(["home", undefined]);
+  writeFileSync(context.at("Pulumi.cabin.yaml"), "");
+  expect(meant()).toBeUndefined();
+  await ensureStack("home", context);
+  expect([meant(), meant({ PULUMI_STACK: "organization/croft/cabin" })]).toEqual(["home", "cabin"]);
+});
+
+test("a download of the CLI with another hash installs nothing", async () => {
+  const folder = newProject().at("bin");
+  const upstream = {
+    checksum: async () => "0".repeat(64),
+    download: (_: string, file: string) => writeFile(file, "other"),
+  };
+  await expect(installPulumi(folder, upstream)).rejects.toThrow("has the SHA-256");
+  expect(readdirSync(folder)).toEqual([]);
+});
