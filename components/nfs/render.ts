@@ -96,12 +96,14 @@ export function renderMount(plan: NfsPlan): string {
   ].join("\n");
 }
 
-/** On the server itself. Over the network, it could run out of the memory that it needs to write. */
+/**
+ * On the server itself. Over the network, it could run out of the memory that it needs to write. It must not be ordered after
+ * nfs-server.service, which waits for all local mounts: systemd would break that cycle at boot by not starting the server.
+ */
 export function renderBind({ directory, mountPoint }: NfsPlan): string {
   return [
     "[Unit]",
     `Description=Directory ${directory}`,
-    "After=nfs-server.service",
     "",
     "[Mount]",
     `What=${directory}`,

@@ -77,6 +77,7 @@ test("clients mount it over the mesh when it is used, and the server directly", 
     /^What=10\.9\.8\.21:\/srv\/share\nWhere=\/srv\/home\nType=nfs4$/m,
   );
   expect(renderAutomount(plan)).toMatch(/^Where=\/srv\/home$/m);
+  expect(renderBind(plan)).not.toContain("nfs-server");
   expect(renderBind(plan)).toMatch(/^What=\/srv\/share\nWhere=\/srv\/home\nType=none$/m);
 });
 
