@@ -62,6 +62,8 @@ test("what the package imports is installed with it", () => {
 });
 
 test("only a person whose option npm has kept is told of `--`", () => {
-  expect(missingStack({})).toBe("--stack is missing; write it like --stack home");
+  expect(missingStack({})).toBe(
+    "--stack is missing; write it like --stack home, or run `pulumi stack select home`",
+  );
   expect(missingStack({ npm_config_stack: "true" })).toContain("it goes after `--`");
 });

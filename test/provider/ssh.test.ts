@@ -142,7 +142,7 @@ describe.runIf(has("sshd"))("one SSH server", () => {
       [other, none].map((pool) => failure(pool.connect(access, true))),
     );
     expect(said[0]?.message).toContain("logging in as root: the host accepts none of our keys");
-    expect(said[1]?.message).toContain("no SSH key: set CROFT_SSH_KEY");
+    expect(said[1]?.message).toContain("no SSH key: add yours to the SSH agent");
   });
 
   test("an offline host is not contacted", async () => {

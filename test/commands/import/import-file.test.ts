@@ -70,7 +70,7 @@ test.runIf(has("engine"))(
   { timeout: 120_000 },
   async () => {
     const { run, texts, engine, said } = projectWith("");
-    await expect(run()).rejects.toThrow('run "pulumi stack init home" first');
+    await expect(run()).rejects.toThrow('run "npx croft preview --stack home" first');
     engine("stack", "init", "home");
     const before = texts();
     await expect(run("wrong")).rejects.toThrow("incorrect passphrase");
