@@ -141,6 +141,8 @@ export async function runPulumi(
   const code = await new Promise((resolve, reject) =>
     child.on("close", resolve).on("error", reject),
   );
+  if (texts.stderr.includes("incorrect passphrase"))
+    passphrases.delete(configFileOf(stack, workspace));
   return {
     succeeded: code === 0,
     stdout: texts.stdout,
