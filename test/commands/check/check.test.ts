@@ -64,7 +64,7 @@ test("the README's inventory is valid", () => {
     /```yaml\n([^]*?)```/.exec(readFileSync(join(root, "README.md"), "utf8")) ?? [];
   const { status, stdout, stderr } = checkOwn(parse(text) as Document, undefined);
   expect([status, stderr]).toEqual([0, ""]);
-  expect(stdout).toContain("Traefik for films.home.internal");
+  expect(stdout).toContain("Traefik for home.internal, git.home.internal");
 });
 
 test("it warns of pods that write to one CephFS volume from several hosts", () => {
