@@ -73,6 +73,7 @@ export async function attachedPulumi(
   args: readonly string[],
   context: CommandContext,
 ): Promise<boolean> {
+  // Asks for it now, while this process still has the terminal.
   await passphraseVariable(stack, context);
   // Pulumi gets Ctrl-C too, and needs time to save the state.
   const wait = () => undefined;

@@ -53,12 +53,12 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
   const { lock } = site.artifacts;
   const isNew = !existsSync(lock) && site.hosts.every(({ hostKey }) => hostKey === "");
   // `init` has pinned the keys, and `up` will create both the stack and the lock file.
-  const isPrepared =
+  const awaitsFirstUp =
     !existsSync(lock) &&
     settingsOf(context.project).backend !== undefined &&
     !wasCreated(stack, context);
   if (!isNew && examination.faults.length > 0) throw new InventoryError(examination.faults);
-  if (!isNew && !isPrepared) {
+  if (!isNew && !awaitsFirstUp) {
     const artifacts = loadArtifacts(site);
     validateLock(site, artifacts);
     for (const text of imageWarnings(site, artifacts)) say(`warning: ${text}`);
@@ -71,7 +71,7 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
   say(
     isNew
       ? `${files.inventory} is valid. Before the first \`pulumi up\`, run \`${command("trust", `--stack ${stack}`)}\` and \`${command("lock")}\`.`
-      : isPrepared
+      : awaitsFirstUp
         ? `${files.inventory} is valid. \`${command("up")}\` will write ${lock}.`
         : `${files.inventory} and ${lock} are valid.`,
   );
