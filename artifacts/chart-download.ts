@@ -1,7 +1,7 @@
 import { parse } from "yaml";
 import type { PublishedChart } from "../inventory/published-chart";
 import { chartOnMirror, sha256Of, type WantedChart } from "./charts";
-import { Registries } from "./registry";
+import { isDockerHub, Registries } from "./registry";
 
 /**
  * The .tgz of a published chart, from the site's mirror if it holds it, else from the chart's registry or repository.
@@ -93,5 +93,16 @@ async function fromRepository(
   }
   // They may be relative to the repository.
   const place = new URL(entry.urls[0], repository).href;
+  if (place.startsWith("oci:")) return fromRegistry(chartAt(place, version), registries);
   return verified(await registries.file(place), entry.digest, place);
+}
+
+/** An index may refer to a registry, as Bitnami's does: "oci://registry-1.docker.io/bitnamicharts/nginx:18.2.5" */
+function chartAt(place: string, listedVersion: string): PublishedChart {
+  const { host, pathname } = new URL(place);
+  const [tagged = "", digest] = pathname.split("@");
+  const [path, tag] = tagged.split(":");
+  // The inventory has Docker Hub's login under the name that its images have.
+  const url = `oci://${isDockerHub(host) ? "docker.io" : host}${path}`;
+  return { url, version: digest ?? tag ?? listedVersion };
 }

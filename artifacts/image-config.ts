@@ -1,6 +1,7 @@
 import { posix } from "node:path";
 import { probeCommandOf } from "../inventory/foreign-fields";
 import { architectures } from "../inventory/schema/host";
+import type { Architecture } from "../inventory/site";
 import type { LockRow } from "./lock";
 import type { Registries } from "./registry";
 
@@ -26,17 +27,43 @@ interface Configuration extends Platform {
 }
 
 /**
- * Reads an image's index and its configuration for each of Croft's architectures that it has. All get the digest of the index.
+ * One entry for each of Croft's architectures that an image has. All get the digest of the index.
  *
  * @param reference a tag, or "sha256:..."
- * @throws Error if it cannot be read, or has none of these architectures
- * @see OCI image specification, "Image Index" and "Image Configuration"
+ * @param wanted those whose configuration is read, since Docker Hub counts each as a pull. If the image has none of them, its
+ *   first is read, because rows without any configuration say nothing about the architectures.
+ * @throws Error if it cannot be read, or has none of Croft's architectures
  */
 export async function readImage(
   registries: Registries,
   repository: string,
   reference: string,
+  wanted: readonly Architecture[],
 ): Promise<ImageFacts[]> {
+  const { sha256, builds } = await readIndex(registries, repository, reference);
+  const matching = builds.filter(({ architecture }) => wanted.includes(architecture));
+  const toRead = matching.length > 0 ? matching : builds.slice(0, 1);
+  const facts: ImageFacts[] = [];
+  for (const build of builds)
+    facts.push({
+      architecture: build.architecture,
+      sha256,
+      ...(toRead.includes(build) && factsIn(await build.configuration())),
+    });
+  return facts;
+}
+
+function factsIn({ config }: Configuration): Pick<ImageFacts, "volumes" | "healthcheck"> {
+  const volumes = Object.keys(config?.Volumes ?? {}).map((path) => posix.resolve("/", path));
+  const healthcheck = probeCommandOf(config?.Healthcheck?.Test ?? ["NONE"]);
+  return {
+    volumes: volumes.sort(),
+    ...(healthcheck !== "none" && healthcheck.length > 0 && { healthcheck }),
+  };
+}
+
+/** @see OCI image specification, "Image Index" and "Image Configuration" */
+async function readIndex(registries: Registries, repository: string, reference: string) {
   const read = async <Value>(kind: "manifests" | "blobs", name: string) => {
     const { bytes, sha256 } = await registries.content(repository, kind, name);
     return { sha256, value: JSON.parse(bytes.toString()) as Value };
@@ -47,22 +74,14 @@ export async function readImage(
   const { sha256, value: top } = await read<Manifest>("manifests", reference);
   const only = top.manifests === undefined ? await configurationOf(top) : undefined;
   const entries = top.manifests ?? [{ digest: "", platform: only! }];
-  const facts: ImageFacts[] = [];
-  for (const architecture of architectures) {
+  const builds = architectures.flatMap((architecture) => {
     const entry = entries.find(({ platform }) => nameOf(platform) === `linux/${architecture}`);
-    if (entry === undefined) continue;
-    const { config } =
-      only ?? (await configurationOf((await read<Manifest>("manifests", entry.digest)).value));
-    const volumes = Object.keys(config?.Volumes ?? {}).map((path) => posix.resolve("/", path));
-    const healthcheck = probeCommandOf(config?.Healthcheck?.Test ?? ["NONE"]);
-    facts.push({
-      architecture,
-      sha256,
-      volumes: volumes.sort(),
-      ...(healthcheck !== "none" && healthcheck.length > 0 && { healthcheck }),
-    });
-  }
-  if (facts.length > 0) return facts;
+    if (entry === undefined) return [];
+    const configuration = async (): Promise<Configuration> =>
+      only ?? configurationOf((await read<Manifest>("manifests", entry.digest)).value);
+    return [{ architecture, configuration }];
+  });
+  if (builds.length > 0) return { sha256, builds };
   // Attestations are listed as "unknown/unknown".
   const others = entries
     .map(({ platform }) => nameOf(platform))

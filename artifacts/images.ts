@@ -1,4 +1,5 @@
 import { type ImageReference, taggedImage } from "../inventory/image-reference";
+import type { Architecture } from "../inventory/site";
 import { catalogue } from "./catalogue";
 import type { ImageFacts } from "./image-config";
 import type { Learned } from "./learn";
@@ -15,6 +16,9 @@ export function rowOf({ repository: name, tag, sha256 }: ImageReference) {
 const rowsLike = (rows: readonly LockRow[], like: Pick<LockRow, "name" | "version">) =>
   rows.filter(({ name, version }) => name === like.name && version === like.version);
 
+const hasRow = (rows: readonly LockRow[], architecture: LockRow["architecture"]) =>
+  rows.some((row) => row.architecture === architecture);
+
 /** The lock file's rows for the image of a release, one for each architecture. */
 export function lockedImage(sources: ArtifactSources, image: ImageReference): LockRow[] {
   // One of Croft's own images is locked under a short name.
@@ -23,6 +27,15 @@ export function lockedImage(sources: ArtifactSources, image: ImageReference): Lo
     sources.lock,
     sources.catalogue.find(({ source }) => source === own.source) ?? own,
   );
+}
+
+/** Whether a row has the facts of the image's configuration, and not only its digest. */
+export const isRead = ({ volumes }: ImageFacts) => volumes !== undefined;
+
+/** An image that a site runs. */
+export interface WantedImage extends ImageReference {
+  /** Those of that site's workers. */
+  readonly architectures: readonly Architecture[];
 }
 
 /** A mirror's rows name another source, or a digest for each architecture. */
@@ -40,7 +53,7 @@ export function pinnedDigest(sources: ArtifactSources, image: ImageReference): s
 }
 
 /**
- * Lock rows for the images of releases. A locked digest is kept, and an image is read only once.
+ * Lock rows for the images of releases. A locked digest is kept, and an image is read only once for each architecture that is wanted.
  *
  * @param known rows of the current lock file
  * @param read takes a tag, or "sha256:..."
@@ -48,8 +61,12 @@ export function pinnedDigest(sources: ArtifactSources, image: ImageReference): s
  */
 export async function lockImages(
   known: readonly LockRow[],
-  images: readonly ImageReference[],
-  read: (repository: string, reference: string) => Promise<ImageFacts[]>,
+  images: readonly WantedImage[],
+  read: (
+    repository: string,
+    reference: string,
+    wanted: readonly Architecture[],
+  ) => Promise<ImageFacts[]>,
 ): Promise<Learned & { readonly unread: readonly string[] }> {
   const [rows, missed, unread] = [[] as LockRow[], [] as string[], [] as string[]];
   const seen = new Set(catalogue().map(({ source }) => source));
@@ -58,14 +75,20 @@ export async function lockImages(
     if (seen.has(row.source)) continue;
     seen.add(row.source);
     const locked = rowsLike(known, row);
-    if (locked.some(({ volumes }) => volumes) || isFromMirror(locked, row.source)) {
+    const done = locked.filter(isRead);
+    const wanted = images
+      .flatMap((one) => (rowOf(one).source === row.source ? one.architectures : []))
+      .filter((architecture) => !hasRow(done, architecture));
+    const isComplete = done.length > 0 && !wanted.some((one) => hasRow(locked, one));
+    if (isComplete || isFromMirror(locked, row.source)) {
       rows.push(...locked);
       continue;
     }
     const digest = image.sha256 ?? locked[0]?.sha256;
     try {
-      const facts = await read(image.repository, digest ? `sha256:${digest}` : image.tag);
-      rows.push(...facts.map((one) => ({ ...row, ...one })));
+      const facts = await read(image.repository, digest ? `sha256:${digest}` : image.tag, wanted);
+      const fresh = facts.filter((one) => !hasRow(done, one.architecture));
+      rows.push(...done, ...fresh.map((one) => ({ ...row, ...one })));
     } catch (error) {
       rows.push(...locked);
       (digest ? unread : missed).push(`${taggedImage(image)}: ${withCause(error as Error)}`);

@@ -11,7 +11,7 @@ import { learn, learnHash } from "./learn";
 import { parseLock, renderLock, rowKey } from "./lock";
 import { loginsOfStacks } from "./logins";
 import { Registries, registryAt, splitReference } from "./registry";
-import { chartsOfStacks, isUsedBy, statedByStacks, versionsOf, wantedRows } from "./stated";
+import { chartsOfStacks, imagesOfStacks, isUsedBy, statedByStacks, wantedRows } from "./stated";
 import { patientUpstream } from "./upstream";
 
 export interface Locked {
@@ -48,11 +48,11 @@ export async function lockProject(
   const learned = await learn(known, fetchHash, wanted);
   const images = await lockImages(
     known,
-    sites.flatMap((site) => versionsOf(site).images ?? []),
-    async (repository, reference) => {
+    imagesOfStacks(project),
+    async (repository, reference, architectures) => {
       await upstream.reach(registryAt(repository.split("/")[0]!));
       progress(`reading ${repository}`);
-      return readImage(registries, repository, reference);
+      return readImage(registries, repository, reference, architectures);
     },
   );
   const charts = await keepCharts(project, known, chartsOfStacks(project), (chart) =>

@@ -15,7 +15,8 @@ export interface LockRow {
   /** 64 hexadecimal digits: hash of the file, or digest of the image's manifest. */
   readonly sha256: string;
   /**
-   * The VOLUME paths of a release's image. An image with this field has rows for exactly the architectures that it is built for.
+   * The VOLUME paths of a release's image. An image with this field in any row has rows for exactly the architectures that it is
+   * built for.
    * @default absent: only the digest is known
    */
   readonly volumes?: readonly string[] | undefined;

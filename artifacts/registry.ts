@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { z } from "zod";
 import { passwordSetting } from "../components/registries/schema";
+import { retryRateLimited } from "./rate-limit";
 
 /** The part of `fetch` that is used, so that a test can replace the registry. */
 export type Fetch = (url: string, init?: RequestInit) => Promise<Response>;
@@ -34,6 +35,9 @@ export function registryAt(host: string): string {
   if (isLocal(host)) return `http://${host}`;
   return `https://${host === "docker.io" ? "registry-1.docker.io" : host}`;
 }
+
+/** Whether this is one of Docker Hub's two names. */
+export const isDockerHub = (host: string) => registryAt(host) === registryAt("docker.io");
 
 /** URL where a registry issues tokens, from its WWW-Authenticate header. */
 export function tokenUrl(challenge: string): string | undefined {
@@ -197,7 +201,9 @@ export class Registries {
 
   private timed(url: string, init: RequestInit, authorization?: string): Promise<Response> {
     const headers = { ...init.headers, ...(authorization && { authorization }) };
-    return this.send(url, { ...init, headers, signal: AbortSignal.timeout(60_000) });
+    return retryRateLimited(() =>
+      this.send(url, { ...init, headers, signal: AbortSignal.timeout(60_000) }),
+    );
   }
 
   private async basicFor(host: string, recipient: string): Promise<string | undefined> {
@@ -211,12 +217,16 @@ export class Registries {
 
   private async refusal(host: string, what: string, { status }: Response): Promise<string> {
     if (status === 404) return `${what} does not exist; check its name and version`;
-    if (status === 429) return `${host} limits the rate of requests; try again later`;
+    const addLogin = `add \`registries: { "${host}": { username: NAME } }\` to the inventory`;
+    if (status === 429)
+      return isDockerHub(host) && (await this.logins(host)) === undefined
+        ? `${host} limits the pulls from your address; try again in some hours, or ${addLogin}`
+        : `${host} limits the rate of requests; try again later`;
     if (status !== 401 && status !== 403) return `fetching ${what}: HTTP ${status}`;
     // Docker Hub and others answer 401 for a repository that does not exist, too.
     const login = await this.logins(host);
     return login === undefined
-      ? `${what} does not exist, or is private; check its name, or add \`registries: { "${host}": { username: NAME } }\` to the inventory`
+      ? `${what} does not exist, or is private; check its name, or ${addLogin}`
       : `${what} does not exist, or ${host} refuses the user ${login.username}; check its name, and the secret croft:${passwordSetting(host)}`;
   }
 }

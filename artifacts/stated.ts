@@ -4,9 +4,11 @@ import { defaults } from "../components/kubernetes/schema";
 import { type ImageReference, parseImage } from "../inventory/image-reference";
 import { inventoryData } from "../inventory/parse";
 import { inventoryOf, stacksOf } from "../inventory/project";
-import type { Site } from "../inventory/site";
+import { architectures } from "../inventory/schema/host";
+import type { Architecture, Site } from "../inventory/site";
 import { type ArtifactRow, catalogue } from "./catalogue";
 import { chartsIn, type WantedChart } from "./charts";
+import type { WantedImage } from "./images";
 import { rowKey } from "./lock";
 import { clusterImagesOf, startPageImage, type Versions, versions } from "./versions";
 
@@ -70,6 +72,28 @@ export function statedByStacks(project: string): Stating[] {
 /** The published charts that each stack's inventory names, as leniently. */
 export function chartsOfStacks(project: string): WantedChart[] {
   return inventoriesOf(project).flatMap(({ inventory }) => chartsIn(inventory));
+}
+
+/** The images that each stack's inventory names, as leniently. */
+export function imagesOfStacks(project: string): WantedImage[] {
+  return inventoriesOf(project).flatMap(({ inventory }) => {
+    const architectures = workerArchitecturesIn(inventory);
+    const { images = [] } = versionsOf(statedIn(inventory));
+    return images.map((image) => ({ ...image, architectures }));
+  });
+}
+
+/** The architectures of an inventory's workers. @param inventory as parsed from YAML; it may have faults */
+export function workerArchitecturesIn(inventory: unknown): Architecture[] {
+  type Entries = Record<
+    string,
+    Partial<Record<"class" | "architecture" | "roles", unknown>> | null
+  > | null;
+  const { hosts, classes } = (inventory ?? {}) as { hosts?: Entries; classes?: Entries };
+  const workers = Object.values(hosts ?? {})
+    .map((host) => ({ ...classes?.[String(host?.class)], ...host }))
+    .filter(({ roles }) => Array.isArray(roles) && roles.includes("worker"));
+  return architectures.filter((one) => workers.some(({ architecture }) => architecture === one));
 }
 
 /** Each stack's inventory, as parsed from YAML. */

@@ -84,6 +84,8 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
     ...releaseTargets(name),
   ];
 
+  const architectures = [...new Set(withRole(site, "worker").map((one) => one.architecture))];
+
   const declared = ({ name, chart, values }: Release) => {
     if (chart !== undefined) return versionsOf(chartMetadata(chart), values);
     const { programs = [] } = site.releases.find((one) => one.name === name)!;
@@ -104,10 +106,14 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
     const version = { release, container, image };
     if (isLocked) return { version, rows: [], notes: [] };
     const sha256 = parseImage(reference)!.sha256!;
-    const architectures = new Set(withRole(site, "worker").map((one) => one.architecture));
-    const facts = await readImage(registries, image.repository, `sha256:${sha256}`).catch(() => {
+    const facts = await readImage(
+      registries,
+      image.repository,
+      `sha256:${sha256}`,
+      architectures,
+    ).catch(() => {
       say(`  ${image.repository} cannot be read, so only the digest of ${container} is locked.`);
-      return [...architectures].map((architecture) => ({ architecture, sha256 }));
+      return architectures.map((architecture) => ({ architecture, sha256 }));
     });
     const rows = facts.map((one): LockRow => ({ ...rowOf(image), ...one }));
     return { version, rows, notes: [] };
@@ -123,7 +129,7 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
           `Nothing was changed, since ${missing.join(", and ")}. Choose a newer backup with --at, or put back the files ` +
             `of that time, build them with \`${buildOnly(release.name, stack)}\`, and run this again.`,
         );
-      const locking = { project, sources, registries, otherImages: [] };
+      const locking = { project, sources, registries, architectures, otherImages: [] };
       const changes = await Promise.all(
         differingKeys(declared(release), versions).map((key) =>
           key === chartVersionKey

@@ -6,7 +6,7 @@ import { type ImageReference, isTag } from "../../inventory/image-reference";
 import { shown } from "../../inventory/one-line";
 import { inventoryOf } from "../../inventory/project";
 import { chartVersionPattern } from "../../inventory/published-chart";
-import type { Site } from "../../inventory/site";
+import { type Site, withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import {
@@ -97,7 +97,14 @@ async function update(args: UpdateArgs, context: CommandContext): Promise<boolea
   if (args.to !== undefined) validateTo(parts, args.to);
   const published = new Published(loginsOfStacks(context));
   const otherImages = otherImagesOf(project, args.stack, site, parts);
-  const locking = { project, sources, registries: published.registries, otherImages };
+  const architectures = withRole(site, "worker").map((host) => host.architecture);
+  const locking = {
+    project,
+    sources,
+    registries: published.registries,
+    architectures,
+    otherImages,
+  };
 
   const changes: Locked[] = [];
   const errors: string[] = [];

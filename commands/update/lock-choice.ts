@@ -1,11 +1,12 @@
 import { downloadChart } from "../../artifacts/chart-download";
 import { chartRow, keepCharts } from "../../artifacts/charts";
 import { readImage } from "../../artifacts/image-config";
-import { lockedImage, pinnedDigest, rowOf } from "../../artifacts/images";
+import { isRead, lockedImage, pinnedDigest, rowOf } from "../../artifacts/images";
 import { type LockRow, rowKey } from "../../artifacts/lock";
 import type { Registries } from "../../artifacts/registry";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { type ImageReference, taggedImage } from "../../inventory/image-reference";
+import type { Architecture } from "../../inventory/site";
 import type { ReleasePart } from "../release-versions";
 import type { NewVersion } from "./write-versions";
 
@@ -19,6 +20,8 @@ export interface Locking {
   readonly project: string;
   readonly sources: ArtifactSources;
   readonly registries: Registries;
+  /** Those of the site's workers. */
+  readonly architectures: readonly Architecture[];
   /** The images of all stacks' containers that are not being updated. */
   readonly otherImages: readonly ImageReference[];
 }
@@ -33,7 +36,7 @@ export function lockChoice(part: ReleasePart, version: string, locking: Locking)
 async function lockImage(
   { release, container, image: old }: ReleasePart & { kind: "image" },
   tag: string,
-  { sources, registries, otherImages }: Locking,
+  { sources, registries, architectures, otherImages }: Locking,
 ): Promise<Locked> {
   const tagged = { repository: old.repository, tag };
   const pinned = pinnedDigest(sources, tagged);
@@ -41,7 +44,10 @@ async function lockImage(
   if (old.sha256 === undefined && pinned === undefined && lockedImage(sources, tagged).length > 0)
     return { version: { release, container, image: tagged }, rows: [], notes: [] };
 
-  const facts = await readImage(registries, tagged.repository, tag);
+  // These rows replace those of the tag, which another stack may have read for its own workers.
+  const read = lockedImage(sources, tagged).filter(isRead);
+  const wanted = [...architectures, ...read.map((row) => row.architecture as Architecture)];
+  const facts = await readImage(registries, tagged.repository, tag, wanted);
   const { sha256 } = facts[0]!;
   const wouldMoveOthers =
     pinned !== undefined &&

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { chartRow, sha256Of } from "../../artifacts/charts";
-import { lockedImage } from "../../artifacts/images";
+import { isRead, lockedImage } from "../../artifacts/images";
 import { rowKey } from "../../artifacts/lock";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { taggedImage } from "../../inventory/image-reference";
@@ -43,7 +43,7 @@ export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundin
       // The digest of a built image is not known before the run, and differs between architectures.
       taggedImage(container.image) +
       (container.build ? "" : `@sha256:${digestOf(site, sources, container)}`),
-    imageHealthcheckOf: ({ image }) => lockedImage(sources, image)[0]?.healthcheck ?? [],
+    imageHealthcheckOf: ({ image }) => lockedImage(sources, image).find(isRead)?.healthcheck ?? [],
     architectureOf: (members) => onlyArchitecture(site, sources, members),
     registries: (site.registries ?? []).map(({ host }) => host),
     awaitedBy: (container) => awaitedFolders(site, releaseOf(container), container),

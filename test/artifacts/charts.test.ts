@@ -31,6 +31,8 @@ const served = (origin: string): Record<string, string | Buffer> => ({
 entries:
   wiki:
     - { version: 2.0.0, digest: ${sha256Of(Buffer.from("other"))}, urls: [${origin}/files/wiki.tgz] }
+    - { version: 1.4.0, urls: ["oci://${host}/charts/wiki:1.2.3_home"] }
+    - { version: 1.2.3+home, urls: ["oci://${host}/charts/wiki"] }
     - { version: 1.2.3, digest: ${sha256}, urls: [../files/wiki.tgz] }`,
   "/files/wiki.tgz": chart,
   "/mirror/charts/gone.example/charts/wiki-1.2.3.tgz": chart,
@@ -56,6 +58,8 @@ const here = (url: string) => url.replace("HOST", host);
 test.each([
   ["a registry", "oci://HOST/charts/wiki", "1.2.3+home"],
   ["a repository", "http://HOST/stable/wiki", "1.2.3"],
+  ["the registry and tag that an index names", "http://HOST/stable/wiki", "1.4.0"],
+  ["the registry that an index names without a tag", "http://HOST/stable/wiki", "1.2.3+home"],
 ])("a chart comes from %s", async (_, url, version) =>
   expect(await downloadChart({ url: here(url), version })).toEqual(chart),
 );
@@ -77,6 +81,20 @@ test("a chart of Docker Hub comes from its registry, and not from its website", 
   expect(asked.mock.calls.map(([url]) => url)).toEqual([
     "https://registry-1.docker.io/v2/some/wiki/manifests/1.2.3",
   ]);
+});
+
+test("a chart that an index has on Docker Hub uses the login of docker.io", async () => {
+  const urls = ["oci://registry-1.docker.io/some/wiki:1.2.3"];
+  const registries = new Registries(
+    async (name) => (name === "docker.io" ? { username: "me", password: "wrong" } : undefined),
+    async (url) =>
+      url.endsWith("/index.yaml")
+        ? Response.json({ entries: { wiki: [{ version: "1.2.3", urls }] } })
+        : new Response("", { status: 401 }),
+  );
+  await expect(
+    downloadChart({ url: "https://charts.example/wiki", version: "1.2.3" }, registries),
+  ).rejects.toThrow("docker.io refuses the user me");
 });
 
 test("a chart whose registry is gone comes from the site's mirror", async () => {

@@ -90,7 +90,7 @@ describe.runIf(has("registry", "engine"))("with a registry", () => {
     };
     expect(locked()).toEqual([
       { ...row("public/both", "18", "amd64", digests.both), ...facts },
-      { ...row("public/both", "18", "arm64", digests.both), ...facts },
+      row("public/both", "18", "arm64", digests.both),
       { ...row("public/pc", "1", "amd64", digests.pc), volumes: [] },
     ]);
     // Broken by: asking again for the missing architecture at every run.

@@ -1,4 +1,4 @@
-import { lockedImage } from "../../../artifacts/images";
+import { isRead, lockedImage } from "../../../artifacts/images";
 import type { ArtifactSources } from "../../../artifacts/resolve";
 import { taggedImage } from "../../../inventory/image-reference";
 import { type Architecture, type Host, type Site, withRole } from "../../../inventory/site";
@@ -10,8 +10,8 @@ import type { Release } from "../schema";
 
 /** Whether a host can run a container's image. It is assumed to, if the lock file has only the image's digest. */
 function canRun(sources: ArtifactSources, { architecture }: Host, { image }: Container): boolean {
-  const read = lockedImage(sources, image).filter(({ volumes }) => volumes !== undefined);
-  return read.length === 0 || read.some((row) => row.architecture === architecture);
+  const rows = lockedImage(sources, image);
+  return !rows.some(isRead) || rows.some((row) => row.architecture === architecture);
 }
 
 /** The workers that the scheduler may choose for the pod of these containers, whatever their images are. */
