@@ -11,6 +11,7 @@ import { isNode } from "../../inventory/site";
 import { ports as monitoringPorts } from "../metrics-ports";
 import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "./exposed-ports";
 import { deadEndFindings } from "./validate-containers";
+import { loginBypassFindings } from "./validate-logins";
 import { policyFindings } from "./validate-policy";
 
 const allPorts = ({ inventory }: Draft): ExposedPort[] =>
@@ -53,6 +54,7 @@ function portsFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
       ];
     }),
     ...deadEndFindings(draft),
+    ...loginBypassFindings(draft),
     ...policyFindings(draft),
   ];
 }
