@@ -72,12 +72,12 @@ export function buildConfigOf(member: Member, args: BuildArgs): BuildConfig {
 
 /** One without a value takes it from .env, or else leaves the Dockerfile's default. */
 function argumentsOf(
-  { warn }: Member,
+  { key, warn }: Member,
   written: Readonly<Record<string, string | null>>,
   { project, secrets }: BuildArgs,
 ): { args?: Record<string, string> } {
   const entries = Object.entries(written).flatMap(([name, own]) => {
-    const value = own ?? project.variables.get(name);
+    const value = own ?? project.variablesFor(key).get(name);
     if (value === undefined) return [];
     if (!secrets.showIn(`${name}=${value}`)) return [[name, withoutGaps(value)] as const];
     warn(`without the build argument ${name}: it is a secret, which the image would keep`);

@@ -1,10 +1,13 @@
 import type { ContainerConfig } from "../../components/releases/schema/container";
 import { isNode, type Site, withRole } from "../../inventory/site";
+import type { Service } from "./compose/service";
 import { imageName, type Member } from "./members";
 
 /** Servers that wait for the disk at every commit. */
 const database =
   /^(postgres(ql)?|postgis|pgvector|pgvecto-rs|timescaledb(-ha)?|mysql(-server)?|mariadb|percona-server|mongo(db)?|couchdb|influxdb|clickhouse-server)$/;
+
+export const isDatabase = (service: Service) => database.test(imageName(service));
 
 /**
  * Makes the volumes of a database local if the site has several nodes, and pins its pod to one.
@@ -17,7 +20,7 @@ export function keepLocal(
   site: Site,
 ): void {
   if (site.volumes?.defaultHost !== undefined) return;
-  if (site.hosts.filter(isNode).length < 2 || !database.test(imageName(service))) return;
+  if (site.hosts.filter(isNode).length < 2 || !isDatabase(service)) return;
   // A volume that is read-only or has a name is a mapping. Other containers use it too, and may run elsewhere.
   const own = Object.entries(volumes).filter(
     (entry): entry is [string, string] => typeof entry[1] === "string",

@@ -1,3 +1,4 @@
+import { textOf } from "./compose/files";
 import type { Project } from "./compose/load";
 import { parseEnv } from "./compose/variables";
 import { type Aliases, withoutAliases } from "./docker-names";
@@ -29,7 +30,10 @@ export function variablesOf(
   );
   const names = members.map(({ name }) => name);
   const secrets = new Secrets(
-    [...[...written.values()].flat(), ...project.variables],
+    [
+      ...[...written.values()].flat(),
+      ...members.flatMap(({ key }) => [...project.variablesFor(key)]),
+    ],
     [...names, ...aliases.keys(), ...members.map(({ service }) => imageName(service))],
   );
   const environments = new Map<Member, Record<string, string>>();
@@ -59,15 +63,20 @@ export function variablesOf(
 }
 
 /** From `env_file` and `environment`. A variable that is only passed through is undefined if nothing sets it. */
-function declaredBy({ service, warn }: Member, project: Project): Map<string, string | undefined> {
+function declaredBy(
+  { key, service, warn }: Member,
+  project: Project,
+): Map<string, string | undefined> {
   const all = new Map<string, string | undefined>();
+  const variables = project.variablesFor(key);
   for (const { path, required = true } of service.env_file ?? []) {
-    const text = project.readPath(path)?.text;
+    const found = project.readPath(path);
+    const text = found && textOf(path, found);
     if (text === undefined && required)
       warn(`without the variables of ${path}: the file is missing`);
-    for (const [name, value] of parseEnv(text ?? "", project.variables)) all.set(name, value);
+    for (const [name, value] of parseEnv(text ?? "", variables)) all.set(name, value);
   }
   for (const [name, written] of Object.entries(service.environment ?? {}))
-    all.set(name, written ?? project.variables.get(name) ?? all.get(name));
+    all.set(name, written ?? variables.get(name) ?? all.get(name));
   return all;
 }

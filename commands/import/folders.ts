@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import { isWithin } from "../../components/releases/containers/containers";
 import type { Site } from "../../inventory/site";
-import type { ReadPath } from "./compose/load";
+import type { ReadPath } from "./compose/files";
 import { isRelative } from "./compose/service";
 
 /** One mount of a folder of the old machine. */
@@ -30,8 +30,14 @@ const maxBytes = 32 * 1024;
 const overlap = (one: string, other: string) => isWithin(one, other) || isWithin(other, one);
 
 /** Whether no container writes to a folder, or to one in or around it. */
-const isUnwritten = (source: string, uses: readonly Use[]) =>
-  uses.every((it) => !overlap(it.source, source) || it.readOnly || onlyRead.test(it.target));
+const isUnwritten = (source: string, uses: readonly Use[], readPath: ReadPath) =>
+  uses.every(
+    (it) =>
+      !overlap(it.source, source) ||
+      it.readOnly ||
+      onlyRead.test(it.target) ||
+      isReadAtInit(it, uses, readPath),
+  );
 
 /** The container of another release that has a `path` in or around a folder. */
 export function userOf(folder: string, { releases }: Site) {
@@ -60,7 +66,33 @@ export function settingsIn(
   uses: readonly Use[],
   readPath: ReadPath,
 ): Map<string, string> | undefined {
-  if (!isRelative(source) || !isUnwritten(source, uses)) return undefined;
+  if (!isRelative(source) || !isUnwritten(source, uses, readPath)) return undefined;
+  return textsIn(source, readPath);
+}
+
+/** Whether a database's init script names a file of the folder, and writes none there. */
+function isReadAtInit(
+  { source, target, program }: Use,
+  uses: readonly Use[],
+  readPath: ReadPath,
+): boolean {
+  const scripts = uses
+    .filter(
+      (it) => it.program === program && it.target.includes("initdb.d") && isRelative(it.source),
+    )
+    .flatMap((it) => [...(textsIn(it.source, readPath)?.values() ?? [])])
+    .join("\n")
+    .replace(/["']/g, "");
+  if (scripts.replace(/>\s*/g, ">").includes(`>${target}/`)) return false;
+  const words = scripts.split(/[\s;<=()]+/).filter((it) => it.startsWith(`${target}/`));
+  return words.some(
+    (it) =>
+      it.includes("*") ||
+      readPath(posix.join(source, posix.relative(target, it)))?.isFolder === false,
+  );
+}
+
+function textsIn(source: string, readPath: ReadPath): Map<string, string> | undefined {
   const files = new Map<string, string>();
   // An array is iterated to its end while it grows.
   const paths = ["."];

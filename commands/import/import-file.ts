@@ -1,6 +1,3 @@
-import { isUtf8 } from "node:buffer";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { homedir } from "node:os";
 import { basename, dirname, relative, resolve } from "node:path";
 import { layers } from "../../components/layers";
 import { fullName } from "../../components/releases/secrets/secrets";
@@ -13,7 +10,8 @@ import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import { filesOf } from "../site";
 import { storeSecrets } from "../store-secrets";
-import { loadProject, type ReadPath } from "./compose/load";
+import { readFromDisk, type ReadPath } from "./compose/files";
+import { loadProject } from "./compose/load";
 import { containerName, slug } from "./members";
 import type { OldPlace } from "./mounts";
 import { type ImportPlan, planImport } from "./plan";
@@ -108,24 +106,3 @@ export function convert(
   const report = renderReport(plan, { stack, old, inventory: inventory.file, domain, backups });
   return { plan, report, isBackedUp };
 }
-
-const maxBytes = 2 ** 20;
-
-const readFromDisk: ReadPath = (written) => {
-  const path = written.replace(/^~(?=\/)/, homedir);
-  if (!existsSync(path)) return undefined;
-  const found = statSync(path);
-  const isFolder = found.isDirectory();
-  try {
-    if (isFolder) return { isFolder, entries: readdirSync(path).sort() };
-    if (!found.isFile() || found.size > maxBytes) return { isFolder };
-    const bytes = readFileSync(path);
-    return {
-      isFolder,
-      ...(isUtf8(bytes) && !bytes.includes(0) && { text: bytes.toString() }),
-    };
-  } catch {
-    // Files that a container wrote are often readable only by root.
-    return { isFolder };
-  }
-};

@@ -1,10 +1,10 @@
 import { hostNetwork } from "../../components/releases/containers/containers";
 import { labelReason } from "../../inventory/schema/texts";
 import { hasImage, isBuilt, unbuildableReason } from "./build";
-import { type Project, refusal } from "./compose/load";
-import type { Service } from "./compose/service";
+import { refusal } from "./compose/files";
+import type { Project } from "./compose/load";
+import { awaitsEnd, type Service } from "./compose/service";
 import type { Note } from "./notes";
-import { awaitsEnd } from "./start-order";
 
 /** A Compose service that becomes a container of the release. */
 export interface Member {
@@ -86,9 +86,7 @@ export function membersOf(project: Project, report: (note: Note) => void): Membe
     });
   }
   if (members.length > 0) return members;
-  throw refusal(
-    faults.length > 0 ? faults : [project.fault(["services"], "is empty; name another file")],
-  );
+  throw refusal(faults);
 }
 
 function leaderOf({ network_mode: mode = "" }: Service, { file }: Project): string | undefined {

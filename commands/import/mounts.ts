@@ -10,7 +10,7 @@ import type { Project } from "./compose/load";
 import { isPath, isRelative, type Mount, sizeOf } from "./compose/service";
 import { settingsIn, staysInPlace, type Use } from "./folders";
 import { isDockerSocket, type Member } from "./members";
-import type { Secrets } from "./secrets";
+import { isSecretFileName, type Secrets } from "./secrets";
 
 /** A volume whose data are on the old machine. */
 export interface Copy {
@@ -186,7 +186,7 @@ export class Mounts {
 
   private hidden(name: string, text: string): string {
     const { secrets } = this.args;
-    const isSecret = secrets.showIn(text) || (text !== "" && /passw|secret|token|key/i.test(name));
+    const isSecret = secrets.showIn(text) || (text !== "" && isSecretFileName(name));
     return isSecret ? secrets.take(name, text) : text;
   }
 
@@ -225,15 +225,18 @@ export class Mounts {
   }
 
   /** Its `secrets` and `configs`, as files. */
-  private granted({ service, warn }: Member): Record<string, string> {
+  private granted({ key, service, warn }: Member): Record<string, string> {
     const { project, secrets } = this.args;
     const files: Record<string, string> = {};
     for (const kind of ["secrets", "configs"] as const) {
       for (const { source, target = source } of service[kind] ?? []) {
         const { file, environment = "", content } = project.file[kind]?.[source] ?? {};
-        const text =
-          content ?? (file ? project.readPath(file)?.text : project.variables.get(environment));
-        if (text === undefined) warn(`without the content of ${file ?? source}: it is not here`);
+        const found = file ? project.readPath(file) : undefined;
+        const text = content ?? (file ? found?.text : project.variablesFor(key).get(environment));
+        if (text === undefined)
+          warn(
+            `without the content of ${file ?? source}: it ${found ? "cannot be read as text in UTF-8" : "is not here"}`,
+          );
         if (kind === "secrets")
           files[posix.resolve("/run/secrets", target)] = secrets.take(source, text);
         else if (text !== undefined) files[posix.resolve("/", target)] = this.hidden(source, text);

@@ -1,6 +1,7 @@
 import type { Page } from "../../components/releases/schema/page";
 import type { Site } from "../../inventory/site";
 import type { Variables } from "./environment";
+import { headerLoginOf, isOfHeaderLogin } from "./logins";
 import { imageName, type Member, slug } from "./members";
 import { publishedBy } from "./ports";
 import { routesOf } from "./routes";
@@ -20,11 +21,35 @@ const ownName =
 /** The same, after any prefix. */
 const ownSuffix =
   /(^|-)(app|base|root|site|public|external|frontend|nextauth|webhook)-?(url|uri|domain|origin)$|^(overwrite(host|cliurl)|(cmd|default)-domain)$|-proxy-name$/;
-const allowList = /(allowed|trusted|cors)-(hosts|hostnames|domains|origins?)$/;
+const allowList =
+  /(allowed|trusted|cors)-(hosts|hostnames|domains|origins?)$|(^|-)app(lication)?-(hosts|domains)$/;
 const proxyList =
   /trusted-?(proxies|proxy(-ips|-cidrs)?|downstream-ip)$|proxy-trusted-ips$|real-ip-from$/;
 const otherSystem =
   /(^|-)(db|database|smtp|e?mail(er)?|imap|ldap|oidc|oauth2?|openid|sso|saml|s3|aws|storage|api|ollama|openai|discord|slack)(-|$)/;
+
+/** Whatever its name, a list of hosts with a bare localhost among them has the application's own names. */
+function isAllowList(variable: string, value: string): boolean {
+  const entries = value.split(/[\s,;"'[\]]+/).filter(Boolean);
+  const isOfHosts =
+    /(hosts|names|domains)$/i.test(variable) && !/proxy|block|deny|ignore|exclude/i.test(variable);
+  return (
+    allowList.test(slug(variable)) ||
+    (isOfHosts && entries.length > 1 && entries.includes("localhost"))
+  );
+}
+
+/** The scheme and the port of the own URL. A bare PROTOCOL or USE_SSL is not among them: it may make the server speak TLS. */
+const urlParts: readonly (readonly [name: RegExp, old: RegExp, needed: string])[] = [
+  [/(protocol|url)-use-?(ssl|https)$|^openproject-https$/, /^(false|no|0)$/i, "true"],
+  [/url-add-?port$/, /^(true|yes|1)$/i, "false"],
+  [
+    /(url|public|external|overwrite|(seafile|nginx)-server)-?(scheme|protocol)$/,
+    /^http$/i,
+    "https",
+  ],
+  [/(^|-)url-port$/, /^(?!443$)\d+$/, "443"],
+];
 
 /** The parts of "https://wiki.example.org:8443/x", or of a host name. Undefined for any other value. */
 function parseUrl(value: string) {
@@ -97,10 +122,15 @@ export function reportOwnUrls(pages: readonly Page[], args: UrlArgs): void {
       );
       const host = hostOf(meant ?? usual ?? pages[0]!);
       const isSet = variable in variables.environments.get(member)!;
-      if (isSet && proxyList.test(slug(variable))) {
+      const part = urlParts.find(([name, old]) => name.test(slug(variable)) && old.test(value));
+      // Trusting the pod network would let every pod log in as any user.
+      if (isOfHeaderLogin(variable)) continue;
+      if (part && !otherSystem.test(stem)) member.warn(`${variable} must become ${part[2]}`);
+      else if (isSet && proxyList.test(slug(variable))) {
+        if (headerLoginOf(member, variables)) continue;
         if (!/^(\*+|true|\d)$|0\.0\.0\.0\/0/i.test(value) && !value.includes(`${podNetwork}`))
           member.warn(`${variable} must include ${podNetwork}, where the reverse proxy now runs`);
-      } else if (isSet && allowList.test(slug(variable))) {
+      } else if (isSet && isAllowList(variable, value)) {
         const entry = /origin/i.test(variable) || value.includes("://") ? `https://${host}` : host;
         if (value !== "*" && !value.includes(entry) && !otherSystem.test(stem))
           member.warn(`${variable} must include ${entry}`);
@@ -114,6 +144,9 @@ export function reportOwnUrls(pages: readonly Page[], args: UrlArgs): void {
         if (now !== value && !isOtherPort) member.warn(`${variable} must become ${now}`);
       }
     }
+    // HedgeDoc's default is http.
+    if (own.includes("CMD_DOMAIN") && !variables.environments.get(member)!["CMD_PROTOCOL_USESSL"])
+      member.warn("CMD_PROTOCOL_USESSL must become true");
     const { image = "" } = member.service;
     // These two refuse requests through an unknown proxy or name, and have the setting in a volume.
     if (usual && /home-?assistant/.test(image))

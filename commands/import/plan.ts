@@ -11,13 +11,16 @@ import { keepLocal } from "./databases";
 import { aliasesOf, reportDockerNames, textsOf } from "./docker-names";
 import { variablesOf } from "./environment";
 import { userOf } from "./folders";
+import { planWebPorts, type WebPort } from "./kept-ports";
 import { reportLeftOut } from "./left-out";
+import { reportHeaderLogin } from "./logins";
 import { type Member, membersOf } from "./members";
 import { type Copy, isShared, Mounts, type MountsArgs } from "./mounts";
+import { reportShortNames } from "./nginx";
 import { type Note, shortList } from "./notes";
 import { reportOpenServices } from "./open-services";
 import { reportOwnUrls } from "./own-url";
-import { keepsHostNetwork, publishedBy, refuseDoublePorts } from "./ports";
+import { keepsHostNetwork, refuseDoublePorts } from "./ports";
 import { hasSecretInCommand, imageOf, processOf } from "./process";
 import { namedPorts, planReach, type ReachArgs } from "./reach";
 import { readinessOf } from "./readiness";
@@ -34,8 +37,7 @@ export type ImportArgs = Omit<MountsArgs, "secrets"> &
 export interface ImportPlan {
   readonly release: string;
   readonly pages: readonly Page[];
-  /** The published port that a route replaces. */
-  readonly replaced: ReadonlyMap<Page, number | undefined>;
+  readonly webPorts: readonly WebPort[];
   readonly reach: Reach;
   readonly programs: Readonly<Record<string, ContainerConfig>>;
   /** By name. The value is undefined if the files do not contain it. */
@@ -61,7 +63,8 @@ export function planImport(args: ImportArgs): ImportPlan {
   const all = { ...args, members, aliases, variables, secrets };
   const pages = planPages(all);
   reportOwnUrls(pages, all);
-  const reach = planReach(members, { ...args, pages });
+  const webPorts = planWebPorts({ ...all, pages });
+  const reach = planReach(members, { ...all, pages, webPorts });
   const mounts = new Mounts(members, all);
   const programs: Record<string, ContainerConfig> = {};
   for (const member of members)
@@ -97,6 +100,7 @@ export function planImport(args: ImportArgs): ImportPlan {
     if (!config.sidecar && ports.filter((it) => typeof it === "number").length > 1)
       config.healthcheck ??= "none";
     reportContainer(member, config);
+    reportHeaderLogin(member, variables, args.site);
     reportSqlite(member, config, all);
   }
   for (const member of members)
@@ -106,6 +110,7 @@ export function planImport(args: ImportArgs): ImportPlan {
   const texts = (member: Member) =>
     shown(member).map(([place, text]) => [place, secrets.reveal(text)] as const);
   const ofNames = reportDockerNames({ ...all, written, texts });
+  reportShortNames({ ...all, texts });
   reportOpenServices({ members, texts: shown });
   const unneeded = members.flatMap((it) => reportLeftOut(it, programs[it.name]!));
   if (members.every((it) => namedPorts(it).length === 0 && !keepsHostNetwork(it.service)))
@@ -113,7 +118,7 @@ export function planImport(args: ImportArgs): ImportPlan {
   return {
     release,
     pages,
-    replaced: new Map(pages.map((page) => [page, replacedBy(page, members)])),
+    webPorts,
     reach,
     programs,
     secrets: secrets.taken,
@@ -121,11 +126,6 @@ export function planImport(args: ImportArgs): ImportPlan {
     notes: [...notes, ...variables.notes, ...ofNames],
     unneeded,
   };
-}
-
-function replacedBy({ service, port }: Page, members: readonly Member[]): number | undefined {
-  const ports = publishedBy(members.find(({ name }) => name === service)!.service);
-  return ports.find(({ target, udp }) => target === port && !udp)?.published;
 }
 
 function reportContainer({ service, note }: Member, config: ContainerConfig): void {

@@ -1,6 +1,7 @@
 import { exposedPorts } from "../../components/ports/exposed-ports";
 import type { Site } from "../../inventory/site";
-import { type Project, refusal } from "./compose/load";
+import { refusal } from "./compose/files";
+import type { Project } from "./compose/load";
 import type { Port, Service } from "./compose/service";
 import { imageName, type Member } from "./members";
 import { routesOf } from "./routes";

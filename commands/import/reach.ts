@@ -4,20 +4,18 @@ import type { Page } from "../../components/releases/schema/page";
 import { announcers } from "../../components/service-addresses/plan";
 import { addressesIn, stemOf } from "../../inventory/address-range";
 import { type Site, withRole } from "../../inventory/site";
-import { type Project, refusal } from "./compose/load";
+import { refusal } from "./compose/files";
+import type { Project } from "./compose/load";
 import type { Port } from "./compose/service";
+import { bypassesLogin, isBehindLogin, type KeptArgs, type WebPort } from "./kept-ports";
 import type { Member } from "./members";
 import { shortList } from "./notes";
 import { routedPorts } from "./web-app";
 import { keepsHostNetwork, portFault, describePort, publishedBy, releaseAt } from "./ports";
-import { routesOf } from "./routes";
 
-export interface ReachArgs {
+export interface ReachArgs extends KeptArgs {
   readonly project: Project;
-  readonly site: Site;
-  readonly pages: readonly Page[];
-  /** Whether the site lets a release expose this port. */
-  readonly isFree: (port: number) => boolean;
+  readonly webPorts: readonly WebPort[];
 }
 
 /** DHCP broadcasts do not reach a Service. */
@@ -34,7 +32,14 @@ const needsClient = ({ target }: Port) => [25, 53, 465, 587].includes(target);
 export function planReach(members: readonly Member[], args: ReachArgs): Reach {
   const { project, site, isFree } = args;
   const address = freeAddress(members, site);
-  const expose: Exposure[] = [];
+  const expose = args.webPorts
+    .filter((it) => "url" in it)
+    .map(({ published: port, service, target }): Exposure => ({
+      port,
+      service,
+      ...(port !== target && { servicePort: target }),
+      from: "home",
+    }));
   const addressed: Member[] = [];
   const faults: string[] = [];
   const published = members
@@ -59,6 +64,11 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
       warn("without its own address: it names no ports; write its `ports` and an `address`");
     else if ((unfit.length > 0 || hadOne || ports.some(needsClient)) && address && !rival) {
       addressed.push(member);
+      for (const target of namedPorts(member))
+        if (typeof target === "number" && isBehindLogin(member, unpublished(target), args))
+          warn(
+            `the \`address\` opens port ${target} to the home network without the login of its proxy; switch on the application's own login`,
+          );
       reportLocalPorts(member, args, "the address opens it to the home network");
       note(
         `answers at ${address}, with all its ports (${shortList(namedPorts(member))}); update its clients and your router`,
@@ -66,6 +76,9 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
       continue;
     }
     reportLocalPorts(member, args, "now only containers reach it");
+    for (const port of publishedBy(service))
+      if (!port.local && !isRouted(name, port, args.pages) && isBehindLogin(member, port, args))
+        note(`its published port ${port.published ?? port.target} is not kept: ${bypassesLogin}`);
     const why = rival
       ? `${rival.name} has the same port at this release's`
       : "`kubernetes.serviceAddresses` has none free";
@@ -131,6 +144,13 @@ export function namedPorts({ service }: Member): (string | number)[] {
   return [...new Set([...routedPorts(service), ...named.map(describePort)])];
 }
 
+const unpublished = (target: number): Port => ({
+  target,
+  published: undefined,
+  udp: false,
+  local: false,
+});
+
 const isRouted = (name: string, port: Port, pages: readonly Page[]) =>
   pages.some((it) => it.service === name && it.port === describePort(port));
 
@@ -144,15 +164,16 @@ function reportLocalPorts(
       note(`port ${describePort(port)} was open only on the machine itself; ${now}`);
 }
 
-/** The ports that clients on the home network reached, except those that an ingress route replaces. */
-function openPorts({ name, service, warn }: Member, { pages }: ReachArgs): Port[] {
+/** The ports that clients on the home network reached, except those with an ingress route or a login. */
+function openPorts(member: Member, args: ReachArgs): Port[] {
+  const { name, service, warn } = member;
   if (keepsHostNetwork(service)) return [];
   const own = publishedBy(service);
-  const routed = (routesOf(service).some(({ guarded }) => guarded) ? [] : routedPorts(service))
+  const routed = routedPorts(service)
     .filter((target) => !own.some((it) => it.target === target && !it.local))
-    .map((target) => ({ target, published: undefined, udp: false, local: false }));
+    .map(unpublished);
   return [...own, ...routed].filter((port) => {
-    if (isRouted(name, port, pages)) return false;
+    if (isRouted(name, port, args.pages) || isBehindLogin(member, port, args)) return false;
     if (isDhcp(port))
       warn("without 67/udp: DHCP needs the home network's broadcasts, and so `network: host`");
     return !port.local && !isDhcp(port);

@@ -23,28 +23,17 @@ const forShell = (arg: string) =>
 
 /** What will break, what was written, what differs, and what to do next. */
 export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
-  const { release, programs, secrets, pages, replaced, notes, unneeded } = plan;
+  const { release, programs, secrets, notes, unneeded } = plan;
   const set = [...secrets].flatMap(([name, value]) => (value === undefined ? [] : [name]));
   const breaking = renderNotes(notes.filter(({ breaks }) => breaks));
   const differences = renderNotes(notes.filter(({ breaks }) => !breaks));
-  const routes = pages.map((page) => {
-    const instead = replaced.get(page)
-      ? `, and replaces the published port ${replaced.get(page)}`
-      : "";
-    return `https://${page.name}.${args.domain}${page.path ?? ""} leads to port ${page.port} of ${page.service}${instead}.`;
-  });
   return [
     ...(breaking.length > 0
       ? ["Likely to break until you change it:", ...indented(breaking), ""]
       : []),
     `${args.inventory} now has the release ${release}, with ${Object.keys(programs).join(", ")}.`,
     ...indented([
-      ...routes,
-      ...(routes.length > 0
-        ? [
-            "Only the home network and the mesh are admitted, until you write `from: internet` in a `page`.",
-          ]
-        : []),
+      ...addressLines(plan, args),
       ...(args.backups ? [backupNotes[args.backups]] : []),
       ...(set.length > 0 ? [`Stored as secrets of the stack: ${shortList(set)}.`] : []),
       ...(unneeded.length > 0 ? [`Not imported: ${shortList(unneeded)}.`] : []),
@@ -54,6 +43,36 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
     "Next:",
     ...indented(nextSteps(plan, args)),
   ];
+}
+
+function addressLines(
+  { pages, webPorts, reach, programs }: ImportPlan,
+  { domain }: ReportArgs,
+): string[] {
+  const lines = pages.map(
+    ({ name, path = "", port, service }) =>
+      `https://${name}.${domain}${path} leads to port ${port} of ${service}.`,
+  );
+  if (pages.length > 0)
+    lines.push(
+      "Only the home network and the mesh are admitted, until you write `from: internet` in a `page`.",
+    );
+  for (const port of webPorts)
+    lines.push(
+      "url" in port
+        ? `The published port ${port.published} is kept for the home network, at ${port.url}. Do not let your router forward it.`
+        : `The published port ${port.published} is not kept: ${port.obstacle}.`,
+    );
+  const hasNewAddress = pages.length > 0 || reach.address !== undefined;
+  if (
+    hasNewAddress ||
+    Object.values(programs).some(({ ports, network }) => ports?.length || network)
+  )
+    lines.push(
+      `The application's address changes${hasNewAddress ? "" : ", unless its host and port stay the same"}. ` +
+        "The old one may also be stored in a volume or in the database, and must be changed there, and in its clients.",
+    );
+  return lines;
 }
 
 const backupNotes = {

@@ -7,12 +7,18 @@ const secretName =
   /password|passwd|passphrase|secret|credential|(?<!by|com|(proxy|[sw]gi|cgi|grpc|memcached)-)pass(-|$)|(token|key|pwd)(-|$)|(^|-)(pw|psk|salt|pepper|claim|webhook|dsn)(-|$)|-(auth|keys)$/;
 /** Names of settings that concern a secret but are not secret themselves. */
 const aboutOne =
-  /^(file|enable|disable)-|public-key|cache-key$|token-(\w+-)?(url|uri|endpoint)$|-(file|path|dir|length|enabled?|required|type|ttl|timeout|user|username|name|host|port)$/;
+  /^(file|enable|disable)-|public-key|cache-key$|token-(\w+-)?(url|uri|endpoint)$|-(file|path|dir|length|enabled?|required|type|ttl|timeout|lifetime|expiry|expiration|seconds|minutes|hours|days|size|user|username|name|host|hostname|port)$|password-env$|(name|email|groups?|roles?)-claim$/;
+/** Names that only happen to have "key" in them. */
+const notKey = /(?<![a-z])(valkey|misskey|sharkey|monkey|turkey|turnkey|hotkey|keydb)/gi;
 const inUrl = /(?<=:\/\/[^\s:/@]*:)[^\s/]+(?=@)/g;
 
 /** Whether a variable of that name normally has a secret. */
 export const isSecretName = (name: string) =>
-  secretName.test(slug(name)) && !aboutOne.test(slug(name));
+  secretName.test(slug(name).replace(notKey, "app")) && !aboutOne.test(slug(name));
+
+/** Whether a file of that name normally has a secret. */
+export const isSecretFileName = (name: string) =>
+  /passw|secret|token|key/i.test(name.replace(notKey, ""));
 
 /** Whether a value looks like a generated password or token. */
 export const looksRandom = (value: string) =>
@@ -20,14 +26,28 @@ export const looksRandom = (value: string) =>
 
 function isSecret(name: string, value: string): boolean {
   const plain =
-    /^(|true|false|yes|no|on|off|none|0|1|https?:\/\/[\w.:-]*\/?|\/(run|etc|config|certs?|ssl|data)\/[\w./-]+)$/i;
+    /^(|true|false|yes|no|on|off|none|null|\[\]|0|1|\/[\w./-]+\.(key|pem|crt)|https?:\/\/[\w.:-]*\/?|\/(run|etc|config|certs?|ssl|data)\/[\w./-]+)$/i;
   return isSecretName(name) && !plain.test(value);
 }
+
+/**
+ * A text without the names of the shell variables that it reads, which would look like assignments. A default, as in
+ * `${PASSWORD:-x}`, may be a secret and stays. So do PHP's `$PASSWORD = x` and nginx's `set $SECRET x`.
+ */
+const withoutReferences = (text: string) =>
+  text
+    .replace(/\$\{\w+(:?\?[^}]*|:?-)?\}/g, "$$V")
+    .replace(/\$\{\w+:?\+/g, " ")
+    .replace(/(?<!\bset\s+)\$[A-Z_][A-Z\d_]*(?=["']?[ \t]+[^\s=:])/g, "$$V")
+    .replace(/:\$[A-Z_]+@/g, "@");
 
 /** Whether a text has a secret like `password: x`, `?token=x` or `--requirepass x`. A shell variable does not count. */
 function assignsSecret(text: string): boolean {
   // In a comment of several words, "pass the request" is prose.
-  const settings = text.replace(/^[ \t]*#[ \t]*[a-z]+( [a-z,.]+){3,}[ \t]*$/gim, "");
+  const settings = withoutReferences(text).replace(
+    /^[ \t]*#[ \t]*[a-z]+( [a-z,.]+){3,}[ \t]*$/gim,
+    "",
+  );
   const assignments = settings.matchAll(
     /(?<![\w.-])([\w.-]+)(?=["']?(?:[ \t]*[=:>,]+\s*|[ \t]+)["']?([^\s"']+))/g,
   );
@@ -98,7 +118,9 @@ export class Secrets {
   showIn(text: string): boolean {
     const shortOption = /\b((mysql|mariadb).* -p|(redis|valkey)-cli.* -a )["']?[^\s$"']/;
     return (
-      assignsSecret(text) || [inUrl, this.anyKnown, shortOption].some((it) => text.search(it) >= 0)
+      assignsSecret(text) ||
+      withoutReferences(text).search(inUrl) >= 0 ||
+      [this.anyKnown, shortOption].some((it) => text.search(it) >= 0)
     );
   }
 }

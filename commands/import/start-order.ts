@@ -1,18 +1,15 @@
-import type { Service } from "./compose/service";
+import { awaitsEnd, waitsFor } from "./compose/service";
 import type { Member } from "./members";
+import { placeOneShots } from "./one-shots";
 
 const vpnImage = /vpn|gluetun|wireguard|tailscale|nordlynx|zerotier|netbird/;
 
-const waitsFor = ({ depends_on }: Service, key: string, condition: string) =>
-  depends_on?.[key]?.condition === condition;
-
-/** Whether a service starts only after another has run to its end. */
-export const awaitsEnd = (service: Service, key: string) =>
-  waitsFor(service, key, "service_completed_successfully");
-
-/** Turns the services that others wait for to finish into init containers. */
+/** Turns the services that run to their end into init containers. */
 export function withJobs(members: readonly Member[], release: string): Member[] {
-  const waiting = (job: Member) => members.filter(({ service }) => awaitsEnd(service, job.key));
+  const ranked = [...members].sort((one, other) => rank(one, release) - rank(other, release));
+  const placed = placeOneShots(ranked);
+  const waiting = (job: Member) =>
+    members.filter((it) => awaitsEnd(it.service, job.key) || placed.get(job) === it);
   const isJob = (member: Member) => waiting(member).length > 0;
   const all = members.map((member) => {
     // A Set is iterated to its end while it grows.

@@ -15,7 +15,7 @@ const notHttp = [
   1194, 1433, 1883, 1935, 2049, 2222, 3306, 3389, 4222, 5222, 5432, 5672, 5900, 6379, 6881, 7777,
   8443, 8554, 8555, 8883, 9092, 9443,
 ];
-const mayBeHttp = ({ target, udp }: Port) =>
+export const mayBeHttp = ({ target, udp }: Port) =>
   !udp && (target === 80 || (target > 1023 && target < 10000 && !notHttp.includes(target)));
 
 /** Images that have a web app, but only assist another. */

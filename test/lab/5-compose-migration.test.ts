@@ -34,6 +34,8 @@ const services = {
   app: {
     image: applicationRecipes.guestbook.image,
     ports: ["8080:8080"],
+    restart: "always",
+    depends_on: ["migrate"],
     labels: ["traefik.enable=true", `traefik.http.routers.guests.rule=Host(\`${name}\`)`],
     environment: [
       "DATABASE_HOST=db",
@@ -52,6 +54,17 @@ const services = {
       "MARIADB_USER=guest",
       `MARIADB_PASSWORD=${password}`,
     ],
+  },
+  // Nothing waits for its end.
+  migrate: {
+    image: applicationRecipes.mariadb.image,
+    restart: "on-failure",
+    command: [
+      "sh",
+      "-c",
+      "until mariadb -h db -u guest -e 'CREATE TABLE IF NOT EXISTS migrated AS SELECT 7 AS version' book; do sleep 1; done",
+    ],
+    environment: [`MYSQL_PWD=${password}`],
   },
 };
 const sql = (text: string) =>
@@ -119,7 +132,7 @@ async function sign(page: readonly string[], line: string): Promise<void> {
   expect(await curl("--data-binary", line, ...page)).toContain(`\n${line}\n`);
 }
 
-/** Starts the file's services, in the host's network. */
+/** Starts the file's two servers, in the host's network. */
 async function composeUp(): Promise<void> {
   const start = (service: keyof typeof services, option: string) =>
     [
@@ -143,7 +156,9 @@ test("the file becomes a release, unless two containers publish one port", long,
   writeFileSync(file, stringify({ services: { ...services, db } }));
   expect(await croft("refused", ...args)).toContain("8080");
   writeFileSync(file, stringify({ services }));
-  expect(await croft("done", ...args)).toContain(copy.join(" "));
+  const report = await croft("done", ...args);
+  expect(report).toContain(copy.join(" "));
+  expect(report).toContain(`is kept for the home network, at http://${address}:8080.`);
   appendFileSync(`stacks/${stack}.yaml`, stringify({ backups }));
   // As `npx croft lock`. It also gives the mirror the images that podman pulls.
   await site.lab("hosts");
@@ -195,6 +210,22 @@ test("the application is migrated, with what was written after the first copy", 
   writeFileSync(root, `${await site.output("webAuthority")}\n`);
   await expectWebApp(newPage, "early", "late");
   figures.migration = since(stopped);
+});
+
+test("the application still answers at its published port", long, async () => {
+  await expectWebApp(oldPage, "early", "late");
+});
+
+test("the one-shot service has run to its end, and is not restarted", async () => {
+  const kubectl = (args: string) =>
+    on(`kubectl --kubeconfig /etc/kubernetes/admin.conf -n wiki ${args}`);
+  expect(
+    await kubectl(`exec deployment/db -- sh -c '${sql("SELECT version FROM migrated")}'`),
+  ).toBe("7\n");
+  expect(await kubectl("get deployments -o jsonpath='{.items[*].metadata.name}'")).toBe("app db");
+  expect(await kubectl("get pods -o jsonpath='{..initContainerStatuses[*].name}'")).toContain(
+    "migrate",
+  );
 });
 
 test("a copy into the running release asks first, and holds it still", long, async () => {

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import { stringify } from "yaml";
-import type { ReadPath } from "../../commands/import/compose/load";
+import type { ReadPath } from "../../commands/import/compose/files";
 import { convert } from "../../commands/import/import-file";
 import { renderRelease } from "../../commands/import/render";
 import { stackDocument } from "./stacks";

@@ -50,7 +50,7 @@ export interface Port {
   /** Undefined if Docker chose it. */
   readonly published: number | undefined;
   readonly udp: boolean;
-  /** Whether it was published only on the loopback address. */
+  /** Whether it was published only on the loopback address, or on Docker's bridge. */
   readonly local: boolean;
 }
 
@@ -67,7 +67,10 @@ function parsePorts(written: string): Port[] {
     [];
   const [published, targets] = [numbersIn(outer), numbersIn(inner)];
   if (outer && outer !== "0" && published.length < targets.length) return [];
-  const common = { udp: protocol === "udp", local: /^(127\.|\[?::1\]?$)/.test(address) };
+  const common = {
+    udp: protocol === "udp",
+    local: /^(127\.|\[?::1\]?$|172\.17\.0\.1$)/.test(address),
+  };
   return targets.map((target, index) => ({ target, published: published[index], ...common }));
 }
 
@@ -192,6 +195,7 @@ export const serviceFields = {
     .looseObject({
       replicas: text.refine((it) => /^\d*$/.test(it)),
       labels: pairs,
+      restart_policy: z.object({ condition: text }).partial().nullable(),
       resources: z.looseObject({ limits }).partial(),
     })
     .partial()
@@ -212,9 +216,20 @@ const section = <Shape extends z.ZodRawShape>(shape: Shape) =>
 const external = z.union([flag, z.object({ name: text })]);
 const contents = section({ file: path, environment: text, content: text });
 
+const paths = z.preprocess((it) => [it].flat(), z.array(path));
+const include = orOnly(
+  "path",
+  z.object({
+    path: paths.refine((it) => it.length > 0),
+    project_directory: path.optional(),
+    env_file: paths.optional(),
+  }),
+);
+
 export const composeFile = z.looseObject({
   name: text.optional(),
-  services: z.record(z.string(), service),
+  include: z.array(include).nullish(),
+  services: z.preprocess((it) => it ?? {}, z.record(z.string(), service)),
   volumes: section({ name: text, external, driver_opts: z.record(z.string(), path) }),
   networks: section({ driver: text, external }),
   secrets: contents,
@@ -230,3 +245,11 @@ export const isPath = (source: string) => /^[./~$]/.test(source);
 
 /** Whether a path is relative to the Compose file. */
 export const isRelative = (source: string) => !/^[/~$]/.test(source);
+
+/** Whether a service depends on another with this condition. */
+export const waitsFor = ({ depends_on }: Service, key: string, condition: string) =>
+  depends_on?.[key]?.condition === condition;
+
+/** Whether a service starts only after another has run to its end. */
+export const awaitsEnd = (service: Service, key: string) =>
+  waitsFor(service, key, "service_completed_successfully");

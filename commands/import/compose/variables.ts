@@ -45,15 +45,20 @@ const assignment =
   /^[ \t]*(?:export +)?([\w.-]+)[ \t]*[=:](?:[ \t]*'((?:\\'|[^'])*)'|[ \t]*"((?:\\[^]|[^"\\])*)"|(.*))/gm;
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$" };
 
-/** The variables of an env file. @param outer others that it may reference @see docs.docker.com/compose/env-file */
-export function parseEnv(text: string, outer: Variables): Variables {
+/**
+ * The variables of an env file.
+ * @param outer others that it may reference
+ * @param fixed the same, but these win over its own
+ * @see docs.docker.com/compose/env-file
+ */
+export function parseEnv(text: string, outer: Variables, fixed: Variables = new Map()): Variables {
   const own = new Map<string, string>();
   const lines = text.replace(/^\ufeff|\r(?=\n)/g, "");
   for (const [, name, single, double, plain = ""] of lines.matchAll(assignment)) {
     const written =
       double?.replace(/\\([nrt$"\\])/g, (_, sign: string) => escapes[sign] ?? sign) ??
       plain.replace(/\s#.*/, "").trim();
-    const known = new Map([...outer, ...own]);
+    const known = new Map([...outer, ...own, ...fixed]);
     own.set(name!, single?.replaceAll("\\'", "'") ?? interpolate(written, known));
   }
   return own;

@@ -214,8 +214,10 @@ describe("the report", () => {
   db: { image: b:2, container_name: shop_db, environment: [DB_PASSWORD=hush] }`).said.split("\n"),
     ).toEqual([
       "home.yaml now has the release shop, with shop, db.",
-      "  https://shop.pi.internal leads to port 80 of shop, and replaces the published port 8090.",
+      "  https://shop.pi.internal leads to port 80 of shop.",
       "  Only the home network and the mesh are admitted, until you write `from: internet` in a `page`.",
+      "  The published port 8090 is kept for the home network, at http://192.168.1.21:8090. Do not let your router forward it.",
+      "  The application's address changes. The old one may also be stored in a volume or in the database, and must be changed there, and in its clients.",
       "  Stored as secrets of the stack: db-password.",
       "  Not imported: depends_on.",
       "",

@@ -243,7 +243,7 @@ describe("names that only Docker has", () => {
 
 describe("readiness", () => {
   test("a first-run wizard does not wait for the port that it opens", () =>
-    expect(alone("ports: [3001:3000, 81:80]").release).toEqual({
+    expect(alone("ports: [3001:3000, 80:80]").release).toEqual({
       ...plain,
       page: { name: "shop", service, port: 80 },
       expose: [{ port: 3001, service, servicePort: 3000 }],
