@@ -10,7 +10,9 @@ use_bucket() {
   export BORG_PASSCOMMAND="cat $COPY_PASSPHRASE"
 }
 
-run_rclone() { rclone --config "$rclone_config" --ask-password=false "$@"; }
+# After an upload, rclone 1.60 would ask for the object by its version, which Cloudflare R2 refuses. The server still checks
+# each upload against its Content-MD5.
+run_rclone() { rclone --config "$rclone_config" --ask-password=false --s3-no-head "$@"; }
 
 # `ask_bucket ARGUMENT...` is for short requests of rclone. It gives up soon, and then says why in one line.
 ask_bucket() {

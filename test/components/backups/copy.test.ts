@@ -2,10 +2,13 @@
  * The copy in a bucket, there and back, with Debian's Borg and rclone and a real S3 server. Not proved here: systemd, SSH, and a
  * provider's server. test/lab/5-backup-copy.test.ts has the first two.
  */
+import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
+import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { fetchCopy } from "../../../commands/restore/copy";
 import { restoreState } from "../../../commands/restore/state";
@@ -27,7 +30,7 @@ describe.runIf(has("borg", "rclone", "s3Server"))("with a bucket", { timeout: 60
   afterAll(() => server.stop());
 
   /** A site of one host, `nas`, that has no repository yet. */
-  function siteNamed(name: string) {
+  function siteNamed(name: string, endpoint = server.endpoint) {
     const folder = mkdtempSync(join(tmpdir(), "croft-bucket-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const site = smallSite({
@@ -37,7 +40,7 @@ describe.runIf(has("borg", "rclone", "s3Server"))("with a bucket", { timeout: 60
         to: { host: "nas", folder },
         folders: ["/etc"],
         keep: { daily: 7, weekly: 4, monthly: 12 },
-        copyTo: { endpoint: server.endpoint, bucket: S3Server.bucket },
+        copyTo: { endpoint, bucket: S3Server.bucket },
       },
     });
     const plan = planCopy(site)!;
@@ -102,6 +105,26 @@ describe.runIf(has("borg", "rclone", "s3Server"))("with a bucket", { timeout: 60
   const largestSegment = "$(ls -S nas/data/0/* | head -n 1)";
   const damaged = /^error: repository nas: it is damaged, so its copy stays as it is; see /;
   const aMonthPasses = "touch -d '31 days ago' /var/lib/croft/backups-copy/obsolete/*";
+
+  // As Cloudflare R2 does.
+  test("a server that names versions, but serves none by name, gets the copy", async () => {
+    const proxy = spawn("python3", [
+      "test/components/backups/versioned-bucket.py",
+      new URL(server.endpoint).host,
+    ]);
+    onTestFinished(() => void proxy.kill());
+    const lines = createInterface(proxy.stdout);
+    const [port] = (await once(lines, "line")) as [string];
+    const uploads: string[] = [];
+    lines.on("line", (path) => uploads.push(path));
+    const site = siteNamed("versions", `http://127.0.0.1:${port}`);
+    await site.setUp();
+    await site.backUp("monday");
+    // The largest segment is sent in parts, as those above 200 MiB are.
+    await site.sh(`RCLONE_S3_UPLOAD_CUTOFF=100k env -u BORG_PASSPHRASE sh ${copyScriptPath}`);
+    expect((await site.fetch()).archives).toEqual(["monday"]);
+    await expect.poll(() => uploads.join()).toContain("partNumber=");
+  });
 
   test("keys and buckets that do not work are refused, and the working ones stay", async () => {
     const { host, declared } = siteNamed("keys");
