@@ -25,7 +25,9 @@ export function renderDynamicDns(hostname: string, account: DynamicDns, password
     const written = typeof value === "string" ? quoted(value) : `{ ${value.join(", ")} }`;
     return `  ${name} = ${written}`;
   });
-  return ["period = 300", `${section} {`, ...lines, "}", ""].join("\n");
+  // inadyn does not retry a failed look-up of the zone. Other providers may take needless updates for abuse.
+  const forced = account.provider === "cloudflare" ? ["forced-update = 3600"] : [];
+  return ["period = 300", ...forced, `${section} {`, ...lines, "}", ""].join("\n");
 }
 
 function providerOf(
@@ -50,9 +52,14 @@ function providerOf(
   ];
 }
 
-const inadyn = `/usr/bin/inadyn --foreground --no-pidfile --cache-dir=/run/croft-dynamic-dns --config=${dynamicDnsFile}`;
+const cache = "/run/croft-dynamic-dns";
 
-const accepted = "/var/lib/croft-dynamic-dns/accepted";
+const inadyn = `/usr/bin/inadyn --foreground --no-pidfile --cache-dir=${cache} --config=${dynamicDnsFile}`;
+
+const updated = "/var/lib/croft-dynamic-dns/updated";
+
+/** inadyn also exits with 0 if it cannot reach the provider or find the zone, but it caches an address only after an update. */
+const confirmUpdate = `grep -qs . ${cache}/*.cache || { echo "error: the name was not updated; check mesh.dynamicDns and the network of this host"; false; }`;
 
 /**
  * With a new configuration, the service starts only if an update succeeds, so a wrong password fails `pulumi up` and is not
@@ -68,7 +75,7 @@ StartLimitIntervalSec=0
 User=${dynamicDnsUser}
 RuntimeDirectory=croft-dynamic-dns
 StateDirectory=croft-dynamic-dns
-ExecCondition=/bin/sh -c '[ ${accepted} -nt ${dynamicDnsFile} ] || { timeout 60 ${inadyn} --once && touch ${accepted}; }'
+ExecCondition=/bin/sh -c '[ ${updated} -nt ${dynamicDnsFile} ] || { timeout 60 ${inadyn} --once && { ${confirmUpdate}; } && touch ${updated}; }'
 ExecStart=${inadyn}
 Restart=always
 RestartSec=5min

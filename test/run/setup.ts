@@ -37,6 +37,7 @@ const forTests = {
   ip: "iproute2",
   borg: "borgbackup",
   rclone: "rclone",
+  inadyn: "inadyn",
   curl: "curl",
   gcc: "gcc",
   openssl: "openssl",
@@ -51,6 +52,7 @@ const forTests = {
 };
 
 const servers = {
+  inadyn: "inadyn.service",
   "openssh-server": "ssh.service",
   "docker-registry": "docker-registry.service",
   "prometheus-alertmanager": "prometheus-alertmanager.service",

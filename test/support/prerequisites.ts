@@ -33,6 +33,7 @@ const prerequisites = {
   zstd: ["zstd", () => succeeds("zstd", "--version")],
   borg: ["borgbackup", () => succeeds("borg", "-V")],
   rclone: ["rclone", () => succeeds("rclone", "version")],
+  inadyn: ["inadyn", () => existsSync("/usr/bin/inadyn")],
   s3Server: ["an rclone that serves S3", () => existsSync(s3ServerBinary)],
   rsync: ["rsync", () => succeeds("rsync", "--version")],
   registry: ["docker-registry", () => succeeds("docker-registry", "--version")],
