@@ -46,6 +46,21 @@ const body =
   "{{ range .Alerts.Firing }}{{ .Annotations.summary }}\n{{ .Annotations.description }}\n\n{{ end }}" +
   "{{ range .Alerts.Resolved }}Resolved: {{ .Annotations.summary }}\n{{ end }}";
 
+/**
+ * Discord refuses a title above 256 characters and a text above 4096, and Alertmanager 0.25 does not shorten them. The text is
+ * cut by its length, since even one of the owner's rules may have a longer description.
+ */
+const discordTexts = {
+  title:
+    '{{ if eq .Status "resolved" }}Resolved: {{ end }}{{ or .CommonAnnotations.summary .GroupLabels.alertname | printf "%.240s" }}',
+  message:
+    '{{ $all := "" }}' +
+    '{{ range .Alerts.Firing }}{{ $all = printf "%s%s\\n%s\\n\\n" $all .Annotations.summary .Annotations.description }}{{ end }}' +
+    '{{ range .Alerts.Resolved }}{{ $all = printf "%sResolved: %s\\n" $all .Annotations.summary }}{{ end }}' +
+    '{{ $shown := printf "%.3800s" $all }}{{ $shown }}' +
+    "{{ if ne $shown $all }}...\n\nIn all: {{ len .Alerts.Firing }} firing, {{ len .Alerts.Resolved }} resolved.{{ end }}",
+};
+
 /** Where the daemons are. Only tests have them elsewhere. */
 export interface Places {
   readonly proxyPort: number;
@@ -102,7 +117,7 @@ function configOf(receivers: Receivers, name: ReceiverName, places: Places): obj
     case "mail":
       return { email_configs: [mailConfig(receivers.mail!, places)] };
     case "discord":
-      return { discord_configs: [{ webhook_url: url, title: subject, message: body }] };
+      return { discord_configs: [{ webhook_url: url, ...discordTexts }] };
     case "telegram":
       return {
         telegram_configs: [
