@@ -1,11 +1,15 @@
 /** Who shuts down when, and what the hosts get for it. What NUT makes of these files is shown in test/lab/7-ups. */
-import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
-import { stringify } from "yaml";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { parse, stringify } from "yaml";
 import { planOff } from "../../../commands/power/plan";
 import { layers } from "../../../components/layers";
 import { planUps } from "../../../components/ups/plan";
 import { renderDriver, renderMonitor } from "../../../components/ups/render-nut";
+import { unitTexts } from "../../../components/ups/render-units";
 import { upsPasswordFaults } from "../../../components/ups/ups-shutdown";
 import { twinOverlay } from "../../support/twin-overlay";
 import { readSite } from "../../../inventory/read";
@@ -65,6 +69,36 @@ test("docs/ups.md has the figures of optiplex", () => {
   expect(readFileSync("docs/ups.md", "utf8")).toContain(
     `a shutdown takes up to ${shutdownSeconds} s`,
   );
+});
+
+test("the manual's options for CyberPower are accepted, and reach the driver", () => {
+  const [, example] = /### CyberPower\s+```yaml([^`]+)/.exec(readFileSync("docs/ups.md", "utf8"))!;
+  const { ups } = parse(example!) as { ups: object };
+  expect(renderDriver(planWith(ups).own!)).toContain(
+    'offdelay = "60"\nondelay = "0"\nonlinedischarge\n',
+  );
+});
+
+test("the manual names Synology's limits where it describes an existing server", () =>
+  expect(
+    readFileSync("docs/ups.md", "utf8")
+      .split("\n## ")
+      .find((text) => text.startsWith("An existing NUT server")),
+  ).toMatch(/Synology.*five addresses.*separate option/s));
+
+// With a stand-in for udevadm. Not proved here: what the rules do to a real device.
+test("udev's rules are reloaded and applied before the driver starts, but not at each restart", () => {
+  const cwd = mkdtempSync(join(tmpdir(), "croft-udev-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const standIns = { udevadm: 'echo "$*"', timeout: 'shift; "$@"' };
+  for (const [name, text] of Object.entries(standIns))
+    writeFileSync(join(cwd, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  const command = /^ExecStartPre=-(.*)/m.exec(unitTexts.driver)![1]!.replaceAll("/run/", "./");
+  const start = () => execFileSync("sh", ["-c", `PATH=$PWD:$PATH ${command}`], { cwd }).toString();
+  expect([start(), start()]).toEqual([
+    "control --reload\ntrigger --settle --subsystem-match=usb --action=change\n",
+    "",
+  ]);
 });
 
 // Expected bytes from ups.conf(5) and NUT's docs/config-notes.txt, "Details about the configuration files".
