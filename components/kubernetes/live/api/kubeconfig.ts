@@ -9,6 +9,8 @@ export interface Credentials {
     readonly ca?: Buffer;
     readonly cert?: Buffer;
     readonly key?: Buffer;
+    /** The name in the server's certificate, if that lacks its address. */
+    readonly servername?: string;
   };
   /** Instead of a certificate. */
   readonly token?: string;
@@ -63,12 +65,14 @@ export function activeCluster(text: string, choice: Choice = {}): ActiveCluster 
 export function credentialsOf(text: string): Credentials {
   const { cluster, user } = activeCluster(text);
   const { token } = user;
+  const servername = cluster["tls-server-name"];
   return {
     server: String(cluster["server"]).replace(/\/+$/, ""),
     tls: {
       ...bytes("ca", cluster["certificate-authority-data"]),
       ...bytes("cert", user["client-certificate-data"]),
       ...bytes("key", user["client-key-data"]),
+      ...(typeof servername === "string" && { servername }),
     },
     ...(typeof token === "string" ? { token } : {}),
   };
