@@ -38,6 +38,13 @@ export interface WantedImage extends ImageReference {
   readonly architectures: readonly Architecture[];
 }
 
+/** @param reference a tag, or "sha256:..." */
+export type ImageReader = (
+  repository: string,
+  reference: string,
+  wanted: readonly Architecture[],
+) => Promise<ImageFacts[]>;
+
 /** A mirror's rows name another source, or a digest for each architecture. */
 const isFromMirror = (locked: readonly LockRow[], source: string) =>
   locked.some((one) => one.source !== source || one.sha256 !== locked[0]!.sha256);
@@ -56,17 +63,12 @@ export function pinnedDigest(sources: ArtifactSources, image: ImageReference): s
  * Lock rows for the images of releases. A locked digest is kept, and an image is read only once for each architecture that is wanted.
  *
  * @param known rows of the current lock file
- * @param read takes a tag, or "sha256:..."
  * @returns with `unread`, a message for each image that has its digest but could not be read
  */
 export async function lockImages(
   known: readonly LockRow[],
   images: readonly WantedImage[],
-  read: (
-    repository: string,
-    reference: string,
-    wanted: readonly Architecture[],
-  ) => Promise<ImageFacts[]>,
+  read: ImageReader,
 ): Promise<Learned & { readonly unread: readonly string[] }> {
   const [rows, missed, unread] = [[] as LockRow[], [] as string[], [] as string[]];
   const seen = new Set(catalogue().map(({ source }) => source));

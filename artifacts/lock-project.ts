@@ -4,9 +4,10 @@ import type { Workspace } from "../inventory/pulumi-cli";
 import { UsageError } from "../inventory/usage-error";
 import type { ArtifactRow } from "./catalogue";
 import { downloadChart } from "./chart-download";
+import { type ChartImages, withChartImages } from "./chart-images";
 import { keepCharts } from "./charts";
 import { readImage } from "./image-config";
-import { lockImages } from "./images";
+import { type ImageReader, lockImages } from "./images";
 import { learn, learnHash } from "./learn";
 import { parseLock, renderLock, rowKey } from "./lock";
 import { loginsOfStacks } from "./logins";
@@ -28,6 +29,7 @@ export async function lockProject(
   file: string,
   workspace: Workspace,
   progress: (line: string) => void,
+  renderCharts: (workspace: Workspace, progress: (line: string) => void) => Promise<ChartImages>,
 ): Promise<Locked> {
   const { project } = workspace;
   const { rows: known, faults } = existsSync(file)
@@ -46,19 +48,22 @@ export async function lockProject(
   const sites = statedByStacks(project);
   const wanted = wantedRows(sites);
   const learned = await learn(known, fetchHash, wanted);
-  const images = await lockImages(
-    known,
-    imagesOfStacks(project),
-    async (repository, reference, architectures) => {
-      await upstream.reach(registryAt(repository.split("/")[0]!));
-      progress(`reading ${repository}`);
-      return readImage(registries, repository, reference, architectures);
-    },
-  );
   const charts = await keepCharts(project, known, chartsOfStacks(project), (chart) =>
     downloadChart(chart, registries),
   );
-  const rows = [...learned.rows, ...images.rows, ...charts.rows];
+  const read: ImageReader = async (repository, reference, architectures) => {
+    await upstream.reach(registryAt(repository.split("/")[0]!));
+    progress(`reading ${repository}`);
+    return readImage(registries, repository, reference, architectures);
+  };
+  const images = await lockImages(known, imagesOfStacks(project), read);
+  const ofCharts = await withChartImages(
+    images.rows,
+    known,
+    await renderCharts(workspace, progress),
+    read,
+  );
+  const rows = [...learned.rows, ...ofCharts.rows, ...charts.rows];
   const missed = [...learned.missed, ...images.missed, ...charts.missed];
   // If there are no rows, an absent file stays absent: an empty one would look intentional.
   if (rows.length > 0) {
@@ -75,6 +80,7 @@ export async function lockProject(
       ...missed.map(
         (line) => `no hash for ${line}${isNeeded(line) ? "" : " (no inventory uses it yet)"}`,
       ),
+      ...ofCharts.warnings.map((line) => `warning: ${line}`),
       ...images.unread.map(
         (line) => `warning: the architectures and volumes stay unchecked for ${line}`,
       ),

@@ -22,6 +22,8 @@ export interface LockRow {
   readonly volumes?: readonly string[] | undefined;
   /** The command of that image's HEALTHCHECK. @default absent: none */
   readonly healthcheck?: readonly string[] | undefined;
+  /** Whether a chart renders this image, which no inventory shows. @default absent: none does */
+  readonly ofChart?: true | undefined;
 }
 
 /** Why a lock file or an artifact is refused. */
@@ -41,6 +43,7 @@ const schema = z.strictObject({
       sha256: z.string().regex(/^[0-9a-f]{64}$/, "must be 64 lower-case hexadecimal digits"),
       volumes: z.array(z.string()).optional(),
       healthcheck: z.array(z.string()).optional(),
+      ofChart: z.literal(true).optional(),
     }),
   ),
 });
@@ -106,8 +109,8 @@ function describeIssue(issue: z.core.$ZodIssue): string {
 export function renderLock(rows: readonly LockRow[]): string {
   const sorted = [...rows].sort((a, b) => (rowKey(a) < rowKey(b) ? -1 : 1));
   const artifacts = sorted.map((row) => {
-    const { name, version, architecture, source, sha256, volumes, healthcheck } = row;
-    return { name, version, architecture, source, sha256, volumes, healthcheck };
+    const { name, version, architecture, source, sha256, volumes, healthcheck, ofChart } = row;
+    return { name, version, architecture, source, sha256, volumes, healthcheck, ofChart };
   });
   return `# Hashes of artifacts, written by a program; one row each.\n${stringify({ artifacts }, { lineWidth: 0, aliasDuplicateObjects: false })}`;
 }

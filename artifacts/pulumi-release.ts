@@ -1,6 +1,6 @@
-import { createHash } from "node:crypto";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
-import { basename, join } from "node:path";
+import { readdirSync, renameSync } from "node:fs";
+import { join } from "node:path";
+import { unpackRelease } from "./unpack-release";
 import type { Upstream } from "./upstream";
 import { workstationVersions } from "./versions";
 
@@ -19,21 +19,10 @@ export async function installPulumi(
   folder: string,
   upstream: Pick<Upstream, "checksum" | "download">,
 ): Promise<void> {
-  const { url, checksum } = pulumiRelease(process.platform, process.arch);
-  const expected = await upstream.checksum(checksum, basename(url));
-  mkdirSync(folder, { recursive: true });
-  const work = mkdtempSync(join(folder, ".download-"));
-  try {
-    const file = join(work, basename(url));
-    await upstream.download(url, file);
-    const actual = createHash("sha256").update(readFileSync(file)).digest("hex");
-    if (actual !== expected) throw new Error(`${url} has the SHA-256 ${actual}, not ${expected}`);
-    await (await import("tar")).extract({ file, cwd: work });
+  await unpackRelease(pulumiRelease(process.platform, process.arch), folder, upstream, (work) => {
     // `pulumi` itself comes last, so an interrupted installation counts as none.
     const others = readdirSync(join(work, "pulumi")).filter((name) => name !== "pulumi");
     for (const name of [...others, "pulumi"])
       renameSync(join(work, "pulumi", name), join(folder, name));
-  } finally {
-    rmSync(work, { recursive: true });
-  }
+  });
 }

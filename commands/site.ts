@@ -2,6 +2,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { layers } from "../components/layers";
 import { heldLeases } from "../components/lifecycle/operation";
 import { stallSeconds } from "../components/lifecycle/watchdog";
+import { withRenderedCharts } from "../components/releases/charts/prerender";
 import { duration } from "../components/units";
 import { loadSite, type SiteFiles } from "../inventory/load";
 import { inventoryOf, readInventory } from "../inventory/project";
@@ -26,12 +27,16 @@ export function filesOf(stack: string, { project, env }: CommandContext): SiteFi
   return { inventory: inventoryOf(project, stack), ...(overlay ? { overlay } : {}), project };
 }
 
+/** With what is known about its charts. One that cannot be rendered is reported by the preview. */
+export const siteOfStack = (stack: string, context: CommandContext): Site =>
+  withRenderedCharts(loadSite(layers, filesOf(stack, context)), context.project);
+
 /** Gives a command's work the stack's site, and connections to its hosts that end with it. */
 export function onSite<Args extends { readonly stack: string }>(
   work: (args: Args, context: CommandContext & SiteContext) => Promise<boolean>,
 ) {
   return async (args: Args, context: CommandContext): Promise<boolean> => {
-    const site = loadSite(layers, filesOf(args.stack, context));
+    const site = siteOfStack(args.stack, context);
     const pool = new Pool(context.env);
     const session = new HostSession(pool, new Probes(pool), {
       waitForHost: true,

@@ -29,6 +29,7 @@ import type { DatacentreOutputs } from "./outputs";
 import { Ports } from "./ports/ports";
 import type { PowerPasswords } from "./power/switching";
 import { refuse } from "./refuse";
+import { renderingFaults } from "./releases/charts/validate";
 import { Releases } from "./releases/releases";
 import { secretValueFaults, type StackSecret } from "./releases/secrets/values";
 import { Scripts } from "./scripts/scripts";
@@ -88,6 +89,7 @@ export class Datacentre extends pulumi.ComponentResource {
     refuse(`${Datacentre.type} "${name}"`, [
       ...lockFaults(site, artifacts),
       ...contextFaults,
+      ...renderingFaults(site, artifacts),
       ...secretValueFaults(site, stackSecret),
       ...dynamicDnsFaults(site, dynamicDnsPassword !== undefined),
       ...userPasswordFaults(site, stackSecret),

@@ -8,7 +8,7 @@ import { endpointHostOf } from "./mesh/endpoint";
 import type { Exposure, Opening } from "./outputs";
 import { entryHostsOf, exposedPorts } from "./ports/exposed-ports";
 import { connectionOf, hasWayIn, isRentedBalancer } from "./web/access";
-import { planWeb, urlOf } from "./web/plan";
+import { planWeb, type Route, urlOf } from "./web/plan";
 
 interface Port extends Opening {
   readonly port: number;
@@ -111,8 +111,11 @@ function routerPorts(site: Site): Port[] {
 function publicUrls(site: Site): (readonly [string, Opening])[] {
   const web = planWeb(site);
   if (web === undefined || !hasWayIn(connectionOf(site))) return [];
-  const routes = [
-    ...web.pages.map((app) => ({ ...app, purpose: `releases.${app.release}` })),
+  const routes: (Route & { purpose: string })[] = [
+    ...[...web.pages, ...(web.ofCharts ?? [])].map((app) => ({
+      ...app,
+      purpose: `releases.${app.release}`,
+    })),
     ...(web.outside?.pages ?? []).map((app) => ({ ...app, purpose: `web.pages.${app.name}` })),
   ];
   return routes

@@ -27,9 +27,11 @@ const ofReleases: typeof ofContainers = [
   ["ingress", "page", "{ name: wiki, port: 8080 }"],
   ["service", "expose", "{ port: 1883 }"],
   ["depends_on dependsOn", "after", "[mosquitto]"],
+  ["manifests", "chart", "manifests/wiki"],
 ];
 
 const remarks = new Map([
+  ["manifests", "`chart` also takes a folder of plain manifests"],
   ["resources", "the limits are `memory` and `cpu`"],
   ["deploy", "a container has `replicas`, `memory` and `cpu` itself"],
   ["securityContext", "a container has `user`, `capabilities` and `readOnlyRoot` itself"],
@@ -82,6 +84,12 @@ export function foreignValue(path: Path, value: unknown): string | undefined {
   if (path.at(-2) === "volumes" && isContainer(path.slice(0, -2)))
     return folderReason(field, value);
   if (!isContainer(path.slice(0, -1))) return undefined;
+  if (
+    field === "values" &&
+    [value].flat().every((one) => /\.(ya?ml|json)$/.test(String(one))) &&
+    String(value) !== ""
+  )
+    return `must be a mapping; replace it with a line like \`valuesFiles: ${onOneLine([value].flat())}\``;
   const line = (what: string, translated: unknown) =>
     `must be ${what}; write a line like \`${field}: ${onOneLine(translated)}\``;
   if (field === "healthcheck" && isMapping(value) && value["test"] !== undefined) {

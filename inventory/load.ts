@@ -1,11 +1,12 @@
 import { existsSync, readFileSync, type Stats, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { ChartPlace, LayerValidation } from "./validate/contract";
 import { InventoryError } from "./inventory-error";
+import { manifestFiles } from "./manifest-files";
 import { projectFolder } from "./project";
 import { readSite, type Texts } from "./read";
 import type { Site } from "./site";
 import type { SourceText } from "./source";
+import type { ChartPlace, LayerValidation } from "./validate/contract";
 
 export interface SiteFiles {
   /** Path of the inventory, relative to the project. */
@@ -37,8 +38,20 @@ export function textsOf(files: SiteFiles): Texts {
     inventory: sourceText(project, files.inventory, "croft:inventory"),
     ...(files.overlay ? { overlay: sourceText(project, files.overlay, "CROFT_OVERLAY") } : {}),
     chartAt: (path) => chartAt(resolve(project, path)),
+    textAt: textAt(project),
   };
 }
+
+/** Reads files relative to the project; undefined for one that cannot be read. */
+export const textAt =
+  (project: string) =>
+  (file: string): string | undefined => {
+    try {
+      return sourceText(project, file, "").text;
+    } catch {
+      return undefined;
+    }
+  };
 
 function sourceText(project: string, file: string, namedBy: string): SourceText {
   const refuse = (why: string): never => {
@@ -61,6 +74,7 @@ function sourceText(project: string, file: string, namedBy: string): SourceText 
 function chartAt(path: string): ChartPlace {
   const found = statOf(path);
   if (typeof found === "string") return found;
+  if (manifestFiles(path).length > 0) return "manifests";
   const isChart = found.isDirectory()
     ? existsSync(join(path, "Chart.yaml"))
     : path.endsWith(".tgz");

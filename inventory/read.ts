@@ -1,4 +1,5 @@
 import { withDefaultHost } from "../components/releases/schema/default-host";
+import { withValuesFiles } from "../components/releases/schema/values-files";
 import { siteOf } from "./build";
 import { type Draft, draftOf } from "./draft";
 import { withFittingExamples } from "./examples";
@@ -22,6 +23,8 @@ export interface Texts {
   readonly overlay?: SourceText;
   /** What is found at a path relative to the project. @default every path is a chart */
   readonly chartAt?: (path: string) => ChartPlace;
+  /** The text of a values file; undefined if it cannot be read. @default every file is empty */
+  readonly textAt?: (path: string) => string | undefined;
 }
 
 /**
@@ -55,7 +58,10 @@ export interface Examination {
 /** @throws InventoryError when a text cannot be read at all */
 export function examine(layers: readonly LayerValidation[], texts: Texts): Examination {
   const { source: written, faults: unreadable, twin } = sourceOf(texts);
-  const source = { ...written, value: withDefaultHost(written.value) };
+  const { source, faults: ofValues } = withValuesFiles(
+    { ...written, value: withDefaultHost(written.value) },
+    texts.textAt ?? (() => ""),
+  );
   const files = [texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];
   // A partly parsed file is missing values that were written, and faults about those would mislead.
   if (unreadable.length > 0) throw new InventoryError(inReadingOrder(unreadable, files));
@@ -83,7 +89,10 @@ export function examine(layers: readonly LayerValidation[], texts: Texts): Exami
       findings.map((finding) => locate(source, finding)),
       files,
     );
-  const faults = located(all.filter(({ warning }) => !warning));
+  const faults = inReadingOrder(
+    [...located(all.filter(({ warning }) => !warning)), ...ofValues],
+    files,
+  );
   const warnings = located(all.filter(({ warning }) => warning)).filter(
     ({ path }) => !faults.some((fault) => fault.path === path),
   );

@@ -96,16 +96,18 @@ export interface Live<I> {
   /** Problems that no input shows: "node1: ...", each printed once in a run. @default none */
   readonly warnings?: readonly string[];
   /**
-   * Pure. Says in the user's terms how the next declaration differs from what this read has found, which need not be in the
-   * state. It is printed whether or not this resource changes.
+   * Only reads. Says in the user's terms how the next declaration differs from what this read has found, which need not be in the
+   * state. It is printed whether or not this resource changes. The engine waits for it, so it has to be fast if nothing differs.
    */
-  announce?(declared: I): Announcement;
+  announce?(declared: I): Announcement | Promise<Announcement>;
 }
 
 export interface Announcement {
   readonly lines: readonly string[];
   /** @default none */
   readonly warnings?: readonly string[];
+  /** They fail the preview and the run, before this resource or any that depends on it changes. @default none */
+  readonly refusals?: readonly string[];
 }
 
 /**
@@ -125,7 +127,7 @@ export interface Kind<I extends object> {
    * while the host is offline, and after a failed update. Not for secrets.
    */
   readonly entries?: keyof I;
-  /** True if it only examines hosts and leaves nothing on them, so that there is nothing to adopt. */
+  /** True if it owns nothing on the hosts, so that there is nothing to adopt. */
   readonly onlyChecks?: true;
   /** Pure. What is wrong with the inputs themselves. Defaults are not filled in here: the resource class does that. */
   check?(inputs: I): InputFault[];

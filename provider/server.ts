@@ -14,7 +14,7 @@ import { checkStep, type PreviewCheck } from "./preview-check";
 import { refusalsOf, requireNone, type Step, warningsOf } from "./refusal";
 import { RenamedHosts } from "./renamed-hosts";
 import { SilentError } from "./silence";
-import { OfflineError, AlreadyReportedError } from "./ssh/errors";
+import { AlreadyReportedError, OfflineError } from "./ssh/errors";
 
 /** One resource reports which hosts are unreachable and fails the run. Others on these hosts would only repeat the error. */
 const unlessReported =
@@ -26,7 +26,7 @@ const unlessReported =
 
 /**
  * The provider as the engine sees it: finds the kind of a resource and does what all kinds have in common. Check and Diff
- * run one at a time and contact no host, except for a Diff after an unfinished run. Read returns live inputs, so that
+ * run one at a time and contact no host, except for an announcement and a Diff after an unfinished run. Read returns live inputs, so that
  * drift is an ordinary difference; every answer asks the engine to read again before the next preview or update.
  */
 export function croftHandlers(
@@ -80,16 +80,16 @@ export function croftHandlers(
   /** Live inputs by resource, where Diff had to read again. */
   const reread = new Map<string, Properties>();
   /** What a read has to say about the declaration that follows it, by resource. */
-  const announcements = new Map<string, (declared: Properties) => void>();
+  const announcements = new Map<string, (declared: Properties) => Promise<void>>();
 
   return {
     check({ type, urn, olds, news }) {
       const kind = kindOf(type);
       const inputs = withoutOffline(olds, withKeptInputs(kind, olds, news));
       const failures = checkInputs(kind, news);
-      if (failures.length === 0) announcements.get(urn)?.(inputs);
+      const announce = failures.length === 0 && announcements.get(urn);
       announcements.delete(urn);
-      return { inputs, failures };
+      return announce ? announce(inputs).then(() => ({ inputs, failures })) : { inputs, failures };
     },
 
     async diff(call): Promise<DiffAnswer> {
@@ -177,11 +177,14 @@ export function croftHandlers(
           throw error;
         }
         for (const message of live?.warnings ?? []) warn(call, message);
-        announcements.set(call.urn, (next) => {
-          const { lines = [], warnings = [] } = live?.announce?.(next) ?? {};
-          for (const line of lines) call.log("info", line);
-          for (const message of warnings) warn(call, message);
-        });
+        if (live?.announce)
+          announcements.set(call.urn, async (next) => {
+            const { lines, warnings = [], refusals = [] } = await live.announce!(next);
+            // As one message, since several may arrive in any order.
+            if (lines.length > 0) call.log("info", lines.join("\n"));
+            for (const message of warnings) warn(call, message);
+            if (refusals.length > 0) throw new Error(refusals.join("\n"));
+          });
         const former = call.outputs["applied"] as string | undefined;
         const { onChange } = kind;
         const applied = origins.remember(call.urn, onChange, declared, live?.inputs, former);

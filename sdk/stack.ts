@@ -4,7 +4,9 @@ import { outOfSupport } from "../artifacts/support";
 import { Datacentre } from "../components/datacentre";
 import { forwardingAdvice } from "../components/exposure";
 import { layers } from "../components/layers";
+import { withRenderedCharts } from "../components/releases/charts/prerender";
 import { loadSite } from "../inventory/load";
+import { projectFolder } from "../inventory/project";
 import type { Site } from "../inventory/site";
 import { dropDebugMessages } from "../program/debug-log";
 import { refuseEarlyEnd } from "../program/early-end";
@@ -20,7 +22,8 @@ export function declareStack(): { site: Site; component: Datacentre } {
     inventory: config.get("inventory") || `stacks/${pulumi.getStack()}.yaml`,
     ...(overlay === undefined || overlay === "" ? {} : { overlay }),
   };
-  const site = loadSite(layers, files, (line) => void pulumi.log.warn(line));
+  const declared = loadSite(layers, files, (line) => void pulumi.log.warn(line));
+  const site = withRenderedCharts(declared, projectFolder(process.cwd()));
 
   const startedAt = new Date().toISOString();
   for (const text of outOfSupport(site, startedAt.slice(0, 10))) void pulumi.log.warn(text);

@@ -5,6 +5,9 @@ import { outOfSupport } from "../../artifacts/support";
 import { withBuiltTags } from "../../components/builds/tags";
 import { layers } from "../../components/layers";
 import { uncoveredWarnings } from "../../components/lifecycle/data/coverage";
+import type { ComponentFault } from "../../components/refuse";
+import { withRenderedCharts } from "../../components/releases/charts/prerender";
+import { renderingFaults, renderingWarnings } from "../../components/releases/charts/validate";
 import { imageWarnings } from "../../components/releases/containers/images";
 import { sharedWriterWarnings } from "../../components/releases/data/shared-writers";
 import { lockFaults } from "../../components/validate-lock";
@@ -21,10 +24,11 @@ import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
 import { renderSummary } from "./render";
+import { missingHelm } from "../../components/releases/charts/helm";
 
 const usage = `${command("check", "[--stack STACK]")}
 
-Validates the stack's inventory and lock file, and lists what the site would have. It warns of volumes that no backup
+Validates the stack's inventory and lock file, renders its charts, and lists what the site would have. It warns of volumes that no backup
 covers. It contacts no host, and needs neither the Pulumi CLI nor a secret, so it also suits a CI job.
 The exit status is 1 if there is a fault, and otherwise 0.
 
@@ -48,8 +52,8 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
   const files = filesOf(stack, context);
   const examination = examine(layers, textsOf(files));
   for (const warning of examination.warnings) say(`warning: ${renderFault(warning)}`);
-  const site = siteWithoutHostKeys(examination);
-  validateContexts(site, context.project);
+  const site = withRenderedCharts(siteWithoutHostKeys(examination), context.project);
+  requireNone(withBuiltTags(site, context.project).faults);
   const { lock } = site.artifacts;
   const isNew = !existsSync(lock) && site.hosts.every(({ hostKey }) => hostKey === "");
   // `init` has pinned the keys, and `up` will create both the stack and the lock file.
@@ -58,11 +62,15 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
     settingsOf(context.project).backend !== undefined &&
     !wasCreated(stack, context);
   if (!isNew && examination.faults.length > 0) throw new InventoryError(examination.faults);
-  if (!isNew && !awaitsFirstUp) {
-    const artifacts = loadArtifacts(site);
-    validateLock(site, artifacts);
-    for (const text of imageWarnings(site, artifacts)) say(`warning: ${text}`);
-  }
+  const isLocked = !isNew && !awaitsFirstUp;
+  const artifacts = isLocked ? loadArtifacts(site) : { catalogue: [], lock: [] };
+  if (isLocked) validateLock(site, artifacts);
+  // A CI job need not have Helm.
+  const ofCharts = renderingFaults(site, artifacts);
+  requireNone(ofCharts.filter(({ reason }) => !reason.endsWith(missingHelm)));
+  for (const { path, reason } of ofCharts) say(`warning: ${path}: ${reason}`);
+  for (const text of [...imageWarnings(site, artifacts), ...renderingWarnings(site, artifacts)])
+    say(`warning: ${text}`);
   for (const text of [...sharedWriterWarnings(site), ...uncoveredWarnings(site)])
     say(`warning: ${text}`);
   for (const text of outOfSupport(site, new Date().toISOString().slice(0, 10)))
@@ -78,9 +86,7 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
   return true;
 }
 
-/** @throws Error with the fault of each build context */
-function validateContexts(site: Site, project: string): void {
-  const { faults } = withBuiltTags(site, project);
+function requireNone(faults: readonly ComponentFault[]): void {
   if (faults.length > 0)
     throw new UsageError(faults.map(({ path, reason }) => `${path}: ${reason}`).join("\n"));
 }

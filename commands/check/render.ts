@@ -25,7 +25,10 @@ export function renderSummary(site: Site): string {
       ?.map(({ image, build }) =>
         build ? `build ${build.context}` : `${image.repository}:${image.tag}`,
       )
-      .join(", ") ?? `chart ${release.published?.url ?? release.chart}`,
+      .join(", ") ??
+      (release.manifests
+        ? `manifests ${release.manifests}`
+        : `chart ${release.published?.url ?? release.chart}`),
     exposedPorts(release.name, release)
       .map(({ port }) => port)
       .join(", "),

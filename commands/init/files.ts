@@ -126,7 +126,7 @@ web:
   domain: ${site}.internal
   certificates: own
   from: home
-${complete ? "  # A page at the domain itself, with the web apps and the root certificate.\n  startPage: true\n" : ""}`,
+${complete ? "  # A page at the domain itself, with the web apps and the root certificate.\n  startPage: true\n  # The Ingress of a Helm chart gets a name and a certificate too, and is private as well.\n  chartIngresses: true\n" : ""}`,
     having("storage") > 0 &&
       `
 # Ceph, with one filesystem that every node of the cluster mounts.

@@ -1,5 +1,7 @@
 import { chosen, describeArchive } from "../../components/lifecycle/data/archives";
+import { restoreSecrets, secretsIn } from "../../components/lifecycle/data/chart-secrets";
 import { type Destination, destinationsOf } from "../../components/lifecycle/data/destinations";
+import { otherOwners } from "../../components/lifecycle/data/locations";
 import { releaseNamed, volumesOf } from "../../components/lifecycle/data/release-volumes";
 import {
   backupsOfRelease,
@@ -13,17 +15,41 @@ import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 
-/** Finds out where the volumes of a backup go, and prints that. @throws UsageError */
+/** Finds out where the volumes of a backup go, and prints that. `swap` puts them in place once they are unpacked. @throws UsageError */
 export async function planRestore(
   release: Release,
   { by, time, name: archive }: Kept,
   stack: string,
   context: SiteContext,
-): Promise<{ source: Source; all: Destination[] }> {
+  mayBeEmpty = false,
+): Promise<{ source: Source; all: Destination[]; swap(): Promise<void> }> {
   const source = { by, archive, namespace: release.namespace };
   const kept = await claimsIn(source, context);
   const present = await destinationsOf(release, by.host, stack, context);
-  return { source, all: announce(release, time, kept, present, context) };
+  const owners = await otherOwners(release, context);
+  if (kept.length > 0 && kept.every((one) => one in owners) && !mayBeEmpty)
+    throw new UsageError(
+      `${release.name} has no volume of its own; restore ${[...new Set(Object.values(owners))].join(" or ")} instead`,
+    );
+  const all = announce(
+    release,
+    time,
+    kept.filter((one) => !(one in owners)),
+    present.filter(({ name }) => !(name in owners)),
+    context,
+  );
+  for (const [claim, owner] of Object.entries(owners))
+    context.say(
+      `  ${claim} stays as it is: it belongs to ${owner}, and is restored only with that release.`,
+    );
+  const secrets = await secretsIn(source, release, context);
+  for (const name of Object.keys(secrets))
+    context.say(`  The Secret ${name} gets the generated values of that time.`);
+  const swap = async () => {
+    await exchange(source, all, context);
+    await restoreSecrets(release, secrets, context);
+  };
+  return { source, all, swap };
 }
 
 interface ReleaseArgs extends RepositoryChoice {
@@ -44,7 +70,7 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
     async (leased, context) => {
       const { say } = context;
       const backup = chosen(name, await backupsOfRelease(release, args, context), args.at);
-      const { source, all } = await planRestore(release, backup, args.stack, context);
+      const { source, all, swap } = await planRestore(release, backup, args.stack, context);
       for (const line of await describeArchive(backup.by, backup, context)) say(`  ${line}`);
       if (!args.yes && !(await agreed(context, "restore it"))) return false;
 
@@ -53,7 +79,7 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
       const volumes = all.map((one) => one.name);
       await leased.whileStopped(volumes, () => {
         leased.beginChange();
-        return exchange(source, all, context);
+        return swap();
       });
       if (all.some(({ isNew }) => isNew)) {
         say(`${name}: its data are restored. Run \`pulumi up\` now, which starts it on them.`);
@@ -82,7 +108,7 @@ function announce(
   const { site, say } = context;
   const present = destinations.map((one) => one.name);
   const claims = kept.filter((claim) => present.includes(claim));
-  if (claims.length === 0)
+  if (claims.length === 0 && kept.length > 0)
     throw new UsageError(
       `${name} has none of the volumes that it had on ${time} (${kept.join(", ")}); declare them, and run \`pulumi up\` first`,
     );

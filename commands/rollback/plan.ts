@@ -1,13 +1,15 @@
-import { lockedImage } from "../../artifacts/images";
+import { lockedImage, rowOf } from "../../artifacts/images";
+import type { LockRow } from "../../artifacts/lock";
 import type { ArtifactSources } from "../../artifacts/resolve";
-import { isBuiltImage } from "../../components/releases/schema/build";
 import type { Release } from "../../components/releases/schema";
+import { isBuiltImage } from "../../components/releases/schema/build";
 import {
   chartVersionKey,
   differingKeys,
   type Versions,
 } from "../../components/releases/upgrade/versions";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
+import { type Site, withRole } from "../../inventory/site";
 import { UsageError } from "../command-line";
 
 /**
@@ -42,12 +44,18 @@ export function planVersions(
 
 /** What Croft cannot write by itself. */
 function editByHand(
-  { name, chart, published, programs = [] }: Release,
+  { name, chart, manifests, published, programs = [] }: Release,
   key: string,
   version: string | undefined,
 ): string | undefined {
   if (key === chartVersionKey)
     return published ? undefined : `put version ${version} of the chart back into ${chart}`;
+  if (manifests !== undefined) {
+    const container = key.replace(/^values\.|\.image$/g, "");
+    return version === undefined
+      ? `remove the container ${container} from ${manifests}`
+      : `give the container ${container} in ${manifests} the image ${version} again`;
+  }
   if (key.includes("."))
     return version === undefined
       ? `remove releases.${name}.${key} from the inventory`
@@ -78,4 +86,21 @@ export function planImage(
   return rows.length === 0 && !isExactLocked
     ? { image: tagged, isLocked: false }
     : { image: exact, isLocked: isExactLocked };
+}
+
+/** Rows for the pinned images that a chart ran, if a `lock` has removed them since. The nodes have them only by their digest. */
+export function planChartPins(site: Site, recorded: Versions, sources: ArtifactSources): LockRow[] {
+  const architectures = new Set(withRole(site, "worker").map(({ architecture }) => architecture));
+  return Object.values(recorded)
+    .flatMap((reference) => parseImage(reference) ?? [])
+    .flatMap(({ sha256, ...tagged }) =>
+      sha256 === undefined || lockedImage(sources, tagged).length > 0
+        ? []
+        : [...architectures].map((architecture) => ({
+            ...rowOf(tagged),
+            architecture,
+            sha256,
+            ofChart: true,
+          })),
+    );
 }

@@ -36,7 +36,7 @@ import type { CommandContext } from "../run";
 import { filesOf, type SiteContext } from "../site";
 import { lockChoice, type Locked } from "../update/lock-choice";
 import { writeVersions } from "../update/write-versions";
-import { planImage } from "./plan";
+import { planChartPins, planImage } from "./plan";
 
 /** What a rollback does on the workstation. */
 export interface Project {
@@ -44,10 +44,11 @@ export interface Project {
   declared(release: Release): Versions;
   /**
    * Checks that the versions can be written and applied, and changes neither the inventory nor the site.
+   * @param recorded by the backup, with the images that a chart ran
    * @returns what writes them, and returns the files that changed
    * @throws UsageError
    */
-  prepare(release: Release, versions: Versions): Promise<() => string[]>;
+  prepare(release: Release, versions: Versions, recorded: Versions): Promise<() => string[]>;
   /** @throws UsageError if another run of Pulumi has locked the stack */
   requireUnlocked(): Promise<void>;
   /** Runs `pulumi up` for the release, its Services and its network policies. @throws Error with Pulumi's output */
@@ -122,7 +123,7 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
   return {
     declared,
 
-    async prepare(release, versions) {
+    async prepare(release, versions, recorded) {
       const missing = await missingBuilds(session, site, sources, release.name, versions);
       if (missing.length > 0)
         throw new UsageError(
@@ -148,7 +149,10 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
         writeVersions(
           filesOf(stack, context),
           changes.map(({ version }) => version),
-          changes.flatMap(({ rows }) => rows),
+          [
+            ...changes.flatMap(({ rows }) => rows),
+            ...(release.chart ? planChartPins(site, recorded, sources) : []),
+          ],
         );
     },
 

@@ -6,7 +6,7 @@ import {
   type Kept,
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
-import { exchange, newerFiles, unpack } from "../../components/lifecycle/data/restore";
+import { newerFiles, unpack } from "../../components/lifecycle/data/restore";
 import { type LeasedRelease, withLease } from "../../components/lifecycle/data/with-lease";
 import { Cluster } from "../../components/releases/live/upgrade/cluster";
 import { pullImages } from "../../components/releases/live/upgrade/images";
@@ -108,7 +108,7 @@ async function rollBack(
   let restore: Awaited<ReturnType<typeof planRestore>> | undefined;
   if (isRestored) say(`An interrupted rollback has restored the data of ${backup.time}.`);
   else {
-    restore = await planRestore(release, backup, args.stack, context);
+    restore = await planRestore(release, backup, args.stack, context, true);
     for (const line of description) say(`  ${line}`);
     const since = timeOf(backup);
     const { files, bytes } = await newerFiles(restore.source, restore.all, since, context);
@@ -118,7 +118,7 @@ async function rollBack(
     );
   }
   announceVersions(name, running, versions, context);
-  const write = await project.prepare(release, versions);
+  const write = await project.prepare(release, versions, recorded);
   if (!args.yes && !(await agreed(context, "roll it back"))) return false;
 
   if (release.programs !== undefined) {
@@ -137,7 +137,7 @@ async function rollBack(
     leased.beginChange();
     if (restore !== undefined) {
       await note(halfRestored);
-      await exchange(restore.source, restore.all, context);
+      await restore.swap();
     }
     await note(backup.name);
     const written = write();

@@ -1,11 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { askHosts } from "../../components/health/survey";
-import { layers } from "../../components/layers";
-import { loadSite } from "../../inventory/load";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
-import { filesOf } from "../site";
+import { siteOfStack } from "../site";
 import { renderReport } from "./render";
 import { planQuestions, type Report, reportOf } from "./report";
 
@@ -60,7 +58,7 @@ export async function showStatus({ json, watch }: StatusArgs, screen: Screen): P
 }
 
 async function look(stack: string, context: CommandContext): Promise<Report> {
-  const site = loadSite(layers, filesOf(stack, context));
+  const site = siteOfStack(stack, context);
   const answers = await askHosts(site.hosts, (host) => planQuestions(site, host), context.env);
   return reportOf({ stack, site, now: new Date(), ...answers });
 }

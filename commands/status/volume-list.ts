@@ -132,9 +132,14 @@ function listClaims(survey: Survey): Volume[] {
     const used = isWanted === true || !isMissing;
     const isLocal = localVolumes(site).some((one) => one.claim === name);
     const charts = near.filter(({ programs }) => programs === undefined);
-    // Only its backup knows the claims of a chart. Before the first one, all in its namespace count.
-    const isOf = (chart: Release) =>
-      noteOf(chart).length === 0 || noteOf(chart).some(({ part }) => part === name);
+    // Of a chart that is neither rendered nor backed up yet, all claims in its namespace count.
+    const isOf = (chart: Release) => {
+      const claims = chart.rendering?.facts?.claims;
+      const isRendered = claims
+        ? Object.values(claims).flat().includes(claim)
+        : noteOf(chart).length === 0;
+      return isRendered || noteOf(chart).some(({ part }) => part === name);
+    };
     const owner =
       near.find((one) => volumesOf(site, one).some((volume) => volume.claim === claim)) ??
       charts.find((chart) => backedUp.includes(chart) && isOf(chart));

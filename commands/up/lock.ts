@@ -3,6 +3,10 @@ import { relative, resolve } from "node:path";
 import { loadArtifacts } from "../../artifacts/load";
 import { lockProject } from "../../artifacts/lock-project";
 import { layers } from "../../components/layers";
+import { missingHelm } from "../../components/releases/charts/helm";
+import { unlockedImages } from "../../components/releases/charts/images";
+import { chartImagesOfStacks } from "../../components/releases/charts/lock";
+import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { lockFaults } from "../../components/validate-lock";
 import { defaults } from "../../inventory/defaults";
 import { textsOf } from "../../inventory/load";
@@ -19,13 +23,21 @@ export async function lockedSite(stack: string, context: CommandContext): Promis
   const site = readSite(layers, { ...textsOf(filesOf(stack, context)), chartAt: () => "chart" });
   const file = relative(project, resolve(project, site.artifacts.lock));
   // A mirror with a lock file of its own, such as the lab's, serves other bytes than upstream.
-  if ((site.artifacts.mirror && file !== defaults.lock) || isLocked(site)) return site;
+  if (
+    (site.artifacts.mirror && file !== defaults.lock) ||
+    (isLocked(site) && areChartsLocked(site, project))
+  )
+    return site;
   say("Locking the hashes of what the hosts download.");
-  const { summary, problems, isComplete } = await lockProject(file, context, (line) =>
-    say(`  ${line}`),
+  const { summary, problems, isComplete } = await lockProject(
+    file,
+    context,
+    (line) => say(`  ${line}`),
+    chartImagesOfStacks,
   );
   // What is missing may belong to another stack. Pulumi reports the faults that locking cannot correct.
   if (!isComplete && !isLocked(site)) throw new UsageError(problems.join("\n"));
+  for (const line of problems.filter((one) => one.startsWith("warning: "))) say(line);
   say(summary);
   return site;
 }
@@ -35,5 +47,13 @@ function isLocked(site: Site): boolean {
   return (
     [site.artifacts.lock, ...charts].every(existsSync) &&
     lockFaults(site, loadArtifacts(site)).length === 0
+  );
+}
+
+/** Also false if Helm has to be downloaded. */
+function areChartsLocked(site: Site, project: string): boolean {
+  const sources = loadArtifacts(site);
+  return withRenderedCharts(site, project).releases.every(
+    (one) => one.rendering?.failure !== missingHelm && unlockedImages(sources, one).length === 0,
   );
 }

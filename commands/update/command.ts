@@ -19,6 +19,7 @@ import {
 } from "../release-versions";
 import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
+import { withRenderedImages } from "./chart-images";
 import { type Choice, choose, type Wish } from "./choose";
 import { consequencesOf } from "./consequences";
 import { lockChoice, type Locked } from "./lock-choice";
@@ -113,7 +114,13 @@ async function update(args: UpdateArgs, context: CommandContext): Promise<boolea
       showProgress(`asking about ${part.source}`);
       const choice = await choose(part, args, sources, published);
       const locked =
-        choice.version === undefined ? undefined : await lockChoice(part, choice.version, locking);
+        choice.version === undefined
+          ? undefined
+          : await withRenderedImages(
+              await lockChoice(part, choice.version, locking),
+              site,
+              locking,
+            );
       if (locked !== undefined) changes.push(locked);
       say(describeChoice(choice));
       for (const note of [...(locked?.notes ?? []), ...choice.notes]) say(`  ${note}`);

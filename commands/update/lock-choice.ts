@@ -52,7 +52,10 @@ async function lockImage(
   const wouldMoveOthers =
     pinned !== undefined &&
     pinned !== sha256 &&
-    otherImages.some((one) => one.sha256 === undefined && taggedImage(one) === taggedImage(tagged));
+    (lockedImage(sources, tagged).some(({ ofChart }) => ofChart) ||
+      otherImages.some(
+        (one) => one.sha256 === undefined && taggedImage(one) === taggedImage(tagged),
+      ));
   const image = old.sha256 !== undefined || wouldMoveOthers ? { ...tagged, sha256 } : tagged;
   return {
     version: { release, container, image },

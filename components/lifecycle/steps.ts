@@ -19,6 +19,7 @@ export interface Steps {
   renew: [object, null];
   free: [{ operation: string; outcome: "succeeded" | "failed" | "stalled" }, null];
   volumes: [object, Record<string, string | null>];
+  other_owners: [object, Record<string, string>];
   stopped_for: [object, StopReason[]];
   stop: [{ volumes: readonly string[] }, boolean];
   start: [{ reasons: readonly StopReason[] }, null];

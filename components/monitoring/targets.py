@@ -11,6 +11,15 @@ from pathlib import Path
 import pods
 
 
+def port_of(pod, container):
+    """None if the pod has no port of that name."""
+    port = container["port"]
+    if isinstance(port, int):
+        return port
+    members = pod["spec"]["containers"] + pod["spec"].get("initContainers", [])
+    return {one.get("name"): one["containerPort"] for member in members for one in member.get("ports", [])}.get(port)
+
+
 def runs(pod, container):
     metadata = pod["metadata"]
     return (
@@ -18,12 +27,14 @@ def runs(pod, container):
         and container["selector"].items() <= metadata.get("labels", {}).items()
         and pod["status"]["phase"] == "Running"
         and "deletionTimestamp" not in metadata
+        and port_of(pod, container) is not None
     )
 
 
 def target(server, pod, container):
     name = pod["metadata"]["name"]
-    path = "/api/v1/namespaces/%(namespace)s/pods/%(pod)s:%(port)d/proxy%(path)s" % dict(container, pod=name)
+    fields = dict(container, pod=name, port=port_of(pod, container))
+    path = "/api/v1/namespaces/%(namespace)s/pods/%(pod)s:%(port)d/proxy%(path)s" % fields
     labels = {key: container[key] for key in ("release", "container", "namespace")}
     return {"targets": [server], "labels": dict(labels, pod=name, instance=name, __metrics_path__=path)}
 

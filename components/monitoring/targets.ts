@@ -5,19 +5,20 @@ import { podLabels } from "../releases/containers/containers";
 import type { Daemon } from "./daemons";
 import { podsSettings } from "./pods";
 
-/** A container with `metrics`. */
+/** A container with `metrics`, or the pods of a chart's Service, whose name is then `container`. */
 export interface ScrapedContainer {
   readonly release: string;
   readonly container: string;
   readonly namespace: string;
   /** The labels of its pods. */
   readonly selector: Readonly<Record<string, string>>;
-  readonly port: number;
+  /** A Service may name it. */
+  readonly port: number | string;
   readonly path: string;
 }
 
 export function scrapedContainers({ releases }: Site): ScrapedContainer[] {
-  return releases.flatMap(({ name: release, namespace, programs = [] }) =>
+  const ofImages = releases.flatMap(({ name: release, namespace, programs = [] }) =>
     programs.flatMap((one) =>
       one.metrics === undefined
         ? []
@@ -30,6 +31,21 @@ export function scrapedContainers({ releases }: Site): ScrapedContainer[] {
           },
     ),
   );
+  const ofCharts = releases.flatMap(({ name: release, namespace, metrics, rendering }) => {
+    const service = rendering?.facts?.services.find(({ name }) => name === metrics?.service);
+    const port = service?.ports.find((one) => one.port === metrics!.port)?.target;
+    return port === undefined
+      ? []
+      : {
+          release,
+          container: service!.name,
+          namespace,
+          selector: service!.selector,
+          port,
+          path: metrics!.path,
+        };
+  });
+  return [...ofImages, ...ofCharts];
 }
 
 /** Beside pods.py, which it imports. */

@@ -1,8 +1,8 @@
-import { type LayerValidation, type Listener, tcp } from "../../inventory/validate/contract";
-import { rolesAdvice } from "../../inventory/validate/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { isNode } from "../../inventory/site";
+import { type LayerValidation, type Listener, tcp } from "../../inventory/validate/contract";
+import { rolesAdvice } from "../../inventory/validate/roles";
 import { ports } from "../metrics-ports";
 import { draftContainers, endsBecause, found } from "../releases/validate/drafts";
 import { exampleWebhook, heartbeatAlert, secretUrl } from "./alerts-schema";
@@ -17,6 +17,9 @@ function monitoringFindings(draft: Draft): Finding[] {
     ...roleFindings(draft),
     ...meterFindings(draft),
     ...metricsFindings(draft),
+    ...Object.entries(draft.inventory.releases ?? {}).flatMap(([name, { chart, metrics } = {}]) =>
+      found(["releases", name, "metrics"], chart && metrics && withoutMonitoring(draft)),
+    ),
     ...mailFindings(draft),
     ...ruleFindings(draft),
     ...webhookWarnings(draft),

@@ -1,7 +1,7 @@
 import { privateRegistries, renderContainers, renderSecret } from "./render";
 import type { Surroundings } from "./render/values";
-import { pullSecretOf, secretsRelease, stringsIn } from "./secrets/secrets";
 import type { Release } from "./schema";
+import { pullSecretOf, secretsRelease, stringsIn } from "./secrets/secrets";
 
 /** A release as Helm gets it. */
 export type ChartRelease = Omit<ReleasePlan, "after"> & Pick<Release, "published" | "after">;
@@ -84,11 +84,14 @@ export function planReleases(
   });
 }
 
-/** @param releases without a cycle */
-function inOrder(releases: readonly ChartRelease[]): ChartRelease[] {
-  const ordered = new Set<ChartRelease>();
-  const add = (release: ChartRelease) => {
-    if (ordered.has(release)) return;
+/** Each after those that its `after` names, as far as there is no cycle. */
+export function inOrder<One extends Pick<Release, "name" | "after">>(
+  releases: readonly One[],
+): One[] {
+  const [seen, ordered] = [new Set<One>(), new Set<One>()];
+  const add = (release: One) => {
+    if (seen.has(release)) return;
+    seen.add(release);
     releases.filter(({ name }) => release.after?.includes(name)).forEach(add);
     ordered.add(release);
   };
@@ -96,7 +99,7 @@ function inOrder(releases: readonly ChartRelease[]): ChartRelease[] {
   return [...ordered];
 }
 
-function withChartDigest(
+export function withChartDigest(
   values: Readonly<Record<string, unknown>>,
   chartDigest: string | undefined,
 ): Record<string, unknown> {

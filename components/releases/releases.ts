@@ -7,8 +7,10 @@ import type { ArtifactSources } from "../../artifacts/resolve";
 import { packageRoot } from "../../inventory/project";
 import type { Host, Site } from "../../inventory/site";
 import { surroundingsOf } from "./artifacts";
+import { ChartParts } from "./chart-parts";
 import { chartDigest } from "./charts/digest";
 import { chartMetadata } from "./charts/metadata";
+import { renderingWarnings } from "./charts/validate";
 import { imageWarnings } from "./containers/images";
 import { trustsSiteCa } from "./containers/site-ca";
 import { dataGuard } from "./data/guard";
@@ -57,7 +59,8 @@ export interface ReleasesArgs {
  *
  * Creates: the ReleaseData; for each release the ReleaseObjects, which restore what its last
  * revision created and prepare an upgrade, and the Helm release itself. A chart with secrets has another such pair before it,
- * for their Secret. A release with backups or a web app has a ReleaseCheck after it.
+ * for their Secret. A release with backups or a web app has a ReleaseCheck after it. A chart may have ReleaseCrds and
+ * ChartSecrets.
  *
  * Delete uninstalls them, each before those that it waited for, even if the whole site is destroyed: a release left running would write to
  * storage that is being removed, and its disruption budget would block the drain of every node.
@@ -84,7 +87,11 @@ export class Releases extends pulumi.ComponentResource {
     const plans = planReleases(releases, digests, limit !== undefined);
     super(Releases.type, name, {}, opts);
 
-    for (const text of imageWarnings(site, args.artifacts)) void pulumi.log.warn(text, this);
+    for (const text of [
+      ...imageWarnings(site, args.artifacts),
+      ...renderingWarnings(site, args.artifacts),
+    ])
+      void pulumi.log.warn(text, this);
 
     const { provider } = args;
     const made = new Map<string, HelmRelease>();
@@ -115,7 +122,17 @@ export class Releases extends pulumi.ComponentResource {
       // A build must end before the release is stopped for its backup, and leave it alone if it fails.
       const built = args.built?.get(plan.name);
       const bundles = (release && trustsSiteCa(release) && args.caBundles) || [];
-      const needs = [...base, ...(built ? [built] : []), ...bundles];
+      const secrets = pulumi.secret(secretsOfRelease(plan, secretValues));
+      const chart =
+        release?.chart === undefined
+          ? undefined
+          : new ChartParts(resourceName, release, args, this);
+      const needs = [
+        ...base,
+        ...(built ? [built] : []),
+        ...bundles,
+        ...(chart?.crdsAfter(base, metadata) ?? []),
+      ];
       const turn = upgrade.backupHost
         ? installations.turnAfter([...needs, args.backups!.ready])
         : undefined;
@@ -131,6 +148,7 @@ export class Releases extends pulumi.ComponentResource {
           values,
           versions,
           upgrade,
+          chart: chart?.inputs(secrets) ?? false,
           confidential: plan.secretsOf === undefined && mentionsIn(plan.values).length > 0,
         },
         { parent: this, dependsOn: turn?.begun ?? needs },
@@ -152,6 +170,7 @@ export class Releases extends pulumi.ComponentResource {
         createNamespace: true,
         chart: plan.chart,
         values,
+        ...chart?.helmInputs(),
         // Given no values, Helm would keep those of the previous revision.
         ...(Object.keys(values).length === 0 && { resetValues: true }),
         // Helm's plugin only compares declared inputs with the last ones. This one changes
@@ -175,6 +194,7 @@ export class Releases extends pulumi.ComponentResource {
       );
       made.set(plan.name, helm);
       done.set(plan.name, [helm]);
+      chart?.keepSecretsOf(helm);
       if (upgrade.members.length === 0) continue;
       const check = new ReleaseCheck(
         resourceName,
@@ -184,7 +204,7 @@ export class Releases extends pulumi.ComponentResource {
           kubeconfig: pulumi.secret(args.kubeconfig),
           versions,
           upgrade,
-          secrets: pulumi.secret(secretsOfRelease(plan, secretValues)),
+          secrets,
         },
         { parent: this, dependsOn: [helm] },
       );

@@ -7,19 +7,33 @@ import {
 } from "../../inventory/published-chart";
 import { dnsLabel, named, relativePath, text, version } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
+import { valueAt } from "../../inventory/source";
 import { didYouMean } from "../../inventory/suggest";
-import { type Reach, reachOf, exposeFields } from "./schema/expose";
+import type { Rendering } from "./charts/prerender";
+import { type Container, planContainers } from "./containers/containers";
+import { type Allowance, allowField } from "./schema/allowances";
+import {
+  chartFields,
+  type ChartSettings,
+  chartSettingsOf,
+  releaseMetricsField,
+} from "./schema/chart";
+import { container, containerFields, numberOrText, secondsOf } from "./schema/container";
+import { exposeFields, type Reach, reachOf } from "./schema/expose";
 import { type NetworkPolicyConfig, networkPolicyField } from "./schema/network-policy";
 import { type Page, pageField, pagesOf } from "./schema/page";
-import { type Allowance, allowField } from "./schema/allowances";
-import { container, containerFields } from "./schema/container";
-import { type Container, planContainers } from "./containers/containers";
 
-export interface Release extends Reach {
+export interface Release extends Reach, ChartSettings {
   readonly name: string;
   readonly namespace: string;
   /** Path of a chart directory or .tgz, relative to the project. @default absent: it has `programs` */
   readonly chart?: string;
+  /** The folder of plain manifests that `withRenderedCharts` has made this chart from. @default absent: none */
+  readonly manifests?: string;
+  /** From `withRenderedCharts`. @default absent: nothing is known about the chart's objects */
+  readonly rendering?: Rendering;
+  /** As written. @default absent: see `helmSecondsOf` */
+  readonly timeoutSeconds?: number;
   /** In name order. @default absent: it has a `chart` */
   readonly programs?: readonly Container[];
   /** Where each of its secrets comes from, by name. @default absent: it has none */
@@ -70,7 +84,7 @@ const release = z
     chart: chart
       .optional()
       .describe(
-        "Path of a chart directory or .tgz, relative to the project, or the URL of a published chart, which also " +
+        "Path of a chart directory, a .tgz or a [folder of manifests](charts.md#plain-manifests), relative to the project, or the URL of a published chart, which also " +
           "requires `version`. The URL is either an OCI reference (`oci://registry.example.org/charts/wiki`) or a " +
           "repository's URL followed by the chart's name (`https://charts.example.org/wiki`). Croft passes " +
           "`global.chartDigest` to a chart in the project, so its values.schema.json must allow `global` if it forbids " +
@@ -84,6 +98,7 @@ const release = z
       )
       .meta({ examples: ["1.2.3"] }),
     ...containerFields,
+    metrics: releaseMetricsField,
     programs: named(container)
       .optional()
       .describe("Several containers by name, instead of a single `image`.")
@@ -103,8 +118,16 @@ const release = z
       .optional()
       .describe(
         "Helm values, as plain data. Do not put secret values here: write `$(secret:NAME)` to refer to one of the " +
-          "`secrets`.",
+          "`secrets`. `null` removes a default of the chart.",
       ),
+    ...chartFields,
+    timeout: numberOrText(
+      (value) => secondsOf(value) <= 86_400,
+      "is not a duration of at most a day; write one like 90s or 15m",
+    )
+      .optional()
+      .describe("How long Helm waits for each hook, and for the pods to become ready.")
+      .meta({ default: "5m", examples: ["15m"] }),
     ...exposeFields,
     page: pageField,
     networkPolicy: networkPolicyField,
@@ -134,12 +157,25 @@ export const releasesSection = section(
 
 type ReleaseConfig = z.infer<typeof release>;
 
+/** The releases from charts that the schema accepts. @param inventory as parsed from YAML; it may have faults */
+export function chartReleasesIn(inventory: unknown): Release[] {
+  return Object.entries(valueAt(inventory, ["releases"]) ?? {}).flatMap(([name, written]) => {
+    const { data } = release.safeParse(written);
+    return data?.chart === undefined || !dnsLabel.safeParse(name).success
+      ? []
+      : releaseOf([name, data]);
+  });
+}
+
 function releaseOf([name, release]: [string, ReleaseConfig]): Release {
   const { chart, version, secrets = {} } = release;
   return {
     name,
     namespace: namespaceOf(name, release),
-    ...(chart === undefined ? { programs: containersOf(name, release) } : chartOf(chart, version)),
+    ...(chart === undefined
+      ? { programs: containersOf(name, release) }
+      : { ...chartOf(chart, version), ...chartSettingsOf(name, release) }),
+    ...(release.timeout !== undefined && { timeoutSeconds: secondsOf(String(release.timeout)) }),
     ...(Object.keys(secrets).length > 0 && { secrets }),
     values: release.values ?? {},
     ...reachOf(release),

@@ -1,17 +1,18 @@
-import type {
-  LayerValidation,
-  ChartPlace,
-  ValidationContext,
-} from "../../inventory/validate/contract";
-import { entryNameFindings } from "../../inventory/validate/names";
-import { workerFindings } from "../../inventory/validate/roles";
 import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { chartFile, isChartUrl } from "../../inventory/published-chart";
 import { isMapping, ownValue } from "../../inventory/source";
 import { command } from "../../inventory/suggest";
+import type {
+  ChartPlace,
+  LayerValidation,
+  ValidationContext,
+} from "../../inventory/validate/contract";
+import { entryNameFindings } from "../../inventory/validate/names";
+import { workerFindings } from "../../inventory/validate/roles";
 import { containerFindings } from "./validate/containers";
+import { type DraftRelease, found } from "./validate/drafts";
 import { orderFindings } from "./validate/order";
 import { longestRelease, privateKey } from "./validate/secrets";
 
@@ -26,10 +27,43 @@ function releasesFindings(draft: Draft, { chartAt }: ValidationContext): Finding
       const path: Path = ["releases", name];
       return [
         ...chartFindings(draft, release ?? {}, path, chartAt),
+        ...settingFindings(draft, release ?? {}, path),
         ...valueFindings(release?.values ?? {}, [...path, "values"]),
         ...globalFindings(release?.values ?? {}, [...path, "values", "global"]),
       ];
     }),
+  ];
+}
+
+function settingFindings(
+  { inventory, isRefused }: Draft,
+  { chart, ingressFrom, metrics, prerender }: DraftRelease,
+  path: Path,
+): Finding[] {
+  if (chart === undefined)
+    return found(
+      [...path, "metrics", "service"],
+      metrics?.service &&
+        !isRefused([...path, "chart"]) &&
+        "is for releases with a `chart`; remove this",
+    );
+  const isServed =
+    inventory.web?.chartIngresses === true ||
+    isRefused(["web"]) ||
+    isRefused(["web", "chartIngresses"]);
+  return [
+    ...found(
+      [...path, "ingressFrom"],
+      ingressFrom &&
+        !isServed &&
+        "has no effect without `chartIngresses: true` in `web`; add that, or remove this",
+    ),
+    ...found(
+      [...path, "metrics"],
+      metrics &&
+        prerender === false &&
+        "needs the rendered chart, which `prerender: false` rules out; remove this",
+    ),
   ];
 }
 
@@ -41,10 +75,7 @@ function lengthReason(name: string): string | undefined {
 
 function chartFindings(
   { isRefused }: Draft,
-  {
-    chart,
-    version,
-  }: { readonly chart?: string | undefined; readonly version?: string | undefined },
+  { chart, version, values, valuesFiles }: DraftRelease,
   release: Path,
   chartAt: (path: string) => ChartPlace,
 ): Finding[] {
@@ -64,11 +95,20 @@ function chartFindings(
           },
         ];
   }
+  const place = chartAt(chart);
+  if (version !== undefined && place === "absent" && /^[\w-]+\/[\w-]+$/.test(chart)) {
+    const reason = `${chart} is not in the project, and the names of \`helm repo add\` are unknown here; write the repository's URL and the chart's name, like https://charts.example.org/wiki`;
+    return [{ path, reason }];
+  }
   if (version !== undefined) {
     const reason = "is for charts with a URL; remove this, since the file has its own version";
     return [{ path: [...release, "version"], reason }];
   }
-  const place = chartAt(chart);
+  if (place === "manifests")
+    return found(
+      [...release, valuesFiles ? "valuesFiles" : "values"],
+      values && `${chart} has no Chart.yaml, and plain manifests take no values; remove this`,
+    );
   if (place === "absent") {
     return [
       {
@@ -90,19 +130,17 @@ function chartFindings(
     : [
         {
           path,
-          reason: `${shown(chart)} is not a chart; write the path of a folder with a Chart.yaml, or of a .tgz file`,
+          reason: `${shown(chart)} is not a chart; write the path of a folder with a Chart.yaml or with manifests, or of a .tgz file`,
         },
       ];
 }
 
-/** Refused values. One is null: Helm reads it as "remove the chart's default", but it may be a line left empty by mistake. */
 function valueFindings(value: unknown, path: Path): Finding[] {
   if (typeof value === "string" && privateKey.test(value)) {
     const reason =
       "holds a private key, which does not belong here; keep it in a Secret that you create yourself, and write its name";
     return [{ path, reason }];
   }
-  if (value === null) return [{ path, reason: "is empty; write a value, or remove the line" }];
   if (typeof value === "number" && !Number.isFinite(value)) {
     return [{ path, reason: "is not a finite number; write one, or use quotes" }];
   }

@@ -18,7 +18,11 @@ export function homeNetworks({ hosts, mesh }: Site): string[] {
 /** Whether `from: home` applies to any web app, or to those of releases that will be added. */
 export function usesFromHome({ web, releases }: Site): boolean {
   const routes = [{}, ...releases.flatMap(({ pages }) => pages), ...(web?.pages ?? [])];
-  return web?.startPage === true || routes.some((route) => !isPublicWebApp(web, route));
+  return (
+    web?.startPage === true ||
+    web?.chartIngresses === true ||
+    routes.some((route) => !isPublicWebApp(web, route))
+  );
 }
 
 /** What a site or a draft says about its connection to the internet. */

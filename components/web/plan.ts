@@ -4,6 +4,7 @@ import { pathText } from "../../inventory/fault";
 import { type Role, type Site, withRole } from "../../inventory/site";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import type { ComponentFault } from "../refuse";
+import { type ChartRoute, chartRoutes } from "../releases/charts/ingress";
 import type { Release } from "../releases/schema";
 import { type Audience, isPublicWebApp, type Login, type Page } from "../releases/schema/page";
 import { homeNetworks, usesFromHome } from "./access";
@@ -66,6 +67,8 @@ export interface WebPlan {
   readonly pages: readonly WebAppPlan[];
   /** The restricted routes of releases from charts, which may bring an Ingress of their own. */
   readonly guarded: readonly Route[];
+  /** The routes of charts' own Ingresses. @default absent: none */
+  readonly ofCharts?: readonly ChartRoute[];
   /** One for each host name of `pages`. */
   readonly certified: readonly CertifiedApp[];
   /** @default absent: the site has none */
@@ -97,7 +100,9 @@ export function planWeb(site: Site): WebPlan | undefined {
   const readsFiles = (web.pages ?? authentication) !== undefined || usesFromHome(site);
   const routes = site.releases.flatMap((release) => routesOf(release, web));
   const charts = site.releases.filter(({ programs }) => programs === undefined);
+  const ofCharts = charts.flatMap((release) => chartRoutes(site, release));
   return {
+    ...(ofCharts.length > 0 && { ofCharts }),
     front: (usesVirtualIp ? address : undefined) ?? entryHost.address,
     balancers: balancers.map(({ meshAddress }) => meshAddress),
     pages: routes.map((route) => ({ ...route, priority: priorityOf(route, routes) })),
@@ -124,7 +129,8 @@ function hostId({ name, pages }: Release, page: Page): string {
   return page.name === pages[0]!.name ? name : `${name}.${page.name}`;
 }
 
-const fullId = (release: string, { name, path = "" }: Page) => `${release}.${name}${path}`;
+const fullId = (release: string, { name, path = "" }: Pick<Page, "name" | "path">) =>
+  `${release}.${name}${path}`;
 
 function routesOf(release: Release, web: Web): Omit<WebAppPlan, "priority">[] {
   const { name, namespace, pages } = release;
@@ -166,8 +172,13 @@ export type Route = Pick<WebAppPlan, "host" | "path" | "from" | "login"> &
 
 /** All ingress routes, the start page first, including those to web apps outside the cluster. */
 export function webAppRoutes(site: Site): Route[] {
-  const { pages = [], outside, startPage } = planWeb(site) ?? {};
-  return [...(startPage ? [startPage] : []), ...pages, ...(outside?.pages ?? [])];
+  const { pages = [], ofCharts = [], outside, startPage } = planWeb(site) ?? {};
+  return [
+    ...(startPage ? [startPage] : []),
+    ...pages,
+    ...ofCharts.filter(({ isNamed }) => isNamed),
+    ...(outside?.pages ?? []),
+  ];
 }
 
 /** Fully qualified names of all web apps, each once: "wiki.home.internal". */
@@ -182,12 +193,22 @@ export const urlOf = ({ host, path = "/" }: Pick<Route, "host" | "path">): strin
 export const probePathOf = ({ path = "/", login }: Route): string => login?.except?.[0] ?? path;
 
 /** The stack output `pages`. A release's first route has the release's name, and the others names like "wiki.docs/api". */
-export function webAppUrls({ releases, web }: Site): Record<string, string> {
+export function webAppUrls(site: Site): Record<string, string> {
+  const { releases, web } = site;
+  const namedRoutesOf = (release: Release) => [
+    ...release.pages,
+    ...chartRoutes(site, release).flatMap((one) =>
+      one.isNamed ? { ...one, name: one.host.split(".")[0]! } : [],
+    ),
+  ];
   const url = (page: Pick<Page, "name" | "path">) =>
     urlOf({ ...page, host: `${page.name}.${web!.domain}` });
   return Object.fromEntries([
-    ...releases.flatMap(({ name, pages }) =>
-      pages.map((page, index) => [index === 0 ? name : fullId(name, page), url(page)] as const),
+    ...releases.flatMap((release) =>
+      namedRoutesOf(release).map(
+        (page, index) =>
+          [index === 0 ? release.name : fullId(release.name, page), url(page)] as const,
+      ),
     ),
     ...(web?.pages ?? []).map(({ name }) => [name, url({ name })] as const),
   ]);

@@ -1,11 +1,11 @@
 import { parseAddress } from "../../inventory/network";
+import { routerAnnotation, traefik } from "../kubernetes/ingress-class";
 import { shortHash } from "../releases/containers/containers";
 import type { Authentication } from "./access-schema";
 import type { CertifiedApp, Route, WebAppPlan, WebPlan } from "./plan";
 import { exemptPattern, middlewaresOf } from "./render-access";
 
-/** Name of Traefik's objects, and the class of the Ingresses that it serves. */
-export const traefik = "croft-web";
+export { routerAnnotation, traefik };
 
 const labels = { "app.kubernetes.io/name": traefik };
 /** Ports inside its pods, where it runs as an unprivileged user. */
@@ -115,11 +115,22 @@ export const rules = [
 /** No web app outside the cluster has a dot in its name. */
 export const startPageId = `${traefik}.start`;
 
-/** The start page and the web apps outside the cluster, whose certificates are in Traefik's namespace. */
-export function outsideApps({ outside, startPage }: WebPlan): CertifiedApp[] {
+/** The start page, the web apps outside the cluster and the hosts of charts' Ingresses, whose certificates are in Traefik's namespace. */
+export function outsideApps({
+  outside,
+  startPage,
+  ofCharts = [],
+  certified,
+}: WebPlan): CertifiedApp[] {
+  const taken = [...certified, ...(outside?.pages ?? [])].map(({ host }) => host);
+  const hosts = new Set(
+    ofCharts.flatMap(({ host, isNamed }) => (isNamed && !taken.includes(host) ? host : [])),
+  );
   const all = [
     ...(outside?.pages ?? []),
     ...(startPage ? [{ ...startPage, name: startPageId }] : []),
+    // No other id has two dots.
+    ...[...hosts].sort().map((host) => ({ name: `chart.host.${host.split(".")[0]}`, host })),
   ];
   return all.map(({ name, host }) => ({ id: name, namespace: traefik, host }));
 }
@@ -142,9 +153,6 @@ export function ingressName({ id }: CertifiedApp | WebAppPlan): string {
 export function certificateName({ id }: CertifiedApp): string {
   return `${id}-certificate`;
 }
-
-/** The prefix of the annotations that configure the routers of an Ingress. */
-export const routerAnnotation = "traefik.ingress.kubernetes.io/router";
 
 /** The paths of an Ingress for a route. Traefik compares a prefix by characters, so "/api" would match /apis too. */
 export function ingressPaths<Backend>({ path }: Route, backend: Backend) {

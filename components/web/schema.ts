@@ -25,6 +25,8 @@ export interface Web {
   readonly pages?: readonly OutsideWebApp[];
   /** @default absent: it has none */
   readonly startPage?: boolean;
+  /** @default absent: the Ingresses of charts are left as they are */
+  readonly chartIngresses?: true;
   /** Who may visit the web apps of releases that do not say it themselves. @default absent: everybody */
   readonly from?: Audience;
   /** @default absent: no web app has a login */
@@ -168,6 +170,14 @@ const schema = z
           "offers the root certificate of the site's own CA.",
       )
       .meta({ default: false, examples: [true] }),
+    chartIngresses: z
+      .boolean()
+      .optional()
+      .describe(
+        "Serves the [Ingresses of charts](charts.md#a-charts-own-ingress) with a DNS name and a certificate. Each is " +
+          "private unless its release has `ingressFrom: internet`.",
+      )
+      .meta({ default: false, examples: [true] }),
     pages: named(backend)
       .optional()
       .describe(
@@ -206,6 +216,7 @@ export const webSection = section(schema.optional(), (web): Web | undefined => {
     domain,
     ...(pages.length > 0 && { pages }),
     ...(web.startPage && { startPage: true }),
+    ...(web.chartIngresses && { chartIngresses: true as const }),
     ...(web.from && { from: web.from }),
     ...(authentication && { authentication }),
   };

@@ -40,10 +40,19 @@ function audienceFindings(draft: Draft, pages: readonly DraftPage[]): Finding[] 
   const expectsVisitors =
     (certificates === "letsencrypt" && dnsProvider === undefined) || fromInternet.length > 0;
   if (!hasWayIn({ hosts, endpoint: inventory.mesh?.endpoint, expectsVisitors }))
-    return [{ from, at: ["web"] }, ...pages]
+    return [
+      ...[{ from, at: ["web"] }, ...pages].map((it) => ({
+        from: it.from,
+        path: [...it.at, "from"],
+      })),
+      ...Object.entries(inventory.releases ?? {}).map(([name, it]) => ({
+        from: it?.ingressFrom,
+        path: ["releases", name, "ingressFrom"],
+      })),
+    ]
       .filter((it) => it.from === "internet")
-      .map(({ at }) => ({
-        path: [...at, "from"],
+      .map(({ path }) => ({
+        path,
         reason:
           "the internet has no way in, since no load balancer faces it and the router has no public name; write home, " +
           "or add `endpoint: home.example.org` to `mesh`",

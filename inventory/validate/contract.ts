@@ -13,7 +13,7 @@ export interface LayerValidation {
 }
 
 /** What is found at a chart's path. */
-export type ChartPlace = "chart" | "absent" | "unreadable" | "no-chart";
+export type ChartPlace = "chart" | "manifests" | "absent" | "unreadable" | "no-chart";
 
 /** What validators need besides the draft. */
 export interface ValidationContext {

@@ -56,13 +56,15 @@ export async function raiseHosts(
   await ensureWorkstation(progress);
   const building = withForecast(progress);
   const bin = await ensureToolchain(building);
+  // Charts are rendered with its Helm.
+  process.env["PATH"] = `${bin}:${process.env["PATH"]}`;
   await ensureWireguardGo(building);
   const content = await ensureMirror(
     building,
     versionsOf(statedIn(stated)),
     chartsIn(stated),
     statedIn(stated),
-    chartImagesIn(stated),
+    chartImagesIn(stated, projectRoot()),
   );
   // Two runs at once would both create a host that neither has found.
   return withFileLock(hostsLock(), () => raise(stack, bin, content, progress, inventory));

@@ -1,3 +1,4 @@
+import { helmRelease } from "../../artifacts/helm";
 import { pulumiRelease } from "../../artifacts/pulumi-release";
 import { versions, workstationVersions } from "../../artifacts/versions";
 
@@ -21,7 +22,7 @@ export interface Tool {
 }
 
 const { pulumi, helm } = workstationVersions;
-const helmRelease = `https://get.helm.sh/helm-v${helm}-linux-amd64.tar.gz`;
+const { member: helmMember, ...helmArchive } = helmRelease("linux", "x64");
 const etcd = versions.etcdImage.replace(/-\d+$/, "");
 const etcdRelease = `https://github.com/etcd-io/etcd/releases/download/v${etcd}`;
 
@@ -48,11 +49,7 @@ export const tools: readonly Tool[] = [
   {
     name: "helm",
     version: helm,
-    release: {
-      url: helmRelease,
-      checksum: `${helmRelease}.sha256sum`,
-      members: { helm: "linux-amd64/helm" },
-    },
+    release: { ...helmArchive, members: { helm: helmMember } },
     binaries: ["helm"],
   },
   kubernetesTool("kubectl"),

@@ -16,12 +16,11 @@ test("the examples name the images that the lab builds", () => {
     "home-assistant": { image: homeAssistant.image },
   });
   expect(stackDocument("pi")).toHaveProperty("releases.drupal.programs.db.image", mariadb.image);
-  expect(chartImagesIn(stackDocument("trio")).map(({ source }) => source)).toEqual([kafka.image]);
 });
 
-test.each([stackDocument("lab"), null, { releases: { empty: null, bare: { values: null } } }])(
-  "other inventories get none for their charts (%#)",
-  (inventory) => expect(chartImagesIn(inventory)).toEqual([]),
+test.each([null, { releases: { empty: null, bare: { values: null } } }])(
+  "faulty inventories get none for their charts (%#)",
+  (inventory) => expect(chartImagesIn(inventory, ".")).toEqual([]),
 );
 
 test("a jar with other bytes than the listed ones is refused", async () => {

@@ -3,10 +3,10 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { projectRoot } from "../../lab/paths";
-import { standInProject, type EngineProject } from "../support/engine-project";
+import { type EngineProject, standInProject } from "../support/engine-project";
+import { has } from "../support/prerequisites";
 import { ControlPlane, HELM_BINARY } from "./support/control-plane";
 import { byName } from "./support/steps";
-import { has } from "../support/prerequisites";
 
 const CONFIG_MAP = `apiVersion: v1
 kind: ConfigMap
@@ -59,7 +59,7 @@ const rowProgram = `
   const values = { greeting: "moin", word: null, deep: { none: null, some: [null, { a: null }] } };
   const row = new ReleaseObjects("row", {
     cluster: "lab", release: "row", namespace: "greetings", kubeconfig, otherServers: [], serverName: "kubernetes.default.svc", values,
-    confidential: false, versions: { "chart.version": "1.0.0" },
+    confidential: false, chart: false, versions: { "chart.version": "1.0.0" },
     upgrade: { stack: "trial", backupHost: false, warns: false, paths: [], webApps: [], members: [], workers: [] },
   });
   new kubernetes.helm.v3.Release("row", {

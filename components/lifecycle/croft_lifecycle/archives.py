@@ -34,15 +34,17 @@ class Archives:
         *arguments: str,
         folder: str = "/",
         worst: int = 0,
+        changing: Sequence[str] = (),
         on_line: Callable[[str], None] | None = None,
     ) -> list[str]:
-        """`worst` is the highest exit code that counts as success."""
+        """`worst` is the highest exit code that counts as success. Warnings about files of `changing` volumes do too."""
         # Less than the watchdog's timeout, so that the error names the lock.
         lock_wait = max(1, int(self.settings.stall_seconds * 0.9)) if self.may_wait else 1
         command = ["env", "-C", folder, "borg", action, "--lock-wait", str(lock_wait), *arguments]
         # Borg forgets a file that twenty backups with the same cache have not seen.
         result = self.runner.run(f"`borg {action}`", command, {"BORG_FILES_CACHE_SUFFIX": self.release}, on_line)
-        if 0 <= result.code <= worst:
+        warned = {line.partition("/")[0] for line in result.stderr.splitlines()}
+        if 0 <= result.code <= worst or (result.code == 1 and warned and warned <= set(changing)):
             return result.lines
         if re.search(r"acquire the lock.*\(timeout\)", result.stderr):
             raise RepositoryLocked(
@@ -72,15 +74,17 @@ class Archives:
             self.sizes.touch()
         self.delete_drafts()
 
-    def create_draft(self, folder: str, paths: Sequence[str], comment: Sequence[str], is_running: bool) -> str:
-        """components/backups/live/archive-comment.ts reads the comment."""
+    def create_draft(
+        self, folder: str, paths: Sequence[str], comment: Sequence[str], is_running: bool, changing: Sequence[str]
+    ) -> str:
+        """components/backups/live/archive-comment.ts reads the comment. `changing` are the volumes that others keep using."""
         draft = self.drafts + ("running" if is_running else "still")
         lines = [*comment, f"cache-version {read_note(self.settings.files['cache_version']) or 0}"]
         # Borg takes braces for placeholders.
         text = re.sub("([{}])", r"\1\1", "\n".join(lines))
         arguments = ["--comment", text, "--compression", "auto,zstd", self.location(draft), *paths]
         # Exit code 1 is about files that change meanwhile.
-        self.borg("create", *arguments, folder=folder, worst=1 if is_running else 0)
+        self.borg("create", *arguments, folder=folder, worst=1 if is_running else 0, changing=changing)
         return draft
 
     def measure(self, archive: str) -> str:

@@ -197,10 +197,10 @@ class Backup:
             stopped_at = time.monotonic()
             self.archives.may_wait = False
             self.note_killed(killed_during(release, lambda: scaling.scale_down(release, lease, scaling.BACKUP)))
-            scaling.await_unused(release, sources.volumes)
+            scaling.await_unused(release, sources.exclusive)
             sources.fetch_stopped(copied)
             draft = self.copy(sources, is_running=False)
-            if user := release.user_of(sources.volumes):
+            if user := release.user_of(sources.exclusive):
                 raise Failure(f"a pod has started while its volumes were copied: {user}")
             if not self.upgrade or self.upgrade.needs_running or self.problem:
                 return draft
@@ -230,7 +230,9 @@ class Backup:
     def copy(self, sources: Sources, is_running: bool) -> str:
         versions = [f"version {container} {image}" for container, image in self.release.images().items()]
         comment = [self.problem.text if self.problem else "", *versions, self.upgrade.recorded if self.upgrade else ""]
-        return self.archives.create_draft(sources.folder, sources.paths, comment, is_running)
+        changing = [name for name in sources.volumes if name not in sources.exclusive]
+        paths = [*sources.paths, *sources.secrets()]
+        return self.archives.create_draft(sources.folder, paths, comment, is_running, changing)
 
     def publish(self, draft: str) -> None:
         self.lease.renew()

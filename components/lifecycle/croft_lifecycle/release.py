@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from .kubectl import Kubectl, Object
 from .lease import annotation
@@ -12,6 +13,8 @@ from .lease import annotation
 LOCAL_DIRECTORY = "/srv/croft-local"
 HELM_RELEASE = "meta.helm.sh/release-name"
 JOB_LABEL = "croft.internal/job-of"
+PROVISIONER = "croft.internal/volumes"
+PROVISIONED_BY = "volume.kubernetes.io/storage-provisioner"
 
 
 def name_of(item: Object) -> str:
@@ -65,6 +68,22 @@ def selects(workload: Object, item: Object) -> bool:
     )
 
 
+def owners_of(item: Object) -> list[str]:
+    return [f"{one['kind']}/{one['name']}" for one in item["metadata"].get("ownerReferences", [])]
+
+
+def release_of(item: Object) -> str:
+    """Empty for an operator's object, which may have the annotations of its custom resource. The operator would undo a stop."""
+    return "" if owners_of(item) else annotation(item, HELM_RELEASE)
+
+
+class Claim(NamedTuple):
+    # The release that restores it.
+    owner: str
+    # The workloads that mount it and do not stop with this release.
+    running: list[str]
+
+
 @dataclass(frozen=True)
 class Release:
     kubectl: Kubectl
@@ -75,7 +94,7 @@ class Release:
 
     def workloads(self) -> list[Object]:
         listed = self.kubectl.items(self.namespace, "deployments,statefulsets,cronjobs")
-        return [one for one in listed if annotation(one, HELM_RELEASE) == self.name]
+        return [one for one in listed if release_of(one) == self.name]
 
     def live_pods(self) -> list[Object]:
         """The pods of the whole namespace that can write."""
@@ -104,17 +123,29 @@ class Release:
         paths = [one["hostPath"]["path"] for one in spec.get("volumes", []) if one.get("hostPath", {}).get("type")]
         return {match[1] for match in map(pattern.fullmatch, paths) if match}
 
+    def claims(self) -> dict[str, Claim]:
+        """Those that it has created, and those of Croft's StorageClass that its workloads mount."""
+        listed = self.kubectl.items(self.namespace, "deployments,statefulsets,cronjobs,daemonsets")
+        found = {}
+        for claim in self.kubectl.items(self.namespace, "pvc"):
+            name = name_of(claim)
+            sets = [one for one in listed if one["kind"] == "StatefulSet" and templates(one) and selects(one, claim)]
+            sets = [] if release_of(claim) else sets
+            users = [one for one in listed if one in sets or name in mounted_claims(pod_spec(one), templates(one))]
+            releases = sorted({release_of(one) for one in users} - {""})
+            creator = release_of(sets[0] if sets else claim)
+            if creator == self.name or (self.name in releases and annotation(claim, PROVISIONED_BY) == PROVISIONER):
+                running = [
+                    reference(one) for one in users if release_of(one) != self.name or one["kind"] == "DaemonSet"
+                ]
+                found[name] = Claim(releases[0] if len(releases) == 1 else creator or releases[0], running)
+        return found
+
     def volumes(self) -> dict[str, str | None]:
-        """The node of each local volume, and None for each claim that Helm or a StatefulSet has created."""
-        workloads = self.workloads()
-        sets = [one for one in workloads if one["kind"] == "StatefulSet"]
-        found: dict[str, str | None] = {
-            name_of(claim): None
-            for claim in self.kubectl.items(self.namespace, "pvc")
-            if annotation(claim, HELM_RELEASE) == self.name or any(selects(one, claim) for one in sets)
-        }
+        """The node of each local volume, and None for each claim."""
+        found: dict[str, str | None] = dict.fromkeys(self.claims())
         # Last, since the claim of a volume that has just become local may still exist.
-        for spec in map(pod_spec, workloads):
+        for spec in map(pod_spec, self.workloads()):
             if node := spec.get("nodeSelector", {}).get("kubernetes.io/hostname"):
                 found.update(dict.fromkeys(self.local_names(spec), node))
         return dict(sorted(found.items()))

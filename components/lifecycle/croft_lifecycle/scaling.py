@@ -11,7 +11,7 @@ from collections.abc import Collection
 from .errors import Failure
 from .kubectl import Object, wait_until
 from .lease import Lease, annotation
-from .release import JOB_LABEL, Release, is_cron_job, labels_of, name_of, reference, statuses
+from .release import JOB_LABEL, Release, is_cron_job, labels_of, name_of, owners_of, reference, statuses
 
 ANNOTATION = "croft.internal/held"
 
@@ -47,20 +47,22 @@ def update(release: Release, workload: Object, note: str | None, **spec: object)
 def open_runs(release: Release) -> dict[str, bool]:
     """The runs of its jobs that have not ended, and whether a container of each is running."""
     # First those that have no pod yet, so that none slips between the two lists.
-    jobs = release.kubectl.items(release.namespace, "jobs", "-l", f"{JOB_LABEL}={release.name}")
+    cron_jobs = {reference(one) for one in release.workloads()}
+    jobs = [
+        job
+        for job in release.kubectl.items(release.namespace, "jobs")
+        if labels_of(job).get(JOB_LABEL) == release.name or cron_jobs.intersection(owners_of(job))
+    ]
     runs = {name_of(job): False for job in jobs if "startTime" not in job["status"]}
     for pod in release.live_pods():
-        if labels_of(pod).get(JOB_LABEL) == release.name:
+        if labels_of(pod).get(JOB_LABEL) == release.name or labels_of(pod).get("job-name") in map(name_of, jobs):
             runs[labels_of(pod)["job-name"]] = any("running" in one["state"] for one in statuses(pod))
     return runs
 
 
 def suspend_jobs(release: Release, lease: Lease, reason: str) -> None:
-    """Returns when their runs have ended.
-
-    A chart's CronJobs are left alone: unless it declares `suspend`, no `pulumi up` would resume one that a killed command has left.
-    """
-    cron_jobs = [one for one in release.workloads() if is_cron_job(one) and JOB_LABEL in labels_of(one)]
+    """Returns when their runs have ended."""
+    cron_jobs = list(filter(is_cron_job, release.workloads()))
     if not cron_jobs:
         return
     lease.renew()
@@ -146,6 +148,16 @@ DELETED_CLAIM_ADVICE = "Run `pulumi up`, which recreates the claim with its data
 def stop_for_command(release: Release, lease: Lease, volumes: Collection[str]) -> None:
     if release.pods() and (problem := deleted_claim_problem(release)):
         raise Failure(f"{release.name} was not stopped: {problem}. {DELETED_CLAIM_ADVICE}")
+    for name, claim in release.claims().items():
+        for other in claim.running if name in volumes else []:
+            if (
+                other.startswith(("Deployment/", "StatefulSet/"))
+                and release.kubectl.get(release.namespace, other)["spec"]["replicas"]
+            ):
+                advice = (
+                    f"run `kubectl -n {release.namespace} scale {other} --replicas 0` first, and scale it up afterwards"
+                )
+                raise Failure(f"{release.name} was not stopped, since {other} also mounts its claim {name}; {advice}")
     suspend_jobs(release, lease, COMMAND)
     scale_down(release, lease, COMMAND)
     await_unused(release, volumes)

@@ -39,6 +39,9 @@ class Sources:
         self.shared, self.local = f"{settings.directory}/{release.namespace}", f"{LOCAL_DIRECTORY}/{release.namespace}"
         self.folder = STAGING if any(self.volumes.values()) else self.shared
         self.paths = [f"{name}/data" for name in self.volumes]
+        claims = release.claims()
+        # The others are copied while another release may write to them.
+        self.exclusive = [name for name in self.volumes if name not in claims or not claims[name].running]
         self.began = int(time.time())
 
     def prepare(self) -> None:
@@ -62,6 +65,11 @@ class Sources:
                 self.runner.output(step, "ln", "-s", folder, STAGING)
         self.fetch_running()
 
+    def secrets(self) -> list[str]:
+        """The file with what a chart has generated, if there is one. See components/releases/live/chart/secrets.ts."""
+        name = f".{self.release.name}.secrets"
+        return [] if self.runner.run(f"reading {self.folder}", ["test", "-f", f"{self.folder}/{name}"]).code else [name]
+
     def has_empty_volume(self) -> bool:
         folders = [f"{self.folder}/{path}" for path in self.paths]
         return not all(
@@ -84,10 +92,9 @@ class Sources:
                 step, self.settings.scripts["distrust_recent"], f"{STAGING}/{name}/data", str(self.began)
             )
             self.fetch(name, node)
-        folders = [f"{self.folder}/{path}" for path in self.paths]
-        self.runner.output(
-            step, "find", *folders, "-type", "f", "-newerct", f"@{copied - 600}", "-exec", "touch", "-ac", "{}", "+"
-        )
+        recent = ["-type", "f", "-newerct", f"@{copied - 600}", "-exec", "touch", "-ac", "{}", "+"]
+        if folders := [f"{self.folder}/{name}/data" for name in self.exclusive]:
+            self.runner.output(step, "find", *folders, *recent)
 
     def fetch(self, name: str, node: str, tolerated: int = 0) -> None:
         relay = f'exec kubectl --server "https://$api" -n {NAMESPACE} exec -i "$0" -- chroot /host "$@"'

@@ -38,6 +38,9 @@ class Steps:
     def volumes(self) -> dict[str, str | None]:
         return self.release.volumes()
 
+    def other_owners(self) -> dict[str, str]:
+        return {name: one.owner for name, one in self.release.claims().items() if one.owner != self.release.name}
+
     def stopped_for(self) -> list[str]:
         return sorted(scaling.stopped_for(self.release))
 

@@ -42,6 +42,22 @@ export async function currentLocations(
   return new Map(nodes.map(([volume, node]) => [`${namespace}/${volume}`, node ?? sharedStorage]));
 }
 
+/** The claims that a chart shares with other releases and does not own, each with its owner. */
+export async function otherOwners(
+  { name, namespace, chart }: Release,
+  context: DataContext,
+): Promise<Record<string, string>> {
+  const access = chart && (await controlPlane(context));
+  return access
+    ? runStep(context.session, access, {
+        step: "other_owners",
+        release: name,
+        namespace,
+        arguments: {},
+      })
+    : {};
+}
+
 /** What shared storage has of these claims, and what each host that is on has of any local volume. */
 export function surveyFolders(
   claims: readonly string[],

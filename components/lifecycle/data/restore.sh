@@ -19,6 +19,12 @@ claims_in_archive() {
   borg list --lock-wait "$LOCK_WAIT" --short "$repository::$archive" 're:^[^/]+/data$'
 }
 
+# Prints a file of the archive. Exit code 1 means that it has none of this name.
+print_file() {
+  acquire_releases_lock
+  borg extract --lock-wait "$LOCK_WAIT" --stdout "$repository::$archive" "$file" || [ $? = 1 ]
+}
+
 # Prints the number of the files of $claim that have changed since $since, and their bytes.
 measure_newer() {
   find "$directory/$namespace/$claim/data" -type f -newermt "@$since" -printf '%s\n' 2>/dev/null |

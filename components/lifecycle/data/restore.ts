@@ -30,6 +30,7 @@ export interface Source {
 /** The functions of restore.sh, and what the error of a stall calls them. */
 const steps = {
   claims_in_archive: "reading the backup",
+  print_file: "reading the backup",
   measure_newer: "counting the newer files",
   make_claims: "creating the folders of the volumes",
   unpack_claims: "unpacking the backup",
@@ -59,6 +60,11 @@ function byDirectory(all: readonly Destination[]): Destination[][] {
 export async function claimsIn(source: Source, context: DataContext): Promise<string[]> {
   const { stdout } = await runner(source, context)(source.by.host, "claims_in_archive");
   return rows(stdout).map((folder) => folder.split("/")[0]!);
+}
+
+/** The text of a file in a backup; empty if it has none. */
+export async function fileIn(source: Source, file: string, context: DataContext): Promise<string> {
+  return (await runner(source, context)(source.by.host, "print_file", { file })).stdout;
 }
 
 /** How many files of these volumes have changed since a time, in seconds since 1970, and their whole size. */

@@ -64,7 +64,7 @@ export class LeasedRelease {
    * @param seconds the timeout; by default the same as Helm's
    * @returns undefined once all its pods are ready, or else a sentence about those that are not
    */
-  async awaitReady(seconds = 300): Promise<string | undefined> {
+  async awaitReady(seconds = this.release.timeoutSeconds ?? 300): Promise<string | undefined> {
     if (this.operation === undefined) return undefined;
     const { name, namespace } = this.release;
     this.say(`Waiting for ${name} to become ready.`);

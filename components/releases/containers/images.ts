@@ -4,12 +4,16 @@ import { taggedImage } from "../../../inventory/image-reference";
 import { type Architecture, type Host, type Site, withRole } from "../../../inventory/site";
 import { command } from "../../../inventory/suggest";
 import type { ComponentFault } from "../../refuse";
+import type { Release } from "../schema";
 import { allowAdvice, allows } from "../schema/allowances";
 import { type Container, isWithin } from "./containers";
-import type { Release } from "../schema";
 
 /** Whether a host can run a container's image. It is assumed to, if the lock file has only the image's digest. */
-function canRun(sources: ArtifactSources, { architecture }: Host, { image }: Container): boolean {
+export function canRun(
+  sources: ArtifactSources,
+  { architecture }: Host,
+  { image }: Pick<Container, "image">,
+): boolean {
   const rows = lockedImage(sources, image);
   return !rows.some(isRead) || rows.some((row) => row.architecture === architecture);
 }

@@ -3,6 +3,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { Slots } from "../../../provider/ssh/slots";
 import { KubernetesApi } from "../../kubernetes/live/api/api";
 import { credentialsOf } from "../../kubernetes/live/api/kubeconfig";
+import { isWebhookDown, webhookSeconds } from "../kinds/release-objects/applying";
 import { awaitForeignLease, foreignLease, freeUpgradeLease } from "../kinds/release-objects/busy";
 import { skippedAfterOutage } from "../kinds/release-objects/outage";
 import { getFrom, recordsOf } from "../kinds/release-objects/record";
@@ -13,6 +14,7 @@ import type { Revised } from "../upgrade/changes";
 import { prepareAdoption } from "./adoption";
 import { type Crash, crashesOf, describeCrash } from "./crashes";
 import { SlowImages } from "./slow-images";
+import { startUndeclared } from "./undeclared-replicas";
 
 /** Most releases are ready, and all unchanged ones are done, before their pods are first read. */
 const intervalSeconds = 10;
@@ -42,7 +44,7 @@ export interface Turn {
 
 /**
  * What the program does while Helm runs: it limits how many releases are installed at a time, shows why pods are not
- * ready, adopts a release that the state lacks, and has the engine retry after slow image pulls. None of this can be in a provider, since Helm's is not ours.
+ * ready, adopts a release that the state lacks, and has the engine retry after slow image pulls and while a webhook is starting. None of this can be in a provider, since Helm's is not ours.
  *
  * The limit is not made of dependencies, because the engine skips whatever depends on a failed resource.
  */
@@ -122,6 +124,8 @@ export class Installations {
     const interval = () => pause(intervalSeconds * 1000, false, { ref: false });
     const shown = new Set<string>();
     while (!(await Promise.race([done, interval()]))) {
+      if (one.upgrade.readySeconds !== undefined)
+        await this.ask((api) => startUndeclared(api, one.namespace, one.release), undefined);
       const crashes = await this.crashes(one);
       const reasons = await this.unready(one);
       if (reasons.length > 0) this.unreadyPods.set(one.release, reasons);
@@ -162,7 +166,15 @@ export class Installations {
 
   private errorHook(one: Installation): pulumi.ErrorHook {
     const images = new SlowImages(one.namespace, one.timeout, (text) => progress(one, text));
+    let webhookDeadline: number | undefined;
     return new pulumi.ErrorHook(one.resourceName, async ({ errors: [latest = ""] }) => {
+      if (
+        isWebhookDown(latest) &&
+        Date.now() < (webhookDeadline ??= Date.now() + webhookSeconds * 1000)
+      ) {
+        progress(one, "waiting for a webhook that does not answer yet");
+        return pause(intervalSeconds * 1000, true);
+      }
       if (/timed out|deadline/.test(latest)) {
         if (await this.ask((api) => images.shouldRetry(getFrom(api)), false)) return true;
         for (const reason of this.unreadyPods.get(one.release) ?? [])

@@ -5,12 +5,14 @@ import { defaultStopSeconds } from "../../kubernetes/live/pods/stopping";
 import type { Release } from "../schema";
 
 /**
- * How long Helm waits for the pods of a release in one attempt: five minutes, plus any extra time that its old pods have to
+ * How long Helm waits for the pods of a release in one attempt: its `timeout`, or else five minutes plus any extra time that its old pods have to
  * stop.
  */
-export function helmSecondsOf(release: Pick<Release, "programs"> | undefined): number {
+export function helmSecondsOf(
+  release: Pick<Release, "programs" | "timeoutSeconds"> | undefined,
+): number {
   const longer = release?.programs?.map(({ stopSeconds }) => stopSeconds - defaultStopSeconds);
-  return 300 + Math.max(0, ...(longer ?? []));
+  return release?.timeoutSeconds ?? 300 + Math.max(0, ...(longer ?? []));
 }
 
 /** How long a release may take while its images are being pulled. */

@@ -63,7 +63,7 @@ export function isNamespacedSysctl(name: string): boolean {
 }
 
 /** A number, or a string that adds a suffix to one. */
-function numberOrText(isValid: (value: string) => boolean, error: string) {
+export function numberOrText(isValid: (value: string) => boolean, error: string) {
   return z
     .union([z.number(), z.string()], { error })
     .refine((value) => isValid(String(value)), { error });

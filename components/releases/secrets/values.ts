@@ -104,13 +104,22 @@ export function pullSecretValues(
   secret?: StackSecret,
 ): Record<string, unknown> {
   if (registries === undefined) return {};
-  const logins = site
-    .registries!.filter(({ host }) => registries.includes(host))
+  return { pullSecret: pullSecretOf(secretsOf), logins: loginsFor(site, registries, secret) };
+}
+
+/** The user name and password of those of these registries that the site has a login for. */
+export function loginsFor(
+  site: Site,
+  registries: readonly string[],
+  secret?: StackSecret,
+): Record<string, unknown> {
+  const logins = (site.registries ?? [])
+    .filter(({ host }) => registries.includes(host))
     .map(({ host, username }) => [
       host,
       { username, password: pulumi.secret(secret!(passwordSetting(host))!) },
     ]);
-  return { pullSecret: pullSecretOf(secretsOf), logins: Object.fromEntries(logins) };
+  return Object.fromEntries(logins) as Record<string, unknown>;
 }
 
 /** For a site without `secretValueFaults`. */

@@ -1,6 +1,8 @@
 import { type Host, type Site, withRole } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
+import { chartRoutes } from "../charts/ingress";
 import { writablePaths } from "../data/host-folders";
+import { helmSecondsOf } from "../install/slow-images";
 import type { ImageNode, UpgradePlan, WebAppBackend } from "../live/upgrade/plan";
 import type { Release } from "../schema";
 import { allows } from "../schema/allowances";
@@ -21,7 +23,9 @@ export function planUpgrade(
   const isExempt = release === undefined || allows(release, "upgrade-without-backup");
   const backupAccess = isListed && !isExempt && backupHost !== undefined && accessOf(backupHost);
   const webApps = release === undefined ? [] : backendsOf(site, release);
-  const isWatched = backupAccess !== false || webApps.length > 0;
+  // Helm does not start what a backup has stopped, unless the chart declares `replicas` or `suspend`.
+  const isStoppedChart = isListed && release?.chart !== undefined;
+  const isWatched = backupAccess !== false || isStoppedChart || webApps.length > 0;
   return {
     stack,
     backupHost: backupAccess,
@@ -30,7 +34,8 @@ export function planUpgrade(
     webApps,
     members: isWatched ? withRole(site, "control-plane").map(accessOf) : [],
     workers: webApps.length > 0 ? withRole(site, "worker").map(accessOf) : [],
-    nodes: release?.programs === undefined ? [] : imageNodes(site),
+    nodes: (release?.programs ?? release?.rendering) ? imageNodes(site) : [],
+    ...(isStoppedChart && { readySeconds: helmSecondsOf(release) }),
   };
 }
 
@@ -41,12 +46,17 @@ export const imageNodes = (site: Site): ImageNode[] =>
     isTainted: host.taints?.some((taint) => !taint.endsWith(":PreferNoSchedule")) ?? false,
   }));
 
-/** The backends of a release's routes. */
-export function backendsOf({ web }: Site, { pages }: Release): WebAppBackend[] {
-  return pages.map(({ name, path = "/", service, port }) => ({
-    hostname: `${name}.${web!.domain}`,
+/** The backends of a release's routes that serve plain HTTP. */
+export function backendsOf(site: Site, release: Release): WebAppBackend[] {
+  const ofChart = chartRoutes(site, release).flatMap(
+    ({ host, path = "/", service, port, isNamed }) =>
+      isNamed && port !== undefined && port !== 443 ? { hostname: host, path, service, port } : [],
+  );
+  const ofPages = release.pages.map(({ name, path = "/", service, port }) => ({
+    hostname: `${name}.${site.web!.domain}`,
     path,
     service,
     port,
   }));
+  return [...ofPages, ...ofChart];
 }

@@ -3,6 +3,7 @@ import { type Finding, pathText } from "../../../inventory/fault";
 import { labelReason } from "../../../inventory/schema/texts";
 import { didYouMean } from "../../../inventory/suggest";
 import { hostNetwork, isWithin } from "../containers/containers";
+import { chartFields } from "../schema/chart";
 import { containerFields } from "../schema/container";
 import { composeHabitFindings } from "./compose-habits";
 import {
@@ -68,12 +69,15 @@ function sourceFindings({ isRefused }: Draft, name: string, release: DraftReleas
       : found(at("chart"), "is missing; write a line like `chart: charts/visits`");
   if (source === "chart")
     return stray(
-      [...containerKeys, "programs"],
+      [...containerKeys.filter((field) => field !== "metrics"), "programs"],
       "is for releases from images, and a `chart` takes only `values`; remove this",
     );
   const isEmpty = release.programs !== undefined && Object.keys(release.programs).length === 0;
   return [
-    ...stray(["version", "values"], "is for releases with a `chart`; remove this"),
+    ...stray(
+      ["version", "values", ...Object.keys(chartFields)],
+      "is for releases with a `chart`; remove this",
+    ),
     ...(source === "programs"
       ? stray(containerKeys, "belongs to one of the `programs`; remove it here, and write it there")
       : []),

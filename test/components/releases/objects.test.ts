@@ -4,8 +4,8 @@
  */
 import { expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";
-import { chartMetadata } from "../../../components/releases/charts/metadata";
 import { differingFields } from "../../../components/kubernetes/live/addons/object-differences";
+import { chartMetadata } from "../../../components/releases/charts/metadata";
 import { releasedObjects } from "../../../components/releases/kinds/release-objects/manifest";
 import { descriptionOf } from "../../../components/releases/kinds/release-objects/revision";
 import { everyArtifact } from "../../support/artifacts";
@@ -152,6 +152,7 @@ test("edited objects are restored before Helm upgrades their release, and the ne
       ...{ paths: [], webApps: [], members: [], workers: [], nodes: [] },
     },
     confidential: false,
+    chart: false,
     differences: {},
     comparison: "compared",
   });

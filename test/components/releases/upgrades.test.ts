@@ -40,7 +40,7 @@ function revision(
   more: object = {},
 ): StoredRelease {
   const chart = { metadata: { name, version } };
-  const manifest = "kind: PersistentVolumeClaim";
+  const manifest = "{ kind: PersistentVolumeClaim, metadata: { name: db } }";
   return {
     name: "wiki",
     namespace: "wiki",

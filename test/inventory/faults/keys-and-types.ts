@@ -159,14 +159,14 @@ export const cases = faultCases("keys and types", [
       ["192.168.1.12", "192.168.1.11"],
       ["kind: wireguard", "kind: wireguard\n  mtu: 1400"],
       ["v1.36.2", "v1.36"],
-      ["greeting: hello", "greeting:"],
+      ["greeting: hello", "greeting: .inf"],
     ],
     faults: [
       'site.yaml:1:1 site: "Home" may have only a-z, digits and inner hyphens; write home wherever this name appears',
       "site.yaml:26:5 hosts.den.address: 192.168.1.11 port 22 is already used by hosts.nas; write this host's own address",
       "site.yaml:43:3 mesh.mtu: is unknown here; remove it (known here: dynamicDns, endpoint, endpointHost, kind, linkMtu, network, port, prefer, tincPort)",
       "site.yaml:47:3 kubernetes.version: v1.36 is invalid; write all three numbers, as in v1.36.8",
-      "site.yaml:66:7 releases.visits.values.greeting: is empty; write a value, or remove the line",
+      "site.yaml:66:7 releases.visits.values.greeting: is not a finite number; write one, or use quotes",
     ],
   },
   {

@@ -37,7 +37,7 @@ export const cases = faultCases("releases", [
     title: "a folder that is no chart",
     edits: [["chart: charts/visits", "chart: charts/folder"]],
     faults: [
-      "site.yaml:62:5 releases.visits.chart: charts/folder is not a chart; write the path of a folder with a Chart.yaml, or of a .tgz file",
+      "site.yaml:62:5 releases.visits.chart: charts/folder is not a chart; write the path of a folder with a Chart.yaml or with manifests, or of a .tgz file",
     ],
   },
   {
@@ -52,20 +52,6 @@ export const cases = faultCases("releases", [
     edits: [["    chart: charts/visits\n", ""]],
     faults: [
       "site.yaml:60:3 releases.visits.chart: is missing; write a line like `chart: charts/visits`",
-    ],
-  },
-  {
-    title: "a value left empty",
-    edits: [["greeting: hello", "greeting:"]],
-    faults: [
-      "site.yaml:65:7 releases.visits.values.greeting: is empty; write a value, or remove the line",
-    ],
-  },
-  {
-    title: "an empty entry of a list in the values",
-    edits: [["greeting: hello", "greeting: [a, { b: null }]"]],
-    faults: [
-      "site.yaml:65:23 releases.visits.values.greeting[1].b: is empty; write a value, or remove the line",
     ],
   },
   {
@@ -143,7 +129,7 @@ export const cases = faultCases("releases", [
       ],
     ],
     faults: [
-      "site.yaml:66:3 releases.wiki: is empty; write its fields between { and } (namespace, chart, version, image, build, entrypoint, command, environment, files, trustSiteCa, ports, metrics, volumes, memory, cpu, hostname, sysctls, user, devices, capabilities, readOnlyRoot, tmpfs, healthcheck, stopTimeout, host, network, sidecar, runBefore, schedule, replicas, programs, secrets, values, expose, address, atAddress, externalTrafficPolicy, page, networkPolicy, allow, after), or remove the line",
+      "site.yaml:66:3 releases.wiki: is empty; write its fields between { and } (namespace, chart, version, image, build, entrypoint, command, environment, files, trustSiteCa, ports, metrics, volumes, memory, cpu, hostname, sysctls, user, devices, capabilities, readOnlyRoot, tmpfs, healthcheck, stopTimeout, host, network, sidecar, runBefore, schedule, replicas, programs, secrets, values, valuesFiles, ingressFrom, prerender, timeout, expose, address, atAddress, externalTrafficPolicy, page, networkPolicy, allow, after), or remove the line",
     ],
   },
   {

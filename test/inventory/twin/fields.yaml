@@ -137,6 +137,11 @@ noOutsideAddress:
   - releases.*.build.pin
   - releases.*.ports
   - releases.*.metrics.path
+  - releases.*.metrics.service
+  - releases.*.valuesFiles
+  - releases.*.timeout
+  - releases.*.ingressFrom
+  - releases.*.prerender
   - releases.*.volumes.*
   - releases.*.volumes.*.size
   - releases.*.volumes.*.name
@@ -178,6 +183,7 @@ noOutsideAddress:
   - builds.hosts
   - web.domain
   - web.startPage
+  - web.chartIngresses
   - web.acme.authority
   - web.fromInternet
   - web.from

@@ -123,6 +123,7 @@ export class ReleaseSite {
       kubeconfig: plane.kubeconfig(),
       otherServers: [],
       confidential: false,
+      chart: false,
       serverName: "kubernetes.default.svc",
       values: {},
       versions: { "chart.version": "1.0.0" },

@@ -19,7 +19,7 @@ export interface StoredRelease {
   readonly config?: Readonly<Record<string, unknown>>;
   readonly manifest: string;
   /** @default absent: the chart has none */
-  readonly hooks?: readonly { readonly events?: readonly string[] }[];
+  readonly hooks?: readonly { readonly events?: readonly string[]; readonly manifest?: string }[];
 }
 
 /** What the labels of a revision contain. */

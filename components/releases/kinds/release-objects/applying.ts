@@ -82,3 +82,10 @@ async function send(
 export function quotable({ kind }: Released, { reason, message }: RefusedError): string {
   return kind === "Secret" ? reason : message;
 }
+
+/** The API's error while an admission or conversion webhook is starting, or has no certificate yet. */
+export const isWebhookDown = (message: string): boolean =>
+  /failed calling webhook|conversion webhook for .* failed/.test(message);
+
+/** How long that is retried. */
+export const webhookSeconds = 180;

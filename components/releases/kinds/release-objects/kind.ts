@@ -1,29 +1,20 @@
 import type { Kind, Live, Properties, Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import { firstThenOthers } from "../../../../provider/silence";
-import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
+import { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { isUninstalled, type Revision } from "../../../kubernetes/live/api/helm-records";
-import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
 import { describeOperation, type Lease } from "../../../lifecycle/lease";
+import { installationRefusals } from "../../live/chart/preview";
+import { recreateSecrets } from "../../live/chart/reinstall";
 import { beginUpgrade } from "../../live/upgrade/begin";
-import type { Versions } from "../../upgrade/versions";
-import { awaitForeignLease, foreignLease } from "./busy";
-import { ManifestError } from "./manifest";
+import { awaitForeignLease } from "./busy";
 import { awaitNamespace } from "./namespace";
 import { noteAvailability, refuseSkippedEdit } from "./outage";
-import { policyWarnings } from "./policies";
-import { forget, forgetUninstalled, getFrom, type Records, recordsOf } from "./record";
+import { find, type Found, readRelease, readWithRetries } from "./read";
+import { forget, forgetUninstalled } from "./record";
 import { repair } from "./repair";
 import type { ReleaseObjectsInputs } from "./resource";
 import { addedValues, descriptionOf, insteadOf } from "./revision";
-import { lasting, survey, type Surveyed } from "./survey";
-import { unreadyPods } from "./unready";
-import { isWorkload, replacedRevision, versionsFound, withUpgrade } from "./upgrade";
-
-/** Seconds for the API to come up, since this run may have just repaired it. */
-const timeoutSeconds = 60;
-/** Seconds between two attempts, each of which tries every API server of the site. */
-const intervalSeconds = 2;
+import { lasting, type Surveyed } from "./survey";
+import { isWorkload, replacedRevision, withUpgrade } from "./upgrade";
 
 export const kind: Kind<ReleaseObjectsInputs> = {
   type: "croft:releases:ReleaseObjects",
@@ -37,6 +28,7 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     values: "silent",
     versions: "update",
     upgrade: "silent",
+    chart: "silent",
     confidential: "silent",
     differences: "update",
     comparison: "update",
@@ -46,7 +38,7 @@ export const kind: Kind<ReleaseObjectsInputs> = {
 
   sentence: (verb, { namespace, release }) =>
     ({
-      create: `compare the objects of ${namespace}/${release} with what was released`,
+      create: `prepare the release ${namespace}/${release}`,
       update: `restore the changed objects of ${namespace}/${release}`,
       delete: `forget the objects of ${namespace}/${release}: Helm deletes them`,
     })[verb],
@@ -64,13 +56,15 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     return live && withUpgrade(live, found, declared);
   },
 
-  refuse: (_reader, _declared, live) =>
-    Object.entries(live?.differences ?? {})
-      .filter(([, text]) => text.startsWith(lasting))
-      .map(
-        ([object, text]) =>
-          `${object} ${text}; if nothing in it is needed, delete it, and Croft recreates it as released`,
-      ),
+  refuse: (_reader, { chart, ...declared }, live) =>
+    live === undefined && chart
+      ? installationRefusals({ ...declared, chart })
+      : Object.entries(live?.differences ?? {})
+          .filter(([, text]) => text.startsWith(lasting))
+          .map(
+            ([object, text]) =>
+              `${object} ${text}; if nothing in it is needed, delete it, and Croft recreates it as released`,
+          ),
 
   /** The release may be older than this state, and its objects may have been edited. */
   create: (session, inputs) => restore(session, inputs, inputs.values),
@@ -128,6 +122,9 @@ async function restore(
   try {
     const waited = await awaitNamespace(session, api, inputs.namespace);
     if (found.work !== undefined) await awaitForeignLease(session, api, inputs.release);
+    const { chart } = inputs;
+    if (chart && (waited || found.newest === undefined))
+      await recreateSecrets(session, api, { ...inputs, chart });
     let seen: Found = found;
     let description = descriptionOf(undefined, values);
     const isNew = !waited && found.newest === undefined && found.pending === undefined;
@@ -195,90 +192,6 @@ function unfinished({ revision, status }: Revision): Record<string, string> {
       : `is ${status}: Helm is still running, or was killed`;
   return { revision: `${revision} ${text}` };
 }
-
-async function readWithRetries(session: Session, inputs: ReleaseObjectsInputs): Promise<Seen> {
-  let lastError = "";
-  const attempt = async () => {
-    const seen = await readRelease(inputs);
-    if (!("reasons" in seen)) return seen;
-    lastError = seen.reasons.map(({ message }) => message).join("; ");
-    if (!seen.reasons.some((reason) => reason instanceof SilentApiError))
-      throw new Error(lastError);
-    session.progress(`waiting for the API of ${inputs.cluster}`);
-    return undefined;
-  };
-  const seen = await poll(session, timeoutSeconds, attempt, intervalSeconds);
-  if (seen === undefined) throw new Error(lastError);
-  return seen;
-}
-
-interface Found extends Records {
-  /**
-   * The objects of the deployed revision. None if the newest revision failed: its changes are not reverted, since the
-   * revision that follows would only make them again.
-   */
-  readonly surveyed: readonly Surveyed[];
-  /** The pods of the failed revision that are not ready, and why. */
-  readonly unready: readonly string[];
-  /** The Lease of another operation that is running. */
-  readonly work: Lease | undefined;
-  /** The versions that its data belong to; undefined if it is not installed. */
-  readonly versions: Versions | undefined;
-  readonly warnings: readonly string[];
-}
-
-interface Seen extends Found {
-  /** The caller has to close it. */
-  readonly api: KubernetesApi;
-  /** Whether the kubeconfig's own server has failed, so that this is another. */
-  readonly isDetour: boolean;
-}
-
-async function find(
-  api: KubernetesApi,
-  { namespace, release }: ReleaseObjectsInputs,
-): Promise<Found> {
-  const records = await recordsOf(api, namespace, release);
-  const { deployed, failed } = records;
-  const surveyed = deployed === undefined ? [] : await survey(api, deployed);
-  const objects = surveyed.map(({ object }) => object);
-  return {
-    ...records,
-    surveyed,
-    versions: await versionsFound(getFrom(api), records, surveyed),
-    warnings: await policyWarnings(api, release, objects),
-    // After the survey: a backup takes its Lease before it stops anything.
-    work: await foreignLease(api, release),
-    unready: failed === undefined ? [] : await unreadyPods(getFrom(api), failed),
-  };
-}
-
-/** Surveys the release through the first server that answers; if none does, returns why. */
-async function readRelease(
-  inputs: ReleaseObjectsInputs,
-): Promise<Seen | { readonly reasons: readonly Error[] }> {
-  const { kubeconfig, otherServers, serverName } = inputs;
-  const credentials = credentialsOf(kubeconfig);
-  const results = await firstThenOthers(
-    [credentials.server, ...otherServers],
-    async (server): Promise<Seen | { reason: Error }> => {
-      const api = new KubernetesApi(credentials, server, serverName);
-      try {
-        return { api, isDetour: server !== credentials.server, ...(await find(api, inputs)) };
-      } catch (error) {
-        api.close();
-        if (expected.some((kind) => error instanceof kind)) return { reason: error as Error };
-        throw error;
-      }
-    },
-    (one) => "api" in one,
-  );
-  const [first, ...others] = results.flatMap((one) => ("api" in one ? [one] : []));
-  for (const { api } of others) api.close();
-  return first ?? { reasons: results.flatMap((one) => ("reason" in one ? [one.reason] : [])) };
-}
-
-const expected = [SilentApiError, RefusedError, ManifestError];
 
 function shown(
   surveyed: readonly Surveyed[],

@@ -1,4 +1,5 @@
-import { parseAllDocuments, type Tags } from "yaml";
+import { parseAllDocuments } from "yaml";
+import { helmYaml } from "../../../../inventory/helm-yaml";
 import { type Fields, fieldsOf, isFields, without } from "../../../kubernetes/live/api/fields";
 
 /** An object as it was released, to be sent to the API. */
@@ -28,22 +29,8 @@ export function releasedObjects(manifest: string, release: string, namespace: st
     .map((object) => marked(settled(object), release, namespace));
 }
 
-/**
- * Reads the manifest as Helm does: YAML 1.1 (`yes` is true, 0644 is octal, the last of two equal keys counts), but
- * without timestamps and base-60 numbers.
- * @see sigs.k8s.io/yaml
- */
 function documentsOf(manifest: string): Fields[] {
-  const withoutTimes = (tags: Tags): Tags =>
-    tags.filter(
-      (tag) => typeof tag === "string" || !(isTimestamp(tag.tag) || tag.format === "TIME"),
-    );
-  const parsed = parseAllDocuments(manifest, {
-    version: "1.1",
-    customTags: withoutTimes,
-    uniqueKeys: false,
-    logLevel: "silent",
-  });
+  const parsed = parseAllDocuments(manifest, helmYaml);
   const documents = Array.isArray(parsed) ? parsed : [];
   return documents.flatMap((document) => {
     const [error] = document.errors;
@@ -54,9 +41,8 @@ function documentsOf(manifest: string): Fields[] {
   });
 }
 
-const isTimestamp = (tag: string | undefined) => tag === "tag:yaml.org,2002:timestamp";
-
-function singly(object: Fields): Fields[] {
+/** The items of a List, or else the object itself. */
+export function singly(object: Fields): Fields[] {
   const { kind, items } = object;
   if (typeof kind !== "string" || !kind.endsWith("List") || !Array.isArray(items)) return [object];
   return items.filter(isFields).flatMap(singly);

@@ -67,10 +67,9 @@ export async function forgetUninstalled(api: KubernetesApi, revision: Revision):
   const all = await listRevisions(getFrom(api), stored.namespace, stored.name);
   if (all.length > 1) return forget(api, revision);
   const status = "failed";
-  const release = gzipSync(JSON.stringify({ ...stored, info: { ...stored.info, status } }));
   const body = {
     metadata: { labels: { status } },
-    stringData: { release: release.toString("base64") },
+    data: recordData({ ...stored, info: { ...stored.info, status } }),
   };
   await api.request({
     method: "PATCH",
@@ -78,4 +77,21 @@ export async function forgetUninstalled(api: KubernetesApi, revision: Revision):
     type: "application/merge-patch+json",
     body,
   });
+}
+
+/** The `data` of the Secret in which Helm stores a revision. */
+export const recordData = (stored: StoredRelease) => ({
+  release: btoa(gzipSync(JSON.stringify(stored)).toString("base64")),
+});
+
+/** The last revision that has succeeded; undefined if none has. */
+export async function lastDeployed(
+  get: Get,
+  namespace: string,
+  release: string,
+): Promise<StoredRelease | undefined> {
+  const revision = (await listRevisions(get, namespace, release)).find(
+    ({ status }) => status === "deployed",
+  );
+  return revision && storedRelease(get, revision);
 }

@@ -1,11 +1,11 @@
 import type { Session } from "../../../../provider/kind";
 import { poll } from "../../../../provider/poll";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { applyReleased, createReleased, quotable } from "./applying";
+import { applyReleased, createReleased, isWebhookDown, quotable, webhookSeconds } from "./applying";
 import { finishDeletion } from "./claims";
 import { renewOutlived } from "./outlived";
 import { Resources, within } from "./resources";
-import { isAccount, leaving, missing, type Surveyed } from "./survey";
+import { isAccount, leaving, missing, type Surveyed, unanswered } from "./survey";
 
 /** Seconds to wait for what must come or go first: a CRD's new kind, an object that is being deleted. */
 const timeoutSeconds = 60;
@@ -21,7 +21,13 @@ export async function repair(
   surveyed: readonly Surveyed[],
   namespace: string,
 ): Promise<void> {
-  const differing = surveyed.filter(({ differences }) => Object.keys(differences).length > 0);
+  const differing = surveyed
+    .filter(({ differences }) => Object.keys(differences).length > 0)
+    // The webhook may be down for lack of one of the others.
+    .sort(
+      (one, other) =>
+        Number(one.differences[""] === unanswered) - Number(other.differences[""] === unanswered),
+    );
   for (const [i, one] of differing.entries()) {
     const { object, name, differences } = one;
     session.progress(`${name}, ${i + 1}/${differing.length}`);
@@ -43,7 +49,14 @@ export async function repair(
     if (objectState === leaving)
       await awaited(session, `${name} to be gone`, () => isGone(api, path));
     const apply = isDeleted ? createReleased : applyReleased;
-    const applied = await apply(api, path, within(object, place));
+    const attempt = () => apply(api, path, within(object, place));
+    const applied =
+      (await poll(session, webhookSeconds, async () => {
+        const result = await attempt();
+        if ("object" in result || !isWebhookDown(result.refusal.message)) return result;
+        session.progress(`waiting for the webhook of ${name}`);
+        return undefined;
+      })) ?? (await attempt());
     if ("refusal" in applied) throw new Error(`${name}: ${quotable(object, applied.refusal)}`);
     if (isAccount(object)) await renewOutlived(session, api, path);
   }

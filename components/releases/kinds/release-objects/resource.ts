@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { kindResource } from "../../../../provider/resource";
+import type { ChartInputs } from "../../live/chart/render";
 import type { UpgradePlan } from "../../live/upgrade/plan";
 import type { Versions } from "../../upgrade/versions";
 
@@ -19,6 +20,8 @@ export interface ReleaseObjectsInputs {
   /** A read has those that the release's data belong to. A difference is an upgrade, which an update prepares. */
   readonly versions: Versions;
   readonly upgrade: UpgradePlan;
+  /** False for a release from images, and for a chart with `prerender: false`. */
+  readonly chart: ChartInputs | false;
   /** Whether any field of its objects may hold a secret, in which case differences quote no values. */
   readonly confidential: boolean;
   /**

@@ -1,8 +1,9 @@
-import type { KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
-import { applyReleased, quotable } from "./applying";
-import { isFields } from "../../../kubernetes/live/api/fields";
-import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import { differingFields } from "../../../kubernetes/live/addons/object-differences";
+import type { KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
+import { annotationsOf, type Fields, isFields } from "../../../kubernetes/live/api/fields";
+import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { at, isDeclaredStopped } from "../../charts/objects";
+import { applyReleased, isWebhookDown, quotable } from "./applying";
 import { type Released, releasedObjects } from "./manifest";
 import { outlivedPods } from "./outlived";
 import { type Place, Resources, within } from "./resources";
@@ -21,6 +22,8 @@ export interface Surveyed {
 export const missing = "missing";
 /** For an object that was deleted and waits for its finalizers. */
 export const leaving = "being deleted";
+/** For an object that can be compared only once its admission webhook is up. */
+export const unanswered = "not compared, since its webhook does not answer";
 /** Prefix for an object whose released fields no patch can restore. The API's message follows. */
 export const lasting = "cannot be changed in place: ";
 
@@ -73,6 +76,8 @@ async function differencesOf(
     const applied = await applyReleased(api, path, object, "try");
     if ("refusal" in applied) return refused(object, applied.refusal);
     const differences = differingFields(live, applied.object, "released");
+    if (isLeftStopped(live, object))
+      differences[stopFieldOf(object)] = "left stopped by an interrupted operation";
     // A controller may have written between the two requests, which is no difference: a dry run keeps the version it
     // began with.
     const moved = metadata(live, "resourceVersion") !== metadata(applied.object, "resourceVersion");
@@ -80,6 +85,17 @@ async function differencesOf(
       return differences;
   }
 }
+
+/** croft_lifecycle/scaling.py writes it on what it stops. */
+export const heldAnnotation = "croft.internal/held";
+
+const stopFieldOf = ({ kind }: Released) => (kind === "CronJob" ? "spec.suspend" : "spec.replicas");
+
+/** Whether Croft has stopped a workload that applying the released object would not start. */
+export const isLeftStopped = (live: Fields, object: Released): boolean =>
+  heldAnnotation in annotationsOf(live) &&
+  isDeclaredStopped(live) &&
+  at(object, stopFieldOf(object)) === undefined;
 
 /** Objects that may go once they are done do not count: Jobs (`ttlSecondsAfterFinished`), and Pods that are not restarted. */
 function absent({ kind, spec }: Released): Differences {
@@ -90,6 +106,7 @@ function absent({ kind, spec }: Released): Differences {
 function refused(object: Released, refusal: RefusedError): Differences {
   // A webhook with side effects refuses dry runs: then only the object's existence can be checked.
   if (refusal.status === 400 && /dry.?run/i.test(refusal.message)) return {};
+  if (isWebhookDown(refusal.message)) return { "": unanswered };
   if (![400, 409, 422].includes(refusal.status)) throw refusal;
   return { "": `${lasting}${quotable(object, refusal)}` };
 }

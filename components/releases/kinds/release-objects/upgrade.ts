@@ -1,5 +1,6 @@
 import type { Live } from "../../../../provider/kind";
 import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { announceChart } from "../../live/chart/preview";
 import { announce } from "../../live/upgrade/announce";
 import { progressOf, versionsIn, versionsOfData } from "../../live/upgrade/record";
 import { sameVersions, type Versions } from "../../upgrade/versions";
@@ -46,11 +47,22 @@ export function withUpgrade(
     ...live,
     inputs: { ...live.inputs, versions },
     ...(replaced !== undefined && { outputs: { description: insteadOf(replaced) } }),
-    announce: (news) =>
-      news.namespace === declared.namespace
-        ? announce(newest, versions, news)
-        : {
-            lines: [`${news.release}: moves to the namespace ${news.namespace}; all pods restart`],
-          },
+    async announce(news) {
+      const { release, namespace, chart } = news;
+      if (namespace !== declared.namespace)
+        return { lines: [`${release}: moves to the namespace ${namespace}; all pods restart`] };
+      const all = [
+        announce(newest, versions, news),
+        ...(chart ? await announceChart(newest, declared, { ...news, chart }) : []),
+      ];
+      const refusals = all
+        .flatMap((one) => one.refusals ?? [])
+        .map((text) => `releases.${release}: ${text}`);
+      return {
+        lines: all.flatMap(({ lines }) => lines),
+        warnings: all.flatMap(({ warnings = [] }) => warnings),
+        ...(refusals.length > 0 && { refusals }),
+      };
+    },
   };
 }

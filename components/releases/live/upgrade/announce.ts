@@ -4,12 +4,14 @@ import type { Named } from "../../../lifecycle/steps";
 import { allowAdvice } from "../../schema/allowances";
 import { describeChanges, type Revised } from "../../upgrade/changes";
 import { sameVersions, type Versions } from "../../upgrade/versions";
+import type { ChartInputs } from "../chart/render";
 import type { UpgradePlan } from "./plan";
 import { hasClaims, versionsIn } from "./record";
 
 /** A release as it is declared. */
 export interface Declared extends Named, Revised {
   readonly upgrade: UpgradePlan;
+  readonly chart?: ChartInputs | false;
 }
 
 /** Helm runs such a hook before it changes the workloads, and the hook may need them. */

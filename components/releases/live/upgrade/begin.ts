@@ -175,7 +175,7 @@ async function pull(session: Session, declared: Declared, known: Versions): Prom
 async function backUp(
   { session, holder }: Operation,
   access: HostAccess,
-  { release, namespace, values }: Declared,
+  { release, namespace, values, chart }: Declared,
   { newest, from, isRetry }: { newest: StoredRelease; from: Versions; isRetry: boolean },
 ): Promise<void> {
   const stoppedOf = (kind: string, pods: unknown) =>
@@ -187,7 +187,9 @@ async function backUp(
     // The backup itself records the images.
     recorded: chartVersionKey in from ? versionLines(from) : "",
     needs_running: needsOldVersion(newest),
-    staying: [...stoppedOf("Deployment", values["pods"]), ...stoppedOf("CronJob", values["jobs"])],
+    staying: chart
+      ? chart.stopped
+      : [...stoppedOf("Deployment", values["pods"]), ...stoppedOf("CronJob", values["jobs"])],
   };
   const given = { settings: releaseSettingsPath, upgrade };
   session.progress(`backing up ${release} before its upgrade`);

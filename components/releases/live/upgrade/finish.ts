@@ -33,24 +33,42 @@ export async function finishUpgrade(
     if (record === undefined || (operation.isInherited && record.restored !== undefined)) return;
     // Helm sets only what the chart declares, which need not include the number of replicas.
     await operation.step("start", { reasons: ["upgrade", "command"] });
-    await check(cluster, record, inputs);
+    const seconds = inputs.upgrade.readySeconds;
+    const unready = seconds === undefined ? [] : await operation.step("await_ready", { seconds });
+    const problem =
+      unready.length > 0
+        ? `${unready.join(", and ")} after ${seconds} s`
+        : await webAppProblem(cluster, record, inputs);
+    if (problem !== undefined) throw await failure(cluster, record, inputs, problem);
+    await removeRecord(cluster, inputs);
   });
 }
 
-async function check(cluster: Cluster, record: UpgradeRecord, inputs: Checked): Promise<void> {
-  const { release, namespace, versions, upgrade } = inputs;
+async function webAppProblem(
+  cluster: Cluster,
+  record: UpgradeRecord,
+  { namespace, upgrade }: Checked,
+) {
   const apps = upgrade.webApps.filter((app) => record.answered.includes(urlOf(app)));
   const responses = await awaitWebApps(cluster, upgrade.workers, namespace, apps);
   const failing = responses.filter((one) => !isAnswer(one));
-  if (failing.length === 0) return removeRecord(cluster, inputs);
+  if (failing.length === 0) return undefined;
+  return `${failing.map(describeResponse).join(", and ")} after ${answerSeconds} s, although it answered before`;
+}
 
+async function failure(
+  cluster: Cluster,
+  record: UpgradeRecord,
+  inputs: Checked,
+  problem: string,
+): Promise<Error> {
+  const { release, namespace, versions, upgrade } = inputs;
   const pods = await podsOfRelease(cluster, inputs);
   const changes = describeVersions(record.from, versions);
   const which = changes.length === 0 ? "" : ` (${changes.join(", ")})`;
-  throw new Error(
+  return new Error(
     [
-      `the upgrade of ${release}${which} has failed: ${failing.map(describeResponse).join(", and ")} after ` +
-        `${answerSeconds} s, although it answered before.`,
+      `the upgrade of ${release}${which} has failed: ${problem}.`,
       ...(await lastLogLines(cluster, namespace, pods, inputs.secrets)),
       `If it only needs more time, run \`pulumi up\` again. ${rollbackAdvice(release, upgrade)}`,
     ].join("\n"),

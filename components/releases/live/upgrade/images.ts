@@ -5,20 +5,30 @@ import { unlimitedSeconds } from "../../../lifecycle/watchdog";
 import type { Values } from "../../render/values";
 import { isBuiltImage } from "../../schema/build";
 import { containersIn, podsIn, type Versions } from "../../upgrade/versions";
+import type { ChartInputs } from "../chart/render";
 import { upgradeScript } from "./cluster";
 import type { ImageNode } from "./plan";
 
-/** A revision of a release from images that is about to start. */
+/** A revision that is about to start. */
 export interface Upcoming {
   /** Of charts/programs. They say where its pods may run, and have the logins of registries. */
   readonly values: Values;
   readonly versions: Versions;
   /** The images that it has run before. One node with such an image is enough, so that a rollback does not depend on a registry. */
   readonly known: Versions;
+  /** @default absent: it is a release from images */
+  readonly chart?: Pick<ChartInputs, "pulls" | "logins"> | false;
 }
 
 /** The nodes on which each image may be needed. Builds distribute their own. */
-export function planPulls({ values, versions }: Upcoming, nodes: readonly ImageNode[]) {
+export function planPulls({ values, versions, chart }: Upcoming, nodes: readonly ImageNode[]) {
+  if (chart)
+    return Object.entries(chart.pulls).map(([image, names]) => ({
+      image,
+      hosts: nodes
+        .map(({ access }) => access)
+        .filter(({ host, offline }) => names.includes(host) && offline !== true),
+    }));
   return containersIn(values).flatMap(({ name, pod }) => {
     const { host, architecture, replicas } = fieldsOf(podsIn(values)[pod]);
     const image = versions[name];
@@ -42,7 +52,7 @@ export async function pullImages(
   for (const { image, hosts } of planPulls(upcoming, nodes)) {
     const parsed = parseImage(image)!;
     const { username, password } = fieldsOf(
-      fieldsOf(upcoming.values["logins"])[registryOf(parsed)],
+      fieldsOf((upcoming.chart || upcoming.values)["logins"])[registryOf(parsed)],
     );
     const login = username === undefined ? "" : `${String(username)}:${String(password)}`;
     const vars = { image, secret_login: Buffer.from(login).toString("base64") };
@@ -57,7 +67,15 @@ export async function pullImages(
       one.status === "rejected" ? (one.reason as Error) : [],
     );
     const isEnough = errors.length < hosts.length && Object.values(upcoming.known).includes(image);
-    if (errors[0] !== undefined && !isEnough)
-      throw new Error(`${taggedImage(parsed)} cannot be pulled on ${errors[0].message.trim()}`);
+    if (errors[0] === undefined || isEnough) continue;
+    const text = `${taggedImage(parsed)} cannot be pulled on ${errors[0].message.trim()}`;
+    // A chart's pod may have an image pull secret of its own, or an affinity that keeps it from that node.
+    const mayStart = errors.every(
+      ({ message }) =>
+        (login === "" && /unauthorized|denied|forbidden|authorization failed/i.test(message)) ||
+        (errors.length < hosts.length && message.includes("no match for platform")),
+    );
+    if (!upcoming.chart || !mayStart) throw new Error(text);
+    session.progress(`${text}; the kubelet will try`, "warning");
   }
 }

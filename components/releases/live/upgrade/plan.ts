@@ -34,8 +34,10 @@ export interface UpgradePlan {
   readonly members: readonly HostAccess[];
   /** The hosts that ask the web apps. */
   readonly workers: readonly HostAccess[];
-  /** They pull the new images first. Empty for a chart. */
+  /** They pull the new images first. */
   readonly nodes: readonly ImageNode[];
+  /** How long the pods of a chart may take after Helm. @default absent: Helm has waited for all of them */
+  readonly readySeconds?: number;
 }
 
 /** The last sentence of the error of a failed upgrade. */

@@ -2,6 +2,9 @@ import { command } from "../../../../inventory/suggest";
 import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import type { Named } from "../../../lifecycle/steps";
 import { localDirectory } from "../../../volumes/live/local-disk";
+import { claimsOf } from "../../charts/objects";
+import { releasedObjects } from "../../kinds/release-objects/manifest";
+import { heldAnnotation } from "../../kinds/release-objects/survey";
 import { type Versions, versionsOf } from "../../upgrade/versions";
 import { type Cluster, itemsAt, upgradeScript } from "./cluster";
 
@@ -55,7 +58,10 @@ interface Templated {
 
 /** A Deployment, a StatefulSet or a CronJob. */
 interface Workload {
-  readonly metadata: { readonly annotations?: Readonly<Record<string, string>> };
+  readonly metadata: {
+    readonly annotations?: Readonly<Record<string, string>>;
+    readonly ownerReferences?: readonly unknown[];
+  };
   readonly spec:
     | (Templated & { readonly replicas?: number })
     | { readonly suspend?: boolean; readonly jobTemplate: { readonly spec: Templated } };
@@ -87,19 +93,20 @@ export async function progressOf(get: Get, named: Named): Promise<Progress> {
     list("apps", "statefulsets"),
     list("batch", "cronjobs"),
   ]);
+  // An operator may copy the annotations of a custom resource to its own workloads.
   const own = lists
     .flat()
     .filter(
-      ({ metadata }) => metadata.annotations?.["meta.helm.sh/release-name"] === named.release,
+      ({ metadata }) =>
+        metadata.annotations?.["meta.helm.sh/release-name"] === named.release &&
+        !metadata.ownerReferences?.length,
     );
   const images = own
     .flatMap(containersOf)
     .map(({ image }) => image)
     .sort()
     .join(" ");
-  const isHeld = own.some(
-    (one) => isStopped(one) && "croft.internal/held" in one.metadata.annotations!,
-  );
+  const isHeld = own.some((one) => isStopped(one) && heldAnnotation in one.metadata.annotations!);
   return { record, images, isHeld, hasStarted: record !== undefined && record.images !== images };
 }
 
@@ -118,9 +125,7 @@ export function versionsOfData(newest: StoredRelease, progress: Progress): Versi
 }
 
 /** Whether a revision has volumes of the kinds that a release's backup copies. */
-export function hasClaims({ manifest }: StoredRelease): boolean {
-  return (
-    /\b(persistentVolumeClaim|PersistentVolumeClaim|volumeClaimTemplates)\b/.test(manifest) ||
-    manifest.includes(`"${localDirectory}/`)
-  );
+export function hasClaims({ manifest, name, namespace }: StoredRelease): boolean {
+  const { created, mounted } = claimsOf(releasedObjects(manifest, name, namespace));
+  return created.length + mounted.length > 0 || manifest.includes(`"${localDirectory}/`);
 }

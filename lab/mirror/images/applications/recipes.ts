@@ -1,5 +1,7 @@
 import type { ArtifactRow } from "../../../../artifacts/catalogue";
 import { startPageImage } from "../../../../artifacts/versions";
+import { chartImages } from "../../../../components/releases/charts/images";
+import { renderedChartsIn } from "../../../../components/releases/charts/lock";
 import { taggedImage } from "../../../../inventory/image-reference";
 import { goBinary } from "../../../toolchain/go-binaries";
 import { searchPath } from "../layout";
@@ -145,14 +147,13 @@ export const applicationRecipe = (image: string): ApplicationRecipe | undefined 
   Object.values(applicationRecipes).find((recipe) => recipe.image === image);
 
 /**
- * Those of these images that a chart gets as its value `image`. The catalogue does not know what charts run.
+ * Those of these images that the charts of an inventory render. The catalogue does not know what charts run.
  * @param inventory as parsed from YAML; it may have faults
  */
-export function chartImagesIn(inventory: unknown): ArtifactRow[] {
-  const { releases } = (inventory ?? {}) as {
-    releases?: Record<string, { values?: { image?: unknown } | null } | null> | null;
-  };
-  const named = Object.values(releases ?? {}).map((release) => release?.values?.image);
+export function chartImagesIn(inventory: unknown, project: string): ArtifactRow[] {
+  const named = renderedChartsIn(inventory, project)
+    .flatMap(chartImages)
+    .map(({ reference }) => taggedImage(reference));
   return Object.values(applicationRecipes)
     .filter(({ image }) => named.includes(image))
     .map(({ image: source }) => {

@@ -1,3 +1,4 @@
+import type { StoredRelease } from "../../../../components/kubernetes/live/api/helm-records";
 import { detailedDiff } from "../../../../provider/grpc/detailed-diff";
 import type {
   CreateAnswer,
@@ -11,16 +12,15 @@ import type {
 import { InitFailedError } from "../../../../provider/grpc/init-failed-error";
 import { secret } from "../../../../provider/grpc/sentinels";
 import type { Properties } from "../../../../provider/grpc/wire";
-import type { StoredRelease } from "../../../../components/kubernetes/live/api/helm-records";
 import type { StandInResource } from "../../stand-in";
 import type { Cluster } from "../cluster";
 import { withoutIgnored } from "../ignored";
 import {
   applyArguments,
+  type ReleaseInputs,
   runHelm,
   timeoutSeconds,
   uninstallArguments,
-  type ReleaseInputs,
 } from "./helm-command";
 import { checkRelease, mergeMaps, withZeros } from "./release-check";
 import {
@@ -48,8 +48,8 @@ export class ReleaseResource implements StandInResource {
     const wanted = withZeros(news);
     const known = mergeMaps(given(olds, oldInputs)["values"], wanted["values"]);
     const diffs = detailedDiff(
-      { ...live, values: common(live["values"], known) },
-      wanted,
+      { ...live, values: withVisibleNulls(common(live["values"], known)) },
+      { ...wanted, values: withVisibleNulls(wanted["values"]) },
       (property) => property === "name" || property === "namespace",
     );
     return { diffs: withoutIgnored(diffs, ignoreChanges), inputDiff: false };
@@ -159,3 +159,7 @@ export class ReleaseResource implements StandInResource {
     return runHelm({ args, clusterFlags, stdin, signal, limitSeconds });
   }
 }
+
+/** The original computes a JSON patch, for which a null differs from an absent value. */
+const withVisibleNulls = (values: unknown): unknown =>
+  JSON.parse(JSON.stringify(values, (_, one: unknown) => (one === null ? "\0null" : one)));

@@ -29,6 +29,8 @@ class FakeKubectl(Kubectl):
         verb, name = arguments[0], arguments[1].lower()
         if self.is_down:
             raise ApiError("connection refused")
+        if verb == "get" and "/" in name:
+            return json.dumps(self.objects[name])
         if verb == "get":
             return json.dumps(
                 {

@@ -37,7 +37,7 @@ class ScalingTest(ClusterTest):
         scaling.start(self.release, self.lease, scaling.UNATTENDED)
         self.assertEqual(self.states(), ["0 2 command", "True command"])
 
-    def test_jobs_end_first_and_resume_last_and_those_of_a_chart_or_paused_ones_stay(self) -> None:
+    def test_jobs_end_first_and_resume_last_also_those_of_a_chart_and_paused_ones_stay(self) -> None:
         db, seen = workload("db", 2), []
         self.kubectl.add(
             db,
@@ -55,8 +55,18 @@ class ScalingTest(ClusterTest):
         self.on_sleep.side_effect = go_on
         self.stop()
         self.start()
-        self.assertEqual(seen, [["2", "True command", "True", "False"]] * 2)
+        self.assertEqual(seen, [["2", "True command", "True", "True command"]] * 2)
         self.assertEqual(self.states(), ["2", "False", "True", "False"])
+
+    def test_a_stop_waits_for_the_run_of_a_charts_cron_job_but_not_for_others(self) -> None:
+        for name, owner in (("own", "chart"), ("other", "foreign")):
+            job = item("Job", name, "", status={"startTime": "then"})
+            job["metadata"]["ownerReferences"] = [{"kind": "CronJob", "name": owner}]
+            self.kubectl.add(job, item("Pod", name, "", {"job-name": name}))
+        self.kubectl.add(cron_job("chart", is_of_chart=True))
+        self.on_sleep.side_effect = lambda: self.kubectl.objects.pop("pod/own")
+        self.stop()
+        self.assertEqual(self.now, 1)
 
     def test_a_run_that_cannot_start_is_made_to_fail_and_one_that_runs_is_not(self) -> None:
         jobs = [item("Job", name, status={"startTime": "then"}) for name in ("busy", "stuck")]

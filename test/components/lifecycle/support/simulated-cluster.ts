@@ -122,6 +122,7 @@ export class SimulatedCluster {
     const foreign = {
       ...this.deployment(),
       metadata: { name: "foreign", annotations: ownedBy("pages") },
+      spec: { ...this.deployment().spec, template: { spec: { containers: [] } } },
     };
     return { items: [this.deployment(), foreign] };
   }
@@ -143,7 +144,7 @@ export class SimulatedCluster {
   stored(version = this.revisions.length) {
     const { values, status } = this.revisions[version - 1]!;
     const chart = { metadata: { name: "programs", version: "1.0.0" } };
-    const manifest = "kind: PersistentVolumeClaim";
+    const manifest = "{ kind: PersistentVolumeClaim, metadata: { name: db } }";
     return {
       name: "page",
       namespace: "web",

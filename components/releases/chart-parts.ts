@@ -1,0 +1,81 @@
+import type { Release as HelmRelease } from "@pulumi/kubernetes/helm/v3/release";
+import * as pulumi from "@pulumi/pulumi";
+import { registryOf } from "../../inventory/image-reference";
+import { projectFolder } from "../../inventory/project";
+import { chartImages } from "./charts/images";
+import { type ChartPlan, planChart, planEdits } from "./charts/plan";
+import { hasEdits } from "./charts/post-render";
+import { writePostRenderer } from "./charts/post-renderer";
+import { ChartSecrets } from "./kinds/chart-secrets/resource";
+import { ReleaseCrds } from "./kinds/release-crds/resource";
+import type { ChartInputs } from "./live/chart/render";
+import type { ReleasesArgs } from "./releases";
+import type { Release } from "./schema";
+import { loginsFor } from "./secrets/values";
+import type { ChartMetadata } from "./upgrade/versions";
+
+/** The resources and inputs that `Releases` adds for a release from a chart. */
+export class ChartParts {
+  private readonly plan: ChartPlan | undefined;
+
+  constructor(
+    private readonly name: string,
+    private readonly release: Release,
+    private readonly args: ReleasesArgs,
+    private readonly parent: pulumi.Resource,
+  ) {
+    this.plan = planChart(args.site, args.artifacts, release);
+  }
+
+  /** For its ReleaseObjects. Only the secret parts are outputs, so that the others stay readable in the state. */
+  inputs(secrets: pulumi.Output<string[]>): ChartInputs | undefined {
+    const registries = chartImages(this.release).map(({ reference }) => registryOf(reference));
+    const logins = loginsFor(this.args.site, registries, this.args.stackSecret);
+    return this.plan && { ...this.plan, logins, secrets: secrets as unknown as string[] };
+  }
+
+  /** With `prerender: false` too, or its Ingresses would be open. */
+  helmInputs(): { postrender?: string } {
+    const edits = planEdits(this.args.site, this.args.artifacts, this.release);
+    return hasEdits(edits)
+      ? { postrender: writePostRenderer(projectFolder(process.cwd()), edits) }
+      : {};
+  }
+
+  /** None for a chart without `crds/`. */
+  crdsAfter(dependsOn: pulumi.Resource[], chart: ChartMetadata): ReleaseCrds[] {
+    const { name: release, rendering } = this.release;
+    const definitions = rendering?.facts?.crds ?? {};
+    if (Object.keys(definitions).length === 0) return [];
+    const sharers = Object.keys(definitions).flatMap((crd) => {
+      const others = this.args.site.releases.filter(
+        (one) => one.name !== release && one.rendering?.facts?.crds[crd],
+      );
+      return others.length === 0 ? [] : [[crd, others.map(({ name }) => name).sort()] as const];
+    });
+    const inputs = {
+      release,
+      chart,
+      definitions,
+      file: rendering!.crdsFile!,
+      sharedWith: Object.fromEntries(sharers),
+    };
+    const kubeconfig = pulumi.secret(this.args.kubeconfig);
+    return [
+      new ReleaseCrds(this.name, { ...inputs, kubeconfig }, { parent: this.parent, dependsOn }),
+    ];
+  }
+
+  keepSecretsOf(helm: HelmRelease): void {
+    if (this.plan?.secretsPlace === undefined) return;
+    const { secretsPlace: place, generated } = this.plan;
+    const { name: release, namespace } = this.release;
+    const kubeconfig = pulumi.secret(this.args.kubeconfig);
+    const revision = helm.status.apply((status) => status.revision);
+    new ChartSecrets(
+      this.name,
+      { release, namespace, kubeconfig, place, generated, revision },
+      { parent: this.parent },
+    );
+  }
+}

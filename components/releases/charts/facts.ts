@@ -1,0 +1,179 @@
+import { sha256 } from "../../../provider/text";
+import { type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
+import type { Released } from "../kinds/release-objects/manifest";
+import { differingKeys, leavesOf } from "../upgrade/versions";
+import {
+  at,
+  claimsOf,
+  containersOf,
+  hookEventsOf,
+  ingressClassOf,
+  isCrd,
+  isCustomResource,
+  isDeclaredStopped,
+  listAt,
+  nameOf,
+  ofKind,
+  podSpecOf,
+  secretDataOf,
+} from "./objects";
+
+export interface ChartImage {
+  /** As the chart writes it. */
+  readonly image: string;
+  readonly nodeSelector: Fields;
+  /** Helm gives no hook to a post-renderer, and a Job that exists cannot be changed. */
+  readonly isPinnable: boolean;
+  readonly runsInUpgrade: boolean;
+}
+
+/** One path of an Ingress. */
+export interface IngressRule {
+  /** Empty if it names none. */
+  readonly className: string;
+  /** "*" if it is for all host names. */
+  readonly host: string;
+  readonly path: string;
+  readonly service: string;
+  /** @default absent: it is named, and the Service is not the chart's */
+  readonly port?: number | undefined;
+}
+
+export interface ChartService {
+  readonly name: string;
+  readonly selector: Readonly<Record<string, string>>;
+  /** `target` is the number or the name of the pods' port. */
+  readonly ports: readonly {
+    readonly name: string;
+    readonly port: number;
+    readonly target: number | string;
+  }[];
+}
+
+/** The keys that a chart fills with random values, by Secret. */
+export type GeneratedKeys = Readonly<Record<string, readonly string[]>>;
+
+/** What the plans need to know about a rendered chart. None of it is secret. */
+export interface ChartFacts {
+  readonly images: readonly ChartImage[];
+  readonly rules: readonly IngressRule[];
+  /** The IngressClasses that it defines. */
+  readonly ingressClasses: readonly string[];
+  readonly services: readonly ChartService[];
+  readonly claims: ReturnType<typeof claimsOf>;
+  /** Its custom resources that ask an operator for storage: "Cluster db". */
+  readonly operated: readonly string[];
+  /** Its workloads with no replicas, and its suspended CronJobs: "Deployment/web". */
+  readonly stopped: readonly string[];
+  readonly generated: GeneratedKeys;
+  /** A digest of each definition in its `crds/`, by name. */
+  readonly crds: Readonly<Record<string, string>>;
+  /** What its CRDs add to `.Capabilities.APIVersions`. */
+  readonly apiVersions: readonly string[];
+}
+
+/** @param again the Secrets of a second rendering, which differ in what the chart generates */
+export function factsOf(
+  objects: readonly Released[],
+  again: readonly Released[],
+  crds: readonly Released[],
+): ChartFacts {
+  const services = ofKind(objects, "Service").map(serviceOf);
+  const asksForStorage = (one: Released) =>
+    Object.keys(leavesOf(one["spec"], "")).some((path) =>
+      /(storage|volume|persistence).*\.(size|storage)$/i.test(path),
+    );
+  return {
+    images: objects.flatMap(imagesOf),
+    rules: ofKind(objects, "Ingress").flatMap((one) => rulesOf(one, services)),
+    ingressClasses: ofKind(objects, "IngressClass").map(({ metadata }) => metadata.name),
+    services,
+    claims: claimsOf(objects),
+    operated: objects.filter(isCustomResource).filter(asksForStorage).map(nameOf),
+    stopped: objects
+      .filter(isDeclaredStopped)
+      .map(({ kind, metadata }) => `${kind}/${metadata.name}`),
+    generated: generatedKeys(ofKind(objects, "Secret"), again),
+    crds: Object.fromEntries(
+      crds.map(({ metadata, spec }) => [
+        metadata.name,
+        sha256(JSON.stringify(spec ?? {})).slice(0, 12),
+      ]),
+    ),
+    apiVersions: [...new Set([...crds, ...objects.filter(isCrd)].flatMap(apiVersionsOf))],
+  };
+}
+
+function imagesOf(object: Released): ChartImage[] {
+  const events = hookEventsOf(object);
+  return containersOf(object)
+    .filter(
+      ({ image, imagePullPolicy }) => typeof image === "string" && imagePullPolicy !== "Never",
+    )
+    .map(({ image }) => ({
+      image: String(image),
+      nodeSelector: fieldsOf(podSpecOf(object)["nodeSelector"]),
+      isPinnable: events === "" && object.kind !== "Job",
+      runsInUpgrade: events === "" ? !isDeclaredStopped(object) : events.includes("upgrade"),
+    }));
+}
+
+function serviceOf(service: Released): ChartService {
+  return {
+    name: service.metadata.name,
+    selector: fieldsOf(at(service, "spec.selector")) as Record<string, string>,
+    ports: listAt(service, "spec.ports").map(({ name = "", port, targetPort = port }) => ({
+      name: String(name),
+      port: Number(port),
+      target: targetPort as number | string,
+    })),
+  };
+}
+
+function rulesOf(ingress: Released, services: readonly ChartService[]): IngressRule[] {
+  const ruleOf = (host: unknown, { path, backend }: Fields): IngressRule => {
+    const service = String(at(backend, "service.name"));
+    const { number, name } = fieldsOf(at(backend, "service.port"));
+    const named = services
+      .find((one) => one.name === service)
+      ?.ports.find((one) => one.name === name);
+    const className = ingressClassOf(ingress);
+    return {
+      className,
+      host: String(host || "*"),
+      path: String(path || "/"),
+      service,
+      port: Number(number) || named?.port,
+    };
+  };
+  const backend = at(ingress, "spec.defaultBackend");
+  return [
+    ...listAt(ingress, "spec.rules").flatMap((rule) =>
+      listAt(rule, "http.paths").map((one) => ruleOf(rule["host"], one)),
+    ),
+    ...(backend === undefined ? [] : [ruleOf("*", { backend })]),
+  ];
+}
+
+/** A generated certificate does not count: its CA is in other objects too, such as a webhook's `caBundle`. */
+function generatedKeys(secrets: readonly Released[], again: readonly Released[]): GeneratedKeys {
+  const entries = secrets.flatMap((secret) => {
+    const { name } = secret.metadata;
+    const data = secretDataOf(secret);
+    const keys = differingKeys(
+      data,
+      secretDataOf(again.find(({ metadata }) => metadata.name === name) ?? secret),
+    );
+    const hasCertificate = keys.some((key) =>
+      Buffer.from(String(data[key]), "base64").includes("BEGIN CERTIFICATE"),
+    );
+    return keys.length === 0 || hasCertificate ? [] : [[name, keys] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+function apiVersionsOf(crd: Released): string[] {
+  return listAt(crd, "spec.versions")
+    .map(({ name }) => `${String(at(crd, "spec.group"))}/${String(name)}`)
+    .flatMap((version) => [version, `${version}/${String(at(crd, "spec.names.kind"))}`]);
+}

@@ -1,0 +1,87 @@
+/** Questions about rendered Kubernetes objects. No API server has validated them, so any field may be missing. */
+import { valueAt } from "../../../inventory/source";
+import { annotationsOf, type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
+import type { Released } from "../kinds/release-objects/manifest";
+
+/** @param path "spec.template.spec" */
+export const at = (value: unknown, path: string): unknown => valueAt(value, path.split("."));
+
+export function listAt(value: unknown, path: string): Fields[] {
+  const found = at(value, path);
+  return Array.isArray(found) ? found.map(fieldsOf) : [];
+}
+
+export const nameOf = ({ kind, metadata }: Released) => `${kind} ${metadata.name}`;
+
+export const ofKind = (objects: readonly Released[], kind: string) =>
+  objects.filter((one) => one.kind === kind);
+
+export const isCustomResource = ({ apiVersion }: Released) =>
+  /\..*\//.test(apiVersion) && !apiVersion.includes(".k8s.io/");
+
+export const isCrd = ({ kind }: Fields) => kind === "CustomResourceDefinition";
+
+/** "pre-install,pre-upgrade"; empty if it is no hook. */
+export const hookEventsOf = (object: Released) =>
+  String(annotationsOf(object)["helm.sh/hook"] ?? "");
+
+/** Where an object of this kind has its pod's spec; undefined if it has none. */
+export function podPathOf(kind: unknown): string | undefined {
+  if (kind === "Pod") return "spec";
+  if (kind === "CronJob") return "spec.jobTemplate.spec.template.spec";
+  return /^(Deployment|StatefulSet|DaemonSet|ReplicaSet|Job)$/.test(String(kind))
+    ? "spec.template.spec"
+    : undefined;
+}
+
+export const podSpecOf = (object: Released) => fieldsOf(at(object, podPathOf(object.kind) ?? ""));
+
+export const containerLists = ["initContainers", "containers"] as const;
+
+export const containersOf = (object: Released) =>
+  containerLists.flatMap((list) => listAt(podSpecOf(object), list));
+
+export const isDeclaredStopped = (object: Fields) =>
+  at(object, "spec.replicas") === 0 || at(object, "spec.suspend") === true;
+
+/** The names of the claims that these objects create, and of the other claims that their workloads mount. */
+export function claimsOf(objects: readonly Released[]): { created: string[]; mounted: string[] } {
+  const templatesOf = (one: Released) =>
+    listAt(one, "spec.volumeClaimTemplates").map((it) => at(it, "metadata.name"));
+  const created = [
+    ...ofKind(objects, "PersistentVolumeClaim").map(({ metadata }) => metadata.name),
+    ...ofKind(objects, "StatefulSet").flatMap((one) =>
+      templatesOf(one).flatMap((template) =>
+        Array.from(
+          { length: Number(at(one, "spec.replicas")) || 1 },
+          (_, n) => `${String(template)}-${one.metadata.name}-${n}`,
+        ),
+      ),
+    ),
+  ];
+  const mounted = objects
+    .filter(({ kind }) => kind !== "Job" && kind !== "Pod")
+    .flatMap((one) =>
+      listAt(podSpecOf(one), "volumes").filter(({ name }) => !templatesOf(one).includes(name)),
+    )
+    .flatMap((volume) => at(volume, "persistentVolumeClaim.claimName") ?? [])
+    .map(String);
+  return { created, mounted: [...new Set(mounted)].filter((one) => !created.includes(one)) };
+}
+
+/** A Secret's `data` and `stringData`, all in base64. */
+export function secretDataOf(secret: Fields): Record<string, string> {
+  const plain = Object.entries(fieldsOf(secret["stringData"])).map(([key, text]) => [
+    key,
+    Buffer.from(String(text)).toString("base64"),
+  ]);
+  return { ...fieldsOf(secret["data"]), ...Object.fromEntries(plain) } as Record<string, string>;
+}
+
+export const legacyClassAnnotation = "kubernetes.io/ingress.class";
+
+/** Empty if the Ingress names none. */
+export const ingressClassOf = (ingress: Fields) =>
+  String(
+    at(ingress, "spec.ingressClassName") ?? annotationsOf(ingress)[legacyClassAnnotation] ?? "",
+  );

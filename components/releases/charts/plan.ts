@@ -1,0 +1,57 @@
+import type { ArtifactSources } from "../../../artifacts/resolve";
+import { isNode, type Site } from "../../../inventory/site";
+import { accessOf } from "../../../provider/access";
+import { planVolumes, volumeHosts } from "../../volumes/plan";
+import { secretsFileName, type SecretsPlace } from "../live/chart/secrets";
+import type { Release } from "../schema";
+import type { ChartFacts } from "./facts";
+import type { ChartSource } from "./helm";
+import { pinsOf, pullsOf } from "./images";
+import { ingressEdits } from "./ingress";
+import type { ChartEdits } from "./post-render";
+
+/** What the provider needs to preview and prepare a change of a chart. */
+export interface ChartPlan extends Pick<ChartFacts, "generated" | "stopped"> {
+  readonly source: ChartSource;
+  readonly edits: ChartEdits;
+  /** The names of the workers that pull each image before an upgrade. */
+  readonly pulls: Readonly<Record<string, readonly string[]>>;
+  /** The claims that its backups are to cover. */
+  readonly covered: ChartFacts["claims"];
+  /** @default absent: it generates no secret, or has no data */
+  readonly secretsPlace?: SecretsPlace;
+}
+
+export const planEdits = (site: Site, sources: ArtifactSources, release: Release): ChartEdits => ({
+  pins: pinsOf(site, sources, release),
+  ...ingressEdits(site, release),
+});
+
+/** Undefined if the site has no place for a chart's claims. */
+export function secretsPlaceOf(site: Site, { name, namespace }: Release): SecretsPlace | undefined {
+  const volumes = planVolumes(site);
+  const hosts = volumeHosts(site).filter(isNode).map(accessOf);
+  return volumes && { hosts, file: `${volumes.directory}/${namespace}/${secretsFileName(name)}` };
+}
+
+/** Undefined for a release that is not rendered before Helm runs. */
+export function planChart(
+  site: Site,
+  sources: ArtifactSources,
+  release: Release,
+): ChartPlan | undefined {
+  if (release.rendering === undefined) return undefined;
+  const none = { created: [], mounted: [] };
+  const { source, facts } = release.rendering;
+  const { generated = {}, stopped = [], claims = none } = facts ?? {};
+  const hasData = claims.created.length + claims.mounted.length > 0;
+  const secretsPlace =
+    hasData && Object.keys(generated).length > 0 && secretsPlaceOf(site, release);
+  return {
+    ...{ source, generated, stopped },
+    edits: planEdits(site, sources, release),
+    pulls: pullsOf(site, sources, release),
+    covered: site.backups?.releases?.some(({ name }) => name === release.name) ? claims : none,
+    ...(secretsPlace && { secretsPlace }),
+  };
+}

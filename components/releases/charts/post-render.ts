@@ -1,0 +1,84 @@
+import { type Document, isMap, isScalar, isSeq, parseAllDocuments } from "yaml";
+import { helmYaml } from "../../../inventory/helm-yaml";
+import { routerAnnotation, traefik } from "../../kubernetes/ingress-class";
+import {
+  annotated,
+  annotationsOf,
+  type Fields,
+  fieldsOf,
+  without,
+} from "../../kubernetes/live/api/fields";
+import type { Audience } from "../schema/page";
+import { containerLists, ingressClassOf, legacyClassAnnotation, podPathOf } from "./objects";
+
+/** What Croft changes in a chart's output. */
+export interface ChartEdits {
+  /** References with a digest, by the chart's own. */
+  readonly pins: Readonly<Record<string, string>>;
+  /** @default absent: its Ingresses stay as they are */
+  readonly ingress?: {
+    readonly from: Audience;
+    /** The classes of ingress controllers that the owner has installed. Their Ingresses stay too. */
+    readonly otherClasses: readonly string[];
+  };
+}
+
+export const hasEdits = ({ pins, ingress }: ChartEdits) =>
+  Object.keys(pins).length > 0 || ingress !== undefined;
+
+type Splice = readonly [start: number, end: number, text: string];
+
+/** All text that is not edited stays byte for byte, so that it cannot change its meaning. */
+export function postRender(manifest: string, edits: ChartEdits): string {
+  if (!hasEdits(edits)) return manifest;
+  return [...parseAllDocuments(manifest, helmYaml)]
+    .flatMap((document) => splicesOf(document.contents, document, edits))
+    .sort(([one], [other]) => other - one)
+    .reduce((all, [start, end, text]) => {
+      // The range of a block includes its last line break.
+      return all.slice(0, start) + text + (all[end - 1] === "\n" ? "\n" : "") + all.slice(end);
+    }, manifest);
+}
+
+function splicesOf(node: unknown, document: Document, edits: ChartEdits): Splice[] {
+  if (!isMap(node)) return [];
+  const itemsAt = (path: string) => {
+    const list = node.getIn(path.split("."));
+    return isSeq(list) ? list.items : [];
+  };
+  const kind = String(node.get("kind"));
+  if (kind.endsWith("List"))
+    return itemsAt("items").flatMap((one) => splicesOf(one, document, edits));
+  if (kind === "Ingress" && edits.ingress) {
+    const ingress = node.toJS(document) as Fields;
+    if (edits.ingress.otherClasses.includes(ingressClassOf(ingress))) return [];
+    return [[node.range![0], node.range![1], JSON.stringify(served(ingress, edits.ingress.from))]];
+  }
+  // The API would refuse the first pin of one that exists.
+  if (kind === "Job") return [];
+  return containerLists
+    .flatMap((list) => itemsAt(`${podPathOf(kind)}.${list}`))
+    .flatMap((container): Splice[] => {
+      const image = isMap(container) && container.get("image", true);
+      if (!isScalar(image) || !Object.hasOwn(edits.pins, String(image.value))) return [];
+      return [[image.range![0], image.range![1], JSON.stringify(edits.pins[String(image.value)])]];
+    });
+}
+
+/** Traefik disables a router whose middleware it lacks, so a private Ingress is never served without it. */
+function served(ingress: Fields, from: Audience): Fields {
+  const own = without(annotationsOf(ingress), legacyClassAnnotation);
+  const middlewares = `${routerAnnotation}.middlewares`;
+  const annotations = {
+    ...own,
+    // Over plain HTTP, every client has a load balancer's address.
+    [`${routerAnnotation}.entrypoints`]: "https",
+    ...(from === "home" && {
+      [middlewares]: ["home@file", own[middlewares] || []].flat().join(","),
+    }),
+  };
+  return {
+    ...annotated(ingress, annotations),
+    spec: { ...fieldsOf(ingress["spec"]), ingressClassName: traefik },
+  };
+}

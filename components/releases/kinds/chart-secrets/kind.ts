@@ -1,0 +1,43 @@
+import type { Kind, Session } from "../../../../provider/kind";
+import { KubernetesApi } from "../../../kubernetes/live/api/api";
+import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
+import { keep, liveSecrets, readKept, unkept } from "../../live/chart/secrets";
+import { getFrom } from "../release-objects/record";
+import type { ChartSecretsInputs } from "./resource";
+
+export const kind: Kind<ChartSecretsInputs> = {
+  type: "croft:releases:ChartSecrets",
+  onChange: {
+    release: "silent",
+    namespace: "update",
+    kubeconfig: "silent",
+    place: "silent",
+    generated: "update",
+    revision: "update",
+    unkept: "update",
+  },
+  onlyChecks: true,
+  id: ({ release }) => release,
+  sentence: (verb, { release }) =>
+    `${verb === "delete" ? "leave" : "keep"} the generated secrets of ${release} with its data`,
+
+  // Other resources report an API or a mount that does not answer.
+  read: (reader, declared) =>
+    Promise.all([secretsOf(declared), readKept(reader, declared.place)]).then(
+      ([live, { kept }]) => ({ inputs: { ...declared, unkept: unkept(live, kept) } }),
+      () => ({ inputs: declared }),
+    ),
+
+  create: save,
+  update: (session, _olds, news) => save(session, news),
+  delete: () => Promise.resolve(),
+};
+
+function secretsOf({ kubeconfig, namespace, generated }: ChartSecretsInputs) {
+  const api = new KubernetesApi(credentialsOf(kubeconfig));
+  return liveSecrets(getFrom(api), namespace, generated).finally(() => api.close());
+}
+
+async function save(session: Session, inputs: ChartSecretsInputs): Promise<void> {
+  await keep(session, inputs.place, await secretsOf(inputs));
+}

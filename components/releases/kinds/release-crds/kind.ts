@@ -1,0 +1,220 @@
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { projectFolder } from "../../../../inventory/project";
+import type { Kind, Session } from "../../../../provider/kind";
+import { poll } from "../../../../provider/poll";
+import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
+import { annotationsOf, type Fields, fieldsOf, without } from "../../../kubernetes/live/api/fields";
+import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
+import { at, listAt } from "../../charts/objects";
+import type { Released } from "../release-objects/manifest";
+import {
+  originOf,
+  otherOwner,
+  reasonToKeep,
+  specDigest,
+  type Stamp,
+  stampAnnotation,
+  stateOf,
+} from "./plan";
+import type { ReleaseCrdsInputs } from "./resource";
+
+const collection = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+const timeoutSeconds = 120;
+
+export const kind: Kind<ReleaseCrdsInputs> = {
+  type: "croft:releases:ReleaseCrds",
+  onChange: {
+    release: "silent",
+    kubeconfig: "silent",
+    chart: "silent",
+    definitions: "update",
+    file: "silent",
+    sharedWith: "update",
+  },
+  onlyChecks: true,
+  id: ({ release }) => release,
+  sentence: (verb, { release }) =>
+    verb === "delete"
+      ? `leave the CRDs of ${release} in the cluster`
+      : `apply the CRDs of ${release}`,
+
+  async read(_reader, declared) {
+    const states = await withApi(
+      declared,
+      (api) =>
+        Promise.all(
+          Object.keys(declared.definitions).map(
+            async (name) => [name, stateOf(name, await get(api, name), declared)] as const,
+          ),
+        ),
+      // The release's ReleaseObjects report an API that does not answer.
+    ).catch(() => Object.entries(declared.definitions));
+    return { inputs: { ...declared, definitions: Object.fromEntries(states) } };
+  },
+
+  refuse: (_reader, declared) =>
+    eachPending(declared, async (api, wanted, live) => {
+      if (live && (otherOwner(live, declared) ?? reasonToKeep(live, wanted, declared))) return [];
+      try {
+        await write(api, wanted, live, "?dryRun=All");
+        return [];
+      } catch (error) {
+        if (!(error instanceof RefusedError) || error.status !== 422) return [];
+        const isStored = error.message.includes("storedVersions");
+        return [
+          error.message +
+            (isStored
+              ? "\nMigrate its stored objects first, as the chart's upgrade notes describe."
+              : ""),
+        ];
+      }
+    }).catch((error: unknown) =>
+      error instanceof SilentApiError ? [] : Promise.reject(error as Error),
+    ),
+
+  warn: (_reader, declared) =>
+    eachPending(declared, (_api, wanted, live) => {
+      const owner = live && otherOwner(live, declared);
+      const reason = owner
+        ? `the release ${owner} owns it`
+        : live && reasonToKeep(live, wanted, declared);
+      return reason
+        ? [
+            `releases.${declared.release}: the CRD ${wanted.metadata.name} stays as it is, since ${reason}.`,
+          ]
+        : [];
+    }),
+
+  create: applyAll,
+  update: (session, _olds, news) => applyAll(session, news),
+  delete: () => Promise.resolve(),
+};
+
+/** A Raspberry Pi needs long to validate a large schema. */
+function withApi<T>(
+  { kubeconfig }: ReleaseCrdsInputs,
+  work: (api: KubernetesApi) => Promise<T>,
+): Promise<T> {
+  const api = new KubernetesApi(credentialsOf(kubeconfig), undefined, undefined, 30_000);
+  return work(api).finally(() => api.close());
+}
+
+const get = (api: KubernetesApi, name: string) =>
+  api.request<Fields>({ method: "GET", path: `${collection}/${name}` });
+
+/** Without Helm's marks, which would make them look like templates of the release. */
+function definitionsOf({ file }: ReleaseCrdsInputs): Released[] {
+  const all = JSON.parse(
+    readFileSync(resolve(projectFolder(process.cwd()), file), "utf8"),
+  ) as Released[];
+  return all.map((one) => ({
+    ...one,
+    metadata: {
+      name: one.metadata.name,
+      labels: without(fieldsOf(one.metadata["labels"]), "app.kubernetes.io/managed-by"),
+      annotations: without(
+        annotationsOf(one),
+        "meta.helm.sh/release-name",
+        "meta.helm.sh/release-namespace",
+      ),
+    },
+  }));
+}
+
+/** Collects sentences about the CRDs that this release has not applied as they are declared. */
+async function eachPending(
+  inputs: ReleaseCrdsInputs,
+  judge: (
+    api: KubernetesApi,
+    wanted: Released,
+    live: Fields | undefined,
+  ) => string[] | Promise<string[]>,
+): Promise<string[]> {
+  return withApi(inputs, async (api) => {
+    const sentences: string[] = [];
+    for (const wanted of definitionsOf(inputs)) {
+      const { name } = wanted.metadata;
+      const live = await get(api, name);
+      if (stateOf(name, live, inputs) !== inputs.definitions[name] || otherOwner(live!, inputs))
+        sentences.push(...(await judge(api, wanted, live)));
+    }
+    return sentences;
+  });
+}
+
+/** It fails with a conflict if somebody else has written the CRD since it was read. */
+function write(
+  api: KubernetesApi,
+  wanted: Pick<Released, "metadata">,
+  live: Fields | undefined,
+  query = "",
+) {
+  if (live === undefined)
+    return api.request<Fields>({
+      method: "POST",
+      path: collection + query,
+      type: "application/json",
+      body: wanted,
+    });
+  const body = {
+    ...wanted,
+    metadata: { ...wanted.metadata, resourceVersion: at(live, "metadata.resourceVersion") },
+  };
+  return api.request<Fields>({
+    method: "PATCH",
+    path: `${collection}/${wanted.metadata.name}${query}`,
+    type: "application/merge-patch+json",
+    body,
+  });
+}
+
+/** @returns true once the CRD is as it should be, and the API serves it */
+async function apply(
+  api: KubernetesApi,
+  wanted: Released,
+  inputs: ReleaseCrdsInputs,
+): Promise<true | undefined> {
+  const { name } = wanted.metadata;
+  const live = await get(api, name);
+  const declared = inputs.definitions[name]!;
+  if (stateOf(name, live, inputs) === declared)
+    return (
+      listAt(live, "status.conditions").some(
+        ({ type, status }) => type === "Established" && status === "True",
+      ) || undefined
+    );
+  const isKept = live !== undefined && reasonToKeep(live, wanted, inputs) !== undefined;
+  const result = isKept ? live : (await write(api, wanted, live, "?dryRun=All"))!;
+  const stamp: Stamp = {
+    release: inputs.release,
+    declared,
+    live: specDigest(result),
+    chart: isKept ? originOf(live) : inputs.chart,
+  };
+  const object = isKept ? { metadata: { name } } : wanted;
+  const annotations = { ...annotationsOf(object), [stampAnnotation]: JSON.stringify(stamp) };
+  await write(api, { ...object, metadata: { ...object.metadata, annotations } }, live);
+  return undefined;
+}
+
+async function applyAll(session: Session, inputs: ReleaseCrdsInputs): Promise<void> {
+  const all = definitionsOf(inputs);
+  for (const [index, wanted] of all.entries()) {
+    const { name } = wanted.metadata;
+    session.progress(`CRD ${name}, ${index + 1}/${all.length}`);
+    let reason = `\`kubectl describe crd ${name}\` says why`;
+    const attempt = () =>
+      withApi(inputs, (api) => apply(api, wanted, inputs)).catch((error: unknown) => {
+        reason = (error as Error).message;
+        if (
+          error instanceof SilentApiError ||
+          (error instanceof RefusedError && error.status === 409)
+        )
+          return undefined;
+        throw error;
+      });
+    if (!(await poll(session, timeoutSeconds, attempt, 0.3)))
+      throw new Error(`the CRD ${name} is not established after ${timeoutSeconds} s; ${reason}`);
+  }
+}

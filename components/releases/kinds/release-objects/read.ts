@@ -1,0 +1,107 @@
+import type { Session } from "../../../../provider/kind";
+import { poll } from "../../../../provider/poll";
+import { firstThenOthers } from "../../../../provider/silence";
+import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
+import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
+import { type Lease } from "../../../lifecycle/lease";
+import type { Versions } from "../../upgrade/versions";
+import { foreignLease } from "./busy";
+import { ManifestError } from "./manifest";
+import { policyWarnings } from "./policies";
+import { getFrom, type Records, recordsOf } from "./record";
+import type { ReleaseObjectsInputs } from "./resource";
+import { survey, type Surveyed } from "./survey";
+import { unreadyPods } from "./unready";
+import { versionsFound } from "./upgrade";
+
+/** Seconds for the API to come up, since this run may have just repaired it. */
+const timeoutSeconds = 60;
+/** Seconds between two attempts, each of which tries every API server of the site. */
+const intervalSeconds = 2;
+
+export async function readWithRetries(
+  session: Session,
+  inputs: ReleaseObjectsInputs,
+): Promise<Seen> {
+  let lastError = "";
+  const attempt = async () => {
+    const seen = await readRelease(inputs);
+    if (!("reasons" in seen)) return seen;
+    lastError = seen.reasons.map(({ message }) => message).join("; ");
+    if (!seen.reasons.some((reason) => reason instanceof SilentApiError))
+      throw new Error(lastError);
+    session.progress(`waiting for the API of ${inputs.cluster}`);
+    return undefined;
+  };
+  const seen = await poll(session, timeoutSeconds, attempt, intervalSeconds);
+  if (seen === undefined) throw new Error(lastError);
+  return seen;
+}
+
+export interface Found extends Records {
+  /**
+   * The objects of the deployed revision. None if the newest revision failed: its changes are not reverted, since the
+   * revision that follows would only make them again.
+   */
+  readonly surveyed: readonly Surveyed[];
+  /** The pods of the failed revision that are not ready, and why. */
+  readonly unready: readonly string[];
+  /** The Lease of another operation that is running. */
+  readonly work: Lease | undefined;
+  /** The versions that its data belong to; undefined if it is not installed. */
+  readonly versions: Versions | undefined;
+  readonly warnings: readonly string[];
+}
+
+interface Seen extends Found {
+  /** The caller has to close it. */
+  readonly api: KubernetesApi;
+  /** Whether the kubeconfig's own server has failed, so that this is another. */
+  readonly isDetour: boolean;
+}
+
+export async function find(
+  api: KubernetesApi,
+  { namespace, release }: ReleaseObjectsInputs,
+): Promise<Found> {
+  const records = await recordsOf(api, namespace, release);
+  const { deployed, failed } = records;
+  const surveyed = deployed === undefined ? [] : await survey(api, deployed);
+  const objects = surveyed.map(({ object }) => object);
+  return {
+    ...records,
+    surveyed,
+    versions: await versionsFound(getFrom(api), records, surveyed),
+    warnings: await policyWarnings(api, release, objects),
+    // After the survey: a backup takes its Lease before it stops anything.
+    work: await foreignLease(api, release),
+    unready: failed === undefined ? [] : await unreadyPods(getFrom(api), failed),
+  };
+}
+
+/** Surveys the release through the first server that answers; if none does, returns why. */
+export async function readRelease(
+  inputs: ReleaseObjectsInputs,
+): Promise<Seen | { readonly reasons: readonly Error[] }> {
+  const { kubeconfig, otherServers, serverName } = inputs;
+  const credentials = credentialsOf(kubeconfig);
+  const results = await firstThenOthers(
+    [credentials.server, ...otherServers],
+    async (server): Promise<Seen | { reason: Error }> => {
+      const api = new KubernetesApi(credentials, server, serverName);
+      try {
+        return { api, isDetour: server !== credentials.server, ...(await find(api, inputs)) };
+      } catch (error) {
+        api.close();
+        if (expected.some((kind) => error instanceof kind)) return { reason: error as Error };
+        throw error;
+      }
+    },
+    (one) => "api" in one,
+  );
+  const [first, ...others] = results.flatMap((one) => ("api" in one ? [one] : []));
+  for (const { api } of others) api.close();
+  return first ?? { reasons: results.flatMap((one) => ("reason" in one ? [one.reason] : [])) };
+}
+
+const expected = [SilentApiError, RefusedError, ManifestError];

@@ -1,0 +1,220 @@
+/** What the preview says about a chart that is new or has changed. */
+import { isDeepStrictEqual } from "node:util";
+import { containsUnknown, isUnknown, UNKNOWN } from "../../../../provider/grpc/sentinels";
+import type { Announcement } from "../../../../provider/kind";
+import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
+import { annotationsOf, type Fields } from "../../../kubernetes/live/api/fields";
+import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
+import { provisionerName } from "../../../kubernetes/provisioner-name";
+import {
+  changesImages,
+  dataWarnings,
+  describeObjectChanges,
+  mergePatch,
+  type ObjectChange,
+  objectChanges,
+} from "../../charts/changes";
+import { helmBinary } from "../../charts/helm";
+import { hookEventsOf, isCustomResource, nameOf } from "../../charts/objects";
+import { hasEdits } from "../../charts/post-render";
+import { describeFailure } from "../../charts/validate";
+import { quotable } from "../../kinds/release-objects/applying";
+import { releasedObjects } from "../../kinds/release-objects/manifest";
+import { getFrom, lastDeployed } from "../../kinds/release-objects/record";
+import type { ReleaseObjectsInputs } from "../../kinds/release-objects/resource";
+import { Resources, within } from "../../kinds/release-objects/resources";
+import { differingKeys, leavesOf, sameVersions } from "../../upgrade/versions";
+import { hasClaims, versionsIn } from "../upgrade/record";
+import { type DeclaredChart, masked, RenderError, renderNext } from "./render";
+
+type Declared = ReleaseObjectsInputs & DeclaredChart;
+
+/** The program has already warned of a workstation without Helm. */
+const canRender = ({ values, chart }: Declared) =>
+  !containsUnknown([values, chart]) && helmBinary() !== undefined;
+
+/** @returns the fallback if the API does not answer, which the release's comparison reports */
+async function ask<T>(
+  { kubeconfig }: Declared,
+  question: (api: KubernetesApi) => Promise<T>,
+  fallback: T,
+): Promise<T> {
+  const api = new KubernetesApi(credentialsOf(kubeconfig));
+  try {
+    return await question(api);
+  } catch (error) {
+    if (error instanceof SilentApiError || error instanceof RefusedError) return fallback;
+    throw error;
+  } finally {
+    api.close();
+  }
+}
+
+function asRefusal(error: unknown): string[] {
+  if (error instanceof RenderError) return [describeFailure(error.message)];
+  throw error;
+}
+
+/** Why a release that is not in the state cannot be installed. Its cluster may not exist yet. */
+export async function installationRefusals(declared: Declared): Promise<string[]> {
+  if (!canRender(declared)) return [];
+  const answers =
+    !isUnknown(declared.kubeconfig) &&
+    (await ask(declared, (api) => getFrom(api)("/api", "application/json"), false));
+  return renderNext(
+    answers ? declared : { ...declared, kubeconfig: UNKNOWN as string },
+    false,
+  ).then(() => [], asRefusal);
+}
+
+function isChanged(
+  newest: StoredRelease,
+  former: ReleaseObjectsInputs,
+  { values, versions, chart }: Declared,
+): boolean {
+  return (
+    !sameVersions(versionsIn(newest), versions) ||
+    differingKeys(leavesOf(newest.config, ""), leavesOf(values, "")).length > 0 ||
+    !isDeepStrictEqual(former.values, values) ||
+    (former.chart ? !isDeepStrictEqual(former.chart.edits, chart.edits) : hasEdits(chart.edits))
+  );
+}
+
+/** An unchanged chart costs neither a rendering nor a request. @param former the inputs in the state */
+export async function announceChart(
+  newest: StoredRelease,
+  former: ReleaseObjectsInputs,
+  given: Declared,
+): Promise<Announcement[]> {
+  // The new one is unknown while its certificate is being renewed.
+  const declared = { ...given, kubeconfig: former.kubeconfig };
+  const { created, mounted } = declared.chart.covered;
+  // Before this input existed, a backup had only the claims that the release created.
+  const known = former.chart ? Object.values(former.chart.covered).flat() : created;
+  const claims = [...created, ...mounted].filter((one) => !known.includes(one));
+  const questions = [
+    ...claims.map((claim) => (api: KubernetesApi) => announceCoverage(api, declared, claim)),
+    ...(isChanged(newest, former, declared) && canRender(declared)
+      ? [(api: KubernetesApi) => announceRevision(api, newest, declared)]
+      : []),
+  ];
+  return Promise.all(
+    questions.map((one) =>
+      ask(declared, one, { lines: [] }).catch((error: unknown) => ({
+        lines: [],
+        refusals: asRefusal(error),
+      })),
+    ),
+  );
+}
+
+async function announceCoverage(
+  api: KubernetesApi,
+  { release, namespace }: Declared,
+  claim: string,
+): Promise<Announcement> {
+  const path = `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${encodeURIComponent(claim)}`;
+  const live = await api.request<Fields>({ method: "GET", path });
+  return live === undefined ||
+    annotationsOf(live)["volume.kubernetes.io/storage-provisioner"] === provisionerName
+    ? { lines: [`${release}: its backups now cover the claim ${claim}`] }
+    : {
+        lines: [],
+        warnings: [
+          `releases.${release}: no backup covers the claim ${claim}, which is not of Croft's StorageClass`,
+        ],
+      };
+}
+
+async function announceRevision(
+  api: KubernetesApi,
+  newest: StoredRelease,
+  declared: Declared,
+): Promise<Announcement> {
+  const { release, namespace, chart, versions } = declared;
+  // Helm patches from the last revision that has succeeded.
+  const base = (await lastDeployed(getFrom(api), namespace, release)) ?? newest;
+  const olds = releasedObjects(base.manifest, release, namespace);
+  const { objects, hooks, doubt } = await renderNext(declared, true);
+  const changes = objectChanges(olds, objects, namespace);
+  const resources = new Resources(api);
+  const refused = (
+    await Promise.all(changes.map((one) => apiRefusal(api, resources, one, declared)))
+  ).flat();
+  // Such a hook may delete what cannot be changed in place.
+  const mayPass = hooks.some((one) => hookEventsOf(one).includes("pre-upgrade"));
+  const isUnnoticedUpgrade =
+    sameVersions(versionsIn(base), versions) &&
+    sameVersions(versionsIn(newest), versions) &&
+    changesImages(changes) &&
+    hasClaims(base);
+  const warnings = [
+    ...dataWarnings(changes, olds, objects, chart.generated),
+    ...(isUnnoticedUpgrade
+      ? [
+          "its images change or are pinned, but its versions stay the same, so no backup is made first.",
+        ]
+      : []),
+    ...(doubt === undefined ? [] : [`Helm would refuse this at present: ${doubt}`]),
+    ...(mayPass ? refused : []),
+  ];
+  return {
+    lines: describeObjectChanges(changes).map((line) => `${release}: ${masked(line, chart)}`),
+    warnings: warnings.map((text) => `releases.${release}: ${text}`),
+    refusals: mayPass ? [] : refused,
+  };
+}
+
+/** Tries a change in a dry run. Custom resources are left out, since their CRD may change in the same run. */
+async function apiRefusal(
+  api: KubernetesApi,
+  resources: Resources,
+  { old, next }: ObjectChange,
+  { namespace, chart }: Declared,
+): Promise<string[]> {
+  const place = next && !isCustomResource(next) && (await resources.placeOf(next, namespace));
+  if (!place) return [];
+  const object = within(next, place);
+  try {
+    await api.request(
+      old === undefined
+        ? {
+            method: "POST",
+            path: place.path.replace(/\/[^/]+$/, "?dryRun=All"),
+            type: "application/json",
+            body: object,
+          }
+        : {
+            method: "PATCH",
+            path: `${place.path}?dryRun=All`,
+            type: "application/merge-patch+json",
+            body: mergePatch(within(old, place), object),
+          },
+    );
+    return [];
+  } catch (error) {
+    if (!(error instanceof RefusedError)) throw error;
+    const isAboutClaim =
+      old !== undefined &&
+      (next.kind === "PersistentVolumeClaim" ||
+        /updates to statefulset spec|volumeClaimTemplates/.test(error.message));
+    // Another release may give up a port, and a webhook may refuse only the dry run.
+    if (
+      ![400, 422, ...(isAboutClaim ? [403] : [])].includes(error.status) ||
+      /already allocated|webhook/.test(error.message)
+    )
+      return [];
+    // The API quotes whole objects, in which a secret may be encoded in any way.
+    const reason = masked(
+      quotable(next, error)
+        .replace(/Invalid value: ["{].*["}]: /, "")
+        .split("\n")[0]!,
+      chart,
+    );
+    const advice = isAboutClaim
+      ? "Keep the former value. A claim need not grow, since Croft's StorageClass enforces no size."
+      : "Correct its values.";
+    return [`the API refuses ${nameOf(next)}: ${reason}\n${advice}`];
+  }
+}

@@ -1,0 +1,91 @@
+import { isMap, isNode, LineCounter, parseAllDocuments } from "yaml";
+import type { Fault, Path } from "../../../inventory/fault";
+import { helmYaml } from "../../../inventory/helm-yaml";
+import { shown } from "../../../inventory/one-line";
+import {
+  isMapping,
+  locate,
+  type Position,
+  positionKey,
+  type Source,
+  type SourceText,
+  valueAt,
+} from "../../../inventory/source";
+import { syntaxFaults } from "../../../inventory/syntax-faults";
+
+/** Like Helm with several `--values`: mappings are merged, and anything else is replaced. */
+function merged(under: unknown, over: unknown): unknown {
+  if (!isMapping(under) || !isMapping(over)) return over;
+  const entries = Object.entries(over).map(([key, one]) => [key, merged(under[key], one)]);
+  return { ...under, ...Object.fromEntries(entries) };
+}
+
+/**
+ * Merges each release's `valuesFiles` into its `values`. A fault in one of these values is then reported at its line in the file.
+ * @param textAt reads a file of the project; undefined if it cannot
+ */
+export function withValuesFiles(
+  source: Source,
+  textAt: (path: string) => string | undefined,
+): { source: Source; faults: Fault[] } {
+  const releases = valueAt(source.value, ["releases"]);
+  const faults: Fault[] = [];
+  if (!isMapping(releases)) return { source, faults };
+  const positions = new Map<string, Position>();
+  const entries = Object.entries(releases).map(([name, release]) => {
+    const files = valueAt(release, ["valuesFiles"]);
+    if (!isMapping(release) || !("chart" in release) || !Array.isArray(files))
+      return [name, release];
+    const layers = files.flatMap((file: unknown, index) => {
+      if (typeof file !== "string") return [];
+      const text = textAt(file);
+      if (text !== undefined)
+        return parseValues({ file, text }, ["releases", name, "values"], positions, faults);
+      const reason = `${shown(file)} cannot be read; write the path of a YAML file relative to the project`;
+      faults.push(locate(source, { path: ["releases", name, "valuesFiles", index], reason }));
+      return [];
+    });
+    return [name, { ...release, values: [...layers, release["values"] ?? {}].reduce(merged, {}) }];
+  });
+  const value = { ...(source.value as object), releases: Object.fromEntries(entries) as unknown };
+  return { source: { value, positions: new Map([...positions, ...source.positions]) }, faults };
+}
+
+/** Adds to `positions` and `faults`. @returns the values of each of its documents */
+function parseValues(
+  { file, text }: SourceText,
+  root: Path,
+  positions: Map<string, Position>,
+  faults: Fault[],
+): unknown[] {
+  const lineCounter = new LineCounter();
+  const at = (offset: number): Position => {
+    const { line, col } = lineCounter.linePos(offset);
+    return { file, line, column: col };
+  };
+  const refuse = (offset: number, reason: string) => (
+    faults.push({ ...at(offset), path: "", reason }),
+    []
+  );
+  const note = (node: unknown, path: Path): void => {
+    for (const { key, value } of isMap(node) ? node.items : []) {
+      if (isNode(key)) positions.set(positionKey([...path, String(key)]), at(key.range![0]));
+      note(value, [...path, String(key)]);
+    }
+  };
+  return [...parseAllDocuments(text, { ...helmYaml, lineCounter, prettyErrors: false })].flatMap(
+    (document) => {
+      if (document.errors.length > 0)
+        return syntaxFaults(document, text).flatMap(({ offset, reason }) => refuse(offset, reason));
+      note(document.contents, root);
+      try {
+        const values: unknown = document.toJS() ?? {};
+        return isMapping(values)
+          ? values
+          : refuse(document.range[0], "a values file must be a mapping; write `name: value` lines");
+      } catch (error) {
+        return refuse(document.range[0], (error as Error).message);
+      }
+    },
+  );
+}

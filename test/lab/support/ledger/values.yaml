@@ -1,0 +1,6 @@
+uploads:
+  existingClaim: uploads
+ingress:
+  host: ledger.apps.test
+nodeSelector:
+  disk: null
