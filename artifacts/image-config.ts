@@ -20,6 +20,7 @@ interface Manifest {
 }
 
 interface Configuration extends Platform {
+  readonly created?: string;
   readonly config?: {
     readonly Volumes?: Readonly<Record<string, unknown>> | null;
     readonly Healthcheck?: { readonly Test?: readonly string[] } | null;
@@ -51,6 +52,20 @@ export async function readImage(
       ...(toRead.includes(build) && factsIn(await build.configuration())),
     });
   return facts;
+}
+
+/** When an image was built; undefined if it does not say. The parameters are those of `readImage`. */
+export async function readCreated(
+  registries: Registries,
+  repository: string,
+  reference: string,
+  wanted: readonly Architecture[],
+): Promise<Date | undefined> {
+  const { builds } = await readIndex(registries, repository, reference);
+  const build = builds.find(({ architecture }) => wanted.includes(architecture)) ?? builds[0]!;
+  const created = new Date((await build.configuration()).created ?? 0);
+  // Reproducible builds have a fixed date from before there were images, such as 1970 or 1980.
+  return created.getUTCFullYear() >= 2013 ? created : undefined;
 }
 
 function factsIn({ config }: Configuration): Pick<ImageFacts, "volumes" | "healthcheck"> {

@@ -1,4 +1,5 @@
 /** Decides which published versions are upgrades of a given one. Pure. */
+import { upgradeRuleOf } from "./upgrade-rules";
 import { clusterImagesOf } from "./versions";
 
 /** Something that a site runs in one version. */
@@ -33,22 +34,27 @@ interface Tag {
 
 /** A number that is joined to another word is not the application's, as in "alpine3.22". */
 const tagPattern =
-  /^((?:[a-z][a-z0-9]*-|[a-z]+[._])*?(?:v|pg)?)(\d+(?:\.\d+)*)((?:[-_]|\.[a-z]).*)?$/i;
-const buildCounter = /(^-|-(?:r|ls|rc|alpha|beta)\.?)\d+$/;
+  /^((?:[a-z][a-z0-9]*-|[a-z]+[._])*?(?:v|pg)?)(\d+(?:\.\d+)*)((?:[-_]|\.[a-z]|ubu\d{4}).*)?$/i;
+const buildCounter = /(^-|-(?:r|ls|rc|alpha|beta)\.?)\d+(?=(?:-ls\d+)?$)/g;
+/** A commit's hash has no order. A date or a Unix time in its place has one. */
+const commitHash = /(?<=[-_.]g?)(?!(?:20\d{6,}|1\d{9})\b)[\da-f]{7,}(?=$|[-_.])/g;
+/** linuxserver's "5.2.0_v2.0.12-ls455" has the version of a library, of which only the major one is a choice. */
+const libraryVersion = /^(_v\d+)[\d.]+(?=-ls)/;
 
 const numbersIn = (text: string) => (text.match(/\d+/g) ?? []).map(Number);
 const withoutNumbers = (text: string) => text.replace(/\d+/g, "#");
 
 function parseTag(text: string): Tag | undefined {
   // What follows "+" in a chart's version is build metadata, which Semantic Versioning does not compare.
-  const [, prefix, release, suffix = ""] = tagPattern.exec(text.split("+")[0]!) ?? [];
+  const [, prefix, release, rest = ""] = tagPattern.exec(text.split("+")[0]!) ?? [];
   if (release === undefined) return undefined;
+  const suffix = rest.replace(commitHash, "*");
   const stem = prefix + withoutNumbers(release);
   return {
     text,
     release: numbersIn(release),
     numbers: numbersIn(release + suffix),
-    variant: stem + suffix.replace(buildCounter, "$1#"),
+    variant: stem + suffix.replace(buildCounter, "$1#").replace(libraryVersion, "$1"),
     shape: stem + withoutNumbers(suffix),
   };
 }
@@ -67,6 +73,32 @@ function compare(one: readonly number[], other: readonly number[]): number {
 export function isOlder(version: string, than: string): boolean {
   const [one, other] = [parseTag(version), parseTag(than)];
   return one !== undefined && other !== undefined && compare(one.release, other.release) < 0;
+}
+
+/** Whether other versions are published, but none in the shape of this tag, so that an upgrade would go unnoticed. */
+export function isIncomparable(tag: string, published: readonly string[]): boolean {
+  const current = parseTag(tag);
+  if (current === undefined) return false;
+  const others = published
+    .flatMap((text) => parseTag(text) ?? [])
+    .filter(({ release }) => compare(release, current.release) !== 0);
+  return others.length > 0 && others.every(({ shape }) => shape !== current.shape);
+}
+
+/** Whether a tag has too few numbers to stay within a major version: `mongo:8` has been 8.0 and 8.3. */
+export function spansMajors(subject: Versioned): boolean {
+  const length = parseTag(subject.current)?.release.length ?? Infinity;
+  return length < (upgradeRuleOf(subject)?.majorLength ?? 1);
+}
+
+/** What the application requires if that version is, or may be, another major one. Undefined if nothing is known. */
+export function upgradeWarning(subject: Versioned, version: string): string | undefined {
+  const rule = upgradeRuleOf(subject);
+  if (rule === undefined) return undefined;
+  const [from, to] = [subject.current, version].map((tag) =>
+    parseTag(tag)?.release.slice(0, rule.majorLength),
+  );
+  return from?.length === rule.majorLength && from.join() === to?.join() ? undefined : rule.warning;
 }
 
 /** Images of PostgreSQL. The tags of its extensions have their own version, and PostgreSQL's after "pg". */
@@ -101,17 +133,20 @@ export function offersFor(subject: Versioned, published: readonly string[]): Off
     .filter((tag) => digits(tag) - digits(current) <= 1)
     // Ceph's x.0 are development versions, and its x.1 release candidates.
     .filter(({ release }) => subject.kind !== "ceph" || release[1] === 2)
-    .sort((one, other) => compare(one.numbers, other.numbers));
+    .sort((one, other) => compare(one.numbers, other.numbers) || (one.text < other.text ? -1 : 1));
 
+  const rule = upgradeRuleOf(subject);
   // Kubernetes is upgraded by minor versions, and below 1.0 each of them may be incompatible.
-  const majorLength = subject.kind === "kubernetes" || current.release[0] === 0 ? 2 : 1;
+  const majorLength =
+    rule?.majorLength ?? (subject.kind === "kubernetes" || current.release[0] === 0 ? 2 : 1);
   const shares = (length: number, other: Tag) => (tag: Tag) =>
     compare(tag.release.slice(0, length), other.release) === 0;
   const isSameMajor = shares(majorLength, current);
   const same = newer.filter(({ variant }) => variant === current.variant);
-  const nextMajor = same.find((tag) => !isSameMajor(tag));
+  const isSkippable = ({ release }: Tag) => rule?.skippable?.test(release.slice(0, 2).join("."));
+  const nextMajor = same.find((tag) => !isSameMajor(tag) && !isSkippable(tag));
   const chosen = [
-    same.findLast(shares(2, current)),
+    same.findLast(shares(Math.max(2, majorLength), current)),
     same.findLast(isSameMajor),
     nextMajor && same.findLast(shares(majorLength, nextMajor)),
     same.at(-1),

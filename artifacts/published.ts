@@ -1,12 +1,16 @@
 import { z } from "zod";
 import { type ImageReference, isTag, taggedImage } from "../inventory/image-reference";
 import { chartVersionPattern } from "../inventory/published-chart";
+import type { Architecture } from "../inventory/site";
 import { chartVersions } from "./chart-download";
+import { readCreated } from "./image-config";
 import { pinnedDigest } from "./images";
-import { hasVersion, type Offer, offersFor, type Versioned } from "./newer";
+import { hasVersion, isIncomparable, type Offer, offersFor, type Versioned } from "./newer";
 import { type Fetch, type Logins, Registries } from "./registry";
 import type { ArtifactSources } from "./resolve";
 import { patientUpstream } from "./upstream";
+
+const YEAR_MILLISECONDS = 365 * 86_400_000;
 
 const githubReleases = z.array(z.object({ tag_name: z.string(), prerelease: z.boolean() }));
 
@@ -27,10 +31,42 @@ export class Published {
 
   /** @throws Error if the versions cannot be listed */
   async offers(subject: Versioned): Promise<Offer[]> {
+    return offersFor(subject, await this.listOf(subject));
+  }
+
+  /** Whether no other version has the shape of an image's tag. @throws Error if the versions cannot be listed */
+  async isIncomparable(subject: Versioned): Promise<boolean> {
+    return subject.kind === "image" && isIncomparable(subject.current, await this.listOf(subject));
+  }
+
+  /**
+   * When the image with this tag was built, if that is over a year before the present one. Smaller gaps are usual where several
+   * major versions are maintained. If the present image is gone or has no date, the year counts from today.
+   * @throws Error if the tag cannot be read
+   */
+  async staleSince(
+    sources: ArtifactSources,
+    present: ImageReference,
+    tag: string,
+    architectures: readonly Architecture[],
+  ): Promise<Date | undefined> {
+    const created = (reference: string) =>
+      readCreated(this.registries, present.repository, reference, architectures);
+    const built = await created(tag);
+    const isStaleAt = (time = new Date()) =>
+      built !== undefined && time.getTime() - built.getTime() > YEAR_MILLISECONDS;
+    // For a recent image, this saves the pull of the present one.
+    if (!isStaleAt()) return undefined;
+    const pinned = pinnedDigest(sources, present);
+    const since = await created(pinned ? `sha256:${pinned}` : present.tag).catch(() => undefined);
+    return isStaleAt(since) ? built : undefined;
+  }
+
+  private async listOf(subject: Versioned): Promise<string[]> {
     if (!hasVersion(subject.current)) return [];
     const key = `${subject.kind} ${subject.source}`;
     if (!this.lists.has(key)) this.lists.set(key, this.versionsOf(subject));
-    return offersFor(subject, await this.lists.get(key)!);
+    return this.lists.get(key)!;
   }
 
   /** The digest of an image's tag, if it is no longer the pinned one. @throws Error if the tag cannot be read */

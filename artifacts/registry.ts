@@ -83,6 +83,8 @@ export interface Content {
 export class Registries {
   /** The last Authorization header by repository, since one token serves all its requests. */
   private readonly authorizations = new Map<string, string>();
+  /** The manifests that were read, by "REPOSITORY@DIGEST". Reading one again would count as another pull. */
+  private readonly manifests = new Map<string, Content>();
 
   constructor(
     private readonly logins: Logins = async () => undefined,
@@ -114,11 +116,15 @@ export class Registries {
     kind: "manifests" | "blobs",
     reference: string,
   ): Promise<Content> {
+    const known = this.manifests.get(`${repository}@${reference}`);
+    if (known !== undefined) return known;
     const response = await this.ask(repository, `${kind}/${reference}`, "GET");
     const bytes = Buffer.from(await response.arrayBuffer());
     const sha256 = createHash("sha256").update(bytes).digest("hex");
     if (reference.startsWith("sha256:") && reference !== `sha256:${sha256}`)
       throw new Error(`the registry's content for ${repository}@${reference} has another digest`);
+    if (kind === "manifests")
+      this.manifests.set(`${repository}@sha256:${sha256}`, { bytes, sha256 });
     return { bytes, sha256 };
   }
 

@@ -18,12 +18,21 @@ export function renderReport({ versions, ownCharts }: Report): string {
     const names = versions.filter((one) => one.error === error).map(({ name }) => name);
     return `Could not check ${names.join(", ")}: ${error}`;
   });
+  const uncompared = versions
+    .filter(({ incomparable }) => incomparable)
+    .map(
+      ({ name, current }) =>
+        `Cannot compare ${name}, since no other version has a tag like ${current}; look for newer ones in its release notes`,
+    );
   return [
     ...table(rows),
-    ...(rows.length + errors.length === 0 ? ["No newer versions were found."] : []),
+    ...(rows.length + uncompared.length + errors.length === 0
+      ? ["No newer versions were found."]
+      : []),
     ...(ownCharts.length > 0
       ? [`Not checked, since their charts are in the project: ${ownCharts.join(", ")}`]
       : []),
+    ...uncompared,
     ...errors,
   ].join("\n");
 }

@@ -19,6 +19,8 @@ export interface Finding extends Versioned {
   readonly newer: readonly Offer[];
   /** "sha256:...", which the tag names now. @default absent: it has not moved */
   readonly movedTo?: string;
+  /** Set if no other version has a tag of its shape. @default absent: it can be compared */
+  readonly incomparable?: true;
   /** Why the finding is incomplete. @default absent: it is complete */
   readonly error?: string;
 }
@@ -72,6 +74,7 @@ async function findingOf(
   let finding: Finding = { name, kind, source, current, newer: [] };
   try {
     finding = { ...finding, newer: await published.offers(subject) };
+    if (await published.isIncomparable(subject)) finding = { ...finding, incomparable: true };
     const digest = image && (await published.movedDigest(sources, image));
     return { ...finding, ...(digest && { movedTo: `sha256:${digest}` }) };
   } catch (error) {

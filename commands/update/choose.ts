@@ -1,8 +1,15 @@
-import { hasVersion, isOlder, isPostgres, needsDump } from "../../artifacts/newer";
+import {
+  hasVersion,
+  isOlder,
+  isPostgres,
+  needsDump,
+  spansMajors,
+  upgradeWarning,
+} from "../../artifacts/newer";
 import type { Published } from "../../artifacts/published";
-import type { ArtifactSources } from "../../artifacts/resolve";
 import { command } from "../../inventory/suggest";
 import { describeOffers, type ReleasePart } from "../release-versions";
+import type { Locking } from "./lock-choice";
 
 export interface Wish {
   readonly stack: string;
@@ -26,7 +33,7 @@ const dumpGuide = "docs/finding-updates.md#postgresql";
 export async function choose(
   part: ReleasePart,
   wish: Wish,
-  sources: ArtifactSources,
+  { sources, architectures }: Pick<Locking, "sources" | "architectures">,
   published: Published,
 ): Promise<Choice> {
   const isMoved = async () =>
@@ -40,27 +47,46 @@ export async function choose(
   }
   if (!hasVersion(part.current)) {
     if (!(await isMoved())) return { part, notes: [] };
-    if (wish.major && !isPostgres(part)) return { part, version: part.current, notes: [] };
+    if (wish.major && !isPostgres(part))
+      return { part, version: part.current, notes: warningsFor(part, part.current) };
     const risk = isPostgres(part) ? "need a dump and restore" : "be a major upgrade";
     const how = again(isPostgres(part) ? `--to ${part.current}` : "--major");
     return { part, notes: [`${part.current} has a new image, which may ${risk}: ${how}`] };
   }
 
   const offers = await published.offers(part);
+  if (spansMajors(part)) {
+    if (offers.length === 0 && !(await isMoved())) return { part, notes: [] };
+    const risk = `a tag as short as ${part.current} can skip versions that its data need`;
+    return { part, notes: [`${risk}; choose a full version: ${again("--to VERSION")}`] };
+  }
   // Many applications cannot skip a major version.
   const nextMajor = wish.major ? offers.find(({ caveat }) => caveat === "major") : undefined;
-  const taken = nextMajor ?? offers.findLast(({ caveat }) => caveat === undefined);
+  // Some repositories have old images under high numbers: linuxserver's qBittorrent 4.3.9 is also 14.3.9.
+  const staleSince =
+    nextMajor && part.kind === "image"
+      ? await published.staleSince(sources, part.image, nextMajor.version, architectures)
+      : undefined;
+  const taken =
+    (staleSince ? undefined : nextMajor) ?? offers.findLast(({ caveat }) => caveat === undefined);
   const version = taken?.version ?? ((await isMoved()) ? part.current : undefined);
   const left = offers.slice(taken === undefined ? 0 : offers.indexOf(taken) + 1);
   const notes = left
     .filter((offer) => offer === left.find(({ caveat }) => caveat === offer.caveat))
     .map((offer) => {
+      if (offer === nextMajor && staleSince)
+        return `${offer.version} was built on ${staleSince.toISOString().slice(0, 10)}, so it may be older than ${part.current}; to take it anyway: ${again(`--to ${offer.version}`)}`;
       const how =
         offer.caveat === "dump-and-restore"
           ? `see ${dumpGuide}`
           : again(offer.caveat === "major" ? "--major" : `--to ${offer.version}`);
       return `${describeOffers([offer])[0]}: ${how}`;
     });
+  if (version !== undefined) notes.unshift(...warningsFor(part, version));
+  if (await published.isIncomparable(part))
+    notes.push(
+      `cannot compare ${part.current}, since no other version has a tag of its shape; choose one: ${again("--to VERSION")}`,
+    );
   return { part, ...(version !== undefined && { version }), notes };
 }
 
@@ -69,7 +95,10 @@ function warningsFor(part: ReleasePart, version: string): string[] {
     return [
       `warning: another major version of PostgreSQL cannot open the present data; before \`pulumi up\`, see ${dumpGuide}`,
     ];
-  return isOlder(version, part.current)
-    ? [`warning: this is a downgrade, and ${version} may not read what ${part.current} has written`]
-    : [];
+  if (isOlder(version, part.current))
+    return [
+      `warning: this is a downgrade, and ${version} may not read what ${part.current} has written`,
+    ];
+  const warning = upgradeWarning(part, version);
+  return warning === undefined ? [] : [`warning: ${warning}`];
 }

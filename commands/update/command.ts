@@ -112,7 +112,7 @@ async function update(args: UpdateArgs, context: CommandContext): Promise<boolea
   for (const part of parts)
     try {
       showProgress(`asking about ${part.source}`);
-      const choice = await choose(part, args, sources, published);
+      const choice = await choose(part, args, locking, published);
       const locked =
         choice.version === undefined
           ? undefined

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { hasVersion, offersFor, type Versioned } from "../../artifacts/newer";
+import { hasVersion, isIncomparable, offersFor, type Versioned } from "../../artifacts/newer";
 
 /** @param published separated by spaces */
 function offers(name: string, current: string, published: string): string {
@@ -36,6 +36,21 @@ test.each([
   ["Kubernetes needs images that Croft knows", "kubernetes", "v1.35.1", "v1.35.9 v1.36.8 v1.36.9-rc.0 v1.99.0", "v1.35.9 v1.36.8 v1.99.0(newer-croft)"],
   ["the inventory takes only containerd 2", "containerd", "2.2.0", "2.2.5 2.3.8 3.0.0", "2.2.5 2.3.8 3.0.0(newer-croft)"],
   ["only Ceph's x.2 are stable", "ceph", "19.2.3", "19.2.4 19.3.0 20.2.4 21.0.0 21.1.0", "19.2.4 20.2.4(major)"],
+  ["authentik skips no release", "goauthentik/server", "2026.2.1", "2026.2.3 2026.5.0 2026.5.2 2026.8.0", "2026.2.3 2026.5.2(major) 2026.8.0(major)"],
+  ["Meilisearch is migrated once, to any version", "meilisearch", "v1.13.2", "v1.13.3 v1.14.0 v1.53.1", "v1.53.1(major)"],
+  ["MySQL stops at its long-term releases", "mysql", "8.0", "8.1 8.3 8.4 9.0 9.5", "8.4(major) 9.5(major)"],
+  ["MySQL 8.0 is one of them", "mysql", "5.7", "8.0 8.4", "8.0(major) 8.4(major)"],
+  ["MongoDB stops at each series", "mongo", "7.0", "8.0 8.2 8.3", "8.0(major) 8.3(major)"],
+  ["but not at a development version", "mongo", "4.0", "4.1 4.2 4.4", "4.2(major) 4.4(major)"],
+  ["a tool for MongoDB has ordinary versions", "mongo-express", "1.0", "1.1", "1.1"],
+  ["a commit's hash may differ", "pms-docker", "1.43.3.10861-07dfddaeb", "1.43.3.10896-cb3ebc72d 1.43.4.1-cb3ebc72d-armhf", "1.43.3.10896-cb3ebc72d"],
+  ["it may have only digits", "searxng", "2026.1.9-4815162", "2026.3.2-a1b2c3d", "2026.3.2-a1b2c3d"],
+  ["it has no order", "searxng", "2026.1.9-1a2b3c4", "2026.1.9-9a2b3c4", ""],
+  ["a date is no hash", "app", "1.2-20260101", "1.2-20260301 1.3-a1b2c3d4", "1.2-20260301"],
+  ["a build counter may follow a hash", "plex", "1.42.2.10156-f737b826c-ls290", "1.43.3.10896-cb3ebc72d-ls310", "1.43.3.10896-cb3ebc72d-ls310"],
+  ["or a revision", "qbittorrent", "5.1.2-r4-ls420", "5.1.4-r0-ls425", "5.1.4-r0-ls425"],
+  ["or a library's version", "qbittorrent", "5.2.0_v2.0.12-ls455", "5.2.1_v2.0.13-ls460", "5.2.1_v2.0.13-ls460"],
+  ["Ubuntu's release may be joined to the version", "jellyfin", "10.11.6ubu2404-ls19", "10.11.8ubu2404-ls25 10.11.9ubu2604-ls30", "10.11.8ubu2404-ls25 10.11.9ubu2604-ls30(other-variant)"],
 ])("%s", (_rule, name, current, published, expected) =>
   expect(offers(name, current, published)).toBe(expected),
 );
@@ -58,3 +73,11 @@ test("the order of a registry's list changes nothing", () => {
     }),
   );
 });
+
+test.each([
+  ["1.2-otter-ls1", "1.2-otter-ls2 1.3-panda-ls3", true],
+  ["1.2-alpine", "1.1-alpine 1.3", false],
+  ["1.0.0", "1 1.0 1.0.0 latest", false],
+])("%s is incomparable among %s: %s", (tag, published, expected) =>
+  expect(isIncomparable(tag, published.split(" "))).toBe(expected),
+);

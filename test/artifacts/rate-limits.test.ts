@@ -1,7 +1,7 @@
 /** Against simulated registries. Not proved here: how the public ones count. */
 import { expect, test } from "vitest";
 import { sha256Of } from "../../artifacts/charts";
-import { readImage } from "../../artifacts/image-config";
+import { readCreated, readImage } from "../../artifacts/image-config";
 import { isRead, lockImages } from "../../artifacts/images";
 import type { LockRow } from "../../artifacts/lock";
 import { Registries } from "../../artifacts/registry";
@@ -78,6 +78,8 @@ async function lock(known: readonly LockRow[], ...sites: Architecture[][]) {
   });
   const wanted = sites.map((architectures) => ({ ...image, architectures }));
   const { rows } = await lockImages(known, wanted, (...args) => readImage(registries, ...args));
+  // As `update --major` does, which must cost no further pull.
+  if (known.length === 0) await readCreated(registries, image.repository, image.tag, sites[0]!);
   return { rows, pulls };
 }
 

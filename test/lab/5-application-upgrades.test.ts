@@ -85,7 +85,7 @@ os.execvp("guestbook", ["guestbook"])`;
 
 let site: LabSite;
 let registry: PrivateRegistry;
-let guestbook: Required<PushedImage>;
+let guestbook: Required<Omit<PushedImage, "created">>;
 
 /** Croft asks a registry without TLS only on the workstation itself, so images are named after this way to it. */
 const loopback = createServer((client) => {
@@ -94,7 +94,7 @@ const loopback = createServer((client) => {
 });
 
 /** The lab's own image, from its mirror. */
-async function readGuestbook(mirror: string): Promise<Required<PushedImage>> {
+async function readGuestbook(mirror: string): Promise<Required<Omit<PushedImage, "created">>> {
   const get = async (path: string) => {
     const headers = { accept: "application/vnd.oci.image.manifest.v1+json" };
     const response = await fetch(`${mirror}/v2/guestbook/${path}`, { headers });

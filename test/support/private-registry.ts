@@ -18,6 +18,8 @@ export interface PushedImage {
   readonly architecture: string;
   /** The `config` of its image configuration. */
   readonly config?: object;
+  /** When it was built. */
+  readonly created?: string;
   /** Uncompressed tar files. */
   readonly layers?: readonly Buffer[];
 }
@@ -118,7 +120,12 @@ export class PrivateRegistry {
     const layers = [];
     for (const tar of tars) layers.push(await this.pushBlob(name, `${oci}.layer.v1.tar`, tar));
     const rootfs = { type: "layers", diff_ids: tars.map(digestOf) };
-    const configuration = json({ ...platform, config: image.config ?? {}, rootfs });
+    const configuration = json({
+      ...platform,
+      created: image.created,
+      config: image.config ?? {},
+      rootfs,
+    });
     const config = await this.pushBlob(name, `${oci}.config.v1+json`, configuration);
     return { ...(await this.pushManifest(name, "manifest", { config, layers }, tag)), platform };
   }

@@ -84,6 +84,74 @@ describe.runIf(has("registry"))("with a registry", () => {
     expect(project.releases).toBe(wiki("7.1.0", "17.7"));
   });
 
+  /** A project that runs the first of these tags. @param tags each with the day of its build after a space, if it has one */
+  async function projectWith(name: string, ...tags: string[]) {
+    const parsed = tags.map((text) => text.split(" "));
+    for (const [tag, day] of parsed)
+      await registry.pushImage(`public/${name}`, tag!, [
+        { architecture: "amd64", ...(day && { created: `${day}T12:00:00Z` }) },
+      ]);
+    return new VersionsProject(`\n  app: { image: "${at}/${name}:${parsed[0]![0]}" }\n`);
+  }
+
+  test("--major leaves out an old image with a high number, and --to takes it", async () => {
+    const project = await projectWith(
+      "torrent",
+      "5.1.2 2025-07-06",
+      "5.1.4",
+      "14.3.9 2021-11-01",
+      "20.04.1",
+    );
+    expect((await project.update("app", "--major")).lines).toEqual([
+      "app: torrent 5.1.2 -> 5.1.4",
+      "  14.3.9 was built on 2021-11-01, so it may be older than 5.1.2; to take it anyway: `npx croft update app --stack home --to 14.3.9`",
+      wrote(),
+    ]);
+    await project.update("app", "--to", "14.3.9");
+    expect(project.releases).toContain(":14.3.9");
+  });
+
+  test.each([
+    ["maintained", "2022-03-01"],
+    ["reproducible", "1970-01-01"],
+  ])("--major takes a %s image, although it is dated before the present one", async (name, day) => {
+    const project = await projectWith(name, "1.0 2022-06-01", `2.0 ${day}`);
+    await project.update("app", "--major");
+    expect(project.releases).toContain(":2.0");
+  });
+
+  test.each([
+    ["mongo", ["7.0", "8.0", "8.3"], "setFeatureCompatibilityVersion"],
+    ["meilisearch", ["v1.13.3", "v1.53.1"], "migrates them"],
+  ])("%s is upgraded only with --major, and with a warning", async (name, tags, warning) => {
+    const project = await projectWith(name, ...tags);
+    expect((await project.update("app")).lines.at(-1)).toBe("Nothing was changed.");
+    expect((await project.update("app", "--major")).lines.slice(0, 2)).toEqual([
+      `app: ${name} ${tags[0]} -> ${tags[1]}`,
+      expect.stringContaining(warning),
+    ]);
+  });
+
+  test("MongoDB 7 does not become 8, which may be 8.3", async () => {
+    const project = await projectWith("mongodb", "7", "8");
+    expect((await project.update("app", "--major")).lines).toEqual([
+      "app: mongodb 7 stays",
+      "  a tag as short as 7 can skip versions that its data need; choose a full version: `npx croft update app --stack home --to VERSION`",
+      "Nothing was changed.",
+    ]);
+  });
+
+  test("a tag that cannot be compared is not called up to date", async () => {
+    const project = await projectWith("zoo", "1.2-otter", "1.3-panda");
+    expect(await project.outdated("app")).toEqual({
+      ok: true,
+      lines: [
+        "Cannot compare app, since no other version has a tag like 1.2-otter; look for newer ones in its release notes",
+      ],
+    });
+    expect((await project.update("app")).lines[1]).toContain("cannot compare 1.2-otter");
+  });
+
   test("--to takes any tag, and warns of what it does to the data", async () => {
     const project = wikiProject();
     expect((await project.update("wiki/db", "--to", "18.1")).lines).toEqual([
