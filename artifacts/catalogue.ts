@@ -76,6 +76,12 @@ function files(v: Versions, arch: Architecture): Draft[] {
       return { name, version: v.victoriaLogs, kind: "archive", source, checksum };
     }),
     {
+      name: "buildkit",
+      version: v.buildkit,
+      kind: "archive",
+      source: `${github}/moby/buildkit/releases/download/v${v.buildkit}/buildkit-v${v.buildkit}.linux-${arch}.tar.gz`,
+    },
+    {
       name: "cephadm",
       version: ceph,
       kind: "binary",

@@ -12,17 +12,22 @@ import type { WantedImage } from "./images";
 import { rowKey } from "./lock";
 import { clusterImagesOf, startPageImage, type Versions, versions } from "./versions";
 
+interface StatedContainer {
+  readonly image?: ImageReference;
+  readonly build?: object;
+}
+
 /** The sections in which an inventory states versions. */
 export type Stating = Pick<Site, "kubernetes" | "storage" | "monitoring" | "web"> & {
   readonly releases?: readonly {
-    readonly programs?: readonly { readonly image: ImageReference; readonly build?: object }[];
+    readonly programs?: readonly StatedContainer[];
   }[];
 };
 
 /** The pinned versions, replaced by those that a site states. */
 export function versionsOf({ kubernetes, storage, web, releases = [] }: Stating): Versions {
   const images = releases.flatMap(({ programs = [] }) =>
-    programs.flatMap(({ image, build }) => (build ? [] : image)),
+    programs.flatMap(({ image, build }) => (build ? [] : (image ?? []))),
   );
   // First, since an artifact is found by its name, and a release may have another tag.
   if (web?.startPage) images.unshift(startPageImage);
@@ -40,12 +45,14 @@ export function versionsOf({ kubernetes, storage, web, releases = [] }: Stating)
   };
 }
 
-/** False for the artifacts of Ceph, MetalLB, metrics-server, kube-network-policies and VictoriaLogs on a site that does not run them. */
+/** False for the artifacts of BuildKit, Ceph, MetalLB, metrics-server, kube-network-policies and VictoriaLogs on a site that does not run them. */
 export function isUsedBy(
-  { kubernetes, storage, monitoring }: Stating,
+  { kubernetes, storage, monitoring, releases = [] }: Stating,
   { name }: ArtifactRow,
 ): boolean {
   if (["victoria-logs", "vlutils", "vlagent"].includes(name)) return monitoring?.logs !== undefined;
+  if (name === "buildkit")
+    return releases.some(({ programs }) => programs?.some(({ build }) => build));
   if (name === "ceph" || name === "cephadm") return storage !== undefined;
   if (name.startsWith("metallb-")) return kubernetes?.serviceAddresses !== undefined;
   if (name === "kube-network-policies") return kubernetes?.networkPolicies === true;
@@ -56,7 +63,9 @@ export function isUsedBy(
 export function wantedRows(sites: readonly Stating[]): readonly ArtifactRow[] {
   const rows = [{}, ...sites]
     .flatMap((site) => catalogue({ ...versionsOf(site), images: [] }))
-    .filter(({ unpublished }) => !unpublished);
+    .filter(({ unpublished }) => !unpublished)
+    // It has no published checksum, so locking it in advance would cost every project two large downloads.
+    .filter((row) => row.name !== "buildkit" || sites.some((site) => isUsedBy(site, row)));
   return [...new Map(rows.map((row) => [rowKey(row), row])).values()];
 }
 
@@ -110,7 +119,7 @@ export function inventoriesOf(project: string): { stack: string; inventory: unkn
 /** The versions that an inventory states. @param inventory as parsed from YAML; it may have faults */
 export function statedIn(inventory: unknown): Stating {
   const { kubernetes, storage, monitoring, web } = (inventory ?? {}) as Partial<Stating>;
-  const programs = imagesIn(inventory).map((image) => ({ image }));
+  const programs = containersIn(inventory);
   return {
     ...(typeof kubernetes?.version === "string"
       ? { kubernetes: { ...kubernetes, containerd: kubernetes.containerd ?? defaults.containerd } }
@@ -122,10 +131,17 @@ export function statedIn(inventory: unknown): Stating {
   };
 }
 
-function imagesIn(inventory: unknown): ImageReference[] {
-  type Entries = Record<string, { image?: unknown; programs?: Entries } | null> | null;
+function containersIn(inventory: unknown): StatedContainer[] {
+  type Entries = Record<
+    string,
+    { image?: unknown; build?: unknown; programs?: Entries } | null
+  > | null;
   const { releases } = (inventory ?? {}) as { releases?: Entries };
   return Object.values(releases ?? {})
     .flatMap((release) => [release, ...Object.values(release?.programs ?? {})])
-    .flatMap((container) => parseImage(String(container?.image)) ?? []);
+    .flatMap((container): StatedContainer[] => {
+      if (container?.build) return [{ build: {} }];
+      const image = parseImage(String(container?.image));
+      return image ? [{ image }] : [];
+    });
 }

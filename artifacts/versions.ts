@@ -33,6 +33,7 @@ export interface Versions {
   readonly localPathProvisioner: string;
   /** Also that of vlagent. */
   readonly victoriaLogs: string;
+  readonly buildkit: string;
 }
 
 /**
@@ -90,6 +91,7 @@ export const versions: Versions = {
   kubeNetworkPolicies: "0.8.0",
   localPathProvisioner: "0.0.37",
   victoriaLogs: "1.52.0",
+  buildkit: "0.34.2",
 };
 
 /** The start page's web server, since Traefik serves no files. It is locked like the image of a release. */

@@ -1,8 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { buildsFolder } from "../components/builds/live/places";
+import { parse } from "yaml";
+import type { Mirror } from "../artifacts/resolve";
+import { renderRegistries } from "../components/builds/kinds/built-images/options";
+import { buildkitFolder } from "../components/builds/live/places";
 import { LabSite } from "../test/lab/support/site";
 import { answerOf, baseImage, toyApp, toyDockerfile, toyInventory } from "../test/lab/support/toy";
 import { type Edit, renderBuilds } from "./builds-report";
@@ -19,19 +22,20 @@ export async function builds(): Promise<void> {
     LabSite.declare(stack, toyInventory(stack, { releases: { toy } }));
   try {
     say("creating a site of one node");
-    // Puts the base image into the mirror.
-    declare({ image: baseImage });
+    // Puts the base image and BuildKit into the mirror.
+    declare({ programs: { base: { image: baseImage }, app: { build: context } } });
     const site = await LabSite.bare(stack);
     declare({ build: context, page: { name: "toy", port: 3000 } });
     writeFileSync(join(context, "Dockerfile"), toyDockerfile);
     await deploy(site, context, "first");
+    await startDaemon(site);
     await buildByHand(site, "first");
     const edits: Edit[] = [];
     for (let round = 1; round <= rounds; round++) {
       const text = `edit-${round}`;
       edits.push({
         ...(await deploy(site, context, text)),
-        buildah: await buildByHand(site, text),
+        buildkit: await buildByHand(site, text),
       });
       say(JSON.stringify(edits.at(-1)));
     }
@@ -64,7 +68,18 @@ async function deploy(site: LabSite, context: string, text: string) {
   return { up, answer };
 }
 
-/** The same edit on the same host, with Croft's options and mirror, and a layer cache of its own. @returns seconds */
+/** A BuildKit with the site's mirror, and a layer cache of its own. */
+async function startDaemon(site: LabSite): Promise<void> {
+  const overlay = readFileSync(site.environment["CROFT_OVERLAY"]!, "utf8");
+  const { artifacts } = parse(overlay) as { artifacts: { mirror: Mirror } };
+  await site.on(
+    "one",
+    `set -e; echo ${btoa(renderRegistries(artifacts.mirror.registry, ""))} | base64 -d >/run/hand.toml
+    systemd-run -q -p Type=notify ${buildkitFolder}/bin/buildkitd --config /run/hand.toml --containerd-worker=false`,
+  );
+}
+
+/** The same edit on the same host. @returns seconds */
 async function buildByHand(site: LabSite, text: string): Promise<number> {
   const milliseconds = await site.on(
     "one",
@@ -72,9 +87,8 @@ async function buildByHand(site: LabSite, text: string): Promise<number> {
     echo ${btoa(toyDockerfile)} | base64 -d >toy/Dockerfile
     echo ${btoa(toyApp(text))} | base64 -d >toy/app.py
     start=$(date +%s%N)
-    buildah --root "$PWD/root" --runroot /run/hand --storage-driver overlay \\
-      --registries-conf ${buildsFolder}/work/toy/toy/registries.conf \\
-      build --layers --pull=true --format docker --network host --tag toy toy >&2
+    ${buildkitFolder}/bin/buildctl build --frontend dockerfile.v0 --local context=toy --local dockerfile=toy \\
+      --opt image-resolve-mode=pull --output type=image,name=toy >&2
     echo $((($(date +%s%N) - start) / 1000000))`,
   );
   return Number(milliseconds) / 1000;

@@ -45,7 +45,7 @@ const usage = `npm run bench -- [NAME]: measures one thing and writes its part o
   volumes                 from a claim to its volume, and writing to it; on a lab that is up
   mounts                  options of ceph-fuse: what they read, and what they cost; on a lab that is up
   applications [COUNT]    one new release, thirty, and a database's commits; on a lab that is up. Another COUNT only prints the report
-  builds                  from an edited line to the new answer, compared with buildah alone; on a node of its own
+  builds                  from an edited line to the new answer, compared with BuildKit alone; on a node of its own
   monitoring              the monitoring host's daemons with many simulated hosts; needs no lab
   scale [HOSTS...]        previews of many simulated hosts
 `;

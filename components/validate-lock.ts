@@ -1,6 +1,7 @@
 import type { ArtifactSources } from "../artifacts/resolve";
 import type { Site } from "../inventory/site";
 import type { ComponentFault } from "./refuse";
+import { buildsArtifactFaults } from "./builds/plan";
 import { clusterArtifactFaults } from "./kubernetes/artifacts";
 import { logsArtifactFaults } from "./logs/plan";
 import { metricsServerArtifactFaults } from "./metrics-server/plan";
@@ -25,5 +26,6 @@ export function lockFaults(site: Site, artifacts: ArtifactSources): ComponentFau
     webArtifactFaults,
     enforcerArtifactFaults,
     logsArtifactFaults,
+    buildsArtifactFaults,
   ].flatMap((faultsOf) => faultsOf(site, artifacts));
 }

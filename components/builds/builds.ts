@@ -1,13 +1,15 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ArtifactSources } from "../../artifacts/resolve";
+import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import type { Host, Site } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
+import { Artifact } from "../../provider/kinds/artifact/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
 import { BuiltImages } from "./kinds/built-images/resource";
 import { KeptImages } from "./kinds/kept-images/resource";
+import { buildkitFolder } from "./live/places";
 import { builderFor, buildersOf, type ImagePlan, planImages } from "./plan";
 import { registryConfigurationPath, renderRegistry, renderRegistryUnit } from "./render";
 
@@ -25,10 +27,10 @@ export interface BuildsArgs {
 /**
  * The images of containers with `build`. Packages and configuration are installed by ManagedHost.
  *
- * Creates: a registry's service on each builder; the BuiltImages of each release; with `removeOldAfter`, the KeptImages of each
- * builder.
+ * Creates: BuildKit's binaries and a registry's service on each builder; the BuiltImages of each release; with
+ * `removeOldAfter`, the KeptImages of each builder.
  *
- * Delete stops the registries, and removes their images and the build cache.
+ * Delete stops the registries, and removes their images, BuildKit and its cache.
  */
 export class Builds extends pulumi.ComponentResource {
   static readonly type = "croft:builds:Builds";
@@ -50,7 +52,10 @@ export class Builds extends pulumi.ComponentResource {
     super(Builds.type, name, {}, opts);
     this.plans = plans;
 
-    const registries = buildersOf(site, plans).map((builder) => this.registryOn(builder));
+    const tools = buildersOf(site, plans).flatMap((builder) => [
+      this.buildkitOn(builder),
+      this.registryOn(builder),
+    ]);
     this.images = new Map(
       [...new Set(plans.map(({ release }) => release))].map((release) => [
         release,
@@ -58,7 +63,7 @@ export class Builds extends pulumi.ComponentResource {
         new BuiltImages(
           `releases-${release}`,
           { ...inputsOf(site, plans, release), mirror: artifacts.mirror?.registry ?? "" },
-          { parent: this, dependsOn: [...registries, ...args.nodes] },
+          { parent: this, dependsOn: [...tools, ...args.nodes] },
         ),
       ]),
     );
@@ -88,6 +93,17 @@ export class Builds extends pulumi.ComponentResource {
         { parent: this, dependsOn: its.flatMap(({ release }) => releases.get(release)!) },
       );
     }
+  }
+
+  private buildkitOn({ name, architecture }: Host): Artifact {
+    const { access, ready } = this.args.hosts[name]!;
+    const { version, ...file } = foundArtifact(this.args.artifacts, "buildkit", architecture);
+    const downloads = [{ ...file, path: buildkitFolder, mode: "0755", strip: 0 }];
+    return new Artifact(
+      `${this.name}-${name}`,
+      { access, set: "buildkit", version, downloads },
+      { parent: this, dependsOn: [...ready] },
+    );
   }
 
   private registryOn(builder: Host): Service {

@@ -1,5 +1,6 @@
-import type { ArtifactSources } from "../../artifacts/resolve";
+import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
 import { type Host, type Site, withRole } from "../../inventory/site";
+import type { ComponentFault } from "../refuse";
 import type { Build } from "../releases/schema/build";
 import type { Container } from "../releases/containers/containers";
 import { candidatesFor, runnersAmong } from "../releases/containers/images";
@@ -39,4 +40,13 @@ export function builderFor(site: Site, { architecture }: Host): Host {
 /** The builders that these images need, each once. */
 export function buildersOf(site: Site, images: readonly ImagePlan[]): Host[] {
   return [...new Set(images.flatMap(({ nodes }) => nodes.map((one) => builderFor(site, one))))];
+}
+
+/** None for a site without builds. */
+export function buildsArtifactFaults(site: Site, sources: ArtifactSources): ComponentFault[] {
+  const builders = buildersOf(site, planImages(site, sources));
+  return artifactFaults(
+    sources,
+    builders.map(({ architecture }) => ({ name: "buildkit", architecture })),
+  );
 }

@@ -23,7 +23,7 @@ export const prepareBuilds: PreparationOf = (site, host) => {
   const files = { [registryHostsPath]: renderRegistryHosts(builder) };
   if (builder.name !== host.name) return { files };
   return {
-    packages: ["buildah", "ca-certificates", "docker-registry"],
+    packages: ["ca-certificates", "docker-registry"],
     files: {
       ...files,
       ...withoutPackagedRegistry,

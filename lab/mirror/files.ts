@@ -28,7 +28,7 @@ import { stableTar } from "./tar";
 export const httpFolder = (): string => join(cacheFolder(), "mirror", "http");
 
 /** Folder inside an archive where upstream puts the binaries. @default the archive's root */
-const archiveFolders: Readonly<Record<string, string>> = { containerd: "bin" };
+const archiveFolders: Readonly<Record<string, string>> = { containerd: "bin", buildkit: "bin" };
 
 /** The binary that an archive is needed for. @default the one with the archive's name */
 export const archiveBinaries: Readonly<Record<string, string>> = {
@@ -93,7 +93,7 @@ async function fetched(
 ): Promise<boolean> {
   if (!(await upstream.answers(row.source))) return false;
   try {
-    // cephadm is published without a checksum.
+    // Some files are published without a checksum.
     const expected = row.checksum && (await upstream.checksum(row.checksum, fileName(row)));
     progress(`fetching ${row.name} ${row.version}`);
     await upstream.download(row.source, file);

@@ -230,6 +230,17 @@ const list: readonly GoBinary[] = [
     ),
   ),
   {
+    ...simple(
+      "buildkit",
+      versions.buildkit,
+      "buildkit",
+      "github.com/moby/buildkit",
+      "",
+      "github.com/moby/buildkit/version.Version",
+    ),
+    packages: ["buildctl", "buildkitd"].map((p) => `github.com/moby/buildkit/cmd/${p}`),
+  },
+  {
     ...simple("miniflux", "2.3.5", "miniflux", "miniflux.app/v2"),
     stamps: { "miniflux.app/v2/internal/version.Version": "2.3.5" },
   },

@@ -32,7 +32,10 @@ export function planFirewall(
   };
   const nameServers = [resolvers.match(/(?<=^nameserver )\S+/gm) ?? [], dns?.upstream ?? []].flat();
   const images = statedIn(inventory).releases?.flatMap(({ programs = [] }) => programs) ?? [];
-  const hosts = [...Object.keys(registries ?? {}), ...images.map(({ image }) => registryOf(image))];
+  const hosts = [
+    ...Object.keys(registries ?? {}),
+    ...images.flatMap(({ image }) => (image ? registryOf(image) : [])),
+  ];
   const urls = [...(sources.match(/https?:\/\/\S+/g) ?? []), ...hosts.map((it) => `https://${it}`)];
   return {
     blocked: realMachines(inventory, network.subnet),

@@ -68,7 +68,9 @@ test("what the stacks' inventories state is wanted besides the pinned versions, 
     pause: ["3.10.2"],
   });
   // Broken by: asking upstream for Croft's own example application, which always fails.
-  expect(wantedRows([])).toEqual(catalogue().filter(({ name }) => name !== "visits"));
+  expect(wantedRows([])).toEqual(
+    catalogue().filter(({ name }) => name !== "visits" && name !== "buildkit"),
+  );
   expect(rows.length).toBeLessThan(3 * catalogue().length);
 });
 

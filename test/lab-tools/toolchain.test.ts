@@ -135,6 +135,7 @@ test("what the other host binaries depend on has one version in all, so that it 
     "miniflux",
     "kube-network-policies",
     "victoria-logs",
+    "buildkit",
     "local-path-provisioner",
     "wireguard-go",
   ];

@@ -88,7 +88,7 @@ let firstTag: string;
 
 test("a folder with a Dockerfile answers at its URL, and a second preview is empty", async () => {
   expect(named(await site.preview())).toContain("create BuiltImages releases-toy");
-  expect(await expectExit(0, up)).toContain("STEP 6/8: RUN python3 -m py_compile app.py");
+  expect(await expectExit(0, up)).toContain("[5/5] RUN python3 -m py_compile app.py");
   await expect.poll(answer, patiently).toMatch(/^hello [\w-]{36}\n$/);
   layer = (await answer()).split(" ")[1]!;
   firstTag = (await tags())[0]!;

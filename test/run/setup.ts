@@ -45,8 +45,6 @@ const forTests = {
   iptables: "iptables",
   zstd: "zstd",
   "docker-registry": "docker-registry",
-  buildah: "buildah",
-  runc: "runc",
   "prometheus-alertmanager": "prometheus-alertmanager",
   aiosmtpd: "python3-aiosmtpd",
 };
@@ -58,7 +56,7 @@ const servers = {
   "prometheus-alertmanager": "prometheus-alertmanager.service",
 };
 
-async function ensurePackages(
+export async function ensurePackages(
   packages: Readonly<Record<string, string>>,
   progress: Progress,
 ): Promise<void> {

@@ -37,10 +37,6 @@ const prerequisites = {
   s3Server: ["an rclone that serves S3", () => existsSync(s3ServerBinary)],
   rsync: ["rsync", () => succeeds("rsync", "--version")],
   registry: ["docker-registry", () => succeeds("docker-registry", "--version")],
-  buildah: [
-    "buildah and runc",
-    () => succeeds("buildah", "--version") && succeeds("runc", "--version"),
-  ],
   alertmanager: [
     "prometheus-alertmanager and python3-aiosmtpd",
     () => succeeds("prometheus-alertmanager", "--version") && succeeds("aiosmtpd", "--version"),

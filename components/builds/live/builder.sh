@@ -38,14 +38,3 @@ storage: { filesystem: { rootdirectory: $REGISTRY } }
 http: { addr: "127.0.0.1:$REGISTRY_PORT" }
 END
 }
-
-# `with_cache COMMAND...`: runs a command in which buildah uses Croft's own store, and not that of the podman under Ceph. Its
-# mounts end with it, even if it is killed.
-with_cache() {
-  printf '[storage]\ndriver = "overlay"\ngraphroot = "%s"\nrunroot = "%s"\n' "$BUILDS/cache" "$work/.run" >"$work/.storage.conf"
-  # By default, buildah would put a lock file among the cluster's CNI configurations, and layers in transit into /var/tmp.
-  printf '[network]\nnetwork_config_dir = "%s"\n' "$work/.network" >"$work/.containers.conf"
-  mkdir -p "$BUILDS/cache/temporary"
-  CONTAINERS_STORAGE_CONF=$work/.storage.conf CONTAINERS_CONF=$work/.containers.conf TMPDIR=$BUILDS/cache/temporary \
-    unshare --mount --propagation slave "$@"
-}

@@ -14,7 +14,7 @@ export interface ImageConfig {
   readonly stopSignal?: string;
   readonly volumes?: readonly string[];
   readonly labels?: Readonly<Record<string, string>>;
-  /** Whether it lists how its layers were made. The format does not require that, but Debian 12's buildah does of a base image. */
+  /** Whether it lists how its layers were made. The format does not require that, but Croft 0.2.0's buildah does of a base image. */
   readonly hasHistory?: true;
 }
 

@@ -1,14 +1,18 @@
-/** The resources of a site with builds, and what their preview refuses. builder.test.ts runs them. */
+/** The resources of a site with builds, and what their preview refuses. test/lab/5-builder runs them. */
 import { describe, expect, test } from "vitest";
-import { versionsOf } from "../../../artifacts/stated";
+import { statedIn, versionsOf, wantedRows } from "../../../artifacts/stated";
 import { partsNamed, partsOf } from "../../../commands/release-versions";
-import { renderRegistries } from "../../../components/builds/kinds/built-images/building";
+import {
+  buildOptions,
+  renderRegistries,
+} from "../../../components/builds/kinds/built-images/options";
 import { kind } from "../../../components/builds/kinds/built-images/kind";
 import type { BuiltImagesInputs } from "../../../components/builds/kinds/built-images/resource";
 import { readContext } from "../../../components/builds/live/context";
 import { missingBuilds } from "../../../components/builds/missing";
 import { prepareBuilds } from "../../../components/builds/prepare";
 import { buildOf } from "../../../components/releases/schema/build";
+import { buildsArtifactFaults } from "../../../components/builds/plan";
 import { withoutAccess } from "../../../provider/address-book";
 import { everyArtifact } from "../../support/artifacts";
 import { folderWith } from "../../support/contexts";
@@ -69,7 +73,7 @@ test("only builders get packages, and a site without builds gets nothing", () =>
   };
   expect(shares({ image: "a:1" })).toEqual([{}, {}, {}, {}]);
   const [a, ...others] = shares({ build: first, host: "b" });
-  expect(a!.packages).toEqual(["buildah", "ca-certificates", "docker-registry"]);
+  expect(a!.packages).toEqual(["ca-certificates", "docker-registry"]);
   const hosts = 'server = "http://10.66.0.21:5099"\ncapabilities = ["pull", "resolve"]\n';
   expect(others).toEqual([
     { files: { "/etc/containerd/certs.d/builds.croft.internal/hosts.toml": hosts } },
@@ -179,12 +183,63 @@ describe("the preview", () => {
 });
 
 test("a mirror serves the base images of Docker Hub and of every registry that is named", () => {
-  const hosts = (mirror: string) =>
-    renderRegistries(mirror, "FROM node:22\nCOPY --from=ghcr.io/a/b:1 /app/x.y/z /").match(
-      /(?<=location = ").*(?=")/g,
+  const text = "FROM node:22\nCOPY --from=ghcr.io/a/b:1 /app/x.y/z /\nFROM nas.lan:5000/c";
+  expect(renderRegistries("", text)).toBe("");
+  expect(renderRegistries("http://nas.lan:5000/", text)).toBe(`[registry."nas.lan:5000"]
+http = true
+[registry."docker.io"]
+mirrors = ["nas.lan:5000"]
+[registry."ghcr.io"]
+mirrors = ["nas.lan:5000"]
+`);
+});
+
+test.each([
+  ["# syntax=docker/dockerfile:1\n", true],
+  ["\uFEFF# escape=`\r\n#SYNTAX = docker.io/docker/dockerfile:1.7-labs\r\n", true],
+  ["# syntax=docker/dockerfile\n", true],
+  ["# syntax=docker/dockerfile-upstream:master\n", false],
+  ["# syntax=example.org/own\nFROM a\n# syntax=docker/dockerfile:1\n", false],
+])("the built-in frontend replaces the one of %j: %s", (dockerfile, isReplaced) =>
+  expect(buildOptions(buildOf("."), dockerfile)).toEqual(
+    isReplaced ? ["--opt", "cmdline=dockerfile.v0"] : [],
+  ),
+);
+
+test("an argument can ask for the image of Docker's frontend", () => {
+  const build = buildOf({ context: ".", args: { BUILDKIT_SYNTAX: "docker/dockerfile:1" } });
+  expect(buildOptions(build, "# syntax=docker/dockerfile:1\n")).toEqual([
+    "--opt",
+    "build-arg:BUILDKIT_SYNTAX=docker/dockerfile:1",
+  ]);
+});
+
+// The names are those of the stage `releaser` in BuildKit's Dockerfile.
+test("each builder downloads BuildKit for its architecture before it builds", async () => {
+  const recording = await recordingOf(inventory({ build: first }));
+  for (const [host, architecture] of Object.entries({ a: "amd64", c: "arm64" })) {
+    const url: unknown = expect.stringContaining(`/buildkit-v0.34.2.linux-${architecture}.tar.gz`);
+    expect(recording.one("croft:host:Artifact", `builds-${host}`).inputs).toMatchObject({
+      downloads: [{ url }],
+    });
+    expect(recording.one(kind.type, "releases-toy").dependsOn).toContain(
+      `croft:host:Artifact builds-${host}`,
     );
-  expect(hosts("")).toBeNull();
-  expect(hosts("http://nas:5000/")).toEqual(["docker.io", "nas:5000", "ghcr.io", "nas:5000"]);
+  }
+});
+
+test.each([
+  [{ image: "a:1" }, []],
+  [{ build: first }, ["amd64", "arm64"]],
+  [{ programs: { app: { build: { context: first } } } }, ["amd64", "arm64"]],
+])("BuildKit is locked, and missed in the lock file, only with builds: %#", (toy, wanted) => {
+  const rows = wantedRows([statedIn(inventory(toy))]).filter(({ name }) => name === "buildkit");
+  expect(rows.map(({ architecture }) => architecture)).toEqual(wanted);
+  const site = siteOf(inventory(toy));
+  const faults = buildsArtifactFaults(site, { ...everyArtifact(site), lock: [] });
+  expect(faults.map(({ path }) => path)).toEqual(
+    wanted.map((one) => `artifacts.buildkit/0.34.2/${one}`),
+  );
 });
 
 test("a scheduled job runs the image that is built for it", async () => {

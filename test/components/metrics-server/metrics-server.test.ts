@@ -45,6 +45,7 @@ test("the lab builds only what a cluster runs", () => {
   expect(spared(measured.kubernetes)).toEqual([
     "victoria-logs",
     "vlutils",
+    "buildkit",
     "metallb-controller",
     "metallb-speaker",
     "kube-network-policies",
@@ -53,6 +54,7 @@ test("the lab builds only what a cluster runs", () => {
   expect(spared({ ...plain.kubernetes!, serviceAddresses: ["192.0.2.240"] })).toEqual([
     "victoria-logs",
     "vlutils",
+    "buildkit",
     "metrics-server",
     "kube-network-policies",
     "vlagent",

@@ -7,7 +7,8 @@ import type { LabSite } from "./site";
 export const baseImage = applicationRecipes.python.image;
 
 /** `layer` is different whenever its step has run, and not come from the cache. */
-export const toyDockerfile = `FROM ${baseImage.replace("docker.io/library/", "")}
+export const toyDockerfile = `# syntax=docker/dockerfile:1
+FROM ${baseImage.replace("docker.io/library/", "")}
 ENV PYTHONUNBUFFERED=1
 WORKDIR /app
 RUN cat /proc/sys/kernel/random/uuid >layer

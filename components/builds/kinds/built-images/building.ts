@@ -6,6 +6,7 @@ import { quote } from "../../../../provider/shell-file";
 import { size } from "../../../units";
 import { type Context, readContext } from "../../live/context";
 import { buildsFolder } from "../../live/places";
+import { buildOptions, renderRegistries } from "./options";
 import type { BuiltImagesInputs } from "./resource";
 import { BUILD, RECEIVE } from "./scripts";
 
@@ -36,14 +37,13 @@ export async function buildOn(
   await send(session, access, name, context);
   // Otherwise the tag could stand for other content, and the right content would never be built.
   unchanged();
-  const args = Object.entries(build.args).map(([key, value]) => `--build-arg=${key}=${value}`);
-  const options = [...args, ...(build.target === "" ? [] : [`--target=${build.target}`])];
+  const options = buildOptions(build, context.dockerfile);
   const vars = {
     name,
     tag,
     dockerfile: context.dockerfile,
     options: options.map(quote).join(" "),
-    registries: renderRegistries(mirror, [context.dockerfile, ...args].join("\n")),
+    registries: renderRegistries(mirror, [context.dockerfile, ...options].join("\n")),
   };
   const { facts } = await session.run(
     access,
@@ -62,7 +62,7 @@ export async function buildOn(
 async function send(session: Session, access: HostAccess, name: string, context: Context) {
   // Imported only here: every run starts the provider, and few build.
   const { Pack } = await import("tar");
-  // Files keep their times, from which web servers derive their ETags. buildah's cache ignores them.
+  // Files keep their times, from which web servers derive their ETags. BuildKit's cache ignores them.
   const options = { cwd: context.folder, noDirRecurse: true, gzip: true, strict: true };
   const archive = new Pack({ ...options, filter: asSeparateFile });
   for (const { path } of [{ path: "" }, ...context.entries]) archive.add(`./${path}`);
@@ -92,23 +92,4 @@ async function* piecesOf(stream: AsyncIterable<Buffer>): AsyncGenerator<Buffer> 
     [held, length] = [[], 0];
   }
   if (length > 0) yield Buffer.concat(held);
-}
-
-/**
- * Short names refer to Docker Hub, as in Docker. A mirror can be set only for named registries, so it is set for whatever looks
- * like one in the text.
- * @see containers-registries.conf(5)
- */
-export function renderRegistries(mirror: string, text: string): string {
-  const named = text.match(/(?<![\w./-])[a-z0-9-]+(\.[a-z0-9-]+)+(:\d+)?(?=\/)/g) ?? [];
-  const mirrored = (mirror === "" ? [] : [...new Set(["docker.io", ...named])]).map(
-    (host) => `
-[[registry]]
-location = "${host}"
-[[registry.mirror]]
-location = "${mirror.replace(/^\w+:\/\/|\/+$/g, "")}"
-insecure = ${mirror.startsWith("http:")}
-`,
-  );
-  return ['unqualified-search-registries = ["docker.io"]\n', ...mirrored].join("");
 }

@@ -1,4 +1,5 @@
 . ../../live/builder.sh
+. ../../live/buildkit.sh
 . ../../../kubernetes/live/node/image-store.sh
 
 # Fact `answers`: containerd does. Stdout: the references of the pinned images.
@@ -27,8 +28,10 @@ report_steps() {
   while IFS= read -r line; do
     read -r uptime _ </proc/uptime
     case $line in
-      '' | '--> '[0-9a-f]*) continue ;;
-      STEP* | \[*/*\]\ STEP* | '--> Using cache'*) ;;
+      '' | time=* | '#'*' [internal] '* | '#'*' DONE '* | '#'*' ...') continue ;;
+    esac
+    case ${line#'#'* } in
+      \[* | CACHED) ;;
       *) [ "${uptime%.*}" != "$shown" ] || continue ;;
     esac
     shown=${uptime%.*}
@@ -36,17 +39,38 @@ report_steps() {
   done
 }
 
-# The registry that can write exists only during the push, in a network namespace that nothing else is in.
+# Pushes the OCI layout in `image`. The registry that can write exists only during the push, in a network namespace that nothing
+# else is in. BuildKit cannot push there, since it needs the host's network. See the OCI Distribution Specification, "Push".
 push_image() {
   writing_registry >registry.yml
+  manifest=$(sed -n 's/.*"digest": *"sha256:\([0-9a-f]*\)".*/\1/p' image/index.json)
+  mv "image/blobs/sha256/${manifest:?}" image/manifest
   # shellcheck disable=SC2016
-  with_cache unshare --net sh -ec '
+  unshare --net sh -ec '
     ip link set lo up
-    docker-registry serve registry.yml &
-    trap "kill $!" EXIT
+    docker-registry serve registry.yml >registry.log 2>&1 &
+    trap "[ \$? = 0 ] || tail -n 1 registry.log >&2; kill $!" EXIT
     until ss -Hltn | grep -q .; do kill -0 $! && sleep 0.05 || exit 1; done
-    buildah push --quiet --tls-verify=false "$1" "docker://$2"
-  ' push "localhost/$name" "127.0.0.1:$REGISTRY_PORT/$name:$tag"
+    request() { curl --disable --fail --silent --show-error --noproxy "*" --output /dev/null "$@"; }
+    for blob in image/blobs/sha256/*; do
+      digest=sha256:${blob##*/}
+      if request --head "$1/blobs/$digest" 2>/dev/null; then continue; fi
+      upload=$(request --request POST --write-out "%header{location}" "$1/blobs/uploads/")
+      request --upload-file "$blob" "$upload&digest=$digest"
+    done
+    request --upload-file image/manifest --header "Content-Type: application/vnd.oci.image.manifest.v1+json" "$1/manifests/$2"
+  ' push "http://127.0.0.1:$REGISTRY_PORT/v2/$name" "$tag"
+}
+
+# Prints "NAME=ADDRESS,..." for the host's /etc/hosts, which BuildKit does not give to steps by itself.
+host_names() {
+  getent -s files hosts | awk '$1 !~ /^127\./ { for (i = 2; i <= NF; i++) print $i "=" $1 }' |
+    grep -Ex '[[:alnum:]._-]+=[[:xdigit:].:]+' | paste -sd , -
+}
+
+# Between lines of dashes, BuildKit repeats some output and quotes the Dockerfile. A long instruction would displace the cause.
+last_build_lines() {
+  awk '/^------+$/ { quoting = !quoting; next } !quoting && NF && !/^time=.* level=warning /' build.log | tail -n 20 | cut -c1-500
 }
 
 # `$options` are quoted arguments. Fact `failed`: the Dockerfile's steps did, with their last lines.
@@ -54,29 +78,26 @@ build_image() {
   on_builder
   take_turn
   cd "$BUILDS/work/$name"
-  trap 'rm -rf context piece.*' EXIT
-  mkdir -p context registries.d
+  trap 'rm -rf context image piece.*' EXIT
+  rm -rf built image
+  mkdir -p context recipe
   cat piece.* | tar -xz --no-same-owner --no-same-permissions --warning=no-timestamp -C context
   chmod -R u=rwX,go=rX context
-  printf %s "$dockerfile" >Dockerfile
-  printf %s "$registries" >registries.conf
-  # The workstation has applied the context's rules.
-  : >ignored
+  printf %s "$dockerfile" >recipe/Dockerfile
+  # An empty file would not take the place of the context's own.
+  echo "# The workstation has applied the rules." >recipe/Dockerfile.dockerignore
   # If memory runs out, the kernel kills the build, and not etcd or a database.
   echo 1000 >/proc/self/oom_score_adj
-  # What a killed build has left.
-  with_cache buildah rm --all >/dev/null
-  rm -rf "${BUILDS:?}/cache/temporary/buildah"[0-9]* built
   eval "set -- $options"
-  # In the OCI format, SHELL would be ignored. A network of the build's own would need CNI plugins and an address range.
-  # Without --pull=true, Debian 13 would keep the base image that it has pulled first.
+  # Without the network mode, BuildKit would replace a resolver on the loopback interface with a public one.
   {
-    with_cache buildah --registries-conf "$PWD/registries.conf" --registries-conf-dir "$PWD/registries.d" build \
-      --layers --pull=true --force-rm --format docker --network host --ignorefile ignored --file "$PWD/Dockerfile" \
-      --tag "localhost/$name" "$@" context </dev/null 2>&1 && : >built
+    with_buildkit "$registries" build --progress plain --frontend dockerfile.v0 --local dockerfile=recipe \
+      --local context=context --opt image-resolve-mode=pull \
+      --allow network.host --opt force-network-mode=host --opt "add-hosts=$(host_names)" \
+      --output type=oci,tar=false,dest=image "$@" </dev/null 2>&1 && : >built
   } | tee build.log | report_steps
   if [ ! -e built ]; then
-    tail -n 20 build.log | cut -c1-500 | factf failed
+    last_build_lines | factf failed
     exit 0
   fi
   progress "pushing $tag"

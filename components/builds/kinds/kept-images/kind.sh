@@ -1,4 +1,5 @@
 . ../../live/builder.sh
+. ../../live/buildkit.sh
 
 # Prints "NAME TAG" for the last deployment of each repository.
 read_deployed() {
@@ -30,17 +31,13 @@ remove_other_repositories() {
     parent=${path%/*}
     name=${parent##*/}/${path##*/}
     if [ ! -e "$path" ] || printf '%s\n' "$deployed" | grep -q "^$name "; then continue; fi
-    with_cache buildah rmi "localhost/$name" >/dev/null 2>&1 || :
     rm -rf "$path"
   done
 }
 
-# The last layer of a stage has no name, like that of an earlier build. Removing one takes along the layers below it that
-# nothing else uses. After a week, that costs a project under development at most the steps that it repeats anyway.
+# BuildKit does not know which layers belong to a current image. The allowance keeps those of a project that rests for a while.
 remove_old_cache() {
-  for image in $(with_cache buildah images --quiet --filter dangling=true --filter until=168h); do
-    with_cache buildah rmi "$image" >/dev/null 2>&1 || :
-  done
+  with_buildkit "" prune --all --keep-duration "${KEPT_CACHE_HOURS}h" --keep-storage "$KEPT_CACHE_MB" >/dev/null
 }
 
 # `$deployed` has lines "NAME TAG". Each registry serves one architecture, so it has no index, whose manifests
