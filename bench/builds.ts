@@ -88,7 +88,7 @@ async function buildByHand(site: LabSite, text: string): Promise<number> {
     echo ${btoa(toyApp(text))} | base64 -d >toy/app.py
     start=$(date +%s%N)
     ${buildkitFolder}/bin/buildctl build --frontend dockerfile.v0 --local context=toy --local dockerfile=toy \\
-      --opt image-resolve-mode=pull --output type=image,name=toy >&2
+      --opt cmdline=dockerfile.v0 --opt image-resolve-mode=pull --output type=image,name=toy >&2
     echo $((($(date +%s%N) - start) / 1000000))`,
   );
   return Number(milliseconds) / 1000;
