@@ -118,6 +118,23 @@ describe.runIf(has("engine", "controlPlane"))("a chart", { timeout: 300_000 }, (
     expect(site.helmCalls()).toBe(before);
   });
 
+  // Broken by: letting Helm patch from the last revision that has succeeded.
+  test("loses the fields that a failed upgrade has added", async () => {
+    const declare = (spec: object, pod: object = {}) => {
+      site.write("failing", { "web.yaml": deployment("web", "x.invalid/web:1", spec, pod) });
+      site.declare({ failing: { chart: "failing", timeout: "8s" } });
+    };
+    declare({ replicas: 0 });
+    await site.project.up();
+    declare({ replicas: 1 }, { hostname: "mistake" });
+    await expect(site.project.up()).rejects.toThrow("deadline");
+    declare({ replicas: 0 });
+    expect(await site.project.up()).toContain("spec.template.spec.hostname");
+    expect(
+      await site.plane.request("GET", "/apis/apps/v1/namespaces/default/deployments/web"),
+    ).not.toHaveProperty("spec.template.spec.hostname");
+  });
+
   test("of plain manifests is installed as it is written, after a webhook has come up, and repaired", async () => {
     const labels = { guarded: "true" };
     site.write("plain", {

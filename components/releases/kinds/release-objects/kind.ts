@@ -9,7 +9,7 @@ import { awaitForeignLease } from "./busy";
 import { awaitNamespace } from "./namespace";
 import { noteAvailability, refuseSkippedEdit } from "./outage";
 import { find, type Found, readRelease, readWithRetries } from "./read";
-import { forget, forgetUninstalled } from "./record";
+import { forget, forgetUninstalled, supersedeBy, wasApplied } from "./record";
 import { repair } from "./repair";
 import type { ReleaseObjectsInputs } from "./resource";
 import { addedValues, descriptionOf, insteadOf } from "./revision";
@@ -159,6 +159,7 @@ async function reconcile(
     if (isUninstalled(status)) uninstalled ??= revision;
     seen = await find(api, inputs);
   }
+  if (seen.failed && wasApplied(seen.failed)) await supersedeBy(api, seen.failed);
   const replaced = replacedRevision([found.newest, seen.newest], inputs.versions);
   // The version that Helm is about to replace must not start: the data may already be another's.
   const kept = seen.surveyed.filter((one) => replaced === undefined || !isWorkload(one));

@@ -66,7 +66,33 @@ export async function forgetUninstalled(api: KubernetesApi, revision: Revision):
   if (stored === undefined) return;
   const all = await listRevisions(getFrom(api), stored.namespace, stored.name);
   if (all.length > 1) return forget(api, revision);
-  const status = "failed";
+  await setStatus(api, revision, stored, "failed");
+}
+
+/** Whether a failed upgrade had changed all its objects, and failed only while Helm waited for them. @see helm pkg/action/upgrade.go */
+export const wasApplied = ({ info: { description = "" } }: StoredRelease): boolean =>
+  /^Upgrade "[^"]*" failed: (post-upgrade hooks|timed out|context deadline|client rate limiter)/.test(
+    description,
+  );
+
+/**
+ * Helm patches from the last deployed revision, so a field that a failed one has added would outlast every later revision, also a
+ * rollback. If none is deployed, Helm patches from the failed one.
+ */
+export async function supersedeBy(api: KubernetesApi, failed: StoredRelease): Promise<void> {
+  const get = getFrom(api);
+  for (const revision of await listRevisions(get, failed.namespace, failed.name)) {
+    const stored = revision.status === "deployed" && (await storedRelease(get, revision));
+    if (stored) await setStatus(api, revision, stored, "superseded");
+  }
+}
+
+async function setStatus(
+  api: KubernetesApi,
+  revision: Revision,
+  stored: StoredRelease,
+  status: string,
+): Promise<void> {
   const body = {
     metadata: { labels: { status } },
     data: recordData({ ...stored, info: { ...stored.info, status } }),

@@ -21,7 +21,7 @@ import { hasEdits } from "../../charts/post-render";
 import { describeFailure } from "../../charts/validate";
 import { quotable } from "../../kinds/release-objects/applying";
 import { releasedObjects } from "../../kinds/release-objects/manifest";
-import { getFrom, lastDeployed } from "../../kinds/release-objects/record";
+import { getFrom, lastDeployed, wasApplied } from "../../kinds/release-objects/record";
 import type { ReleaseObjectsInputs } from "../../kinds/release-objects/resource";
 import { Resources, within } from "../../kinds/release-objects/resources";
 import { differingKeys, leavesOf, sameVersions } from "../../upgrade/versions";
@@ -133,8 +133,9 @@ async function announceRevision(
   declared: Declared,
 ): Promise<Announcement> {
   const { release, namespace, chart, versions } = declared;
-  // Helm patches from the last revision that has succeeded.
-  const base = (await lastDeployed(getFrom(api), namespace, release)) ?? newest;
+  const base = wasApplied(newest)
+    ? newest
+    : ((await lastDeployed(getFrom(api), namespace, release)) ?? newest);
   const olds = releasedObjects(base.manifest, release, namespace);
   const { objects, hooks, doubt } = await renderNext(declared, true);
   const changes = objectChanges(olds, objects, namespace);
