@@ -55,7 +55,7 @@ def open_runs(release: Release) -> dict[str, bool]:
     ]
     runs = {name_of(job): False for job in jobs if "startTime" not in job["status"]}
     for pod in release.live_pods():
-        if labels_of(pod).get(JOB_LABEL) == release.name or labels_of(pod).get("job-name") in map(name_of, jobs):
+        if labels_of(pod).get(JOB_LABEL) == release.name or labels_of(pod).get("job-name", "") in map(name_of, jobs):
             runs[labels_of(pod)["job-name"]] = any("running" in one["state"] for one in statuses(pod))
     return runs
 

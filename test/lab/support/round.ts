@@ -28,7 +28,7 @@ async function judge(site: LabSite, round: readonly Tampering[]): Promise<void> 
   const { steps, remarks } = await site.previewWithRemarks();
   expect(steps.map(lineOf)).toEqual(expectedSteps(round));
   expect(origins(remarks)).toEqual(expectedOrigins(round));
-  expect(remarks.filter(isSummary).map(({ text }) => text)).toEqual(
+  expect(remarks.filter(isSummary).flatMap(({ text }) => text.split("\n"))).toEqual(
     expect.arrayContaining(round.flatMap(({ summary }) => summary ?? [])),
   );
   const [first] = round;
