@@ -2,7 +2,6 @@ import type { Kind, Session } from "../../../../provider/kind";
 import { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
 import { keep, liveSecrets, readKept, unkept } from "../../live/chart/secrets";
-import { getFrom } from "../release-objects/record";
 import type { ChartSecretsInputs } from "./resource";
 
 export const kind: Kind<ChartSecretsInputs> = {
@@ -35,7 +34,9 @@ export const kind: Kind<ChartSecretsInputs> = {
 
 function secretsOf({ kubeconfig, namespace, generated }: ChartSecretsInputs) {
   const api = new KubernetesApi(credentialsOf(kubeconfig));
-  return liveSecrets(getFrom(api), namespace, generated).finally(() => api.close());
+  return liveSecrets((path) => api.request({ method: "GET", path }), namespace, generated).finally(
+    () => api.close(),
+  );
 }
 
 async function save(session: Session, inputs: ChartSecretsInputs): Promise<void> {

@@ -7,7 +7,6 @@ import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes
 import { annotationsOf, type Fields, fieldsOf, without } from "../../../kubernetes/live/api/fields";
 import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
 import { at, listAt } from "../../charts/objects";
-import type { Released } from "../release-objects/manifest";
 import {
   originOf,
   otherOwner,
@@ -18,6 +17,8 @@ import {
   stateOf,
 } from "./plan";
 import type { ReleaseCrdsInputs } from "./resource";
+
+type Definition = Fields & { readonly metadata: Fields & { readonly name: string } };
 
 const collection = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 const timeoutSeconds = 120;
@@ -104,10 +105,10 @@ const get = (api: KubernetesApi, name: string) =>
   api.request<Fields>({ method: "GET", path: `${collection}/${name}` });
 
 /** Without Helm's marks, which would make them look like templates of the release. */
-function definitionsOf({ file }: ReleaseCrdsInputs): Released[] {
+function definitionsOf({ file }: ReleaseCrdsInputs): Definition[] {
   const all = JSON.parse(
     readFileSync(resolve(projectFolder(process.cwd()), file), "utf8"),
-  ) as Released[];
+  ) as Definition[];
   return all.map((one) => ({
     ...one,
     metadata: {
@@ -127,7 +128,7 @@ async function eachPending(
   inputs: ReleaseCrdsInputs,
   judge: (
     api: KubernetesApi,
-    wanted: Released,
+    wanted: Definition,
     live: Fields | undefined,
   ) => string[] | Promise<string[]>,
 ): Promise<string[]> {
@@ -144,12 +145,7 @@ async function eachPending(
 }
 
 /** It fails with a conflict if somebody else has written the CRD since it was read. */
-function write(
-  api: KubernetesApi,
-  wanted: Pick<Released, "metadata">,
-  live: Fields | undefined,
-  query = "",
-) {
+function write(api: KubernetesApi, wanted: Definition, live: Fields | undefined, query = "") {
   if (live === undefined)
     return api.request<Fields>({
       method: "POST",
@@ -172,7 +168,7 @@ function write(
 /** @returns true once the CRD is as it should be, and the API serves it */
 async function apply(
   api: KubernetesApi,
-  wanted: Released,
+  wanted: Definition,
   inputs: ReleaseCrdsInputs,
 ): Promise<true | undefined> {
   const { name } = wanted.metadata;

@@ -1,5 +1,5 @@
 import type { Kind, Live, Properties, Session } from "../../../../provider/kind";
-import { KubernetesApi } from "../../../kubernetes/live/api/api";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { isUninstalled, type Revision } from "../../../kubernetes/live/api/helm-records";
 import { describeOperation, type Lease } from "../../../lifecycle/lease";
 import { installationRefusals } from "../../live/chart/preview";
