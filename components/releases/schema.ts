@@ -9,7 +9,7 @@ import { dnsLabel, named, relativePath, text, version } from "../../inventory/sc
 import { section } from "../../inventory/sections";
 import { valueAt } from "../../inventory/source";
 import { didYouMean } from "../../inventory/suggest";
-import type { Rendering } from "./charts/prerender";
+import type { Rendering } from "./charts/rendering";
 import { type Container, planContainers } from "./containers/containers";
 import { type Allowance, allowField } from "./schema/allowances";
 import {

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { differingFields } from "../../kubernetes/live/addons/object-differences";
 import { annotationsOf, type Fields, isFields } from "../../kubernetes/live/api/fields";
 import type { Released } from "../kinds/release-objects/manifest";
-import type { GeneratedKeys } from "./facts";
+import type { GeneratedKeys } from "./rendering";
 import { claimsOf, containersOf, isCrd, nameOf, secretDataOf } from "./objects";
 
 /** It has no `old` if the object is added, and no `next` if it is removed. */

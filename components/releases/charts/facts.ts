@@ -17,60 +17,7 @@ import {
   podSpecOf,
   secretDataOf,
 } from "./objects";
-
-export interface ChartImage {
-  /** As the chart writes it. */
-  readonly image: string;
-  readonly nodeSelector: Fields;
-  /** Helm gives no hook to a post-renderer, and a Job that exists cannot be changed. */
-  readonly isPinnable: boolean;
-  readonly runsInUpgrade: boolean;
-}
-
-/** One path of an Ingress. */
-export interface IngressRule {
-  /** Empty if it names none. */
-  readonly className: string;
-  /** "*" if it is for all host names. */
-  readonly host: string;
-  readonly path: string;
-  readonly service: string;
-  /** @default absent: it is named, and the Service is not the chart's */
-  readonly port?: number | undefined;
-}
-
-export interface ChartService {
-  readonly name: string;
-  readonly selector: Readonly<Record<string, string>>;
-  /** `target` is the number or the name of the pods' port. */
-  readonly ports: readonly {
-    readonly name: string;
-    readonly port: number;
-    readonly target: number | string;
-  }[];
-}
-
-/** The keys that a chart fills with random values, by Secret. */
-export type GeneratedKeys = Readonly<Record<string, readonly string[]>>;
-
-/** What the plans need to know about a rendered chart. None of it is secret. */
-export interface ChartFacts {
-  readonly images: readonly ChartImage[];
-  readonly rules: readonly IngressRule[];
-  /** The IngressClasses that it defines. */
-  readonly ingressClasses: readonly string[];
-  readonly services: readonly ChartService[];
-  readonly claims: ReturnType<typeof claimsOf>;
-  /** Its custom resources that ask an operator for storage: "Cluster db". */
-  readonly operated: readonly string[];
-  /** Its workloads with no replicas, and its suspended CronJobs: "Deployment/web". */
-  readonly stopped: readonly string[];
-  readonly generated: GeneratedKeys;
-  /** A digest of each definition in its `crds/`, by name. */
-  readonly crds: Readonly<Record<string, string>>;
-  /** What its CRDs add to `.Capabilities.APIVersions`. */
-  readonly apiVersions: readonly string[];
-}
+import type { ChartFacts, ChartImage, ChartService, GeneratedKeys, IngressRule } from "./rendering";
 
 /** @param again the Secrets of a second rendering, which differ in what the chart generates */
 export function factsOf(

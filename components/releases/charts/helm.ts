@@ -1,14 +1,6 @@
 import { findHelm } from "../../../artifacts/helm";
 import { command } from "../../../inventory/suggest";
-
-/** What Helm needs to render a chart without a cluster, besides its values. */
-export interface ChartSource {
-  /** Relative to the project. */
-  readonly path: string;
-  readonly kubeVersion: string;
-  /** What the CRDs of the releases before it add to the API. */
-  readonly apiVersions: readonly string[];
-}
+import type { ChartSource } from "./rendering";
 
 /** Without a cluster, Helm knows the API's groups and versions, but not these kinds, which charts ask for. */
 const builtInKinds = [

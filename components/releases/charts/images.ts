@@ -4,7 +4,7 @@ import { type ImageReference, parseImage, taggedImage } from "../../../inventory
 import { type Host, type Site, withRole } from "../../../inventory/site";
 import { candidatesFor, canRun } from "../containers/images";
 import type { Release } from "../schema";
-import type { ChartImage } from "./facts";
+import type { ChartImage } from "./rendering";
 import { secretPlaceholder } from "./prerender";
 
 /** As containerd reads it, so a missing tag is `latest`. Undefined for anything else, such as a webhook's placeholder. */

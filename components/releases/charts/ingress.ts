@@ -2,7 +2,7 @@ import type { Site } from "../../../inventory/site";
 import { traefik } from "../../kubernetes/ingress-class";
 import type { Release } from "../schema";
 import { type Audience, isPublicWebApp, isRoutePath } from "../schema/page";
-import type { IngressRule } from "./facts";
+import type { IngressRule } from "./rendering";
 import type { ChartEdits } from "./post-render";
 
 /** A host name of a chart's own Ingresses, with its shortest path. */

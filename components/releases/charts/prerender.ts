@@ -9,27 +9,12 @@ import { inOrder, withChartDigest } from "../plan";
 import type { Release } from "../schema";
 import { mentionsIn, withSecrets } from "../secrets/secrets";
 import { chartDigest } from "./digest";
-import { type ChartFacts, factsOf } from "./facts";
-import {
-  type ChartSource,
-  helmBinary,
-  helmOptions,
-  helmReason,
-  missingHelm,
-  templateArguments,
-} from "./helm";
+import { factsOf } from "./facts";
+import { helmBinary, helmOptions, helmReason, missingHelm, templateArguments } from "./helm";
 import { withManifestsChart } from "./manifests";
 import { isCrd } from "./objects";
 import { putWorkFile, workFolder } from "./work-folder";
-
-/** The result for one release. It has either `facts` and `crdsFile`, or a `failure`. */
-export interface Rendering {
-  readonly source: ChartSource;
-  readonly facts?: ChartFacts;
-  /** The definitions in its `crds/`, as JSON; relative to the project. */
-  readonly crdsFile?: string;
-  readonly failure?: string;
-}
+import type { ChartFacts, ChartSource, Rendering } from "./rendering";
 
 /** Raise it whenever `factsOf` changes, since its results are cached. */
 const cacheVersion = 2;

@@ -1,5 +1,5 @@
 import { kindResource } from "../../../../provider/resource";
-import type { GeneratedKeys } from "../../charts/facts";
+import type { GeneratedKeys } from "../../charts/rendering";
 import type { SecretsPlace } from "../../live/chart/secrets";
 
 export interface ChartSecretsInputs {

@@ -9,7 +9,7 @@ import { shellScripts } from "../../../../provider/shell-file";
 import { type Fields, without } from "../../../kubernetes/live/api/fields";
 import type { Get } from "../../../kubernetes/live/api/helm-records";
 import type { Named } from "../../../lifecycle/steps";
-import type { GeneratedKeys } from "../../charts/facts";
+import type { GeneratedKeys } from "../../charts/rendering";
 import { secretDataOf } from "../../charts/objects";
 import { type Released, releasedObjects } from "../../kinds/release-objects/manifest";
 
