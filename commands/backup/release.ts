@@ -1,5 +1,5 @@
 import { releasesScriptPath } from "../../components/backups/live/places";
-import { planReleaseBackups } from "../../components/backups/plan";
+import { planReleaseBackups } from "../../components/backups/plan-releases";
 import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import { unlimitedSeconds } from "../../components/lifecycle/watchdog";
 import { accessOf } from "../../provider/access";

@@ -1,5 +1,5 @@
 import type { ArtifactSources } from "../../artifacts/resolve";
-import { planReleaseBackups } from "../../components/backups/plan";
+import { planReleaseBackups } from "../../components/backups/plan-releases";
 import { missingBuilds } from "../../components/builds/missing";
 import { fieldsOf } from "../../components/kubernetes/live/api/fields";
 import { chosen, describeArchive } from "../../components/lifecycle/data/archives";

@@ -1,5 +1,5 @@
 import { releaseSeries } from "../../components/backups/live/places";
-import { planReleaseBackups } from "../../components/backups/plan";
+import { planReleaseBackups } from "../../components/backups/plan-releases";
 import { clusterObjects } from "../../components/health/cluster-objects";
 import { askedFor, type Survey } from "../../components/health/topic";
 import { isInFolders, pathVolumes } from "../../components/lifecycle/data/coverage";

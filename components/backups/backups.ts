@@ -14,18 +14,19 @@ import { BucketCopy } from "./bucket-copy";
 import { HostBackup } from "./kinds/host-backup/resource";
 import { restoredFolder } from "./live/bucket";
 import {
+  backupScriptPath,
   cephfsCacheVersion,
   configuration,
   folderAt,
   knownHosts,
-  backupScriptPath,
   sizesScriptPath,
   sshConfiguration,
   sshKey,
   unit,
 } from "./live/places";
-import { type HostBackupPlan, planBackups, planReleaseBackups, stateBackupPlan } from "./plan";
+import { type HostBackupPlan, planBackups, stateBackupPlan } from "./plan";
 import { type CopyPlan, planCopy } from "./plan-copy";
+import { planReleaseBackups } from "./plan-releases";
 import {
   backupScript,
   renderBorgmatic,

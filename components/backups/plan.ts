@@ -1,12 +1,10 @@
 import { type Host, mountingHosts, type Site, withRole } from "../../inventory/site";
 import { isWithin } from "../../inventory/validate/mounts";
 import type { ComponentFault } from "../refuse";
-import { writablePaths } from "../releases/data/host-folders";
-import type { Allowance } from "../releases/schema/allowances";
 import { sharedFilesOf } from "../shared-files";
-import { volumesDirectory } from "../volumes/plan";
 import { alias, home } from "./live/places";
-import type { Backups, OwnFolder, ReleaseBackup, Target } from "./schema";
+import type { Backups, OwnFolder, Target } from "./schema";
+import { nodesOf } from "./volume-nodes";
 
 /** The backups of one host. */
 export interface HostBackupPlan {
@@ -48,12 +46,15 @@ const transient = [
 export function planBackups(site: Site): readonly HostBackupPlan[] {
   const { backups } = site;
   if (backups === undefined) return [];
+  const readers = (backups.releases ?? []).flatMap((one) => nodesOf(site, one));
   return site.hosts
     .map((host): HostBackupPlan => {
       const place = placeOf(site, host, backups.to);
       const sources = sourcesOf(site, host, backups);
       const cluster = host === firstPresent(withRole(site, "control-plane"));
-      const folders = cluster ? [...sources.folders, ...clusterFolders] : sources.folders;
+      const folders = [...sources.folders, ...(cluster ? clusterFolders : [])];
+      // The volumes on its disks need its repository.
+      if (folders.length === 0 && readers.includes(host.name)) folders.push("/etc/fstab");
       const readsCephfs = site.storage !== undefined && mountingHosts(site.hosts).includes(host);
       return { host, ...place, ...sources, folders, cluster, readsCephfs };
     })
@@ -69,73 +70,22 @@ export function stateBackupPlan(plans: readonly HostBackupPlan[]): HostBackupPla
   return present.find(({ host, server }) => host === server) ?? present[0];
 }
 
-/** The backups of releases. */
-export interface ReleaseBackupsPlan {
-  /** The plan of the host that backs them up, into its own repository. */
-  readonly by: HostBackupPlan;
-  /** The directory that holds all volumes but the local ones. */
-  readonly directory: string;
-  readonly releases: readonly ReleaseBackupPlan[];
-}
-
-export interface ReleaseBackupPlan extends ReleaseBackup {
-  readonly namespace: string;
-  readonly allow: readonly Allowance[];
-  /** Its writable `path` volumes. They are not in the backup, but an empty one may be a sign that a stop would erase data. */
-  readonly paths: readonly string[];
-}
-
-/** Plans of the hosts that can stop a release. Those that have the shared files come first: not all mount a NAS. */
-export function releaseBackupHosts(site: Site): HostBackupPlan[] {
-  const mounting = sharedFilesOf(site)[0]?.hosts ?? [];
-  const rank = ({ host }: HostBackupPlan) => (mounting.includes(host) ? 0 : 1);
-  return planBackups(site)
-    .filter(({ host }) => host.roles.includes("control-plane"))
-    .sort((a, b) => rank(a) - rank(b));
-}
-
-/** @returns undefined if `backups` names no release */
-export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
-  const named = site.backups?.releases ?? [];
-  if (named.length === 0) return undefined;
-  const all = releaseBackupHosts(site);
-  return {
-    by: all.find(({ host }) => host.state === "present") ?? all[0]!,
-    directory: volumesDirectory(site),
-    releases: named.map(({ name, before, mayBeStateless }) => {
-      const release = site.releases.find((one) => one.name === name)!;
-      const { namespace, programs = [], allow = [] } = release;
-      const stopped = programs.filter(({ replicas }) => replicas === 0).map(({ pod }) => pod);
-      const running = Object.entries(before).filter(
-        ([its]) => !programs.some(({ name, pod }) => name === its && stopped.includes(pod)),
-      );
-      return {
-        name,
-        namespace,
-        before: Object.fromEntries(running),
-        allow,
-        ...(mayBeStateless && { mayBeStateless }),
-        paths: writablePaths(release),
-      };
-    }),
-  };
-}
-
 /** Hosts that have the repositories' folder locally, in name order. */
 export function backupServers({ hosts }: Site, { host }: OwnFolder): readonly Host[] {
   return host === undefined ? mountingHosts(hosts) : hosts.filter(({ name }) => name === host);
 }
 
-function placeOf(site: Site, host: Host, to: Target) {
-  if ("url" in to) return { repository: `${to.url}/${host.name}`, hostKey: to.hostKey };
+/** How a host reaches a repository, by default its own. */
+export function placeOf(site: Site, host: Host, to: Target, owner = host) {
+  if ("url" in to) return { repository: `${to.url}/${owner.name}`, hostKey: to.hostKey };
   if ("repositories" in to) {
-    const { url, hostKey } = to.repositories[host.name]!;
+    const { url, hostKey } = to.repositories[owner.name]!;
     return { repository: url, hostKey };
   }
   const all = backupServers(site, to);
   const server = all.includes(host) ? host : firstPresent(all)!;
   const prefix = server === host ? "" : `ssh://${alias}`;
-  return { repository: `${prefix}${to.folder}/${host.name}`, server, hostKey: server.hostKey };
+  return { repository: `${prefix}${to.folder}/${owner.name}`, server, hostKey: server.hostKey };
 }
 
 /** Each shared filesystem is backed up by only one host. */

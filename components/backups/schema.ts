@@ -28,7 +28,14 @@ export interface ReleaseBackup {
   readonly mayBeStateless?: true;
   /** Like `before`, for the copy of a drill. @default absent: none */
   readonly check?: Readonly<Record<string, string>>;
+  /** By a volume's name, or by its `path`. @default absent: volumes with a size are `stopped`, and paths are `none` */
+  readonly volumes?: Readonly<Record<string, BackupMode>>;
 }
+
+const backupMode = z.enum(["stopped", "live", "none"]);
+
+/** Whether a volume is copied while its release is stopped, while it runs, or not at all. */
+export type BackupMode = z.infer<typeof backupMode>;
 
 /** Where the backups are. Each host has a repository of its own. */
 export type Target = OwnFolder | OthersServer | Repositories;
@@ -131,6 +138,15 @@ const release = z
           "of them does ([application-upgrades.md](application-upgrades.md#drills)).",
       )
       .meta({ examples: [{ db: "mariadb-check --all-databases" }] }),
+    volumes: z
+      .record(z.string(), backupMode)
+      .optional()
+      .describe(
+        "How volumes are copied, by a volume's name or its `path`: `stopped` for a database, `live` for a " +
+          "[library](large-volumes.md) that is copied while the release runs, and `none` for a cache. By default, a " +
+          "volume with a size is `stopped`, and a `path` is `none`.",
+      )
+      .meta({ examples: [{ library: "live", thumbnails: "none" }] }),
   })
   .describe("Backup settings of one release. Write `{}` if no command has to run first.");
 
@@ -242,11 +258,14 @@ export const backupsSection = section(
       ...(backups.allReleases && { allReleases: true }),
       ...(backups.copyTo && { copyTo: backups.copyTo }),
       ...(backups.releases && {
-        releases: sortedEntries(backups.releases).map(([name, { before = {}, check }]) => ({
-          name,
-          before,
-          ...(check && { check }),
-        })),
+        releases: sortedEntries(backups.releases).map(
+          ([name, { before = {}, check, volumes }]) => ({
+            name,
+            before,
+            ...(check && { check }),
+            ...(volumes && { volumes }),
+          }),
+        ),
       }),
     },
 );

@@ -1,5 +1,6 @@
 import { releaseSeries } from "../../../components/backups/live/places";
-import { planBackups, planReleaseBackups } from "../../../components/backups/plan";
+import { planBackups } from "../../../components/backups/plan";
+import { planReleaseBackups } from "../../../components/backups/plan-releases";
 import {
   askedFor,
   type Problem,

@@ -1,4 +1,4 @@
-import { planReleaseBackups } from "../../../components/backups/plan";
+import { planReleaseBackups } from "../../../components/backups/plan-releases";
 import type { Problem, Survey } from "../../../components/health/topic";
 import { duration } from "../../../components/units";
 import { command } from "../../../inventory/suggest";

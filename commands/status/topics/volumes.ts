@@ -1,4 +1,4 @@
-import { planReleaseBackups } from "../../../components/backups/plan";
+import { planReleaseBackups } from "../../../components/backups/plan-releases";
 import { releaseOfContainer } from "../../../components/health/cluster-objects";
 import { askedFor, type Problem, type Survey, type Topic } from "../../../components/health/topic";
 import { pathVolumes } from "../../../components/lifecycle/data/coverage";

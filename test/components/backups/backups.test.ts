@@ -2,7 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { kind } from "../../../components/backups/kinds/host-backup/kind";
-import { planBackups, planReleaseBackups, stateBackupPlan } from "../../../components/backups/plan";
+import { planBackups, stateBackupPlan } from "../../../components/backups/plan";
+import { planReleaseBackups } from "../../../components/backups/plan-releases";
 import {
   renderBorgmatic,
   renderKeyOptions,
@@ -13,8 +14,8 @@ import {
 import type { Backups } from "../../../components/backups/schema";
 import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
-import { planContainers } from "../../../components/releases/containers/containers";
 import { layers } from "../../../components/layers";
+import { planContainers } from "../../../components/releases/containers/containers";
 import type { Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";

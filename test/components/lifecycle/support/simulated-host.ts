@@ -7,7 +7,7 @@ import {
   releaseSettingsPath,
   releasesScriptPath,
 } from "../../../../components/backups/live/places";
-import { planReleaseBackups } from "../../../../components/backups/plan";
+import { planReleaseBackups } from "../../../../components/backups/plan-releases";
 import { renderReleaseFiles } from "../../../../components/backups/render-releases";
 import type { Site } from "../../../../inventory/site";
 import type { HostAccess } from "../../../../provider/access";
