@@ -1,8 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { setTimeout as pause } from "node:timers/promises";
 import { Slots } from "../../../provider/ssh/slots";
-import { KubernetesApi } from "../../kubernetes/live/api/api";
-import { credentialsOf } from "../../kubernetes/live/api/kubeconfig";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { isWebhookDown, webhookSeconds } from "../kinds/release-objects/applying";
 import { awaitForeignLease, foreignLease, freeUpgradeLease } from "../kinds/release-objects/busy";
 import { skippedAfterOutage } from "../kinds/release-objects/outage";
@@ -10,6 +9,7 @@ import { getFrom, recordsOf } from "../kinds/release-objects/record";
 import { unreadyPods } from "../kinds/release-objects/unready";
 import { rollbackAdvice, type UpgradePlan } from "../live/upgrade/plan";
 import { readRecord } from "../live/upgrade/record";
+import { withApi } from "../live/with-api";
 import type { Revised } from "../upgrade/changes";
 import { prepareAdoption } from "./adoption";
 import { type Crash, crashesOf, describeCrash } from "./crashes";
@@ -160,7 +160,9 @@ export class Installations {
     const session = { signal, progress: (text: string) => progress(one, text) };
     return new pulumi.ResourceHook(`${one.resourceName} update`, async () => {
       if (await this.ask((api) => foreignLease(api, one.release), undefined))
-        await this.withApi((api) => awaitForeignLease(session, api, one.release));
+        await withApi(await valueOf(pulumi.output(this.kubeconfig)), (api) =>
+          awaitForeignLease(session, api, one.release),
+        );
     });
   }
 
@@ -207,13 +209,10 @@ export class Installations {
   }
 
   /** @param fallback the result if the API does not answer: Helm's error is then the one to show */
-  private ask<T>(question: (api: KubernetesApi) => Promise<T>, fallback: T): Promise<T> {
-    return this.withApi((api) => question(api).catch(() => fallback));
-  }
-
-  private async withApi<T>(question: (api: KubernetesApi) => Promise<T>): Promise<T> {
-    const api = new KubernetesApi(credentialsOf(await valueOf(pulumi.output(this.kubeconfig))));
-    return question(api).finally(() => api.close());
+  private async ask<T>(question: (api: KubernetesApi) => Promise<T>, fallback: T): Promise<T> {
+    return withApi(await valueOf(pulumi.output(this.kubeconfig)), (api) =>
+      question(api).catch(() => fallback),
+    );
   }
 }
 

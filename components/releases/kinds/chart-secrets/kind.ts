@@ -1,7 +1,6 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
 import { keep, liveSecrets, readKept, unkept } from "../../live/chart/secrets";
+import { withApi } from "../../live/with-api";
 import type { ChartSecretsInputs } from "./resource";
 
 export const kind: Kind<ChartSecretsInputs> = {
@@ -33,9 +32,8 @@ export const kind: Kind<ChartSecretsInputs> = {
 };
 
 function secretsOf({ kubeconfig, namespace, generated }: ChartSecretsInputs) {
-  const api = new KubernetesApi(credentialsOf(kubeconfig));
-  return liveSecrets((path) => api.request({ method: "GET", path }), namespace, generated).finally(
-    () => api.close(),
+  return withApi(kubeconfig, (api) =>
+    liveSecrets((path) => api.request({ method: "GET", path }), namespace, generated),
   );
 }
 

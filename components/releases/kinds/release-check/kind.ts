@@ -1,8 +1,7 @@
 import type { Kind } from "../../../../provider/kind";
-import { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
 import { finishUpgrade } from "../../live/upgrade/finish";
 import { readRecord } from "../../live/upgrade/record";
+import { withApi } from "../../live/with-api";
 import type { ReleaseCheckInputs } from "./resource";
 
 export const kind: Kind<ReleaseCheckInputs> = {
@@ -22,11 +21,10 @@ export const kind: Kind<ReleaseCheckInputs> = {
     verb === "delete" ? `stop checking ${release}` : `check that ${release} works`,
 
   async read(_reader, declared) {
-    const api = new KubernetesApi(credentialsOf(declared.kubeconfig));
     // The release's ReleaseObjects report an API that does not answer.
-    const record = await readRecord((path) => api.request({ method: "GET", path }), declared)
-      .catch(() => undefined)
-      .finally(() => api.close());
+    const record = await withApi(declared.kubeconfig, (api) =>
+      readRecord((path) => api.request({ method: "GET", path }), declared),
+    ).catch(() => undefined);
     return { inputs: { ...declared, unfinished: record !== undefined } };
   },
 

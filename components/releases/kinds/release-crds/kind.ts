@@ -3,10 +3,10 @@ import { resolve } from "node:path";
 import { projectFolder } from "../../../../inventory/project";
 import type { Kind, Session } from "../../../../provider/kind";
 import { poll } from "../../../../provider/poll";
-import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
+import { type KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
 import { annotationsOf, type Fields, fieldsOf, without } from "../../../kubernetes/live/api/fields";
-import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
 import { at, listAt } from "../../charts/objects";
+import { withApi } from "../../live/with-api";
 import {
   originOf,
   otherOwner,
@@ -22,6 +22,8 @@ type Definition = Fields & { readonly metadata: Fields & { readonly name: string
 
 const collection = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 const timeoutSeconds = 120;
+/** A Raspberry Pi needs long to validate a large schema. */
+const requestMilliseconds = 30_000;
 
 export const kind: Kind<ReleaseCrdsInputs> = {
   type: "croft:releases:ReleaseCrds",
@@ -42,13 +44,14 @@ export const kind: Kind<ReleaseCrdsInputs> = {
 
   async read(_reader, declared) {
     const states = await withApi(
-      declared,
+      declared.kubeconfig,
       (api) =>
         Promise.all(
           Object.keys(declared.definitions).map(
             async (name) => [name, stateOf(name, await get(api, name), declared)] as const,
           ),
         ),
+      requestMilliseconds,
       // The release's ReleaseObjects report an API that does not answer.
     ).catch(() => Object.entries(declared.definitions));
     return { inputs: { ...declared, definitions: Object.fromEntries(states) } };
@@ -92,15 +95,6 @@ export const kind: Kind<ReleaseCrdsInputs> = {
   delete: () => Promise.resolve(),
 };
 
-/** A Raspberry Pi needs long to validate a large schema. */
-function withApi<T>(
-  { kubeconfig }: ReleaseCrdsInputs,
-  work: (api: KubernetesApi) => Promise<T>,
-): Promise<T> {
-  const api = new KubernetesApi(credentialsOf(kubeconfig), undefined, undefined, 30_000);
-  return work(api).finally(() => api.close());
-}
-
 const get = (api: KubernetesApi, name: string) =>
   api.request<Fields>({ method: "GET", path: `${collection}/${name}` });
 
@@ -132,16 +126,20 @@ async function eachPending(
     live: Fields | undefined,
   ) => string[] | Promise<string[]>,
 ): Promise<string[]> {
-  return withApi(inputs, async (api) => {
-    const sentences: string[] = [];
-    for (const wanted of definitionsOf(inputs)) {
-      const { name } = wanted.metadata;
-      const live = await get(api, name);
-      if (stateOf(name, live, inputs) !== inputs.definitions[name] || otherOwner(live!, inputs))
-        sentences.push(...(await judge(api, wanted, live)));
-    }
-    return sentences;
-  });
+  return withApi(
+    inputs.kubeconfig,
+    async (api) => {
+      const sentences: string[] = [];
+      for (const wanted of definitionsOf(inputs)) {
+        const { name } = wanted.metadata;
+        const live = await get(api, name);
+        if (stateOf(name, live, inputs) !== inputs.definitions[name] || otherOwner(live!, inputs))
+          sentences.push(...(await judge(api, wanted, live)));
+      }
+      return sentences;
+    },
+    requestMilliseconds,
+  );
 }
 
 /** It fails with a conflict if somebody else has written the CRD since it was read. */
@@ -201,15 +199,17 @@ async function applyAll(session: Session, inputs: ReleaseCrdsInputs): Promise<vo
     session.progress(`CRD ${name}, ${index + 1}/${all.length}`);
     let reason = `\`kubectl describe crd ${name}\` says why`;
     const attempt = () =>
-      withApi(inputs, (api) => apply(api, wanted, inputs)).catch((error: unknown) => {
-        reason = (error as Error).message;
-        if (
-          error instanceof SilentApiError ||
-          (error instanceof RefusedError && error.status === 409)
-        )
-          return undefined;
-        throw error;
-      });
+      withApi(inputs.kubeconfig, (api) => apply(api, wanted, inputs), requestMilliseconds).catch(
+        (error: unknown) => {
+          reason = (error as Error).message;
+          if (
+            error instanceof SilentApiError ||
+            (error instanceof RefusedError && error.status === 409)
+          )
+            return undefined;
+          throw error;
+        },
+      );
     if (!(await poll(session, timeoutSeconds, attempt, 0.3)))
       throw new Error(`the CRD ${name} is not established after ${timeoutSeconds} s; ${reason}`);
   }

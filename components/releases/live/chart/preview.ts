@@ -2,10 +2,9 @@
 import { isDeepStrictEqual } from "node:util";
 import { containsUnknown, isUnknown, UNKNOWN } from "../../../../provider/grpc/sentinels";
 import type { Announcement } from "../../../../provider/kind";
-import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
+import { type KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
 import { annotationsOf, type Fields } from "../../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
 import { provisionerName } from "../../../kubernetes/provisioner-name";
 import {
   changesImages,
@@ -26,6 +25,7 @@ import type { ReleaseObjectsInputs } from "../../kinds/release-objects/resource"
 import { Resources, within } from "../../kinds/release-objects/resources";
 import { differingKeys, leavesOf, sameVersions } from "../../upgrade/versions";
 import { hasClaims, versionsIn } from "../upgrade/record";
+import { withApi } from "../with-api";
 import { type DeclaredChart, masked, RenderError, renderNext } from "./render";
 
 type Declared = ReleaseObjectsInputs & DeclaredChart;
@@ -40,14 +40,11 @@ async function ask<T>(
   question: (api: KubernetesApi) => Promise<T>,
   fallback: T,
 ): Promise<T> {
-  const api = new KubernetesApi(credentialsOf(kubeconfig));
   try {
-    return await question(api);
+    return await withApi(kubeconfig, question);
   } catch (error) {
     if (error instanceof SilentApiError || error instanceof RefusedError) return fallback;
     throw error;
-  } finally {
-    api.close();
   }
 }
 
