@@ -5,6 +5,7 @@ import { builds } from "./builds";
 import { compare } from "./compare/main";
 import { preview } from "./floor/main";
 import { lab } from "./lab";
+import { library } from "./library/main";
 import { mesh } from "./mesh";
 import { monitoring } from "./monitoring";
 import { mounts } from "./mounts";
@@ -28,6 +29,7 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
   mounts: () => mounts(),
   applications: ({ positionals }) => applications(...positionals),
   builds: () => builds(),
+  library: ({ positionals }) => library(positionals),
   monitoring: () => monitoring(),
   scale: ({ positionals }) => scale(...positionals),
 };
@@ -46,6 +48,8 @@ const usage = `npm run bench -- [NAME]: measures one thing and writes its part o
   mounts                  options of ceph-fuse: what they read, and what they cost; on a lab that is up
   applications [COUNT]    one new release, thirty, and a database's commits; on a lab that is up. Another COUNT only prints the report
   builds                  from an edited line to the new answer, compared with BuildKit alone; on a node of its own
+  library [node|cephfs] [FILES...]
+                          backups of a database beside many files; on a node of its own. With FILES, it only prints the report
   monitoring              the monitoring host's daemons with many simulated hosts; needs no lab
   scale [HOSTS...]        previews of many simulated hosts
 `;
