@@ -309,7 +309,7 @@ test("if the backup fails, the old version starts again and the run stops", long
   const borg = "/usr/local/bin/borg";
   await site.on(
     "solo",
-    `printf '%s\\n' '#!/bin/sh' 'case $* in create*@still*) echo "No space left on device" >&2; exit 2 ;; esac' 'exec /usr/bin/borg "$@"' >${borg}
+    `printf '%s\\n' '#!/bin/sh' 'case $* in create*Z@upgrade*) echo "No space left on device" >&2; exit 2 ;; esac' 'exec /usr/bin/borg "$@"' >${borg}
     chmod +x ${borg}`,
   );
   const said = await expectExit(1, "pulumi", upLine).finally(() => site.on("solo", `rm ${borg}`));
@@ -333,6 +333,9 @@ test(
     });
     expect(await rows()).toEqual(expect.arrayContaining(confirmed));
     expect(await runningTag()).toBe("1.1.0");
+    expect((await archives()).at(-1)).toBe("release@book@upgrade");
+    // If the killed run has completed a backup too, the next nightly backup makes that an ordinary one.
+    await croft("backup --release book");
     expect((await archives()).filter((name) => name !== "release@book")).toEqual([
       "release@book@upgrade",
     ]);

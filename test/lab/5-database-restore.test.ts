@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { DataSite } from "./support/data-site";
 import { suiteTest } from "./support/gate";
+import { ownBorg, sumBytes } from "./support/library";
 import { statusOf } from "./support/status";
 
 const database = ["releases", "book", "programs", "db"];
@@ -57,3 +58,41 @@ suiteTest(
     await data.site.quiet(120);
   },
 );
+
+suiteTest("a stand-in for an offline control plane starts no second full copy", async () => {
+  const { site } = data;
+  const patiently = { timeout: 300_000, interval: 3000 };
+  const storedMiB = async () => Number(await site.on("gate", sumBytes("/srv/backups"))) / 2 ** 20;
+  await site.on(
+    "node2",
+    "head -c 40M /dev/urandom >/srv/home/volumes/book/db-var-lib-mysql/data/film",
+  );
+  await data.must("backup", "--release", "book");
+  const before = await storedMiB();
+
+  await site.lab("fault", "crash", "node1");
+  const undo = data.edit((document) => document.setIn(["hosts", "node1", "state"], "offline"));
+  let expected: string[];
+  try {
+    await site.up();
+    await expect
+      .poll(() => data.kubectl("-n book get pods -o jsonpath={..spec.nodeName}"), patiently)
+      .toMatch(/^node[23] node[23]$/);
+    expected = await data.rows("while node1 is offline");
+    await data.must("backup", "--release", "book");
+    expect((await storedMiB()) - before).toBeLessThan(20);
+    expect(await site.on("node2", ownBorg("list --short"))).not.toContain("release@");
+  } finally {
+    undo();
+    await site.lab("fault", "start", "node1");
+    await site.up();
+  }
+
+  // Borg's cache on node1 lacks what the stand-in has written.
+  await data.rows("after its return");
+  await data.must("restore", "--release", "book", "--yes");
+  expect(await data.rows()).toEqual(expected);
+  await data.must("backup", "--release", "book");
+  expect((await storedMiB()) - before).toBeLessThan(30);
+  await site.quiet(300);
+});

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
+import { ownBorg } from "./support/library";
 import { addressIn } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
 
@@ -70,12 +71,13 @@ test(
   },
 );
 
-test("another node backs it up and restores it, and keeps no copy", long, async () => {
+test("its node backs it up and restores it, and the control plane has no copy", long, async () => {
   expect(await must("backup", "--release", "book")).toMatch(/book is backed up/);
   expect(await rows("after the backup")).toHaveLength(2);
   expect(await must("restore", "--release", "book", "--yes")).toContain("book: restored");
   expect(await rows()).toEqual(["first"]);
-  expect(await site.on("one", "ls -A /srv/croft-local")).toBe("");
+  expect(await site.on("two", ownBorg("list --short"))).toMatch(/^release@book_db-var-lib-mysql@/m);
+  expect(await site.on("one", "[ ! -e /srv/croft-local ] || ls -A /srv/croft-local")).toBe("");
   expect(await kubectl("-n kube-system get pods -l croft.internal/backup-reader -o name")).toBe("");
   expect((await croft("status")).said).toContain("1 volume in use, 1 covered by backups");
 });

@@ -121,7 +121,7 @@ test("a backup waits for an upgrade", long, async () => {
       begun("upgrade").then(() => must("backup", "--release", "book")),
     ]);
     expect(output).toMatch(
-      /^Waiting for another operation on book: upgrade, started on .*book is backed up/s,
+      /^The backup runs on one[^\n]*\nWaiting for another operation on book: upgrade, started on .*book is backed up/s,
     );
   });
 });
