@@ -28,6 +28,8 @@ export interface Draft {
   readonly rolesKnown: boolean;
   /** Whether the schema refused the value at exactly this path, so that its absence is not another fault. */
   readonly isRefused: (path: Path) => boolean;
+  /** Like `isRefused`, for this path or anything inside it. */
+  readonly hasRefused: (path: Path) => boolean;
 }
 
 export interface DraftHost {
@@ -67,9 +69,8 @@ export function draftOf(value: unknown, refused: readonly Finding[]): Draft {
     inventory.hosts !== undefined &&
     hosts.every((host) => host.classKnown) &&
     !refused.some(({ path, meant }) => decidesRoles(path) || (meant && decidesRoles(meant)));
-  const refusedKeys = new Set(
-    refused.flatMap(({ path, meant }) => [path, ...(meant ? [meant] : [])]).map(positionKey),
-  );
+  const refusedPaths = refused.flatMap(({ path, meant }) => [path, ...(meant ? [meant] : [])]);
+  const refusedKeys = new Set(refusedPaths.map(positionKey));
   // An unknown section may be a misspelling of any section that is missing.
   const unknownSection = refused.some(({ path: [name, ...below] }) =>
     isUnknownSection(name, below),
@@ -77,7 +78,9 @@ export function draftOf(value: unknown, refused: readonly Finding[]): Draft {
   const isRefused = (path: Path) =>
     refusedKeys.has(positionKey(path)) ||
     (unknownSection && path.length === 1 && !Object.hasOwn(inventory, path[0]!));
-  return { inventory, hosts, rolesKnown, isRefused };
+  const hasRefused = (path: Path) =>
+    refusedPaths.some((one) => path.every((step, at) => step === one[at]));
+  return { inventory, hosts, rolesKnown, isRefused, hasRefused };
 }
 
 function draftHost(

@@ -114,8 +114,10 @@ dns: {}
 # Each night, Borg backs up every machine onto Ceph.
 backups:
   to: /srv/home/backups
-  # That includes one copy of the shared files. If the films are too large, write [/etc, /home, /srv/home/volumes].
+  # That includes one copy of the shared files.
   folders: [/]
+  # Jellyfin's transcodes are temporary. If the films are too large, add /srv/home/films.
+  exclude: [/srv/home/volumes/films/films-cache/data/transcodes]
   # A copy that survives the loss of the home. The preview names the secrets for the bucket's keys.
   copyTo:
     endpoint: https://s3.eu-central-003.backblazeb2.com
@@ -145,5 +147,5 @@ releases:
     memory: 2Gi
 
 # Not supported yet:
-# - Leaving a folder out of the backup of a whole machine, or a host out of the copy in the bucket.
+# - Leaving a host out of the copy in the bucket.
 # - Ubuntu: everything has been tested on Debian 12 only.

@@ -25,7 +25,7 @@ export interface HostBackupPlan {
 }
 
 /** What a cluster is restored from: its snapshot, its keys, and Croft's record of the node. */
-const clusterFolders = [`${home}/cluster`, "/etc/kubernetes", "/var/lib/croft/kubernetes"];
+export const clusterFolders = [`${home}/cluster`, "/etc/kubernetes", "/var/lib/croft/kubernetes"];
 
 /** What the backup of a whole machine leaves out. */
 const transient = [
@@ -56,7 +56,8 @@ export function planBackups(site: Site): readonly HostBackupPlan[] {
       // The volumes on its disks need its repository.
       if (folders.length === 0 && readers.includes(host.name)) folders.push("/etc/fstab");
       const readsCephfs = site.storage !== undefined && mountingHosts(site.hosts).includes(host);
-      return { host, ...place, ...sources, folders, cluster, readsCephfs };
+      const exclude = [...sources.exclude, ...exclusionsOf(site, host, backups)];
+      return { host, ...place, folders, exclude, cluster, readsCephfs };
     })
     .filter(({ folders }) => folders.length > 0);
 }
@@ -99,6 +100,18 @@ function sourcesOf(site: Site, host: Host, { folders, to }: Backups) {
   const unnamed = transient.filter((one) => !folders.some((folder) => isWithin(folder, one)));
   const kept = "folder" in to ? pathsTo(site, host, to) : [];
   return { folders: own, exclude: [...unnamed, ...others, ...kept] };
+}
+
+/** The host that exports a folder over NFS has its files a second time, outside the mount point. */
+function exclusionsOf(site: Site, host: Host, { exclude = [] }: Backups): string[] {
+  const exported = sharedFilesOf(site).flatMap(({ origin, mountPoint }) =>
+    origin?.host === host
+      ? exclude
+          .filter((one) => isWithin(one, mountPoint))
+          .map((one) => origin.directory + one.slice(mountPoint.length))
+      : [],
+  );
+  return [...new Set([...exclude, ...exported])];
 }
 
 /** Where a host sees the folder with the repositories. A folder that a host exports over NFS has two paths. */

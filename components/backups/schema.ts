@@ -9,6 +9,8 @@ export interface Backups {
   readonly to: Target;
   /** Absolute paths, sorted. "/" is the whole machine. */
   readonly folders: readonly string[];
+  /** Files and folders inside those that are left out, sorted. @default absent: none */
+  readonly exclude?: readonly string[];
   /** Retention: the number of days, weeks and months whose last backup is kept. */
   readonly keep: { readonly daily: number; readonly weekly: number; readonly monthly: number };
   /** In name order. @default absent: no release is backed up separately */
@@ -103,6 +105,13 @@ const repository = z.strictObject({
 
 const source = text((value) =>
   value === "/" ? undefined : absolutePath.safeParse(value).error?.issues[0]?.message,
+);
+
+/** Borg strips the blanks at the end of an exclusion, and would then leave out another folder. */
+const excluded = text((value) =>
+  /[*?]|\s$/.test(value)
+    ? `${shown(value)} has a wildcard or ends in a blank; write the plain path of a file or folder, like /home/me/Downloads`
+    : absolutePath.safeParse(value).error?.issues[0]?.message,
 );
 
 const kept = (what: string, least: number, usual: number) =>
@@ -204,6 +213,14 @@ const schema = z
           "shared filesystem are backed up only once.",
       )
       .meta({ default: defaults.folders }),
+    exclude: z
+      .array(excluded)
+      .optional()
+      .describe(
+        "Files and folders inside `folders` that the backups of hosts leave out, as absolute paths without wildcards. " +
+          "The backups of releases are not affected.",
+      )
+      .meta({ examples: [["/home/me/Downloads"]] }),
     allReleases: z
       .boolean()
       .optional()
@@ -250,6 +267,7 @@ export const backupsSection = section(
     backups && {
       to: targetOf(backups),
       folders: [...new Set(backups.folders ?? defaults.folders)].sort(),
+      ...(backups.exclude && { exclude: [...new Set(backups.exclude)].sort() }),
       keep: {
         daily: backups.keep?.daily ?? defaults.keep.daily,
         weekly: backups.keep?.weekly ?? defaults.keep.weekly,

@@ -4,6 +4,7 @@ import { shown } from "../../inventory/one-line";
 import { ownValue } from "../../inventory/source";
 import { didYouMean, suggest } from "../../inventory/suggest";
 import { draftContainers, endsBecause, found } from "../releases/validate/drafts";
+import { chartVolumeFindings, volumeFindings } from "./validate-volumes";
 
 /**
  * Each of `backups.releases` exists, with volumes and with the containers that it names. A chart's containers are unknown.
@@ -18,24 +19,23 @@ export function releaseFindings(draft: Draft): Finding[] {
     if (release === undefined) return unknown(path, "there is no release", Object.keys(releases));
     if (release.chart !== undefined)
       return "volumes" in inventory || isRefused(["volumes"]) || mayClaim(draft)
-        ? found(
-            [...path, "check"],
-            backup?.check !== undefined && "is for a drill, which a chart cannot have; remove this",
-          )
+        ? [
+            ...found(
+              [...path, "check"],
+              backup?.check !== undefined &&
+                "is for a drill, which a chart cannot have; remove this",
+            ),
+            ...chartVolumeFindings(draft, name),
+          ]
         : found(
             path,
             "has no volumes to back up, since there is no `volumes` section; remove this",
           );
     const containers = draftContainers(draft).filter((one) => one.release === name);
     if (containers.length === 0) return [];
-    if (!mayClaim(draft, containers))
-      return found(
-        path,
-        "has no volume with a size, and a `path` is backed up by `folders`; remove this",
-      );
     const names = containers.filter(({ config }) => !endsBecause(config)).map((one) => one.name);
     const jobs = containers.filter(({ config }) => config.schedule).map((one) => one.name);
-    return (["before", "check"] as const).flatMap((field) =>
+    const ofCommands = (["before", "check"] as const).flatMap((field) =>
       Object.keys(backup?.[field] ?? {})
         .filter((one) => !names.includes(one) && !isRefused(["releases", name, "programs", one]))
         .flatMap((one) =>
@@ -47,6 +47,7 @@ export function releaseFindings(draft: Draft): Finding[] {
             : unknown([...path, field, one], `${name} has no container`, names),
         ),
     );
+    return [...volumeFindings(draft, name, containers), ...ofCommands];
   });
 }
 
@@ -58,8 +59,8 @@ function unknown(path: Path, what: string, known: readonly string[]): Finding[] 
 }
 
 /** What the schema has refused may be a volume with a size. */
-function mayClaim(draft: Draft, containers = draftContainers(draft)): boolean {
-  return containers.some(({ path, config: { volumes } }) => {
+function mayClaim(draft: Draft): boolean {
+  return draftContainers(draft).some(({ path, config: { volumes } }) => {
     if (volumes === undefined)
       return draft.isRefused(path) || draft.isRefused([...path, "volumes"]);
     const all = Object.values(volumes);

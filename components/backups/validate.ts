@@ -5,6 +5,8 @@ import type { Finding } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { ownValue } from "../../inventory/source";
 import { didYouMean, suggest } from "../../inventory/suggest";
+import { cacheVersionNote } from "./live/places";
+import { clusterFolders } from "./plan";
 import { releaseFindings } from "./validate-releases";
 import { defaults, folderOf, isUrl, type OwnFolder } from "./schema";
 
@@ -139,10 +141,35 @@ function copyFindings({ inventory }: Draft): Finding[] {
   return [{ path: ["backups", "copyTo"], reason }];
 }
 
+/** An exclusion has an effect, and takes away neither one of `folders` nor what a restore of the cluster needs. */
+function excludeFindings({ inventory, isRefused }: Draft): Finding[] {
+  const { exclude = [], folders: written = defaults.folders } = inventory.backups ?? {};
+  const folders = written.filter((folder) => folder !== undefined);
+  if (isRefused(["backups", "folders"]) || folders.length < written.length) return [];
+  const faultOf = (one: string) => {
+    const named = folders.find((folder) => isWithin(folder, one));
+    if (named) return `would leave out all of ${named}, which is one of \`folders\``;
+    const needed = [...clusterFolders, cacheVersionNote].find(
+      (own) => isWithin(own, one) || isWithin(one, own),
+    );
+    if (needed) return `overlaps ${needed}, which a restore needs`;
+    return folders.some((folder) => folder === "/" || isWithin(one, folder))
+      ? undefined
+      : `is not in ${folders.join(" or ")}, so it is not backed up anyway`;
+  };
+  return exclude.flatMap((one, at) => {
+    const fault = one && faultOf(one);
+    return fault
+      ? { path: ["backups", "exclude", at], reason: `${one} ${fault}; remove this` }
+      : [];
+  });
+}
+
 export const backupsValidation: LayerValidation = {
   findings: (draft) => [
     ...backupsFindings(draft),
     ...copyFindings(draft),
+    ...excludeFindings(draft),
     ...releaseFindings(draft),
   ],
 };

@@ -201,7 +201,7 @@ export const cases = faultCases("backups", [
     title: "backups of releases: only a path",
     edits: ofReleases("diary: {}", "{ path: /srv/home/diary }"),
     faults: [
-      "site.yaml:61:15 backups.releases.diary: has no volume with a size, and a `path` is backed up by `folders`; remove this",
+      "site.yaml:61:15 backups.releases.diary: has no volume with a size, and a `path` is backed up only if it is named; write { volumes: { /srv/home/diary: stopped } }",
     ],
   },
   {
@@ -216,6 +216,120 @@ export const cases = faultCases("backups", [
     edits: ofReleases("diary: { before: { diary: dump -p$(secret:root) } }"),
     faults: [
       "site.yaml:61:34 backups.releases.diary.before.diary: would expose a secret in the process list; use one of the container's environment variables instead, like $MARIADB_ROOT_PASSWORD",
+    ],
+  },
+  {
+    title: "volumes in a backup: a library, a cache and a database",
+    edits: ofReleases(
+      "diary: { volumes: { diary-data: live, cache: none, diary-data-db: stopped } }",
+      "1Gi, /cache: { size: 1Gi, name: cache }, /data/db: 1Gi",
+    ),
+    faults: [],
+  },
+  {
+    title: "volumes in a backup: only a path",
+    edits: ofReleases("diary: { volumes: { /srv/home/diary: live } }", "{ path: /srv/home/diary }"),
+    faults: [],
+  },
+  {
+    title: "volumes in a backup: a misspelt name",
+    edits: ofReleases("diary: { volumes: { diary-dta: live } }"),
+    faults: [
+      "site.yaml:61:35 backups.releases.diary.volumes.diary-dta: diary has no volume diary-dta; did you mean diary-data?",
+    ],
+  },
+  {
+    title: "volumes in a backup: an unknown name",
+    edits: ofReleases("diary: { volumes: { library: live } }"),
+    faults: [
+      "site.yaml:61:35 backups.releases.diary.volumes.library: diary has no volume library, only diary-data; rename it to one of these, like diary-data",
+    ],
+  },
+  {
+    title: "volumes in a backup: a mount path",
+    edits: ofReleases("diary: { volumes: { /data: live } }"),
+    faults: [
+      "site.yaml:61:35 backups.releases.diary.volumes./data: is a path in a container, but a volume goes by its name or its `path` on the host; rename it to diary-data",
+    ],
+  },
+  {
+    title: "volumes in a backup: a live database",
+    edits: ofReleases(
+      "diary: { volumes: { db: live } }",
+      "1Gi, /var/lib/postgresql/data: { size: 1Gi, name: db }",
+    ),
+    faults: [
+      "site.yaml:61:35 backups.releases.diary.volumes.db: is mounted at /var/lib/postgresql/data, where PostgreSQL keeps its data, and a copy of a running database may not start; write stopped",
+    ],
+  },
+  {
+    title: "volumes in a backup: a live database in a path",
+    edits: ofReleases(
+      "diary: { volumes: { /srv/home/db: live } }",
+      "1Gi, /var/lib/mysql: { path: /srv/home/db }",
+    ),
+    faults: [
+      "site.yaml:61:35 backups.releases.diary.volumes./srv/home/db: is mounted at /var/lib/mysql, where MariaDB or MySQL keeps its data, and a copy of a running database may not start; write stopped",
+    ],
+  },
+  {
+    title: "volumes in a backup: a folder whose name begins like a database's",
+    edits: ofReleases(
+      "diary: { volumes: { diary-var-lib-mysql-files: live } }",
+      "1Gi, /var/lib/mysql-files: 1Gi",
+    ),
+    faults: [],
+  },
+  {
+    title: "volumes in a backup: none at all",
+    edits: ofReleases("diary: { volumes: { diary-data: none } }"),
+    faults: [
+      "site.yaml:61:15 backups.releases.diary: leaves out every volume, so its backups would be empty; remove this, and give the release `allow: [no-backup]`",
+    ],
+  },
+  {
+    title: "volumes in a backup: a volume that the schema refuses",
+    edits: ofReleases("diary: { volumes: { diary-data: live } }", "1GB, /more: 1Gi"),
+    faults: ["site.yaml:63:41 releases.diary.volumes./data: 1GB is not a size; write 1Gi"],
+  },
+  {
+    title: "volumes in a backup: a path of a chart",
+    edits: ofReleases("wiki: { volumes: { /data: live, any: none } }"),
+    faults: [
+      "site.yaml:61:34 backups.releases.wiki.volumes./data: is a path, but the volumes of a chart go by the names of their claims; rename it to a name from `kubectl get pvc -A`, like data",
+    ],
+  },
+  {
+    title: "exclusions: a folder",
+    edits: section("{ to: nas:/srv/backups, exclude: [/home/me/My films] }"),
+    faults: [],
+  },
+  {
+    title: "exclusions: a wildcard",
+    edits: section("{ to: nas:/srv/backups, exclude: [/home/*/tmp] }"),
+    faults: [
+      "site.yaml:59:44 backups.exclude[0]: /home/*/tmp has a wildcard or ends in a blank; write the plain path of a file or folder, like /home/me/Downloads",
+    ],
+  },
+  {
+    title: "exclusions: one of the folders",
+    edits: section("{ to: nas:/srv/backups, exclude: [/home] }"),
+    faults: [
+      "site.yaml:59:44 backups.exclude[0]: /home would leave out all of /home, which is one of `folders`; remove this",
+    ],
+  },
+  {
+    title: "exclusions: the cluster's keys",
+    edits: section("{ to: nas:/srv/backups, exclude: [/etc/kubernetes/pki] }"),
+    faults: [
+      "site.yaml:59:44 backups.exclude[0]: /etc/kubernetes/pki overlaps /etc/kubernetes, which a restore needs; remove this",
+    ],
+  },
+  {
+    title: "exclusions: outside the folders",
+    edits: section("{ to: nas:/srv/backups, exclude: [/opt] }"),
+    faults: [
+      "site.yaml:59:44 backups.exclude[0]: /opt is not in /etc or /home, so it is not backed up anyway; remove this",
     ],
   },
   {

@@ -88,6 +88,7 @@ const elsewhere: readonly Step[] = [
 /** Advice for the fault's own place. The first that matches is done; what precedes ";" is the fault. */
 const here: readonly Step[] = [
   [/^is unknown; did you mean (\w+)\?/, (o, key) => o.rename(key)],
+  [/ has no volume \S+; did you mean (\S+)\?/, (o, key) => o.rename(key)],
   [/; rename it (?:.* like|to) (\S+)$/, (o, key) => o.rename(key)],
   [
     /; (?:replace the entry )?with `(\S+): (.*)` if/,

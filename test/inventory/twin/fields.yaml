@@ -204,6 +204,8 @@ noOutsideAddress:
   - backups.hostKey
   - backups.repositories.*.hostKey
   - backups.folders
+  - backups.exclude
+  - backups.releases.*.volumes.*
   - backups.allReleases
   - backups.copyTo.bucket
   - backups.copyTo.region
