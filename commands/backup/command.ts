@@ -14,7 +14,9 @@ encrypted with its own passphrase. \`${command("restore", "state")}\` restores t
 
 ${command("backup", "--release RELEASE [--stack STACK]")}
 
-Backs up a release that is listed in \`backups.releases\` now, like the nightly backup. The release is stopped briefly.
+Backs up a release that is listed in \`backups.releases\` now, like the nightly backup. The release is stopped briefly,
+unless all its volumes are copied \`live\`. The backup continues on its host if this command ends. To cancel it, run this there
+as root: systemctl stop 'croft-backup-RELEASE@*'
 
 ${command("backup", "accept-sizes [--stack STACK]")}
 

@@ -1,12 +1,10 @@
-import { releasesScriptPath } from "../../components/backups/live/places";
+import { detachedScript } from "../../components/backups/live/borg";
 import { planReleaseBackups } from "../../components/backups/plan-releases";
 import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import { unlimitedSeconds } from "../../components/lifecycle/watchdog";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
-
-const BACK_UP = `if [ -f ${releasesScriptPath} ]; then sh ${releasesScriptPath} "$release"; else fact missing yes; fi`;
 
 /** Runs a release's nightly backup now. @throws UsageError */
 export async function backUpRelease(
@@ -19,9 +17,10 @@ export async function backUpRelease(
     throw new UsageError(
       `${release} has no backups of its own; add \`releases: { ${release}: {} }\` to \`backups\`, and run \`pulumi up\``,
     );
+  say(`The backup runs on ${plan.by.host.name}, and continues there if this command ends.`);
   const { stdout, facts } = await session.run(
     accessOf(plan.by.host),
-    { text: BACK_UP, vars: { release } },
+    { text: detachedScript("follow_backup"), vars: { release } },
     { timeoutSeconds: unlimitedSeconds, onProgress: say },
   );
   if ("missing" in facts)

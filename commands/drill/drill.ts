@@ -2,14 +2,15 @@ import type { ArtifactSources } from "../../artifacts/resolve";
 import { planReleaseBackups } from "../../components/backups/plan-releases";
 import { missingBuilds } from "../../components/builds/missing";
 import { fieldsOf } from "../../components/kubernetes/live/api/fields";
-import { chosen, describeArchive } from "../../components/lifecycle/data/archives";
+import { chosen } from "../../components/lifecycle/data/archives";
+import { isHostPath, openBackup, select } from "../../components/lifecycle/data/contents";
 import { type Destination, destinationsOf } from "../../components/lifecycle/data/destinations";
 import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import {
   backupsOfRelease,
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
-import { claimsIn, unpack } from "../../components/lifecycle/data/restore";
+import { Restored, unpack } from "../../components/lifecycle/data/restore";
 import { withLease } from "../../components/lifecycle/data/with-lease";
 import { hasStalled, runWatched } from "../../components/lifecycle/watchdog";
 import { surroundingsOf } from "../../components/releases/artifacts";
@@ -83,7 +84,6 @@ async function drillBackup(
       `${name} has no backup yet; make one with \`${command("backup", `--release ${name} --stack ${args.stack}`)}\``,
     );
   const backup = chosen(name, archives, args.at);
-  const source = { by: backup.by, archive: backup.name, namespace };
   const cluster = await Cluster.through(session, withRole(site, "control-plane").map(accessOf));
   const original = await readOriginal(cluster, release, sources, context);
   const places = await destinationsOf(release, backup.by.host, args.stack, context);
@@ -104,23 +104,32 @@ async function drillBackup(
   let failure: string | undefined;
   let isUnpacked = false;
   try {
-    for (const line of await describeArchive(backup.by, backup, context)) say(`  ${line}`);
-    const kept = await claimsIn(source, context);
-    const restored = places
-      .filter((one) => kept.includes(one.name))
-      .map((one) => ({ ...one, isNew: true }));
+    const opened = await openBackup(backup, context);
+    for (const line of opened.description) say(`  ${line}`);
+    const kept = opened.volumes.map((one) => one.name);
+    const restored: Restored[] = [];
+    for (const place of places.filter((one) => kept.includes(one.name)))
+      restored.push({
+        ...(await select(opened, place.name, context)),
+        ...place,
+        namespace,
+        isNew: true,
+      });
+    if (kept.length > 0 && opened.volumes.every(isHostPath))
+      throw new UsageError(
+        `a drill restores no \`path\`, and ${name} has no other volume; \`${command("restore", `--release ${name} ${kept[0]} --to FOLDER`)}\` tries its backup`,
+      );
     if (restored.length === 0)
       throw new UsageError(
         `${name} has none of the volumes of that backup (${kept.join(", ")}); make a new one`,
       );
-    say(`Unpacking the backup on ${backup.by.host.name}.`);
-    await unpack(source, restored, context);
+    await unpack(restored, context);
     isUnpacked = true;
     failure = await tryCopy(cluster, release, restored, { ...original, sources }, context);
   } catch (error) {
     if (isUnpacked || hasStalled(error) || !(error instanceof RemoteError)) throw error;
     // Borg reports damaged data with a stack trace.
-    const [, damage] = /^borg\.\S+Error: (.*)/m.exec(error.message) ?? [];
+    const [, damage] = /\bborg\.\S+Error: (.*)/m.exec(error.message) ?? [];
     failure = `the backup cannot be unpacked: ${damage ?? error.message.trim()}`;
   } finally {
     say("Removing the copy.");

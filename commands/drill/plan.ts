@@ -87,7 +87,7 @@ export function planCopy(
       if (path !== undefined && ("claim" in volume || readOnly))
         return [{ mountPath, readOnly, path }];
       tmpfs[mountPath] = "size" in volume ? volume.size : emptySize;
-      notes.push(`${name} has an empty folder at ${mountPath}, which is not in the backup.`);
+      notes.push(`${name} has an empty folder at ${mountPath}, which is not restored.`);
       return [];
     });
     if (container.devices.length > 0) notes.push(`${name} runs without its devices.`);

@@ -1,3 +1,4 @@
+import { shown } from "../../inventory/one-line";
 import { absolutePath } from "../../inventory/schema/texts";
 import { command } from "../../inventory/suggest";
 import {
@@ -19,10 +20,11 @@ const usage = `${command("restore", "[--stack STACK] [HOST [PATH [--to FOLDER]]]
 Without a PATH, lists the backups of all hosts of the stack, or of HOST. With a PATH, restores that file or folder on HOST.
 It shows what will be overwritten, and asks for confirmation before it changes anything.
 
-${command("restore", "--release RELEASE [--stack STACK] [--at TIME] [--yes]")}
+${command("restore", "--release RELEASE [VOLUME[/PATH] [--to FOLDER]] [--list] [--stack STACK] [--at TIME] [--yes]")}
 
 Restores the volumes of one release while the others keep running. The previous data is kept next to the restored data.
-If it is interrupted, run it again.
+If it is interrupted, run it again. VOLUME, which is a volume's name or its \`path\`, restores only that volume, or one folder
+or file of it. With --to, the release keeps running.
 
 ${command("restore", "state [--stack STACK] [--at TIME]")}
 
@@ -36,6 +38,7 @@ interrupted, run it again.
   --cluster    restore the Kubernetes cluster from its last etcd snapshot
   --at TIME    use the newest backup whose time starts with TIME, like 2026-11-30; by default the newest of all
   --from-copy  read the downloaded copy instead of the site's repositories; the state comes directly from the bucket
+  --list       list the files of a release's backup, and restore nothing
   --to FOLDER  restore into this folder on the host instead of the original location
   --yes        do not ask for confirmation; for scripts
 ${skipUsage}`;
@@ -46,6 +49,7 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
     at: { type: "string" },
     to: { type: "string" },
     release: { type: "string" },
+    list: { type: "boolean" },
     cluster: { type: "boolean" },
     "fetch-copy": { type: "boolean" },
     "from-copy": { type: "boolean" },
@@ -53,10 +57,14 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
     ...yesOption,
   });
   const { at, to, release, cluster = false, yes = false } = values;
-  const [host, path, ...more] = positionals;
-  if (values["skip-repository"] && release === undefined)
+  const [host, path, ...more] =
+    release === undefined
+      ? positionals
+      : [undefined, ...positionals.map((one) => one.replace(/(?<=.)\/+$/, ""))];
+  const ofRelease = (["skip-repository", "list"] as const).find((option) => values[option]);
+  if (ofRelease && release === undefined)
     throw new UsageError(
-      "--skip-repository applies to the backups of a release; add --release RELEASE, or leave it out",
+      `--${ofRelease} applies to the backups of a release; add --release RELEASE, or leave it out`,
     );
   const others = [...positionals, ...(cluster ? ["--cluster"] : []), ...(to ? ["--to"] : [])];
   if (values["fetch-copy"]) {
@@ -69,12 +77,14 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
       throw new UsageError(`--fetch-copy only downloads the copy; leave out ${rest.join(" ")}`);
     return { stack, ...(at !== undefined && { at }), fetchCopy: true, cluster, yes };
   }
-  if (release !== undefined && others.length > 0)
-    throw new UsageError(
-      `--release restores all its volumes in place; leave out ${others.join(" ")}`,
-    );
+  if (release !== undefined && cluster)
+    throw new UsageError("--release restores the volumes of one release; leave out --cluster");
+  if (values.list && to !== undefined)
+    throw new UsageError("--list restores nothing; leave out --to");
+  if (release !== undefined && path !== undefined && /^$|\/\/|(^|\/)\.\.?(\/|$)/.test(path))
+    throw new UsageError(`${shown(path)} is not a plain path; write one like library/2026/a.jpg`);
   if (more.length > 0) throw new UsageError(`${more.join(" ")}: name one path at a time`);
-  for (const folder of [path, to])
+  for (const folder of [release === undefined ? path : undefined, to])
     if (folder !== undefined && !absolutePath.safeParse(folder).success)
       throw new UsageError(`${folder} is not an absolute path; write one like /etc/nginx`);
   if (cluster && host !== undefined)
@@ -90,6 +100,7 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
     ...(to !== undefined && { to }),
     ...(release !== undefined && { release }),
     ...(values["from-copy"] && { fromCopy: true }),
+    ...(values.list && { list: true }),
     ...skippedIn(values),
     cluster,
     yes,

@@ -1,39 +1,65 @@
-import { chosen, describeArchive } from "../../components/lifecycle/data/archives";
+import { chosen } from "../../components/lifecycle/data/archives";
 import { restoreSecrets, secretsIn } from "../../components/lifecycle/data/chart-secrets";
-import { type Destination, destinationsOf } from "../../components/lifecycle/data/destinations";
+import {
+  isHostPath,
+  OpenBackup,
+  openBackup,
+  select,
+} from "../../components/lifecycle/data/contents";
+import {
+  type Destination,
+  destinationOfPath,
+  destinationsOf,
+} from "../../components/lifecycle/data/destinations";
 import { otherOwners } from "../../components/lifecycle/data/locations";
-import { releaseNamed, volumesOf } from "../../components/lifecycle/data/release-volumes";
+import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import {
   backupsOfRelease,
-  type Kept,
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
-import { claimsIn, exchange, type Source, unpack } from "../../components/lifecycle/data/restore";
+import {
+  catchUp,
+  exchange,
+  isIncremental,
+  keepsAdded,
+  Restored,
+  unpack,
+} from "../../components/lifecycle/data/restore";
 import { withLease } from "../../components/lifecycle/data/with-lease";
 import type { Release } from "../../components/releases/schema";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 
-/** Finds out where the volumes of a backup go, and prints that. `swap` puts them in place once they are unpacked. @throws UsageError */
+/** What is restored. `swap` puts it in place once it is unpacked. */
+export interface RestorePlan {
+  readonly all: readonly Restored[];
+  swap(): Promise<void>;
+}
+
+/** Finds out where the volumes of a backup go, and prints that. @throws UsageError */
 export async function planRestore(
   release: Release,
-  { by, time, name: archive }: Kept,
+  backup: OpenBackup,
   stack: string,
   context: SiteContext,
   mayBeEmpty = false,
-): Promise<{ source: Source; all: Destination[]; swap(): Promise<void> }> {
-  const source = { by, archive, namespace: release.namespace };
-  const kept = await claimsIn(source, context);
+): Promise<RestorePlan> {
+  const { by, volumes } = backup;
+  const kept = volumes.filter((one) => !isHostPath(one)).map(({ name }) => name);
+  if (kept.length === 0 && volumes.length > 0 && !mayBeEmpty)
+    throw new UsageError(
+      `a \`path\` is restored only when it is named; add ${volumes.map(({ name }) => name).join(" or ")}`,
+    );
   const present = await destinationsOf(release, by.host, stack, context);
   const owners = await otherOwners(release, context);
   if (kept.length > 0 && kept.every((one) => one in owners) && !mayBeEmpty)
     throw new UsageError(
       `${release.name} has no volume of its own; restore ${[...new Set(Object.values(owners))].join(" or ")} instead`,
     );
-  const all = announce(
+  const all = await announce(
     release,
-    time,
+    backup,
     kept.filter((one) => !(one in owners)),
     present.filter(({ name }) => !(name in owners)),
     context,
@@ -42,19 +68,62 @@ export async function planRestore(
     context.say(
       `  ${claim} stays as it is: it belongs to ${owner}, and is restored only with that release.`,
     );
-  const secrets = await secretsIn(source, release, context);
+  const secrets = await secretsIn(backup, release, context);
   for (const name of Object.keys(secrets))
     context.say(`  The Secret ${name} gets the generated values of that time.`);
   const swap = async () => {
-    await exchange(source, all, context);
+    await exchange(all, context);
     await restoreSecrets(release, secrets, context);
   };
-  return { source, all, swap };
+  return { all, swap };
 }
 
-interface ReleaseArgs extends RepositoryChoice {
+/** The same for one volume, folder or file. @throws UsageError */
+async function planPart(
+  release: Release,
+  backup: OpenBackup,
+  path: string,
+  stack: string,
+  context: SiteContext,
+): Promise<RestorePlan> {
+  const { site, say } = context;
+  const selection = await select(backup, path, context);
+  const { name, by, selected } = selection;
+  const destination = isHostPath(selection)
+    ? destinationOfPath(site, release, name, by.host)
+    : (await destinationsOf(release, by.host, stack, context)).find((one) => one.name === name);
+  if (destination === undefined || (destination.isNew && selected !== ""))
+    throw new UsageError(
+      `${release.name} does not mount ${name} at present; restore it into another folder with --to FOLDER`,
+    );
+  const owner = (await otherOwners(release, context))[name];
+  if (owner !== undefined)
+    throw new UsageError(
+      `${name} belongs to ${owner}; write --release ${owner}, or add --to FOLDER`,
+    );
+  const restored = { ...selection, ...destination, namespace: release.namespace };
+  say(
+    `${path} goes back to ${backup.time}, and ${release.name} stops for a moment. Its other data stay as they are.`,
+  );
+  say(describe(restored));
+  return { all: [restored], swap: () => exchange([restored], context) };
+}
+
+function describe(one: Restored): string {
+  const path = one.name + one.selected;
+  if (one.isNew) return `  ${path} is restored to ${one.location}.`;
+  if (keepsAdded(one) && !one.isFile)
+    return `  ${path} gets the files of the backup, and keeps its others; what they replace is kept.`;
+  return isIncremental(one)
+    ? `  ${path} gets the files that differ; what they replace, and all newer files, are moved beside it.`
+    : `  ${path} is replaced; what it has now is kept beside it.`;
+}
+
+export interface ReleaseArgs extends RepositoryChoice {
   readonly stack: string;
   readonly release: string;
+  /** A volume, or a folder or file in one. @default absent: all volumes with a size */
+  readonly path?: string;
   readonly at?: string;
   readonly yes: boolean;
 }
@@ -69,15 +138,21 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
     outer,
     async (leased, context) => {
       const { say } = context;
-      const backup = chosen(name, await backupsOfRelease(release, args, context), args.at);
-      const { source, all, swap } = await planRestore(release, backup, args.stack, context);
-      for (const line of await describeArchive(backup.by, backup, context)) say(`  ${line}`);
+      const { path, stack, at } = args;
+      const backup = await openBackup(
+        chosen(name, await backupsOfRelease(release, args, context), at),
+        context,
+      );
+      const { all, swap } = await (path === undefined
+        ? planRestore(release, backup, stack, context)
+        : planPart(release, backup, path, stack, context));
+      for (const line of backup.description) say(`  ${line}`);
       if (!args.yes && !(await agreed(context, "restore it"))) return false;
 
-      say(`Unpacking the backup on ${backup.by.host.name}.`);
-      await unpack(source, all, context);
+      await unpack(all, context);
       const volumes = all.map((one) => one.name);
-      await leased.whileStopped(volumes, () => {
+      await leased.whileStopped(volumes, async () => {
+        await catchUp(all, context);
         leased.beginChange();
         return swap();
       });
@@ -96,35 +171,39 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
   );
 }
 
-/** Prints what will happen. @param kept the backup's claims @returns the destinations of those that the release has */
-function announce(
+/** Prints what will happen. @param kept the backup's claims @returns those that the release has */
+async function announce(
   release: Release,
-  time: string,
+  backup: OpenBackup,
   kept: readonly string[],
   destinations: readonly Destination[],
   context: SiteContext,
-): Destination[] {
-  const { name } = release;
-  const { site, say } = context;
+): Promise<Restored[]> {
+  const { name, namespace } = release;
+  const { time } = backup;
+  const { say } = context;
   const present = destinations.map((one) => one.name);
   const claims = kept.filter((claim) => present.includes(claim));
   if (claims.length === 0 && kept.length > 0)
     throw new UsageError(
       `${name} has none of the volumes that it had on ${time} (${kept.join(", ")}); declare them, and run \`pulumi up\` first`,
     );
-  const paths = volumesOf(site, release).flatMap(({ claim, folder }) => (claim ? [] : [folder]));
+  const paths = (release.programs ?? []).flatMap(({ volumes }) =>
+    volumes.flatMap((one) => ("path" in one ? one.path : [])),
+  );
   const others = (all: readonly string[]) =>
     [...new Set(all)].filter((one) => !claims.includes(one));
+  const restored: Restored[] = [];
+  for (const one of destinations.filter((one) => claims.includes(one.name)))
+    restored.push({ ...(await select(backup, one.name, context)), ...one, namespace });
   say(`${name} goes back to ${time}, and stops for a moment. Other releases keep running.`);
-  const restored = destinations.filter((one) => claims.includes(one.name));
-  for (const { name: one, location, isNew } of restored)
-    say(
-      isNew
-        ? `  ${one} is restored to ${location}.`
-        : `  ${one} is replaced; what it has now is kept beside it.`,
-    );
+  for (const one of restored) say(describe(one));
   for (const one of others([...present, ...paths]))
-    say(`  ${one} is not in the backup, and stays as it is.`);
+    say(
+      backup.volumes.some((volume) => volume.name === one)
+        ? `  ${one} stays as it is, since a \`path\` is restored only when it is named.`
+        : `  ${one} is not in the backup, and stays as it is.`,
+    );
   for (const one of others(kept))
     say(`  ${one} is no longer a volume of ${name}, and is left out.`);
   return restored;

@@ -21,13 +21,14 @@ import { agreed } from "../run";
 import type { SiteContext } from "../site";
 import { restoreCluster } from "./cluster";
 import { restoreRelease } from "./release";
+import { listFiles, restoreElsewhere } from "./release-files";
 
 /** The parsed command line. */
 export interface RestoreArgs extends RepositoryChoice {
   readonly stack: string;
   /** @default absent: list the backups of all hosts */
   readonly host?: string;
-  /** Absolute path of the file or folder to restore. @default absent: list the host's backups */
+  /** The file or folder to restore. @default absent: list the host's backups, or restore the whole release */
   readonly path?: string;
   /** Prefix of the backup's time, as listed. @default absent: the newest */
   readonly at?: string;
@@ -35,6 +36,8 @@ export interface RestoreArgs extends RepositoryChoice {
   readonly to?: string;
   /** The release whose volumes to restore. @default absent: none */
   readonly release?: string;
+  /** List the files of the release's backup, and restore nothing. @default absent */
+  readonly list?: true;
   /** Restore the cluster instead of files. */
   readonly cluster: boolean;
   /** Download the copy from the bucket, and restore nothing. @default absent */
@@ -59,7 +62,10 @@ export async function restore(args: RestoreArgs, context: SiteContext): Promise<
   const plans = planBackups(context.site);
   if (plans.length === 0)
     throw new UsageError(`${args.stack} has no backups: its inventory has no \`backups\` section`);
-  const { host, path, release } = args;
+  const { host, path, release, to } = args;
+  if (release !== undefined && args.list) return listFiles({ ...args, release }, context);
+  if (release !== undefined && to !== undefined)
+    return restoreElsewhere({ ...args, release, path: path!, to }, context);
   if (release !== undefined) return restoreRelease({ ...args, release }, context);
   if (args.cluster) return restoreCluster(args, plans, context);
   if (host === undefined) return listAll(plans, context);

@@ -1,12 +1,13 @@
 import { upgradeSuffix } from "../../components/backups/live/places";
-import { chosen, inspectArchive } from "../../components/lifecycle/data/archives";
+import { chosen } from "../../components/lifecycle/data/archives";
+import { openBackup } from "../../components/lifecycle/data/contents";
 import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import {
   backupsOfRelease,
   type Kept,
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
-import { newerFiles, unpack } from "../../components/lifecycle/data/restore";
+import { catchUp, newerFiles, unpack } from "../../components/lifecycle/data/restore";
 import { type LeasedRelease, withLease } from "../../components/lifecycle/data/with-lease";
 import { Cluster } from "../../components/releases/live/upgrade/cluster";
 import { pullImages } from "../../components/releases/live/upgrade/images";
@@ -35,7 +36,7 @@ import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
-import { planRestore } from "../restore/release";
+import { planRestore, RestorePlan } from "../restore/release";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 import { planVersions } from "./plan";
@@ -75,12 +76,15 @@ async function rollBack(
   const { release } = leased;
   const { name } = release;
   const named = { release: name, namespace: release.namespace };
-  const backup = chooseBackup(args, await backupsOfRelease(release, args, context));
+  const backup = await openBackup(
+    chooseBackup(args, await backupsOfRelease(release, args, context)),
+    context,
+  );
   const restoreIt = command(
     "restore",
     `--release ${name} --at "${backup.time}" --stack ${args.stack}`,
   );
-  const { description, versions: recorded } = await inspectArchive(backup.by, backup, context);
+  const { description, versions: recorded } = backup;
   const versions = planVersions(release, recorded, project.declared(release));
   if (versions === undefined)
     throw new UsageError(
@@ -105,13 +109,13 @@ async function rollBack(
     record?.restored === backup.name &&
     (sameVersions(running, versions) || (isHeld && !hasStarted));
 
-  let restore: Awaited<ReturnType<typeof planRestore>> | undefined;
+  let restore: RestorePlan | undefined;
   if (isRestored) say(`An interrupted rollback has restored the data of ${backup.time}.`);
   else {
     restore = await planRestore(release, backup, args.stack, context, true);
     for (const line of description) say(`  ${line}`);
     const since = timeOf(backup);
-    const { files, bytes } = await newerFiles(restore.source, restore.all, since, context);
+    const { files, bytes } = await newerFiles(restore.all, since, context);
     const age = duration(Date.now() / 1000 - since);
     say(
       `  It sets aside the last ${age}, in which ${counted(files, "file")} with ${size(bytes)} changed.`,
@@ -125,15 +129,13 @@ async function rollBack(
     const upcoming = { values: newest.config ?? {}, versions, known: versions };
     await pullImages(session, upcoming, imageNodes(site), say);
   }
-  if (restore !== undefined) {
-    say(`Unpacking the backup on ${backup.by.host.name}.`);
-    await unpack(restore.source, restore.all, context);
-  }
+  await unpack(restore?.all ?? [], context);
   await project.requireUnlocked();
   // By this, `pulumi up` knows whether the data are already those of the versions that it is given.
   const note = (restored: string) =>
     writeRecord(cluster, named, { from: versions, images, answered: [], restored });
   await leased.whileStopped(restore?.all.map((one) => one.name) ?? [], async () => {
+    await catchUp(restore?.all ?? [], context);
     leased.beginChange();
     if (restore !== undefined) {
       await note(halfRestored);

@@ -29,6 +29,8 @@ files() {
 sizes() { sh "$SIZES_PROGRAM" || echo "the size of this backup was not recorded" >&2; }
 saved=yes
 if [ "${cluster-}" = yes ]; then snapshot || saved=no; fi
+# The backup of a release may have the repository for days.
+[ ! -e "$HOME/releases.lock" ] || flock "$HOME/releases.lock" true
 files && sizes
 code=$?
 # One host backs up the releases too. In this run, they do not compete for the repository, and a failure is reported like any other.

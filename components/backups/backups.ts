@@ -66,7 +66,7 @@ export interface BackupsArgs {
 export class Backups extends pulumi.ComponentResource {
   static readonly type = "croft:backups:Backups";
   /** The host that backs up releases, and what it needs for that. @default absent: no release is backed up */
-  readonly ofReleases?: { readonly host: Host; readonly ready: pulumi.Resource };
+  readonly ofReleases?: { readonly host: Host; readonly ready: readonly pulumi.Resource[] };
 
   constructor(name: string, args: BackupsArgs, opts?: pulumi.ComponentResourceOptions) {
     super(Backups.type, name, {}, opts);
@@ -75,6 +75,7 @@ export class Backups extends pulumi.ComponentResource {
     const ofReleases = planReleaseBackups(site);
     const copy = planCopy(site);
     const repositories: pulumi.Resource[] = [];
+    const forReleases: pulumi.Resource[] = [];
     for (const plan of plans) {
       const { host, server, repository, hostKey } = plan;
       const { access, ready } = hosts[host.name]!;
@@ -95,12 +96,20 @@ export class Backups extends pulumi.ComponentResource {
             ...(releases && renderReleaseFiles(releases, keep)),
             ...(host === server
               ? {}
-              : { [sshConfiguration]: renderSsh(plan), [knownHosts]: renderKnownHosts(hostKey) }),
+              : {
+                  [sshConfiguration]: renderSsh(plan),
+                  [knownHosts]: [...new Set([hostKey, releases?.borrowed?.hostKey ?? hostKey])]
+                    .map(renderKnownHosts)
+                    .join(""),
+                }),
           },
         },
         { parent: this, dependsOn: [...ready] },
       );
-      const keys = host === server ? [] : this.sshAccess(own, plan, hosts, copy);
+      const keys =
+        host === server
+          ? []
+          : this.sshAccess(own, plan, hosts, copy, releases?.borrowed?.repository);
       const backup = new HostBackup(
         own,
         {
@@ -125,7 +134,7 @@ export class Backups extends pulumi.ComponentResource {
         },
       );
       repositories.push(backup);
-      if (releases) this.ofReleases = { host, ready: backup };
+      if (releases || ofReleases?.nodes.includes(host.name)) forReleases.push(backup);
       new Service(
         own,
         {
@@ -140,6 +149,7 @@ export class Backups extends pulumi.ComponentResource {
         { parent: this, dependsOn: [backup] },
       );
     }
+    if (ofReleases) this.ofReleases = { host: ofReleases.by.host, ready: forReleases };
     if (copy !== undefined) {
       const secrets = { passphrase: args.passphrase, stackSecret: args.stackSecret! };
       const host = hosts[copy.host.name]!;
@@ -148,12 +158,13 @@ export class Backups extends pulumi.ComponentResource {
     this.registerOutputs({});
   }
 
-  /** The SSH key with which a host reaches its repository on the backup server, and a downloaded copy of it. */
+  /** The SSH key with which a host reaches its repository on the backup server, a downloaded copy of it, and one that it borrows. */
   private sshAccess(
     name: string,
     { host, server, repository }: HostBackupPlan,
     hosts: BackupsArgs["hosts"],
     copy: CopyPlan | undefined,
+    borrowed: string | undefined,
   ): pulumi.Resource[] {
     const from = hosts[host.name]!;
     const key = new tls.PrivateKey(name, { algorithm: "ED25519" }, { parent: this });
@@ -177,7 +188,12 @@ export class Backups extends pulumi.ComponentResource {
         access: to.access,
         purpose: `croft-backups-${host.name}`,
         key: key.publicKeyOpenssh.apply((key) => key.trim()),
-        options: renderKeyOptions(host, folderAt(repository), ...fetched),
+        options: renderKeyOptions(
+          host,
+          folderAt(repository),
+          ...fetched,
+          ...(borrowed ? [folderAt(borrowed)] : []),
+        ),
       },
       { parent: this, dependsOn: [...to.ready] },
     );

@@ -1,10 +1,10 @@
 import { posix } from "node:path";
 import { shellScripts } from "../../provider/shell-file";
-import { words } from "../../provider/text";
 import { packageFiles, runStored } from "../lifecycle/package";
 import { stallSeconds } from "../lifecycle/watchdog";
-import { folderConstants, foldersScript } from "../volumes/live/folders";
-import { borgEnvironment } from "./live/borg";
+import { foldersScript } from "../volumes/live/folders";
+import { databaseFolders } from "./database-folders";
+import { borgEnvironment, detachedScript } from "./live/borg";
 import {
   backupConstants,
   releaseSettingsPath,
@@ -29,23 +29,39 @@ export function renderReleaseFiles(
 }
 
 /** The class `Settings` of components/lifecycle/croft_lifecycle/settings.py. */
-function settingsOf({ by, directory, releases }: ReleaseBackupsPlan, keep: Backups["keep"]) {
+function settingsOf(
+  { by, borrowed, directory, releases }: ReleaseBackupsPlan,
+  keep: Backups["keep"],
+) {
   const misplacedScript = shellScripts(__dirname, "../releases/live/misplaced.sh");
   const sizesScript = shellScripts(__dirname, "live/sizes.sh", backupConstants);
   return {
     repository: by.repository,
+    borrowed_repository: borrowed?.repository ?? "",
     node: by.host.name,
     directory,
     keep,
     releases: Object.fromEntries(
-      releases.map(({ name, namespace, before, allow, paths, mayBeStateless }) => [
-        name,
-        { namespace, before, allow, paths, may_be_stateless: mayBeStateless },
-      ]),
+      releases.map(
+        ({ name, namespace, before, allow, paths, mayBeStateless, volumes, pathNodes }) => [
+          name,
+          {
+            namespace,
+            before,
+            allow,
+            paths,
+            may_be_stateless: mayBeStateless,
+            modes: volumes,
+            path_nodes: pathNodes,
+          },
+        ],
+      ),
     ),
     stall_seconds: stallSeconds,
     resume_unit: resumeUnit,
-    rsync_options: words(folderConstants.RSYNC_OPTIONS),
+    backup_unit: backupConstants.BACKUP_UNIT,
+    checkpoint_seconds: 300,
+    database_folders: Object.keys(databaseFolders),
     files: {
       home: backupConstants.BACKUP_HOME,
       cache_version: backupConstants.CACHE_VERSION_NOTE,
@@ -54,15 +70,14 @@ function settingsOf({ by, directory, releases }: ReleaseBackupsPlan, keep: Backu
       problems: backupConstants.PROBLEMS_FOLDER,
       sizes: backupConstants.SIZES_FOLDER,
       stopped: `${backupConstants.BACKUP_HOME}/held`,
+      downtime: `${backupConstants.BACKUP_HOME}/downtime`,
+      unfinished: `${backupConstants.BACKUP_HOME}/unfinished`,
     },
     // The backup shares these shell functions with `status`, `move`, `restore` and the backups of hosts.
     scripts: {
-      ...Object.fromEntries(
-        ["copy_mebibytes", "distrust_recent", "free_mebibytes", "make_folder"].map((name) => [
-          name,
-          foldersScript(`${name} "$@"`),
-        ]),
-      ),
+      make_folder: foldersScript('make_folder "$1"'),
+      start_backup: detachedScript("release=$1; start_backup"),
+      use_borg: borgEnvironment,
       find_misplaced: misplacedScript("folders=$1; find_misplaced 2>/dev/null"),
       note_sizes: sizesScript('note_sizes "$@"'),
     },

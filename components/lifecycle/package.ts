@@ -1,16 +1,18 @@
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { quote, shellFile, shellScripts } from "../../provider/shell-file";
 import { nodeConstants } from "../kubernetes/live/shell";
 
 const name = "croft_lifecycle";
 
-/** The modules of the Python package, by their path below a folder. */
-export function packageFiles(folder: string): Record<string, string> {
-  const source = join(__dirname, name);
-  const modules = readdirSync(source).filter((file) => file.endsWith(".py"));
+/** The modules of the Python package that an entry point imports, by their path below a folder. */
+export function packageFiles(folder: string, entry = "__main__"): Record<string, string> {
+  const textOf = (module: string) => shellFile(join(__dirname, name), `${module}.py`);
+  const modules = new Set(["__init__", entry]);
+  for (const module of modules)
+    for (const [, imported] of textOf(module).matchAll(/^from \.(?: import )?(\w+)/gm))
+      modules.add(imported!);
   return Object.fromEntries(
-    modules.sort().map((file) => [`${folder}/${name}/${file}`, shellFile(source, file)]),
+    [...modules].sort().map((module) => [`${folder}/${name}/${module}.py`, textOf(module)]),
   );
 }
 
@@ -19,11 +21,14 @@ const script = shellScripts(__dirname, "package.sh", nodeConstants);
 /** Runs the package that a host has in that folder. @param args as shell text */
 export const runStored = (folder: string, args: string) => script(`run_package ${folder} ${args}`);
 
+const sentFolder = '"$work"/.python';
+
 /** Brings the package along, so that a command needs no `pulumi up` first, and both ends are of one version. */
-export function runSent(args: string): string {
-  const folder = '"$work"/.python';
-  const files = Object.entries(packageFiles(folder)).map(
+export function sendPackage(entry?: string): string {
+  const files = Object.entries(packageFiles(sentFolder, entry)).map(
     ([path, text]) => `printf %s ${quote(text)} >${path}\n`,
   );
-  return `set -e\nmkdir -p ${folder}/${name}\n${files.join("")}${runStored(folder, args)}`;
+  return `set -e\nmkdir -p ${sentFolder}/${name}\n${files.join("")}`;
 }
+
+export const runSent = (args: string) => sendPackage() + runStored(sentFolder, args);

@@ -51,7 +51,8 @@ export interface ReleasesArgs {
   /** What containers with `trustSiteCa` mount. @default none */
   readonly caBundles?: readonly pulumi.Resource[] | undefined;
   /** The host that backs up releases, and what it needs for that. @default absent: no release is backed up */
-  readonly backups?: { readonly host: Host; readonly ready: pulumi.Resource } | undefined;
+  readonly backups?:
+    { readonly host: Host; readonly ready: readonly pulumi.Resource[] } | undefined;
 }
 
 /**
@@ -134,7 +135,7 @@ export class Releases extends pulumi.ComponentResource {
         ...(chart?.crdsAfter(base, metadata) ?? []),
       ];
       const turn = upgrade.backupHost
-        ? installations.turnAfter([...needs, args.backups!.ready])
+        ? installations.turnAfter([...needs, ...args.backups!.ready])
         : undefined;
       const objects = new ReleaseObjects(
         resourceName,

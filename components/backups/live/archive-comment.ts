@@ -1,10 +1,26 @@
 /**
  * The comment of a release's archive has a line "version KEY VALUE" for each version that the release ran, and a line
- * "cache-version N" with the version of Borg's files cache. Any other line says why the backup is not clean. Older archives lack
- * the last or both of these.
+ * "cache-version N" with the version of Borg's files cache. Older archives lack the last or both of these. A volume in another
+ * archive has a line "part VOLUME MODE OWNER ARCHIVE ROOT". Any other line says why the backup is not clean.
  */
 const prefix = "version ";
 const cacheLine = /^cache-version (\d+)$/m;
+const partLine = /^part (\S+) (live|stopped) (\S+) (\S+) (\S+)$/gm;
+
+/** The `owner` of a volume that is in the same repository as the comment. */
+export const mainRepository = ".";
+
+/** A volume in the backup of a release. */
+export interface ArchivedVolume {
+  /** That of a `path` is the path. */
+  readonly name: string;
+  readonly isLive: boolean;
+  /** The host whose repository has the archive. */
+  readonly owner: string;
+  readonly archive: string;
+  /** The volume's path in the archive. */
+  readonly root: string;
+}
 
 /** Values are encoded, since Borg takes braces in a comment for placeholders. The same encoding leaves an image as it is. */
 export function versionLines(versions: Readonly<Record<string, string>>): string {
@@ -14,7 +30,7 @@ export function versionLines(versions: Readonly<Record<string, string>>): string
 }
 
 export function parseComment(comment = "") {
-  const lines = comment.replace(cacheLine, "").split("\n");
+  const lines = comment.replace(cacheLine, "").replace(partLine, "").split("\n");
   const pairs = lines
     .filter((line) => line.startsWith(prefix))
     .map((line) => line.slice(prefix.length).split(" ").map(decodeURI));
@@ -25,5 +41,14 @@ export function parseComment(comment = "") {
       .trim(),
     versions: Object.fromEntries(pairs) as Record<string, string>,
     cacheVersion: Number(cacheLine.exec(comment)?.[1] ?? 0),
+    parts: [...comment.matchAll(partLine)].map(
+      ([, name, mode, owner, archive, root]): ArchivedVolume => ({
+        name: decodeURIComponent(name!),
+        isLive: mode === "live",
+        owner: owner!,
+        archive: archive!,
+        root: decodeURIComponent(root!),
+      }),
+    ),
   };
 }

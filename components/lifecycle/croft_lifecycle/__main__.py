@@ -5,7 +5,6 @@ python3 -m croft_lifecycle SERVER SETTINGS [RELEASE | --resume]    the backups
 from __future__ import annotations
 
 import json
-import os
 import signal
 import sys
 
@@ -13,23 +12,13 @@ from . import nightly
 from .errors import Failure, LeaseLost
 from .kubectl import Kubectl
 from .lease import Lease
+from .progress import report
 from .release import Release
 from .settings import Settings
 from .steps import Steps
 from .watchdog import EXIT_CODE, Stalled
 
 LEASE_LOST = 76
-
-# Open if the workstation follows this process; see provider/ssh/script.ts.
-PROGRESS_DESCRIPTOR = 8
-IS_FOLLOWED = os.path.exists(f"/proc/self/fd/{PROGRESS_DESCRIPTOR}")
-
-
-def report(text: str) -> None:
-    if IS_FOLLOWED:
-        os.write(PROGRESS_DESCRIPTOR, f"@progress {text}\n".encode())
-    else:
-        print(text)
 
 
 def run_step(kubectl: Kubectl) -> None:

@@ -1,26 +1,28 @@
-"""The backup of a release: most is copied while it runs, and the rest while it is stopped."""
+"""The backup of a release: most is copied while it runs, the rest of its databases while it is stopped, and then its libraries."""
 
 from __future__ import annotations
 
-import fcntl
-import threading
 import time
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
+from contextlib import closing
 from dataclasses import dataclass
 from typing import NamedTuple
 
 from . import scaling
-from .archives import Archives
+from .archives import UPGRADE_SUFFIX, Archives
 from .errors import Failure, RepositoryLocked
+from .first_backup import continued_after_reboot
 from .kubectl import wait_until
 from .lease import Lease
+from .locks import host_lock
+from .passes import Passes
 from .pods import NodeReaders, run_in_container
 from .process import Runner
 from .recovery import Note
 from .release import Release
+from .repositories import Repositories
 from .safety import killed_during, misplaced_data
-from .settings import NOT_SET_UP, Settings
+from .settings import NOT_SET_UP, Settings, read_note
 from .sources import Sources, clean_up
 
 # How often the release is stopped, if another process takes Borg's lock each time.
@@ -47,19 +49,6 @@ class Problem(NamedTuple):
     advice: str
 
 
-@contextmanager
-def host_lock(settings: Settings, on_wait: Callable[[], None]) -> Iterator[None]:
-    """The releases share a repository and a staging folder. Whoever has this lock waits for no Lease, and has a watchdog."""
-    with settings.files["lock"].open("w") as file:
-        notice = threading.Timer(3, on_wait)
-        notice.start()
-        try:
-            fcntl.flock(file, fcntl.LOCK_EX)
-        finally:
-            notice.cancel()
-        yield
-
-
 class Backup:
     def __init__(
         self, settings: Settings, lease: Lease, report: Callable[[str], None], upgrade: Upgrade | None = None
@@ -70,10 +59,10 @@ class Backup:
         self.declared = settings.releases[lease.release]
         self.release = Release(lease.kubectl, lease.release, self.declared.namespace)
         self.runner = Runner(settings.stall_seconds, lease.raise_if_lost)
-        self.archives = Archives(settings, lease.release, self.runner)
         self.note = Note(settings, self.release, lease)
         self.problem: Problem | None = None
         self.downtime = 0.0
+        self.images: dict[str, str] = {}
 
     def run(self) -> None:
         """The caller has the Lease."""
@@ -87,13 +76,17 @@ class Backup:
         was_ready = not release.unready()
         self.start()
         readers = NodeReaders(release.kubectl)
-        with host_lock(self.settings, lambda: self.report("Waiting for the backup or restore of another release.")):
+        waiting = "Waiting for the backup or restore of another release."
+        with host_lock(self.settings.files["lock"], lambda: self.report(waiting)):
             try:
-                self.back_up(Sources(self.settings, release, self.runner, readers))
+                with closing(Repositories(self.settings, self.runner, readers)) as repositories:
+                    self.back_up(Sources(release, repositories))
             finally:
                 clean_up(Runner(self.settings.stall_seconds, lambda: None), readers)
         if self.upgrade and not self.upgrade.needs_running:
             return
+        if not self.downtime:
+            return print(f"{release.name} is backed up, without a stop.")
         if was_ready and (unready := scaling.await_ready(release, READY_SECONDS)):
             raise Failure(
                 f"its volumes are backed up, but it is not ready {READY_SECONDS} s after its restart: {', '.join(unready)}"
@@ -111,27 +104,41 @@ class Backup:
     def back_up(self, sources: Sources) -> None:
         if set(self.release.deleted_claims()) - set(sources.volumes):
             raise Failure(f"{scaling.deleted_claim_problem(self.release)}. {scaling.DELETED_CLAIM_ADVICE}")
-        sources.prepare()
+        parts, archives = sources.parts(), Archives(self.release.name, sources.repositories)
+        passes = Passes(parts, archives)
+        needs_stop = bool(self.upgrade) or any(part.needs_stop for part in parts)
         # Before a dump fills the empty volume.
-        risk = self.deleted_claim() or self.misplaced_data(sources)
+        risk = needs_stop and (self.deleted_claim() or self.misplaced_data(sources))
         if risk and self.upgrade:
             raise Failure(f"{risk.text}. {risk.advice}")
-        failed_dump = self.run_dumps()
-        if self.declared.before:
-            sources.fetch_running()
+        archives.begin([volume for part in parts for volume in part.volumes])
+        new = passes.new_parts()
+        with continued_after_reboot(self.settings, self.release.name, bool(new)):
+            # Otherwise, a library's first copy would end days after that of its database.
+            passes.draft(part for part in (parts if self.upgrade else new) if not part.needs_stop)
+            failed_dump = self.run_dumps()
+            passes.draft(part for part in parts if part.needs_stop and not risk)
         if risk:
             self.problem = Problem(f"it was copied without being stopped, since {risk.text}", risk.advice)
-            self.archives.begin()
-            self.publish(self.copy(sources, is_running=True))
+        if needs_stop and not risk:
+            self.stop_with_retries(sources, passes)
         else:
-            self.copy_with_retries(sources)
+            passes.begin_final(None)
+            passes.final([part for part in parts if part.needs_stop], self.comment(), in_stop=False)
+        if not self.upgrade:
+            passes.final([part for part in parts if not part.needs_stop], self.comment(), in_stop=False)
+        self.publish(passes)
         # Good backups do not make way for a doubtful one.
         if self.problem:
             raise Failure(f"its backup is not clean: {self.problem.text}. {self.problem.advice}")
         if failed_dump:
             raise Failure(f"its volumes are backed up, but {failed_dump}")
         if not self.upgrade:
-            self.archives.prune()
+            archives.prune()
+            for fault in sources.faults:
+                raise Failure(
+                    f"its volumes are backed up, but in backups.releases.{self.release.name}.volumes, {fault}"
+                )
 
     def allow_advice(self, allowance: str) -> str:
         return f"If this is intended, add `allow: [{allowance}]` to releases.{self.release.name}."
@@ -166,51 +173,48 @@ class Backup:
             raise Failure(failure)
         return None
 
-    def copy_with_retries(self, sources: Sources) -> None:
+    def stop_with_retries(self, sources: Sources, passes: Passes) -> None:
         """A stopped release does not wait for Borg's lock. It starts again, and the next attempt waits while it runs."""
-        self.archives.begin()
-        copied = int(time.time())
-        self.copy(sources, is_running=True)
         for attempt in range(1, MAX_ATTEMPTS + 1):
             try:
-                draft = self.copy_stopped(sources, copied)
-                break
+                return self.copy_stopped(sources, passes)
             except RepositoryLocked:
                 if attempt == MAX_ATTEMPTS:
                     raise
                 self.report(f"The repository is locked, so {self.release.name} runs again until it is free.")
-                self.archives.delete_drafts("still")
+                for repository in sources.repositories.all():
+                    repository.refresh()
                 scaling.await_ready(self.release, 60)
-        if draft:
-            self.publish(draft)
+            except Failure:
+                passes.withdraw()
+                raise
 
-    def copy_stopped(self, sources: Sources, copied: int) -> str | None:
-        """Returns the draft with the release started again, or None if it is published and the release is left to Helm."""
-        release, lease = self.release, self.lease
+    def copy_stopped(self, sources: Sources, passes: Passes) -> None:
+        """Returns with the release started again, or left to Helm."""
+        release, lease, upgrade = self.release, self.lease, self.upgrade
         # The first copy may have taken hours.
         if risk := self.deleted_claim():
             raise Failure(f"{risk.text}. {risk.advice}")
+        exclusive = sources.exclusive("stopped", "live") if upgrade else sources.exclusive("stopped")
+        self.images = release.images()
+        self.report(f"Stopping {release.name}.")
         self.note.write()
         is_handed_over, stopped_at = False, time.monotonic()
         try:
             scaling.suspend_jobs(release, lease, scaling.BACKUP)
             stopped_at = time.monotonic()
-            self.archives.may_wait = False
             self.note_killed(killed_during(release, lambda: scaling.scale_down(release, lease, scaling.BACKUP)))
-            scaling.await_unused(release, sources.exclusive)
-            sources.fetch_stopped(copied)
-            draft = self.copy(sources, is_running=False)
-            if user := release.user_of(sources.exclusive):
+            scaling.await_unused(release, exclusive)
+            # The backup of an upgrade must exist when Helm begins, and a rename would prolong the stop.
+            passes.begin_final(None if not upgrade else "" if upgrade.is_retry or self.problem else UPGRADE_SUFFIX)
+            passes.final([part for part in passes.parts if upgrade or part.needs_stop], self.comment(), in_stop=True)
+            if user := release.user_of(exclusive):
                 raise Failure(f"a pod has started while its volumes were copied: {user}")
-            if not self.upgrade or self.upgrade.needs_running or self.problem:
-                return draft
-            self.publish(draft)
-            scaling.hand_over(release, lease, self.upgrade.staying)
-            self.note.write(is_handed_over=True)
-            is_handed_over = True
-            return None
+            if upgrade and not upgrade.needs_running and not self.problem:
+                scaling.hand_over(release, lease, upgrade.staying)
+                self.note.write(is_handed_over=True)
+                is_handed_over = True
         finally:
-            self.archives.may_wait = True
             if not is_handed_over:
                 self.start()
             self.downtime += time.monotonic() - stopped_at
@@ -227,21 +231,31 @@ class Backup:
         scaling.start(self.release, self.lease, scaling.UNATTENDED)
         self.note.remove()
 
-    def copy(self, sources: Sources, is_running: bool) -> str:
-        versions = [f"version {container} {image}" for container, image in self.release.images().items()]
-        comment = [self.problem.text if self.problem else "", *versions, self.upgrade.recorded if self.upgrade else ""]
-        changing = [name for name in sources.volumes if name not in sources.exclusive]
-        paths = [*sources.paths, *sources.secrets()]
-        return self.archives.create_draft(sources.folder, paths, comment, is_running, changing)
+    def comment(self) -> list[str]:
+        """For components/backups/live/archive-comment.ts."""
+        return [
+            self.problem.text if self.problem else "",
+            *[f"version {container} {image}" for container, image in (self.images or self.release.images()).items()],
+            self.upgrade.recorded if self.upgrade else "",
+            f"cache-version {read_note(self.settings.files['cache_version']) or 0}",
+        ]
 
-    def publish(self, draft: str) -> None:
-        self.lease.renew()
-        self.archives.publish(
-            draft, for_rollback=self.upgrade is not None and not self.upgrade.is_retry and not self.problem
-        )
-        note = self.settings.files["problems"] / self.release.name
+    def publish(self, passes: Passes) -> None:
+        if passes.unreadable and not self.problem:
+            self.problem = Problem(f"a file could not be read: {passes.unreadable}", "Check its disk.")
+        if not self.upgrade:
+            self.lease.renew()
+        passes.publish()
+        self.write_note("problems", "\n".join(self.problem or []))
+        if not self.upgrade:
+            self.write_note("downtime", f"{self.downtime:.0f}")
+            passes.archives.tidy()
+
+    def write_note(self, folder: str, text: str) -> None:
+        """For `croft status`."""
+        note = self.settings.files[folder] / self.release.name
         note.parent.mkdir(exist_ok=True)
-        if self.problem:
-            note.write_text("\n".join(self.problem) + "\n")
+        if text:
+            note.write_text(f"{text}\n")
         else:
             note.unlink(missing_ok=True)

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from .alert import clear_alert, raise_alert
-from .backup import Backup, host_lock
+from .backup import Backup
 from .errors import Failure
+from .first_backup import continue_first_backups
 from .kubectl import Kubectl, wait_until
 from .lease import Lease
+from .locks import host_lock
 from .pods import NodeReaders
 from .process import Runner
 from .recovery import recover
@@ -53,5 +55,6 @@ def back_up_all(settings: Settings, kubectl: Kubectl, report: Callable[[str], No
 
 def resume(settings: Settings, kubectl: Kubectl) -> None:
     recover(settings, kubectl)
-    with host_lock(settings, lambda: None):
+    continue_first_backups(settings, kubectl)
+    with host_lock(settings.files["lock"], lambda: None):
         clean_up(Runner(settings.stall_seconds, lambda: None), NodeReaders(kubectl))

@@ -10,6 +10,7 @@ from .release import pod_spec
 
 NAMESPACE = "kube-system"
 LABEL = "croft.internal/backup-reader"
+HOST_SHELL = ["chroot", "/host", "nsenter", "--target=1", "--mount", "--uts", "/bin/sh", "-c"]
 
 # Without pipefail, `dump | gzip` would always succeed. Debian's sh lacks it, and Alpine has no bash.
 STRICTLY = """command -v bash >/dev/null && exec bash -eo pipefail -c "$0"
@@ -30,7 +31,7 @@ def run_in_container(kubectl: Kubectl, namespace: str, pod: str, container: str,
 
 
 class NodeReaders:
-    """A pod on each node that is asked for, with the node's files read-only at /host."""
+    """A privileged pod on each node that is asked for. Its commands see the node's own files, and end with it."""
 
     def __init__(self, kubectl: Kubectl) -> None:
         self.kubectl = kubectl
@@ -46,7 +47,9 @@ class NodeReaders:
             "name": "reader",
             "image": image,
             "command": ["sleep", str(30 * 86400)],
-            "resources": {"requests": {"memory": "16Mi"}, "limits": {"memory": "512Mi"}},
+            # Borg's memory grows with the number of files.
+            "resources": {"requests": {"memory": "16Mi"}},
+            "securityContext": {"privileged": True},
             "volumeMounts": [{"name": "host", "mountPath": "/host", "readOnly": True}],
         }
         spec = {
@@ -54,6 +57,7 @@ class NodeReaders:
             "restartPolicy": "Never",
             "automountServiceAccountToken": False,
             "hostNetwork": True,
+            "hostPID": True,
             "tolerations": [{"operator": "Exists"}],
             "volumes": [{"name": "host", "hostPath": {"path": "/"}}],
             "containers": [container],
@@ -61,14 +65,20 @@ class NodeReaders:
         metadata = {"name": name, "namespace": NAMESPACE, "labels": {LABEL: "yes"}}
         self.kubectl.run(NAMESPACE, "delete", f"pod/{name}", "--ignore-not-found", "--now", "--timeout=60s", timeout=90)
         self.kubectl.write("create", {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec})
-        if not wait_until(180, lambda: self.kubectl.get(NAMESPACE, f"pod/{name}")["status"]["phase"] == "Running"):
+        if not wait_until(180, lambda: self.kubectl.get(NAMESPACE, f"pod/{name}")["status"]["phase"] == "Running", 0.3):
             raise Failure(f"{node} cannot be read, since the pod {NAMESPACE}/{name} does not start there")
         self.running.add(node)
         return name
 
     def script(self, node: str, text: str, argument: str, timeout: float) -> str:
-        command = ["chroot", "/host", "/bin/sh", "-c", text, "croft", argument]
+        command = [*HOST_SHELL, text, "croft", argument]
         return self.kubectl.run(NAMESPACE, "exec", self.pod_on(node), "--", *command, timeout=timeout)
+
+    def command(self, node: str, text: str, argument: str) -> list[str]:
+        """For a script that reads its stdin."""
+        return self.kubectl.command(
+            NAMESPACE, "exec", "-i", self.pod_on(node), "--", *HOST_SHELL, text, "croft", argument
+        )
 
     def remove(self) -> None:
         """Also those that a killed backup has left."""

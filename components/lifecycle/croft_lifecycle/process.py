@@ -32,6 +32,7 @@ class Runner:
         command: Sequence[str],
         env: Mapping[str, str] | None = None,
         on_line: Callable[[str], None] | None = None,
+        on_error: Callable[[str], None] | None = None,
     ) -> Result:
         """`on_line` takes an output that is too long to keep. Raises Stalled."""
         lines: list[str] = []
@@ -44,7 +45,7 @@ class Runner:
         watchdog = Watchdog(child.pid, self.stall_seconds, step)
         with child.stdout, child.stderr, selectors.DefaultSelector() as selector:
             selector.register(child.stdout, selectors.EVENT_READ, LineReader(on_line or lines.append))
-            selector.register(child.stderr, selectors.EVENT_READ, LineReader(errors.append))
+            selector.register(child.stderr, selectors.EVENT_READ, LineReader(on_error or errors.append))
             try:
                 while selector.get_map() or child.poll() is None:
                     for key, _ in selector.select(0.2 if selector.get_map() else 0.005):

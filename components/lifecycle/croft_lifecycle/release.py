@@ -150,6 +150,17 @@ class Release:
                 found.update(dict.fromkeys(self.local_names(spec), node))
         return dict(sorted(found.items()))
 
+    def claim_mounts(self) -> list[tuple[str, str]]:
+        """Each claim that a pod of it mounts, with the path in the container."""
+        return [
+            (volume["persistentVolumeClaim"]["claimName"], mount.get("mountPath", ""))
+            for pod in self.pods()
+            for volume in pod["spec"].get("volumes", [])
+            for container in containers(pod["spec"])
+            for mount in container.get("volumeMounts", [])
+            if "persistentVolumeClaim" in volume and mount["name"] == volume["name"]
+        ]
+
     def deleted_claims(self) -> list[str]:
         """Claims that it mounts, and that are gone or will go with their last pod. It could not start again without them."""
         intact = {

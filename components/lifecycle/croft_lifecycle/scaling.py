@@ -92,7 +92,7 @@ def scale_down(release: Release, lease: Lease, reason: str) -> None:
     seconds = 120 + max(
         (pod["spec"].get("terminationGracePeriodSeconds", 30) for pod in release.pods(workloads)), default=0
     )
-    if not wait_until(seconds, lambda: not release.pods(workloads)):
+    if not wait_until(seconds, lambda: not release.pods(workloads), 0.2):
         raise Failure(f"its pods have not ended within {seconds} s: {', '.join(map(name_of, release.pods(workloads)))}")
 
 

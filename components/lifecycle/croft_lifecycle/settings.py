@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from .errors import Failure
@@ -18,6 +18,8 @@ class ReleaseSettings:
     allow: list[str]
     paths: list[str]
     may_be_stateless: bool = False
+    modes: dict[str, str] = field(default_factory=dict)
+    path_nodes: dict[str, str | None] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -29,7 +31,10 @@ class Settings:
     releases: dict[str, ReleaseSettings]
     stall_seconds: float
     resume_unit: str
-    rsync_options: list[str]
+    backup_unit: str
+    borrowed_repository: str
+    checkpoint_seconds: int
+    database_folders: list[str]
     files: dict[str, Path]
     scripts: dict[str, str]
 

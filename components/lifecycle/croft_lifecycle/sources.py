@@ -1,25 +1,26 @@
-"""What Borg reads: one folder with a VOLUME/data for each volume of a release.
+"""What a backup reads, divided into one part for each archive.
 
-With local volumes, that is a staging folder, which has a link to what this host has, and a copy of what another node has.
+The main part has the `stopped` volumes of the main repository, as VOLUME/data. With local volumes, it is read from a staging
+folder of links. Every other volume is a part of its own.
 """
 
 from __future__ import annotations
 
+import hashlib
 import sys
-import time
+from dataclasses import dataclass
 
 from .errors import Failure
-from .pods import NAMESPACE, NodeReaders
+from .pods import NodeReaders
 from .process import Runner
 from .release import LOCAL_DIRECTORY, Release
-from .settings import Settings
+from .repositories import Repositories, Repository
 
 STAGING = f"{LOCAL_DIRECTORY}/.backup"
-RSYNC_FILES_VANISHED = 24
 
 
 def remove_staging(runner: Runner) -> None:
-    runner.output("removing the copies of local volumes", "rm", "-rf", "--one-file-system", STAGING)
+    runner.output("removing the links to local volumes", "rm", "-rf", "--one-file-system", STAGING)
 
 
 def clean_up(runner: Runner, readers: NodeReaders) -> None:
@@ -31,95 +32,98 @@ def clean_up(runner: Runner, readers: NodeReaders) -> None:
         print(failure, file=sys.stderr)
 
 
-class Sources:
-    def __init__(self, settings: Settings, release: Release, runner: Runner, readers: NodeReaders) -> None:
-        self.settings, self.release, self.runner, self.readers = settings, release, runner, readers
-        self.volumes = release.volumes()
-        self.remote = {name: node for name, node in self.volumes.items() if node and node != settings.node}
-        self.shared, self.local = f"{settings.directory}/{release.namespace}", f"{LOCAL_DIRECTORY}/{release.namespace}"
-        self.folder = STAGING if any(self.volumes.values()) else self.shared
-        self.paths = [f"{name}/data" for name in self.volumes]
-        claims = release.claims()
-        # The others are copied while another release may write to them.
-        self.exclusive = [name for name in self.volumes if name not in claims or not claims[name].running]
-        self.began = int(time.time())
+@dataclass(frozen=True)
+class Part:
+    # For the names of its archive and its files cache. Empty for the main part.
+    key: str
+    # Their names. That of a `path` is the path.
+    volumes: list[str]
+    repository: Repository
+    # Borg's working directory, and its arguments.
+    folder: str
+    paths: list[str]
+    # Those of the paths that must not change during the copy.
+    still: list[str]
+    needs_stop: bool
 
-    def prepare(self) -> None:
-        if not self.volumes:
-            raise Failure("it has no volume in the cluster")
-        remove_staging(self.runner)
-        step = "preparing its volumes"
-        if self.folder == STAGING:
-            self.runner.script(step, self.settings.scripts["make_folder"], STAGING)
+
+class Sources:
+    def __init__(self, release: Release, repositories: Repositories) -> None:
+        self.release, self.repositories = release, repositories
+        self.settings, self.runner, self.readers = repositories.settings, repositories.runner, repositories.readers
+        self.declared = self.settings.releases[release.name]
+        self.volumes = release.volumes()
+        self.shared = f"{self.settings.directory}/{release.namespace}"
+        self.local = f"{LOCAL_DIRECTORY}/{release.namespace}"
+        # They are copied while another release may write to them.
+        self.used_by_others = [name for name, claim in release.claims().items() if claim.running]
+        self.modes = {name: self.declared.modes.get(name, "stopped") for name in self.volumes}
+        # The inventory's validation cannot check these for a chart.
+        self.faults = [
+            f"{name} is none of its volumes; write one of {', '.join(self.volumes)}"
+            for name in self.declared.modes
+            if name not in self.volumes and not name.startswith("/")
+        ]
+        for name, path in release.claim_mounts() if "live" in self.modes.values() else []:
+            is_database = any(f"{path}/".startswith(f"{one}/") for one in self.settings.database_folders)
+            if is_database and self.modes.get(name) == "live":
+                self.modes[name] = "stopped"
+                self.faults.append(f"{name} has the database at {path}, so it was not copied `live`; remove it")
+
+    def exclusive(self, *modes: str) -> list[str]:
+        return [name for name, mode in self.modes.items() if mode in modes and name not in self.used_by_others]
+
+    def folder_of(self, volume: str) -> str:
+        return self.local if self.volumes[volume] else self.shared
+
+    def parts(self) -> list[Part]:
+        """The main one is last."""
+        parts = [self.part_of_path(path, node) for path, node in self.declared.path_nodes.items()]
+        together = []
         for name, node in self.volumes.items():
-            if name in self.remote:
-                self.runner.output(step, "mkdir", "-p", f"{STAGING}/{name}/data")
+            if self.modes[name] == "none":
                 continue
-            folder = f"{self.local if node else self.shared}/{name}"
-            if self.runner.run(
-                f"reading {folder}", ["test", "-d", f"{folder}/data", "-a", "!", "-e", f"{folder}/released"]
-            ).code:
+            repository, needs_stop = self.repositories.of(node), self.modes[name] == "stopped"
+            folder, paths = f"{self.folder_of(name)}/{name}", [f"{name}/data"]
+            if not repository.copier.test(folder, "-d", f"{folder}/data", "-a", "!", "-e", f"{folder}/released"):
                 unmounted = f"the claim {name} has no folder in {self.shared}: that is not mounted, or the claim is of another class"
                 raise Failure(f"{node} has no folder {folder}/data" if node else unmounted)
-            if self.folder == STAGING:
-                self.runner.output(step, "ln", "-s", folder, STAGING)
-        self.fetch_running()
+            if needs_stop and repository is self.repositories.main:
+                together.append(name)
+            else:
+                still = paths if needs_stop else []
+                parts.append(Part(name, [name], repository, self.folder_of(name), paths, still, needs_stop))
+        if not parts and not together:
+            raise Failure("it has no volume in the cluster")
+        return [*parts, self.main_part(together)]
 
-    def secrets(self) -> list[str]:
-        """The file with what a chart has generated, if there is one. See components/releases/live/chart/secrets.ts."""
-        name = f".{self.release.name}.secrets"
-        return [] if self.runner.run(f"reading {self.folder}", ["test", "-f", f"{self.folder}/{name}"]).code else [name]
+    def part_of_path(self, path: str, node: str | None) -> Part:
+        repository, needs_stop = self.repositories.of(node), self.declared.modes[path] == "stopped"
+        if not repository.copier.test(path, "-d", path):
+            raise Failure(f"{node or self.settings.node} has no folder {path}")
+        # Borg would store a symbolic link as a link.
+        paths = [repository.copier.resolve(path)[1:]]
+        key = f"path_{hashlib.sha256(path.encode()).hexdigest()[:8]}"
+        return Part(key, [path], repository, "/", paths, paths if needs_stop else [], needs_stop)
+
+    def main_part(self, volumes: list[str]) -> Part:
+        main, folder = self.repositories.main, self.shared
+        if any(self.volumes.values()):
+            folder, step = STAGING, "preparing its volumes"
+            remove_staging(self.runner)
+            self.runner.script(step, self.settings.scripts["make_folder"], STAGING)
+            for name in volumes:
+                self.runner.output(step, "ln", "-s", f"{self.folder_of(name)}/{name}", STAGING)
+        paths = [f"{name}/data" for name in volumes]
+        # What a chart has generated. See components/releases/live/chart/secrets.ts.
+        secrets = f".{self.release.name}.secrets"
+        if main.copier.test(folder, "-f", f"{folder}/{secrets}"):
+            paths.append(secrets)
+        still = [f"{name}/data" for name in volumes if name not in self.used_by_others]
+        return Part("", volumes, main, folder if paths else "/", paths, still, bool(volumes))
 
     def has_empty_volume(self) -> bool:
-        folders = [f"{self.folder}/{path}" for path in self.paths]
-        return not all(
-            self.runner.output(f"reading {one}", "find", one, "!", "-type", "d", "-print", "-quit") for one in folders
+        return any(
+            self.repositories.of(node).copier.is_empty(f"{self.folder_of(name)}/{name}/data")
+            for name, node in self.volumes.items()
         )
-
-    def fetch_running(self) -> None:
-        for name, node in self.remote.items():
-            self.require_room(name, node)
-            self.fetch(name, node, RSYNC_FILES_VANISHED)
-
-    def fetch_stopped(self, copied: int) -> None:
-        """A second write to a mapped page changes no time of its file, so rsync and Borg have to read all recent files again.
-
-        `copied` is when Borg began to read the running release.
-        """
-        step = "marking the recent files"
-        for name, node in self.remote.items():
-            self.runner.script(
-                step, self.settings.scripts["distrust_recent"], f"{STAGING}/{name}/data", str(self.began)
-            )
-            self.fetch(name, node)
-        recent = ["-type", "f", "-newerct", f"@{copied - 600}", "-exec", "touch", "-ac", "{}", "+"]
-        if folders := [f"{self.folder}/{name}/data" for name in self.exclusive]:
-            self.runner.output(step, "find", *folders, *recent)
-
-    def fetch(self, name: str, node: str, tolerated: int = 0) -> None:
-        relay = f'exec kubectl --server "https://$api" -n {NAMESPACE} exec -i "$0" -- chroot /host "$@"'
-        source = f"{self.readers.pod_on(node)}:{self.local}/{name}/data/"
-        command = [
-            "rsync",
-            *self.settings.rsync_options,
-            "--blocking-io",
-            "--rsh",
-            f"sh -c '{relay}'",
-            source,
-            f"{STAGING}/{name}/data/",
-        ]
-        result = self.runner.run(f"the copy of {name} from {node}", command, {"api": self.release.kubectl.server})
-        if result.code not in (0, tolerated):
-            reason = result.stderr.partition("\n")[0]
-            raise Failure(f"its volume {name} cannot be copied from {node}: {reason}")
-
-    def require_room(self, name: str, node: str) -> None:
-        step, scripts = "measuring the free space", self.settings.scripts
-        needed = int(self.readers.script(node, scripts["copy_mebibytes"], f"{self.local}/{name}/data", 3600))
-        needed -= int(self.runner.output(step, "du", "-sm", f"{STAGING}/{name}/data").split()[0])
-        free = int(self.runner.script(step, scripts["free_mebibytes"], STAGING))
-        if needed > free:
-            raise Failure(
-                f"a copy of {name} from {node} needs {needed} MiB in {LOCAL_DIRECTORY} on {self.settings.node}, "
-                f"which can spare {free} MiB; make room there"
-            )

@@ -28,6 +28,28 @@ describe_archive() {
   borg info --lock-wait "$LOCK_WAIT" --json "$repository::$archive"
 }
 
+claims_in_archive() {
+  acquire_releases_lock
+  borg list --lock-wait "$LOCK_WAIT" --short "$repository::$archive" 're:^[^/]+/data$'
+}
+
+# Prints a file of the archive. Exit code 1 means that it has none of this name.
+print_file() {
+  acquire_releases_lock
+  borg extract --lock-wait "$LOCK_WAIT" --stdout "$repository::$archive" "$file" || [ $? = 1 ]
+}
+
+# Prints "d" if $path is a folder, and nothing if the archive lacks it.
+print_type() {
+  acquire_releases_lock
+  borg list --lock-wait "$LOCK_WAIT" --format '{type}' "$repository::$archive" "pf:$path"
+}
+
+list_entries() {
+  acquire_releases_lock
+  borg list --lock-wait "$LOCK_WAIT" --format '{type} {size} {isomtime} {path}{NUL}' "$repository::$archive" "pp:$path"
+}
+
 # Prints the version of the files cache that a host's backup was made with. Exit code 1 means that it has no such note.
 print_cache_version() {
   use_borg

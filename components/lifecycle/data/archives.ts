@@ -2,7 +2,7 @@ import { UsageError } from "../../../inventory/usage-error";
 import { isWithin } from "../../../inventory/validate/mounts";
 import { accessOf } from "../../../provider/access";
 import { shellScripts } from "../../../provider/shell-file";
-import { parseComment } from "../../backups/live/archive-comment";
+import { ArchivedVolume, parseComment } from "../../backups/live/archive-comment";
 import {
   backupConstants,
   cephfsCacheVersion,
@@ -61,19 +61,19 @@ export async function describeArchive(
   return (await inspectArchive(plan, archive, context)).description;
 }
 
-/** That description, and the versions that a release ran; none if the backup is older than such records. */
+/** That description, the volumes in other archives, and the versions that a release ran, if the backup records them. */
 export async function inspectArchive(
   { host, repository }: Reader,
   archive: Archive,
   context: DataContext,
-): Promise<{ description: string[]; versions: Versions }> {
+): Promise<{ description: string[]; versions: Versions; parts: ArchivedVolume[] }> {
   const script = {
     text: archiveScript("describe_archive"),
     vars: { repository, archive: archive.name },
   };
   const { stdout } = await runWatched(context, accessOf(host), "reading the backup", script);
   const { stats, comment } = (JSON.parse(stdout) as ArchiveInfo).archives[0];
-  const { problem, versions, cacheVersion } = parseComment(comment);
+  const { problem, versions, cacheVersion, parts } = parseComment(comment);
   const mayBeStale =
     context.site.storage !== undefined &&
     archive.name.startsWith(releaseSeries) &&
@@ -83,12 +83,16 @@ export async function inspectArchive(
     Object.keys(versions).length === 0
       ? `Croft 0.1.0 has made it, so it may be corrupt if it has a database that ran on ${host.name}.`
       : staleWarning;
+  const files = `${counted(stats.nfiles, "file")} with ${size(stats.original_size)}`;
+  const apart = parts.map(({ name }) => name).join(", ");
   const description = [
-    `The backup has ${counted(stats.nfiles, "file")} with ${size(stats.original_size)}.`,
+    apart === ""
+      ? `The backup has ${files}.`
+      : `The backup has ${apart}${stats.nfiles > 0 ? `, and ${files} in its other volumes` : ""}.`,
     ...(problem ? [`It is not clean: ${problem}.`] : []),
     ...(mayBeStale ? [warning] : []),
   ];
-  return { description, versions };
+  return { description, versions, parts };
 }
 
 const staleWarning =

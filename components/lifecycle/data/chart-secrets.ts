@@ -13,18 +13,19 @@ import {
 import { Cluster } from "../../releases/live/upgrade/cluster";
 import type { Release } from "../../releases/schema";
 import type { DataContext } from "../context";
-import { fileIn, type Source } from "./restore";
+import { fileIn } from "./contents";
+import { Kept } from "./repositories";
 import { controlPlane } from "./with-lease";
 
 /** The secrets that a chart had generated for the data of a backup, and still generates. */
 export async function secretsIn(
-  source: Source,
+  backup: Kept,
   { name, chart, rendering }: Release,
   context: DataContext,
 ): Promise<KeptSecrets> {
   if (chart === undefined) return {};
   const file = secretsFileName(name);
-  const kept = parseSecrets(await fileIn(source, file, context), `${file} in the backup`);
+  const kept = parseSecrets(await fileIn(backup, file, context), `${file} in the backup`);
   return rendering?.facts ? onlyGenerated(kept, rendering.facts.generated) : kept;
 }
 

@@ -1,9 +1,12 @@
-import type { Release } from "../../releases/schema";
-import { hasData, type Location, sharedStorage } from "../../volumes/live/folders";
-import { volumeHosts, volumesDirectory } from "../../volumes/plan";
-import type { Host } from "../../../inventory/site";
+import type { Host, Site } from "../../../inventory/site";
 import { command } from "../../../inventory/suggest";
 import { UsageError } from "../../../inventory/usage-error";
+import { isWithin } from "../../releases/containers/containers";
+import type { Release } from "../../releases/schema";
+import { sharedFilesOf } from "../../shared-files";
+import { hasData, type Location, sharedStorage } from "../../volumes/live/folders";
+import { volumeHosts, volumesDirectory } from "../../volumes/plan";
+import type { DataContext } from "../context";
 import {
   currentLocations,
   declaredLocations,
@@ -11,15 +14,15 @@ import {
   requireWritable,
   surveyFolders,
 } from "./locations";
-import type { DataContext } from "../context";
+import { volumesOf } from "./release-volumes";
 
 /** Where one volume is restored. */
 export interface Destination {
-  /** The claim's name. */
+  /** The claim's name, or the `path`. */
   readonly name: string;
   readonly location: Location;
   readonly host: Host;
-  /** The volume's folder on that host is DIRECTORY/NAMESPACE/NAME. */
+  /** The volume's folder on that host is DIRECTORY/NAMESPACE/NAME. That of a `path` is this itself. */
   readonly directory: string;
   /** Whether the cluster does not mount it there yet, so that it takes a `pulumi up` to start the release. */
   readonly isNew: boolean;
@@ -72,4 +75,23 @@ export async function destinationsOf(
       isNew: current.get(claim) !== location,
     };
   });
+}
+
+/** Where a `path` is restored; undefined if the release no longer mounts it. */
+export function destinationOfPath(
+  site: Site,
+  release: Release,
+  path: string,
+  reader: Host,
+): Destination | undefined {
+  const declared = (release.programs ?? []).flatMap(({ volumes }) => volumes);
+  const place = volumesOf(site, release)[
+    declared.findIndex((one) => "path" in one && one.path === path)
+  ];
+  if (place === undefined) return undefined;
+  const shared = sharedFilesOf(site).find(({ mountPoint }) => isWithin(path, mountPoint));
+  const where = shared?.hosts.includes(reader)
+    ? { host: reader, directory: path }
+    : { host: place.host, directory: place.folder };
+  return { name: path, location: shared ? sharedStorage : place.host.name, ...where, isNew: false };
 }

@@ -12,7 +12,7 @@ import {
 } from "../../volumes/live/folders";
 import { unmountedFaults } from "../../volumes/live/mount-check";
 import { localVolumes } from "../../volumes/local";
-import { planVolumes, volumeHosts, volumesDirectory } from "../../volumes/plan";
+import { claimFolder, planVolumes, volumeHosts, volumesDirectory } from "../../volumes/plan";
 import type { DataContext } from "../context";
 import { runStep } from "../steps";
 import { type Place, placeOfClaim, placeOfLocal } from "./release-volumes";
@@ -100,11 +100,16 @@ export async function requireWritable(
 /** Makes the workers notice that the `data` of these shared claims were exchanged. */
 export async function refreshShared(
   claims: readonly string[],
-  { site, session }: DataContext,
+  context: DataContext,
 ): Promise<void> {
-  if (claims.length === 0) return;
-  const vars = { directory: volumesDirectory(site), claims: claims.join(" ") };
-  const script = { text: foldersScript("refresh_folders"), vars };
+  await Promise.all(
+    claims.map((claim) => refreshFolder(claimFolder(context.site, claim), context)),
+  );
+}
+
+/** The same for any folder or file on shared storage. */
+export async function refreshFolder(folder: string, { site, session }: DataContext): Promise<void> {
+  const script = { text: foldersScript("refresh_folder"), vars: { folder } };
   const workers = withRole(site, "worker").filter(({ state }) => state === "present");
   // An unreachable worker gets no pod, so its failure is ignored.
   await Promise.allSettled(workers.map((one) => session.probe(accessOf(one), script)));

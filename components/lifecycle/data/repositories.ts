@@ -4,8 +4,10 @@ import { UsageError } from "../../../inventory/usage-error";
 import { accessOf } from "../../../provider/access";
 import { OfflineError, UnreachableError } from "../../../provider/ssh/errors";
 import { rows } from "../../../provider/text";
+import { ArchivedVolume } from "../../backups/live/archive-comment";
 import { releaseSeries } from "../../backups/live/places";
 import { backupServers, type HostBackupPlan, planBackups } from "../../backups/plan";
+import { planReleaseBackups } from "../../backups/plan-releases";
 import type { Release } from "../../releases/schema";
 import { hasVolumes } from "../../volumes/plan";
 import type { DataContext } from "../context";
@@ -34,7 +36,8 @@ interface Repository {
 const hasPassphrase = (site: Site, host: Host) =>
   planBackups(site).some((plan) => plan.host === host);
 
-async function findRepositories(context: DataContext): Promise<Repository[]> {
+/** @param needed a host whose repository has a part of a backup */
+async function findRepositories(context: DataContext, needed?: string): Promise<Repository[]> {
   const { site } = context;
   if (site.backups === undefined) return [];
   const { to } = site.backups;
@@ -53,7 +56,7 @@ async function findRepositories(context: DataContext): Promise<Repository[]> {
     // An external server cannot be listed. It may admit one host's key to the repository of another.
     const others = plans.filter(isOn).filter(isControlPlane);
     return plans
-      .filter((plan) => isOn(plan) || isControlPlane(plan))
+      .filter((plan) => isOn(plan) || isControlPlane(plan) || plan.host.name === needed)
       .map(({ host: { name }, repository }) =>
         describe(
           name,
@@ -67,13 +70,19 @@ async function findRepositories(context: DataContext): Promise<Repository[]> {
   const script = { text: archiveScript("list_repositories"), vars: { folder: to.folder } };
   return firstReachable(servers, async (host) => {
     const { stdout } = await runWatched(context, accessOf(host), `reading ${to.folder}`, script);
+    const { by, borrowed } = planReleaseBackups(site) ?? {};
+    // Unlike the server, a stand-in has the volumes. It gets its access with the next `pulumi up`.
+    const standIn = (name: string) =>
+      borrowed?.repository.endsWith(`/${name}`)
+        ? [{ host: by!.host, repository: borrowed.repository, mayBeRefused: true }]
+        : [];
     return rows(stdout).map((name) =>
-      describe(name, [{ host, repository: `${to.folder}/${name}` }]),
+      describe(name, [...standIn(name), { host, repository: `${to.folder}/${name}` }]),
     );
   });
 }
 
-async function firstReachable<Way, T>(
+async function firstReachable<Way extends object, T>(
   ways: readonly Way[],
   ask: (way: Way) => Promise<T>,
 ): Promise<T> {
@@ -82,7 +91,8 @@ async function firstReachable<Way, T>(
     try {
       return await ask(way);
     } catch (error) {
-      if (!(error instanceof UnreachableError || error instanceof OfflineError)) throw error;
+      const isDown = error instanceof UnreachableError || error instanceof OfflineError;
+      if (!isDown && !("mayBeRefused" in way)) throw error;
       failure = error;
     }
   }
@@ -146,4 +156,30 @@ export async function backupsOfRelease(
       `${name} has no backups of its own: \`backups.releases\` does not name it`,
     );
   return of(name);
+}
+
+/** The host that reads a volume in the repository of its node. @throws UsageError */
+export async function readerOfPart(
+  { name, owner, archive }: ArchivedVolume,
+  context: DataContext,
+): Promise<Reader> {
+  const place = `The backup has ${name} in the repository of ${owner}`;
+  const others = "or restore the other volumes one by one, by their names";
+  const repository = (await findRepositories(context, owner)).find((one) => one.name === owner);
+  if (repository === undefined)
+    throw new UsageError(
+      `${place}, which is not found. Put it back, with ${owner} in the inventory as \`offline\`, ${others}`,
+    );
+  const [by, archives] = await firstReachable(
+    repository.readers,
+    async (by) => [by, await allArchivesOf(by, context)] as const,
+  ).catch(({ message }: Error) => {
+    throw new UsageError(
+      `${place}, which cannot be read: ${message.trim()}\nSee "After the loss of its host" in docs/local-volumes.md, ${others}`,
+    );
+  });
+  if (archives.some((one) => one.name === archive)) return by;
+  throw new UsageError(
+    `${place}, which lacks ${archive}. Take another backup with --at, ${others}`,
+  );
 }

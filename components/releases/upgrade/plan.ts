@@ -1,5 +1,6 @@
 import { type Host, type Site, withRole } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
+import { pathNodes } from "../../backups/volume-nodes";
 import { chartRoutes } from "../charts/ingress";
 import { writablePaths } from "../data/host-folders";
 import { helmSecondsOf } from "../install/slow-images";
@@ -19,7 +20,9 @@ export function planUpgrade(
   backupHost: Host | undefined,
 ): UpgradePlan {
   const release = site.releases.find((one) => one.name === name);
-  const isListed = site.backups?.releases?.some((one) => one.name === name) ?? false;
+  const backup = site.backups?.releases?.find((one) => one.name === name);
+  const isListed = backup !== undefined;
+  const savedPaths = backup ? Object.keys(pathNodes(site, backup)) : [];
   const isExempt = release === undefined || allows(release, "upgrade-without-backup");
   const backupAccess = isListed && !isExempt && backupHost !== undefined && accessOf(backupHost);
   const webApps = release === undefined ? [] : backendsOf(site, release);
@@ -31,6 +34,7 @@ export function planUpgrade(
     backupHost: backupAccess,
     warns: !isListed && !isExempt && !allows(release, "no-backup"),
     paths: release === undefined ? [] : writablePaths(release),
+    ...(savedPaths.length > 0 && { savedPaths }),
     webApps,
     members: isWatched ? withRole(site, "control-plane").map(accessOf) : [],
     workers: webApps.length > 0 ? withRole(site, "worker").map(accessOf) : [],

@@ -25,9 +25,7 @@ read_folders() {
 make_folder() { (umask 022 && mkdir -p "$1") && chmod 0700 "$1"; }
 
 # An NFS client caches a name for up to a minute, and would give a pod the previous `data`. Listing its parent refreshes it.
-refresh_folders() {
-  for claim in $claims; do within 20 ls "$directory/$claim" >/dev/null; done
-}
+refresh_folder() { within 20 ls "${folder%/*}" "$folder" >/dev/null; }
 
 # Prints how many MiB can be written to the folder $1. On the kubelet's disk, pods are evicted long before it is full.
 free_mebibytes() {

@@ -48,8 +48,8 @@ test("a copy has no device, host network, port, socket or writable `path`, and n
   const { copy, notes } = planCopy(site, site.releases[0]!, new Map([["app-data", "/srv/copy"]]));
   expect(notes).toEqual([
     "app runs without /var/run/docker.sock.",
-    "app has an empty folder at /new, which is not in the backup.",
-    "app has an empty folder at /uploads, which is not in the backup.",
+    "app has an empty folder at /new, which is not restored.",
+    "app has an empty folder at /uploads, which is not restored.",
     "app runs without its devices.",
     "app runs without the host's network.",
     "Not started: idle.",

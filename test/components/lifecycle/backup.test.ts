@@ -131,6 +131,7 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     expect(await inspectArchive(backup!.by, backup!, context)).toEqual({
       description: ["The backup has 2 files with 0.0 KiB."],
       versions: { ...cluster.images, ...recorded },
+      parts: [],
     });
     expect(cluster.state).toBe("0 2 upgrade");
     await sh(
@@ -145,7 +146,7 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
   });
 
   test("that backup is kept until the next upgrade, which the repair of a failed one is not", async () => {
-    const { sh, backUp, beforeUpgrade, archives } = await upgradeSite();
+    const { cluster, sh, backUp, beforeUpgrade, archives } = await upgradeSite();
     await sh(`for day in 1 2; do
       borg create --timestamp 2020-01-0\${day}T12:00:00 node1::release@page@2020-\${day}Z inspected; done
       borg rename node1::release@page@2020-1Z release@page@2020-1Z@upgrade
@@ -154,7 +155,12 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     await beforeUpgrade({ is_retry: true });
     expect(await archives()).toBe(`release@page@upgrade\n${"release@page\n".repeat(3)}`);
     await beforeUpgrade();
-    expect(await archives()).toBe(`${"release@page\n".repeat(4)}release@page@upgrade\n`);
+    cluster.lease = undefined;
+    await backUp();
+    // The former one is an ordinary backup of 2020 again, and is pruned.
+    expect(await archives()).toBe(
+      `${"release@page\n".repeat(3)}release@page@upgrade\nrelease@page\n`,
+    );
   });
 
   test("`before` stops the upgrade of a release that works, and not the repair of one that does not", async () => {
@@ -168,7 +174,7 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     // Now no container runs at all, and none is waited for.
     cluster.note = null;
     await beforeUpgrade();
-    expect(await archives()).toBe("release@page\nrelease@page@upgrade\n");
+    expect(await archives()).toBe("release@page@upgrade\n".repeat(2));
   });
 
   test("a backup that is not clean stops an upgrade, and the release starts again", async () => {
@@ -247,49 +253,6 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     await backUp();
     expect(await sh("borg list --short node1")).toMatch(/^release@page@2019Z@kept\n/);
   });
-
-  /** With a third volume, on the disk of the host that makes the backups or of another node. */
-  async function withLocalVolume(node: string) {
-    const all = await borgSite();
-    const folder = `${node === "node1" ? "croft-local" : node}/web/far/data`;
-    await all.sh(`mkdir -p croft-local/web ${folder}; echo old >${folder}/table`);
-    all.cluster.volumes["far"] = node;
-    return { ...all, folder };
-  }
-
-  // Broken by: trusting the size and time of a file that was written through a mapped page.
-  test.runIf(has("rsync")).each(["node1", "node2"])(
-    "a local volume on %s is in the same archive, as it was at the stop",
-    async (node) => {
-      const { sh, on, backUp, folder } = await withLocalVolume(node);
-      const write = `f=${folder}/table; touch -r $f time; echo new >$f; touch -r time $f`;
-      on(/^kubectl patch.*"replicas": 0/, async () => void (await sh(write)));
-      await backUp();
-      expect(
-        await sh(
-          "mkdir out; cd out; borg extract ../node1::$(borg list --short ../node1); grep -r . | sort",
-        ),
-      ).toBe(
-        "db/data/table:closed\ndb/data/table:row\nfar/data/table:new\nfiles/data/a b/photo:photo\n",
-      );
-      expect(await sh(`ls -A croft-local; cat ${folder}/table`)).toBe("web\nnew\n");
-    },
-  );
-
-  test.runIf(has("rsync"))(
-    "a local volume that cannot be copied fails the backup before the stop",
-    async () => {
-      const { stops, on, sh, backUp } = await withLocalVolume("node2");
-      await sh("head -c 3M /dev/urandom >node2/web/far/data/large");
-      on(/^df/, () => printing("head\ndisk 9 9 2"));
-      await expect(backUp()).rejects.toThrow(
-        /a copy of far from node2 needs \d MiB .* can spare 2 MiB/,
-      );
-      await sh("rm -r node2/web/far/data");
-      await expect(backUp()).rejects.toThrow("its volume far cannot be copied from node2: rsync: ");
-      expect([stops.count, await sh("ls -A croft-local")]).toEqual([0, "web\n"]);
-    },
-  );
 
   test("a release that does not become ready is no success", async () => {
     const { cluster, sh, backUp, bringBack, lines } = await borgSite();

@@ -6,6 +6,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
 import { has } from "../../support/prerequisites";
 import { borgSite, lastCopy } from "./support/borg-site";
+import { SimulatedBorg } from "./support/simulated-borg";
 import { failing } from "./support/simulated-cluster";
 import { frozen } from "./support/simulated-host";
 
@@ -94,7 +95,7 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
   test("only a rollback starts what an interrupted one has half restored", async () => {
     const { site, cluster, on } = await borgSite();
     await site.upgrade(second);
-    on(/^mv -T files\/restoring/, () => "exit 1");
+    on(/^mv -T .*files\/restoring/, () => "exit 1");
     await expect(site.rollBack()).rejects.toThrow();
     on(/^/);
     await expect(site.upgrade({})).rejects.toThrow("an interrupted rollback has left page stopped");
@@ -168,8 +169,12 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
   test("a backup that stalls names the file, starts the release, frees the Lease and raises the alert", async () => {
     const { site, cluster, host, on, list } = await borgSite();
     const actor = Object.assign(site.actor("backup"), { isImpatient: true });
-    on(/^borg/, ({ line }) =>
-      lastCopy.test(line.join(" ")) ? `exec 3<db/data/table; ${frozen}` : "",
+    // The real one might need more than the three seconds to start.
+    const quick = new SimulatedBorg();
+    on(/^borg/, ({ line, folder }) =>
+      lastCopy.test(line.join(" "))
+        ? `exec 3<db/data/table; ${frozen}`
+        : quick.run(line.slice(1), folder),
     );
     await expect(site.backUp(actor)).rejects.toThrow(
       `\`borg create\` has made no progress for 3 s at ${site.root}/volumes/web/db/data/table`,

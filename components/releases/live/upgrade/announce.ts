@@ -25,7 +25,10 @@ export const needsOldVersion = ({ hooks = [] }: StoredRelease) =>
 export function announce(newest: StoredRelease, from: Versions, declared: Declared): Announcement {
   const { release, upgrade } = declared;
   const isUpgrade = !sameVersions(from, declared.versions);
-  const isBackedUp = isUpgrade && upgrade.backupHost !== false && hasClaims(newest);
+  const isBackedUp =
+    isUpgrade &&
+    upgrade.backupHost !== false &&
+    (hasClaims(newest) || upgrade.savedPaths !== undefined);
   const before = { versions: isUpgrade ? from : versionsIn(newest), values: newest.config ?? {} };
   const hook = needsOldVersion(newest) ? ", and then started again for its pre-upgrade hook" : "";
   const parts = [

@@ -124,7 +124,7 @@ async function prepare(
   if (!isRetry) await beginRecord(cluster, declared, from, progress);
   // Even if the old images return, the data are no longer theirs.
   else if (hasStarted) await writeRecord(cluster, declared, { ...record!, images: "" });
-  if (upgrade.backupHost !== false && hasClaims(newest))
+  if (upgrade.backupHost !== false && (hasClaims(newest) || upgrade.savedPaths))
     await backUp(operation, upgrade.backupHost, declared, { newest, from, isRetry });
   return true;
 }

@@ -26,8 +26,10 @@ export interface UpgradePlan {
   readonly backupHost: HostAccess | false;
   /** Whether to warn of an upgrade without a backup, if the release has volumes. */
   readonly warns: boolean;
-  /** Its writable `path` volumes, which no backup of a release has. */
+  /** Its writable `path` volumes, which a rollback does not restore. */
   readonly paths: readonly string[];
+  /** Those that its backup has. @default absent: none */
+  readonly savedPaths?: readonly string[];
   /** They are asked before and after. */
   readonly webApps: readonly WebAppBackend[];
   /** The control planes. Empty if there is neither a backup nor a web app, and so nothing to record. */

@@ -1,14 +1,19 @@
 import { appendFileSync } from "node:fs";
 import { restore } from "../../../../commands/restore/restore";
 import { backupScript } from "../../../../components/backups/render";
+import { BackupMode } from "../../../../components/backups/schema";
 import type { Call } from "./simulated-host";
 import { SimulatedSite } from "./simulated-site";
 
 /** A SimulatedSite with the real Borg. Like a database, its release writes when it stops. */
-export async function borgSite(before: Record<string, string> = {}) {
+export async function borgSite(
+  before: Record<string, string> = {},
+  modes?: (root: string) => Record<string, BackupMode>,
+) {
   const site = new SimulatedSite(
     { "volumes/web/db/data/table": "row\n", "volumes/web/files/data/a b/photo": "photo" },
     before,
+    modes,
   );
   const { cluster, files: host } = site;
   const user = site.actor("user");
@@ -25,7 +30,12 @@ export async function borgSite(before: Record<string, string> = {}) {
   return {
     ...{ site, cluster, host, sh, lines, context, stops },
     night: () => sh("sh night.sh config.yaml"),
-    archives: async () => (await sh("borg list --short node1")).replace(/@[^@\n]*Z/g, ""),
+    /** Without their times, and without drafts. */
+    archives: async (repository = "node1") =>
+      (await sh(`borg list --short ${repository}`)).replace(
+        /^release@_.*\n|@[^@\n]*Z(@[\da-f]{8})?/gm,
+        "",
+      ),
     backUp: () => site.backUp(user),
     bringBack: (yes = true) => site.restore(user, { yes }),
     list: () =>

@@ -18,16 +18,16 @@ export class SimulatedBorg {
     const option = (name: string) => (args.includes(name) ? args[args.indexOf(name) + 1]! : "");
     const at = args.findIndex((one) => one.includes("::"));
     const [name, rest] = [args[at]?.split("::")[1], args.slice(at + 1)];
-    const matching = this.archives.filter((one) =>
-      one.name.startsWith(option("--glob-archives").slice(0, -1)),
-    );
-    if (action === "delete") this.archives = this.archives.filter((one) => !matching.includes(one));
+    if (action === "delete") {
+      this.archives = this.archives.filter((one) => ![name, ...rest].includes(one.name));
+      return "";
+    }
     if (name === undefined) {
-      if (action !== "list") return "";
-      const archives = matching.map((one) => ({ name: one.name, start: one.name.split("@")[2] }));
-      return printing(
-        args.includes("--json") ? { archives } : archives.map((one) => one.name).join("\n"),
-      );
+      const archives = this.archives.map((one) => ({
+        name: one.name,
+        start: one.name.split("@")[2],
+      }));
+      return action === "list" ? printing({ archives, repository: { id: "0123abcd" } }) : "";
     }
     const archive = this.archives.find((one) => one.name === name);
     if (action === "create") {
@@ -39,7 +39,7 @@ export class SimulatedBorg {
         paths.map((path) => [path, readFileSync(join(folder, path), "utf8")]),
       );
       this.archives.push({ name, comment: option("--comment"), files });
-      return "";
+      return printing({ archive: { stats: { nfiles: paths.length, original_size: 0 } } });
     }
     if (archive === undefined) return failing(`Archive ${name} does not exist`, 2);
     const files = Object.entries(archive.files);
@@ -47,6 +47,8 @@ export class SimulatedBorg {
       return printing({
         archives: [{ comment: archive.comment, stats: { nfiles: files.length, original_size: 0 } }],
       });
+    if (action === "list" && option("--format").includes("{bpath"))
+      return printing("-rw------- 1 0 0 2026-01-01T00:00:00 2026-01-01T00:00:00 'file'");
     if (action === "list") {
       const lines = files.map(([path, text]) =>
         args.includes("--short") ? dirname(path) : `${text.length} ${path}`,
@@ -55,7 +57,9 @@ export class SimulatedBorg {
     }
     if (action === "rename") archive.name = rest[0]!;
     else
-      for (const [path, text] of files.filter(([path]) => dirname(path) === rest[0])) {
+      for (const [path, text] of files.filter(([path]) =>
+        readFileSync(option("--patterns-from"), "utf8").includes(`pp:${dirname(path)}\n`),
+      )) {
         mkdirSync(join(folder, "data"), { recursive: true });
         writeFileSync(join(folder, path.slice(path.indexOf("/"))), text);
       }

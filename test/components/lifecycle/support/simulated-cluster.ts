@@ -110,7 +110,8 @@ export class SimulatedCluster {
     if (!line.includes("chroot"))
       return `cd ${root}/volumes/web/db/data; exec ${command.join(" ")}`;
     if (line.some((one) => one.includes("find_misplaced"))) return `cat ${root}/inspected`;
-    return `exec ${command.slice(2).join(" ").replaceAll(`${root}/croft-local`, `${root}/node2`)}`;
+    const moved = `s,${root}/croft-local,${root}/node2,g; s,${root}/backups,${root}/node2/backups,g`;
+    return `sed -u '${moved}' | ${command.slice(command.indexOf("'/bin/sh'")).join(" ")}`;
   }
 
   private get(what: string): object {
@@ -178,7 +179,13 @@ export class SimulatedCluster {
         { name: "wait--mounts", image: "shell:1" },
         { name: "migrate", image: this.images.migrate },
       ],
-      containers: [{ name: "db", image: this.images.db, volumeMounts: [{ name: "db" }] }],
+      containers: [
+        {
+          name: "db",
+          image: this.images.db,
+          volumeMounts: [{ name: "db", mountPath: "/var/lib/mysql" }],
+        },
+      ],
       volumes: Object.entries(this.volumes).map(([name, host]) =>
         host
           ? {

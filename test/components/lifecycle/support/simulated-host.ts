@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
@@ -35,6 +36,9 @@ const shim = `answer=$({ printf '%s\\0' "$ACTOR" "$(pwd)" "\${0##*/}" "$@"; case
   ${realPath} curl -qsS --noproxy '*' --unix-socket "$host/socket" --data-binary @- http://test/) || exit
 eval "$answer"`;
 
+/** The unit stays in its actor's process group, so the two are killed together. */
+const systemdRun = 'until [ "$1" = /bin/sh ]; do shift; done; "$@" >/dev/null 2>&1 8>&- &';
+
 /** Shell text that runs the real command. */
 const real = `${realPath} exec "\${0##*/}" "$@"`;
 
@@ -55,7 +59,13 @@ export class SimulatedHost {
     const shims = ["kubectl", "borg", "mv", "df", "crictl", "systemctl"].map(
       (name) => [name, shim] as const,
     );
-    const commands = { ...Object.fromEntries(shims), borgmatic: ":", sync: ":", curl: "echo ok" };
+    const commands = {
+      ...Object.fromEntries(shims),
+      "systemd-run": systemdRun,
+      borgmatic: ":",
+      sync: ":",
+      curl: "echo ok",
+    };
     const own = {
       "own/member": "digest",
       "borgmatic/passphrase": "word",
@@ -159,6 +169,13 @@ export class Actor implements Session {
     return answer;
   }
 
+  /** With the Python package, a script is too long for an argument. */
+  private scriptFile(text: string): string {
+    const name = `scripts/${randomUUID()}`;
+    this.files.write(name, text);
+    return `${this.files.folder}/${name}`;
+  }
+
   private async play(
     script: Script,
     { stdin = "", onProgress = this.progress }: RunOptions,
@@ -172,7 +189,10 @@ export class Actor implements Session {
       LC_ALL: "C",
       ACTOR: String(this.id),
     };
-    const child = spawn("sh", ["-c", adapted(renderRun(script))], { env, detached: true });
+    const child = spawn("sh", [this.scriptFile(adapted(renderRun(script)))], {
+      env,
+      detached: true,
+    });
     this.groups.add(child.pid!);
     // A simulated pod is ready at once or never.
     child.stdin

@@ -2,9 +2,10 @@ import { setTimeout as pause } from "node:timers/promises";
 import { backUpRelease } from "../../../../commands/backup/release";
 import { move } from "../../../../commands/move/move";
 import { checkVersions } from "../../../../commands/move/prepare";
-import { restoreRelease } from "../../../../commands/restore/release";
+import { restore } from "../../../../commands/restore/restore";
 import { rollback } from "../../../../commands/rollback/rollback";
 import { releasesScriptPath } from "../../../../components/backups/live/places";
+import { BackupMode } from "../../../../components/backups/schema";
 import { planContainers } from "../../../../components/releases/containers/containers";
 import { beginUpgrade } from "../../../../components/releases/live/upgrade/begin";
 import { finishUpgrade } from "../../../../components/releases/live/upgrade/finish";
@@ -35,10 +36,11 @@ const valuesOf = ({ db, migrate }: Images) => ({
 export class SimulatedSite extends SimulatedHost {
   private stackLock: Actor | undefined;
 
-  /** @param before the commands of the release's backup */
+  /** @param before the commands of the release's backup @param modes of its volumes */
   constructor(
     files: Readonly<Record<string, string>>,
     private readonly before: Record<string, string> = {},
+    private readonly modes: (root: string) => Record<string, BackupMode> = () => ({}),
   ) {
     super(files);
     this.cluster.revisions.push({ values: valuesOf(this.cluster.images), status: "deployed" });
@@ -54,6 +56,7 @@ export class SimulatedSite extends SimulatedHost {
     const volumes = {
       "/db": { size: "1Gi", name: "db", ...(isLocal && { local: true }) },
       "/files": { size: "1Gi", name: "files" },
+      ...(`${root}/films` in this.modes(root) && { "/films": { path: `${root}/films` } }),
     };
     const programs = planContainers({
       db: { image: images.db, host: "node1", volumes },
@@ -68,7 +71,7 @@ export class SimulatedSite extends SimulatedHost {
         to: { host: "node1", folder: root },
         folders: ["/etc"],
         keep: { daily: 1, weekly: 0, monthly: 0 },
-        releases: [{ name: "page", before }],
+        releases: [{ name: "page", before, volumes: this.modes(root) }],
       },
     });
   }
@@ -87,7 +90,10 @@ export class SimulatedSite extends SimulatedHost {
   }
 
   restore(actor = this.actor("restore"), more: object = {}) {
-    return restoreRelease({ stack, release: "page", yes: true, ...more }, this.context(actor));
+    return restore(
+      { cluster: false, stack, release: "page", yes: true, ...more },
+      this.context(actor),
+    );
   }
 
   rollBack(actor = this.actor("rollback")) {

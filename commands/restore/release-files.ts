@@ -1,0 +1,44 @@
+import { posix } from "node:path";
+import { chosen } from "../../components/lifecycle/data/archives";
+import { filesOf, openBackup, select } from "../../components/lifecycle/data/contents";
+import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
+import { backupsOfRelease } from "../../components/lifecycle/data/repositories";
+import { unpackElsewhere } from "../../components/lifecycle/data/restore";
+import { size } from "../../components/units";
+import type { SiteContext } from "../site";
+import type { ReleaseArgs } from "./release";
+
+async function open(args: ReleaseArgs, context: SiteContext) {
+  const release = releaseNamed(context.site, args.release);
+  return openBackup(
+    chosen(release.name, await backupsOfRelease(release, args, context), args.at),
+    context,
+  );
+}
+
+/** Prints the files of a release's backup. @throws UsageError */
+export async function listFiles(args: ReleaseArgs, context: SiteContext): Promise<boolean> {
+  const backup = await open(args, context);
+  context.say(`The backup of ${backup.time} has:`);
+  for (const one of args.path === undefined ? backup.volumes.map(({ name }) => name) : [args.path])
+    for (const { bytes, time, path } of await filesOf(await select(backup, one, context), context))
+      context.say(
+        `${size(bytes).padStart(8)}  ${time}  ${/\p{Cc}/u.test(path) ? JSON.stringify(path) : path}`,
+      );
+  return true;
+}
+
+/** Copies a part of a backup into a folder. This needs no cluster, and replaces nothing. @throws UsageError */
+export async function restoreElsewhere(
+  args: ReleaseArgs & { path: string; to: string },
+  context: SiteContext,
+): Promise<boolean> {
+  const { say } = context;
+  const backup = await open(args, context);
+  const selection = await select(backup, args.path, context);
+  const target = `${args.to}/${posix.basename(args.path)}`;
+  for (const line of backup.description) say(line);
+  await unpackElsewhere(selection, target, context);
+  say(`${args.path} of ${backup.time} is restored to ${selection.by.host.name}:${target}.`);
+  return true;
+}

@@ -1,0 +1,72 @@
+"""Runs Borg on one repository. "All about JSON" in Borg's manual describes its events."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import deque
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from .errors import Failure, RepositoryLocked
+from .process import Runner
+
+WARNING = 1
+
+
+@dataclass(frozen=True)
+class Borg:
+    repository: str
+    runner: Runner
+    lock_wait: int
+
+    def location(self, archive: str) -> str:
+        return f"{self.repository}::{archive}"
+
+    def run(
+        self,
+        action: str,
+        *arguments: str,
+        folder: str = "/",
+        cache: str = "",
+        accepts: Callable[[str], bool] | None = None,
+        on_line: Callable[[str], None] | None = None,
+        on_event: Callable[[dict[str, Any]], None] = lambda _: None,
+    ) -> list[str]:
+        """`cache` names the files cache. A warning is a failure, unless `accepts` says otherwise."""
+        messages: deque[str] = deque(maxlen=40)
+        refused: deque[str] = deque(maxlen=3)
+
+        def take(line: str) -> None:
+            try:
+                event = json.loads(line)
+                level = event.get("levelname")
+            except (ValueError, AttributeError):
+                return messages.append(line)
+            if level in (None, "INFO"):
+                return on_event(event)
+            messages.append(event["message"])
+            # What SSH prints, such as a banner, does not change the exit code.
+            if accepts and not event["message"].startswith("Remote: ") and not accepts(event["message"]):
+                refused.append(event["message"])
+
+        command = ["env", "-C", folder, "borg", action, "--lock-wait", str(self.lock_wait), "--log-json", *arguments]
+        env = {"BORG_FILES_CACHE_SUFFIX": cache or "none", "PYTHONUTF8": "1"}
+        result = self.runner.run(f"`borg {action}`", command, env, on_line, take)
+        if result.code == 0 or (result.code == WARNING and accepts and messages and not refused):
+            return result.lines
+        raise self.failure(action, result.code, "\n".join(refused if result.code == WARNING and refused else messages))
+
+    def failure(self, action: str, code: int, output: str) -> Failure:
+        if re.search(r"acquire the lock.*\(timeout\)", output):
+            return RepositoryLocked(
+                f"{self.repository} is locked by another backup, check or copy; try again when it has ended"
+            )
+        if re.search("No space left on device|Insufficient free space|quota.*exceeded", output):
+            where = "that it writes to" if action == "extract" else f"of {self.repository}, or that of Borg's cache,"
+            return Failure(f"`borg {action}` has failed: the disk {where} is full; make room, and run this again")
+        # A stack trace follows the message.
+        message = re.split(r"^(?:Traceback|Platform:)", output, flags=re.MULTILINE)[0].splitlines()[-3:]
+        cause = re.findall(r"^[\w.]*Error: .*", output, re.MULTILINE)[-1:]
+        return Failure(f"`borg {action}` has failed: {' '.join(cause or message) or f'exit code {code}'}")

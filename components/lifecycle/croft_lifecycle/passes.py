@@ -1,0 +1,96 @@
+"""Borg's passes over the parts of one backup."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterable
+from contextlib import suppress
+from datetime import datetime, timezone
+from urllib.parse import quote
+
+from .archives import Archives
+from .errors import Failure
+from .progress import Meter
+from .sources import Part
+
+
+def now() -> str:
+    return datetime.now(timezone.utc).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+
+
+class Passes:
+    def __init__(self, parts: list[Part], archives: Archives) -> None:
+        self.parts, self.archives = parts, archives
+        self.sizes: dict[str, int] = {}
+        self.began: dict[str, int] = {}
+        self.time = self.main_name = ""
+        # A warning about a file that the backup lacks.
+        self.unreadable = ""
+
+    def new_parts(self) -> list[Part]:
+        """Those that no backup has yet."""
+        archives = self.archives
+
+        def has(part: Part, time: str) -> bool:
+            return not part.key or archives.part_name(part.key, time) in part.repository.archives
+
+        return [part for part in self.parts if not any(has(part, time) for time in archives.times())]
+
+    def draft(self, parts: Iterable[Part]) -> None:
+        """Stores most of the data beforehand. The databases come last, so that little changes until the stop."""
+        for part in sorted(parts, key=lambda one: one.needs_stop):
+            if part.volumes:
+                self.began[part.key] = int(time.time())
+                self.create(part, f"{self.archives.drafts}running@{now()}", "", in_stop=False)
+
+    def begin_final(self, suffix: str | None) -> None:
+        """With a suffix, the main archive gets its final name at once, and so must be created last."""
+        self.time = now()
+        draft = f"{self.archives.drafts}still@{self.time}"
+        self.main_name = draft if suffix is None else self.archives.series + self.time + suffix
+
+    def final(self, parts: Iterable[Part], comment: list[str], in_stop: bool) -> None:
+        for part in parts:
+            if in_stop and part.still:
+                part.repository.copier.mark_recent([f"{part.folder}/{one}" for one in part.still], self.began[part.key])
+            text = "" if part.key else "\n".join([*comment, *map(self.describe, self.parts[:-1])])
+            self.unreadable = self.create(part, self.name_of(part), text, in_stop) or self.unreadable
+
+    def name_of(self, part: Part) -> str:
+        return self.archives.part_name(part.key, self.time) if part.key else self.main_name
+
+    def describe(self, part: Part) -> str:
+        """For components/backups/live/archive-comment.ts."""
+        mode = "stopped" if part.needs_stop else "live"
+        return (
+            f"part {quote(part.volumes[0])} {mode} {part.repository.host} {self.name_of(part)} {quote(part.paths[0])}"
+        )
+
+    def cache_of(self, part: Part) -> str:
+        """Borg loads and saves a files cache whole, so the one that is used during the stop has never seen a library."""
+        release = self.archives.release
+        return release if len(self.parts) == 1 else f"{release}_{part.key}"
+
+    def create(self, part: Part, name: str, comment: str, in_stop: bool) -> str:
+        meter = self.archives.repositories.meter = Meter(", ".join(part.volumes))
+        changing = [path for path in part.paths if not (in_stop and path in part.still)]
+        copier = part.repository.copier
+        created = copier.create(name, part.folder, part.paths, changing, self.cache_of(part), comment, in_stop)
+        part.repository.archives.append(name)
+        if part.volumes and not in_stop:
+            meter.files, meter.bytes = created["files"], created["bytes"]
+            meter.show()
+            is_alone = len(part.volumes) == 1
+            self.sizes.update({part.volumes[0]: created["bytes"]} if is_alone else self.archives.measure(name))
+        return created["unreadable"]
+
+    def publish(self) -> None:
+        if self.main_name.startswith(self.archives.drafts):
+            self.archives.rename(self.main_name, self.archives.series + self.time)
+        self.archives.note_sizes(self.sizes)
+
+    def withdraw(self) -> None:
+        """Deletes a main archive that has its final name, and has turned out to be inconsistent. It need not exist."""
+        if self.main_name.startswith(self.archives.series):
+            with suppress(Failure):
+                self.archives.main.copier.delete([self.main_name])

@@ -1,0 +1,97 @@
+import { shown } from "../../../inventory/one-line";
+import { UsageError } from "../../../inventory/usage-error";
+import { isWithin } from "../../../inventory/validate/mounts";
+import { accessOf } from "../../../provider/access";
+import { rows } from "../../../provider/text";
+import { type ArchivedVolume, mainRepository } from "../../backups/live/archive-comment";
+import type { DataContext } from "../context";
+import { runWatched } from "../watchdog";
+import { archiveScript, inspectArchive, type Reader } from "./archives";
+import { type Kept, readerOfPart } from "./repositories";
+
+/** A volume of a backup, or a folder or file in it, and the host that reads it. */
+export interface Selection extends ArchivedVolume {
+  readonly by: Reader;
+  /** Below the volume, with a leading slash. Empty for all of it. */
+  readonly selected: string;
+  readonly isFile: boolean;
+}
+
+/** Whether a volume is a `path`. */
+export const isHostPath = ({ name }: { readonly name: string }) => name.startsWith("/");
+
+async function read(
+  { host, repository }: Reader,
+  step: string,
+  vars: Readonly<Record<string, string>>,
+  context: DataContext,
+): Promise<string> {
+  const script = { text: archiveScript(step), vars: { repository, ...vars } };
+  return (await runWatched(context, accessOf(host), "reading the backup", script)).stdout;
+}
+
+/** A backup of a release, with its volumes in name order. */
+export type OpenBackup = Awaited<ReturnType<typeof openBackup>>;
+
+export async function openBackup(backup: Kept, context: DataContext) {
+  const { by, name: archive } = backup;
+  const { parts, ...facts } = await inspectArchive(by, backup, context);
+  const own = rows(await read(by, "claims_in_archive", { archive }, context)).map(
+    (root): ArchivedVolume => ({
+      name: root.split("/")[0]!,
+      isLive: false,
+      owner: mainRepository,
+      archive,
+      root,
+    }),
+  );
+  const volumes = [...own, ...parts].sort((a, b) => (a.name < b.name ? -1 : 1));
+  return { ...backup, ...facts, volumes };
+}
+
+/** @param path "VOLUME", "VOLUME/FILE", or the same for a `path` @throws UsageError if the backup lacks it */
+export async function select(
+  backup: OpenBackup,
+  path: string,
+  context: DataContext,
+): Promise<Selection> {
+  const lacks = `the backup of ${backup.time} has no ${shown(path)}`;
+  const volume = backup.volumes.findLast(({ name }) => isWithin(path, name));
+  if (volume === undefined)
+    throw new UsageError(
+      `${lacks}; begin with one of its volumes: ${backup.volumes.map(({ name }) => name).join(", ")}`,
+    );
+  const { owner, archive, root, name } = volume;
+  const by = owner === mainRepository ? backup.by : await readerOfPart(volume, context);
+  const selected = path.slice(name.length);
+  const type =
+    selected === ""
+      ? "d"
+      : await read(by, "print_type", { archive, path: root + selected }, context);
+  if (type === "")
+    throw new UsageError(
+      `${lacks}; \`${name} --list\` shows what it has, and --at takes an earlier backup`,
+    );
+  return { ...volume, by, selected, isFile: type !== "d" };
+}
+
+/** Without its folders, in the order of their paths. */
+export async function filesOf(
+  { by, archive, name, root, selected }: Selection,
+  context: DataContext,
+) {
+  const listed = await read(by, "list_entries", { archive, path: root + selected }, context);
+  return listed
+    .split("\0")
+    .flatMap((entry) => {
+      const [, bytes, day, clock, path] = /^[^d] (\d+) (\S+)T(\S{8})\S* (.*)$/s.exec(entry) ?? [];
+      return path === undefined
+        ? []
+        : { path: name + path.slice(root.length), bytes: Number(bytes), time: `${day} ${clock}` };
+    })
+    .sort((a, b) => (a.path < b.path ? -1 : 1));
+}
+
+/** The text of a file beside the volumes of a backup; empty if it has none. */
+export const fileIn = ({ by, name }: Kept, file: string, context: DataContext) =>
+  read(by, "print_file", { archive: name, file }, context);
