@@ -9,7 +9,6 @@ import {
 import { mirror, routeBetween } from "../../components/lifecycle/data/rsync";
 import { type LeasedRelease, withLease } from "../../components/lifecycle/data/with-lease";
 import { runWatched } from "../../components/lifecycle/watchdog";
-import { counted, size } from "../../components/units";
 import {
   folderConstants,
   type Location,
@@ -168,15 +167,14 @@ async function requireRoom(copies: readonly Copy[], context: Context): Promise<v
 
 /** @returns whether no file has vanished meanwhile */
 async function copyData({ claim, from, to }: Copy, pool: Pool, context: Context) {
-  const { site, say } = context;
+  const { site } = context;
   const { host, parent } = placeAt(site, to, claim);
   const route = routeBetween(
     placeAt(site, from, claim),
     { host, folder: `${parent}/incoming` },
     pool,
   );
-  const { files, bytes, complete } = await mirror(route, context);
-  say(`  Copied ${counted(files, "file")} of ${size(bytes)}.`);
+  const { complete } = await mirror(route, context, claim.split("/")[1]);
   return complete;
 }
 

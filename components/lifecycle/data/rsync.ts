@@ -6,7 +6,7 @@ import { accessOf } from "../../../provider/access";
 import { quote, shellScripts } from "../../../provider/shell-file";
 import type { Pool } from "../../../provider/ssh/pool";
 import { rows } from "../../../provider/text";
-import { size } from "../../units";
+import { counted, size } from "../../units";
 import { folderConstants } from "../../volumes/live/folders";
 import type { DataContext } from "../context";
 import { stalledCode, watched } from "../watchdog";
@@ -135,23 +135,31 @@ export async function rsync(
   throw new Error(`copying to ${host.name}: ${why}`);
 }
 
-/** Makes the destination a mirror of the source, and shows the progress. */
-export async function mirror(route: Route, { say, session }: Omit<DataContext, "site">) {
-  let [bytes, files, shown] = [0, 0, 0];
+/** Makes the destination a mirror of the source, and shows the progress under the volume's name. */
+export async function mirror(
+  route: Route,
+  { say, session }: Omit<DataContext, "site">,
+  name = route.to.claim ?? route.to.folder,
+) {
+  let [bytes, files] = [0, 0];
+  const began = performance.now();
+  const show = () => {
+    const rate = (1000 * bytes) / (performance.now() - began);
+    say(`  ${name}: ${counted(files, "file")}, ${size(bytes)}, ${size(rate)}/s`);
+  };
+  // By the clock, since rsync prints nothing while it compares a large tree.
+  const timer = setInterval(show, PROGRESS_MILLISECONDS);
   const complete = await rsync(
     route,
     "copy_changes",
     (line) => {
-      const [, done, percent, count] = /^ *(\d+) +(\d+)% (?:.*xfr#(\d+))?/.exec(line) ?? [];
+      const [, done, count] = /^ *(\d+) +\d+% (?:.*xfr#(\d+))?/.exec(line) ?? [];
       if (done === undefined) return false;
       [bytes, files] = [Number(done), Number(count ?? files)];
-      if (bytes > 0 && Date.now() - shown >= PROGRESS_MILLISECONDS) {
-        shown = Date.now();
-        say(`  ${size(bytes)}, ${percent} %`);
-      }
       return true;
     },
     session.signal,
-  );
+  ).finally(() => clearInterval(timer));
+  show();
   return { bytes, files, complete };
 }

@@ -126,7 +126,9 @@ describe.runIf(has("sshd"))("copying", () => {
     expect(await run(`${host}:${folder}`)).toBe(true);
     expect(listing("solo", volume)).toBe(listing(host, folder));
     expect(on("solo", `stat -c %a ${volume}/..`)).toBe("700\n");
-    expect(said).toContainEqual(expect.stringMatching(/^ {2}[\d.]+ .iB, \d+ %$/));
+    expect(said).toContainEqual(
+      expect.stringMatching(/^ {2}.+: [1-9]\d* files?, [\d.]+ .iB, [\d.]+ .iB\/s$/),
+    );
     expect(asked).toEqual(["stop", "start"]);
 
     // The same size in the same second.

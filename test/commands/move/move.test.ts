@@ -136,6 +136,9 @@ describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
         "touch -r data/table time; echo new >data/table; touch -r time data/table; rm time";
       before = (step) => step === "stop" && sh(from, write);
       expect(await run(to)).toBe(true);
+      expect(said).toContainEqual(
+        expect.stringMatching(/^ {2}db-data: 1 file, 0.0 KiB, [\d.]+ KiB\/s$/),
+      );
       expect(await sh(to, "ls; stat -c %a .; cat data/twin")).toBe("data\n700\nnew\n");
       expect(await listing(to)).toBe(await listing(from, "before-move-*"));
       expect(await sh(from, "ls")).toMatch(/^before-move-\S+\n$/);
