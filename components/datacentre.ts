@@ -39,6 +39,8 @@ import { objectsUrl } from "./storage/objects";
 import { upsPasswordFaults, UpsShutdown } from "./ups/ups-shutdown";
 import { lockFaults } from "./validate-lock";
 import { hasVolumes } from "./volumes/plan";
+import { recordsSizes } from "./volumes/sizes/plan";
+import { VolumeSizes } from "./volumes/sizes/volume-sizes";
 import { Volumes } from "./volumes/volumes";
 import { userPasswordFaults } from "./web/login";
 import { dnsVariableFaults } from "./web/plan";
@@ -150,6 +152,9 @@ export class Datacentre extends pulumi.ComponentResource {
       const args = { site, artifacts, provider, standsOn };
       volumes = new Volumes("volumes", args, within);
     }
+
+    const measuring = Object.values(hosts).filter(({ host }) => recordsSizes(site, host));
+    if (measuring.length > 0) new VolumeSizes("volume-sizes", { hosts: measuring }, within);
 
     const addresses =
       kubernetes &&

@@ -2,24 +2,12 @@
 
 . ../../components/backups/live/bucket.sh
 . ../../components/releases/live/misplaced.sh
+. ../../components/volumes/sizes/sizes.sh
 . ../../provider/systemd.sh
 . ../../provider/waiting.sh
 
-# Prints "BYTES<tab>FOLDER" for each folder on stdin whose size is known within two seconds. CephFS keeps the sums itself.
-folder_sizes() {
-  while IFS= read -r folder; do
-    [ -n "$folder" ] || continue
-    {
-      bytes=$(timeout 2 stat -f -c %T "$folder" | grep -qE '^(ceph|fuse)' &&
-        timeout 2 python3 -Sc 'import os, sys; print(int(os.getxattr(sys.argv[1], "ceph.dir.rbytes")))' "$folder") ||
-        bytes=$(timeout 2 du -sxb "$folder" | cut -f 1)
-      [ -z "$bytes" ] || printf '%s\t%s\n' "$bytes" "$folder"
-    } </dev/null &
-  done 2>/dev/null
-}
-
-# Fact `claims`: "NAMESPACE/NAME used" or "NAMESPACE/NAME released" for each folder in $directory. Fact `sizes`: of their data,
-# except of those whose backups of $releases say it already.
+# Fact `claims`: "NAMESPACE/NAME used" or "NAMESPACE/NAME released" for each folder in $directory. Fact `leftovers`: what restores
+# and moves have left there. Fact `sizes`: of both.
 report_claims() {
   within "$TIMEOUT" test -d "$directory" || return 0
   claims=$(for data in "$directory"/*/*/data; do
@@ -27,17 +15,25 @@ report_claims() {
     [ -d "$data" ] || continue
     if [ -e "$claim/released" ]; then echo "${claim#"$directory"/} released"; else echo "${claim#"$directory"/} used"; fi
   done)
-  known=$(for release in $releases; do cat "$SIZES_FOLDER/$RELEASE_SERIES$release"; done 2>/dev/null | awk '{ print $1 " used" }')
+  leftovers=$(leftovers_in "$directory"/*/*)
   fact claims "$claims"
-  printf '%s\n' "$claims" | grep -vxF -e "$known" | while read -r claim _; do echo "$directory/$claim/data"; done |
-    folder_sizes | factf sizes
+  fact leftovers "$leftovers"
+  printf '%s\n' "$directory"/*/*/data "$leftovers" | folder_sizes | factf sizes
 }
+
+report_leftovers() {
+  leftovers=$(within "$TIMEOUT" leftovers_of_paths) || return 0
+  fact leftovers "$leftovers"
+  printf '%s\n' "$leftovers" | folder_sizes | factf sizes
+}
+
+report_claim_sizes() { claim_sizes | factf declared; }
 
 report_paths() { printf '%s\n' "$folders" | folder_sizes | factf sizes; }
 
 report_misplaced() { find_misplaced 2>/dev/null | factf misplaced; }
 
-# Facts `sizes:NAME` and `problem:RELEASE` are the notes of the backups. A release of $releases whose backups are older than such
+# Facts `sizes:NAME`, `downtime:RELEASE` and `problem:RELEASE` are the notes of the backups. A release of $releases whose backups are older than such
 # notes has the fact `cached:RELEASE`. Before the first backup, `sizes` has those of $folders. The others are the notes of drills.
 report_backups() {
   [ ! -f "$BACKUP_HOME/repository" ] || fact since "$(stat -c %Y "$BACKUP_HOME/repository")"
@@ -47,6 +43,7 @@ report_backups() {
   for note in "$SIZES_FOLDER"/*; do [ ! -f "$note" ] || factf "sizes:${note##*/}" <"$note"; done
   for release in $releases; do
     [ ! -f "$PROBLEMS_FOLDER/$release" ] || factf "problem:$release" <"$PROBLEMS_FOLDER/$release"
+    [ ! -f "$BACKUP_HOME/downtime/$release" ] || factf "downtime:$release" <"$BACKUP_HOME/downtime/$release"
     drill=$DRILLS_FOLDER/$release
     [ ! -f "$drill" ] || fact "drilled:$release" "$(stat -c %Y "$drill")"
     [ ! -f "$drill.failed" ] || factf "drill_failed:$release" <"$drill.failed"

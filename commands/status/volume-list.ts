@@ -1,5 +1,8 @@
+import { unescape } from "node:querystring";
 import { releaseSeries } from "../../components/backups/live/places";
 import { planReleaseBackups } from "../../components/backups/plan-releases";
+import type { BackupMode } from "../../components/backups/schema";
+import { declaredMode } from "../../components/backups/volume-modes";
 import { clusterObjects } from "../../components/health/cluster-objects";
 import { askedFor, type Survey } from "../../components/health/topic";
 import { isInFolders, pathVolumes } from "../../components/lifecycle/data/coverage";
@@ -17,6 +20,10 @@ export interface Volume {
   /** "NAMESPACE/NAME" of a claim, or the folder of a `path`. */
   readonly name: string;
   readonly isClaim: boolean;
+  /** As the inventory has it. @default absent: it is a claim */
+  readonly path?: string;
+  /** What the `volumes` of its release's backup say about it. */
+  readonly mode: BackupMode | undefined;
   /** The node that has it. @default absent: it is not a local volume */
   readonly host?: string;
   /** Whether it is an unused copy of a volume that the inventory declares in another place. */
@@ -50,7 +57,8 @@ export function parseSizeNote(note: string | undefined) {
   return rows(note)
     .map(words)
     .map(([part = "", bytes, expected]) => ({
-      part,
+      // A path is URL-encoded.
+      part: unescape(part),
       bytes: Number(bytes),
       expected: Number(expected),
     }));
@@ -64,10 +72,10 @@ export function releaseBackupFacts(survey: Survey) {
 
 /** All volumes that the hosts have reported. */
 export function listVolumes(survey: Survey): Volume[] {
-  const paths = pathVolumes(survey.site).map(({ release, host, folder, covered }) => {
+  const paths = pathVolumes(survey.site).map(({ host, folder, ...rest }) => {
     const sizes = askedFor(survey, "paths").find((one) => one.host === host)?.facts["sizes"];
     const bytes = parseSizes(sizes).get(folder);
-    return { name: `${host.name}:${folder}`, isClaim: false, release, used: true, covered, bytes };
+    return { name: `${host.name}:${folder}`, isClaim: false, used: true, bytes, ...rest };
   });
   return [...listClaims(survey), ...listLocal(survey), ...paths];
 }
@@ -89,10 +97,11 @@ function listLocal(survey: Survey): Volume[] {
       const release = its?.location === host ? its.release : undefined;
       const noted = parseSizeNote(release && notes[`sizes:${releaseSeries}${release.name}`]);
       const isBackedUp = site.backups?.releases?.some((one) => one.name === release?.name);
+      const mode = release && declaredMode(site, release.name, name.split("/")[1]!);
       return {
-        ...{ name, isClaim: true, host, release, used: release !== undefined },
+        ...{ name, isClaim: true, host, release, mode, used: release !== undefined },
         elsewhere: its !== undefined && release === undefined,
-        covered: isBackedUp === true || isInFolders(site, localFolder(name)),
+        covered: (isBackedUp === true && mode !== "none") || isInFolders(site, localFolder(name)),
         bytes:
           parseSizes(facts["sizes"]).get(localFolder(name)) ??
           noted.find(({ part }) => part === name)?.bytes,
@@ -138,15 +147,18 @@ function listClaims(survey: Survey): Volume[] {
       const isRendered = claims
         ? Object.values(claims).flat().includes(claim)
         : noteOf(chart).length === 0;
-      return isRendered || noteOf(chart).some(({ part }) => part === name);
+      const isNamed = declaredMode(site, chart.name, claim) !== undefined;
+      return isRendered || isNamed || noteOf(chart).some(({ part }) => part === name);
     };
     const owner =
       near.find((one) => volumesOf(site, one).some((volume) => volume.claim === claim)) ??
       charts.find((chart) => backedUp.includes(chart) && isOf(chart));
     const release =
       owner ?? charts.find((chart) => charts.length === 1 && !backedUp.includes(chart));
+    const mode = owner && declaredMode(site, owner.name, claim);
     return {
       name,
+      mode,
       isClaim: true,
       release: used ? release : undefined,
       used: used && !(isLocal && isMissing),
@@ -157,7 +169,7 @@ function listClaims(survey: Survey): Volume[] {
           ? "is being deleted"
           : undefined,
       covered:
-        (owner !== undefined && backedUp.includes(owner)) ||
+        (owner !== undefined && backedUp.includes(owner) && mode !== "none") ||
         isInFolders(site, folder, placeOfClaim(site, namespace, claim).folder),
       bytes: sizes.get(folder) ?? backedUp.flatMap(noteOf).find(({ part }) => part === name)?.bytes,
     };

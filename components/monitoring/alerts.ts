@@ -2,7 +2,7 @@ import { stringify } from "yaml";
 import type { Site } from "../../inventory/site";
 import { scheduledJobs } from "../releases/containers/jobs";
 import { graceSeconds } from "../releases/containers/schedule";
-import { claimsVolumes } from "../volumes/plan";
+import { claimsVolumes, hasVolumes } from "../volumes/plan";
 import { type Alert, heartbeatAlert } from "./alerts-schema";
 import { scrapedContainers } from "./targets";
 import { upsAlerts } from "./ups";
@@ -118,6 +118,21 @@ const lifecycleAlerts: Readonly<Record<string, Alert>> = {
   },
 };
 
+/** Not from a host that has stopped measuring, whose last metrics stay. */
+const measured = (metric: string) =>
+  `max by (volume, location) (${metric} and on (instance) (time() - croft_volumes_measured_seconds < 6 * 3600))`;
+
+const volumeAlerts: Readonly<Record<string, Alert>> = {
+  VolumeAboveSize: {
+    expr: `${measured("croft_volume_used_bytes")} > ${measured("croft_volume_declared_bytes")}`,
+    for: "5m",
+    summary:
+      "The volume {{ $labels.volume }} has {{ humanize1024 $value }}B, more than its declared size",
+    description:
+      "Delete what it does not need, or raise its size as `npx croft status` says. Volumes are measured every hour.",
+  },
+};
+
 const jobAlerts: Readonly<Record<string, Alert>> = {
   JobFailed: {
     expr: "max by (namespace, cronjob) (croft_job_failed) > 0",
@@ -167,6 +182,7 @@ export function renderAlerts(site: Site): string {
     ...(site.ups && upsAlerts),
     ...(site.backups?.copyTo && copyAlerts),
     ...(hasData && lifecycleAlerts),
+    ...(hasVolumes(site) && volumeAlerts),
   });
 }
 

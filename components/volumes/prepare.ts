@@ -2,10 +2,11 @@ import { type Host, isNode, type Site } from "../../inventory/site";
 import type { Preparation, PreparationOf } from "../layer";
 import { sharedFilesOf } from "../shared-files";
 import { claimsVolumes, hasVolumes } from "./plan";
+import { renderSizesFiles } from "./sizes/render";
 
 export const prepareVolumes: PreparationOf = (site, host) => ({
   ...copying(site, host),
-  ...mountPointGuard(site, host),
+  files: { ...mountPointGuard(site, host), ...renderSizesFiles(site, host) },
 });
 
 /** Moves and the backups of local volumes need rsync. The first move comes before the `pulumi up` that could install it. */
@@ -22,8 +23,8 @@ function copying(site: Site, host: Host): Preparation {
  *
  * @see tmpfiles.d(5), type h; chattr(1), attribute i
  */
-function mountPointGuard(site: Site, host: Host): Preparation {
+function mountPointGuard(site: Site, host: Host): Record<string, string> {
   const [shared] = sharedFilesOf(site);
   if (!hasVolumes(site) || shared === undefined || shared.onDemand || !isNode(host)) return {};
-  return { files: { "/etc/tmpfiles.d/croft-volumes.conf": `h ${shared.mountPoint} - - - - +i\n` } };
+  return { "/etc/tmpfiles.d/croft-volumes.conf": `h ${shared.mountPoint} - - - - +i\n` };
 }

@@ -183,3 +183,37 @@ test("a container that is ready again after a kill for memory is reported", asyn
       ),
     ]);
 });
+
+test("a volume above its size is reported until its size is raised, and leftovers are listed", async () => {
+  const onNode = (text: string) => data.site.on("node1", text);
+  const [folder, metrics] = [
+    "/srv/croft/volumes/tape/tape-data",
+    "/var/lib/prometheus/node-exporter",
+  ];
+  const sized = (size: string) => (document: Inventory) =>
+    document.setIn(["releases", "tape"], { ...shellRelease(":"), volumes: { "/data": size } });
+  edit(sized("2Mi"));
+  await data.site.up();
+  await data.inPod("tape", "head -c 20971520 /dev/zero >/data/recording");
+  expect(await data.attention(/^volume tape\//)).toEqual([
+    expect.stringMatching(/^has 20 MiB, more than its declared size of 2.0 MiB/),
+  ]);
+
+  data.edit(sized("1Gi"));
+  await data.site.up();
+  const left = `${folder}/before-restore-2026-01-02T03.04.05`;
+  // What is added after the measurement would only show if the status walked this tree.
+  await onNode(`set -e; mkdir -p ${left} ${metrics}; cd ${left}; seq 11000 | xargs touch; truncate -s 3G 1
+    systemctl is-active croft-volume-sizes.timer; systemctl start croft-volume-sizes; truncate -s 1G 2`);
+  const { notes, problems } = await statusOf(data.site);
+  expect(problems.filter((one) => one.startsWith("volume tape/"))).toEqual([]);
+  expect(notes).toContainEqual(
+    expect.objectContaining({
+      subject: `leftover node1:${left}`,
+      problem: "holds data from before a restore (3.0 GiB)",
+    }),
+  );
+  expect(await onNode(`grep tape/tape-data ${metrics}/croft-volumes.prom`)).toMatch(
+    /^croft_volume_used_bytes\S+ 2097\d{4}\ncroft_volume_declared_bytes\S+ 1073741824\n$/,
+  );
+});

@@ -24,6 +24,7 @@ import {
   releaseBackupFacts,
 } from "../volume-list";
 import { copyOf, copyQuestions } from "./backup-copy";
+import { longStops } from "./backup-downtime";
 import { drillsOf } from "./drills";
 import { runningOperations } from "./operations";
 
@@ -65,7 +66,7 @@ export const backups: Topic = {
         : `${ages.length} of ${hosts} backed up, at most ${duration(Math.max(...ages))} ago`;
     return {
       summary: summary + copy.summary + drills.summary,
-      notes: drills.notes,
+      notes: [...longStops(survey), ...drills.notes],
       problems: [
         ...asked.flatMap(({ host, facts }) => backupProblems(host.name, facts, survey)),
         ...releaseProblems(survey),
@@ -112,7 +113,9 @@ function releaseProblems(survey: Survey): Problem[] {
     const subject = `release ${name}`;
     const note = facts[`sizes:${releaseSeries}${name}`];
     if ((note ?? facts[`cached:${name}`] ?? "") === "") {
-      const own = listVolumes(survey).filter((one) => one.isClaim && one.release?.name === name);
+      const own = listVolumes(survey).filter(
+        (one) => one.release?.name === name && (one.mode ? one.mode !== "none" : one.isClaim),
+      );
       if (own.length === 0 && release.mayBeStateless) return [];
       const sizes = own.length === 0 ? [undefined] : own.map(({ bytes }) => bytes);
       const lease = runningOperations(survey).get(name);

@@ -1,7 +1,10 @@
-import { planReleaseBackups } from "../../../components/backups/plan-releases";
 import { releaseOfContainer } from "../../../components/health/cluster-objects";
 import { askedFor, type Problem, type Survey, type Topic } from "../../../components/health/topic";
-import { pathVolumes } from "../../../components/lifecycle/data/coverage";
+import {
+  foldersAdvice,
+  pathAdvice,
+  pathVolumes,
+} from "../../../components/lifecycle/data/coverage";
 import { planAwaitedFolders, writablePaths } from "../../../components/releases/data/host-folders";
 import { unmountedProbe, unmountedProblems } from "../../../components/releases/live/unmounted";
 import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
@@ -15,22 +18,24 @@ import {
   volumeHosts,
   volumesDirectory,
 } from "../../../components/volumes/plan";
+import { sharedSizeHosts } from "../../../components/volumes/sizes/plan";
 import type { Host, Site } from "../../../inventory/site";
 import { command } from "../../../inventory/suggest";
 import { rows } from "../../../provider/text";
 import { statusScript } from "../script";
 import { describeSize, listVolumes, type Volume } from "../volume-list";
+import { leftovers, oversized, spaceQuestions } from "./volume-space";
 
 const CLAIMS = statusScript("report_claims");
 const PATHS = statusScript("report_paths");
 const MISPLACED = statusScript("report_misplaced");
 
-/** The host that lists the claims: the one with the notes of the releases' backups, which saves measuring their volumes. */
+/** The host that lists the claims: preferably one that has a record of their sizes. */
 function listingHost(site: Site): Host | undefined {
   const present = planVolumes(site)
     ? volumeHosts(site).filter(({ state }) => state === "present")
     : [];
-  return present.find((host) => host === planReleaseBackups(site)?.by.host) ?? present[0];
+  return present.find((host) => sharedSizeHosts(site).includes(host)) ?? present[0];
 }
 
 const awaitedOn = (site: Site, { name }: Host) =>
@@ -40,8 +45,9 @@ const awaitedOn = (site: Site, { name }: Host) =>
 export const volumes: Topic = {
   questions(site, host) {
     const directory = volumesDirectory(site);
-    const releases = (site.backups?.releases ?? []).map(({ name }) => name).join(" ");
-    const paths = pathVolumes(site).filter((one) => one.host === host && !one.covered);
+    const paths = pathVolumes(site).filter(
+      (one) => one.host === host && !one.covered && one.mode !== "none",
+    );
     const all = [
       ...(hasVolumes(site) ? [directory, localDirectory] : []),
       ...site.releases.flatMap(writablePaths),
@@ -49,11 +55,11 @@ export const volumes: Topic = {
     const awaited = awaitedOn(site, host);
     return {
       ...(host === listingHost(site) && {
-        claims: { text: CLAIMS, vars: { directory, releases } },
+        claims: { text: CLAIMS, vars: { directory } },
       }),
       ...(hasVolumes(site) &&
         host.roles.includes("worker") && {
-          local: { text: CLAIMS, vars: { directory: localDirectory, releases: "" } },
+          local: { text: CLAIMS, vars: { directory: localDirectory } },
         }),
       ...(paths.length > 0 && {
         paths: { text: PATHS, vars: { folders: paths.map(({ folder }) => folder).join("\n") } },
@@ -63,6 +69,7 @@ export const volumes: Topic = {
           misplaced: { text: MISPLACED, vars: { folders: all.join("\n") } },
         }),
       ...(awaited.length > 0 && { unmounted: unmountedProbe(awaited) }),
+      ...spaceQuestions(site, host),
     };
   },
 
@@ -85,10 +92,12 @@ export const volumes: Topic = {
         ...used.flatMap((one) => deletedClaim(one, survey)),
         ...missingData(survey),
         ...misplacedData(survey),
+        ...oversized(used, survey),
       ],
       notes: [
         ...used.flatMap((one) => uncovered(one, site)),
         ...all.filter((one) => !one.used).map((one) => unused(one, survey)),
+        ...leftovers(survey),
       ],
     };
   },
@@ -128,12 +137,15 @@ function misplacedData(survey: Survey): Problem[] {
   });
 }
 
-function uncovered({ name, isClaim, release, covered, bytes }: Volume, site: Site): Problem[] {
-  if (covered || (release && allows(release, "no-backup"))) return [];
-  const add =
-    isClaim && release
+function uncovered(volume: Volume, site: Site): Problem[] {
+  const { name, path, release, covered, mode, bytes } = volume;
+  if (covered || mode === "none" || (release && allows(release, "no-backup"))) return [];
+  const folder = `${volumesDirectory(site)}/${name}`;
+  const add = !release
+    ? `${foldersAdvice(site, folder)}.`
+    : path === undefined
       ? `Add \`${release.name}: {}\` to \`backups.releases\`.`
-      : `Add ${isClaim ? `${volumesDirectory(site)}/${name}` : name.slice(name.indexOf(":") + 1)} to \`backups.folders\`.`;
+      : `${pathAdvice(site, release, path)}.`;
   const remedy = site.backups ? add : "Add a `backups` section, as docs/backups.md describes.";
   return [
     {

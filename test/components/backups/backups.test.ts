@@ -60,6 +60,16 @@ test("releases are backed up by a control plane that is present, and nothing run
   expect(planReleaseBackups(site)).toBeUndefined();
 });
 
+test("an exclusion applies to every host, and on an NFS server to both paths of a shared folder", () => {
+  const nfs = { host: "node1", directory: "/mnt/disk", mountPoint: "/srv/home" };
+  const whole = { ...backups, folders: ["/"], exclude: ["/srv/home/films"] };
+  const patterns = planBackups(smallSite({ nfs, backups: whole })).map((plan) =>
+    renderBorgmatic(plan, backups.keep).match(/pp:.*films/g),
+  );
+  const usual = ["pp:/srv/home/films"];
+  expect(patterns).toEqual([usual, usual, [...usual, "pp:/mnt/disk/films"], usual]);
+});
+
 test("one control plane, which is present, backs up the cluster", () => {
   const [, , node1, node2] = site.hosts;
   const hosts = [{ ...node1!, state: "offline" as const }, node2!];

@@ -1,0 +1,35 @@
+import { releaseSeries } from "../../../components/backups/live/places";
+import { databaseAt, declaredMode } from "../../../components/backups/volume-modes";
+import type { Problem, Survey } from "../../../components/health/topic";
+import { duration } from "../../../components/units";
+import { shown } from "../../../inventory/one-line";
+import { parseSizeNote, releaseBackupFacts } from "../volume-list";
+
+const LONG_SECONDS = 60;
+
+/** The releases that their backup has stopped for long, if they have a volume that could be copied while they run. */
+export function longStops(survey: Survey): Problem[] {
+  const { site, stack } = survey;
+  const facts = releaseBackupFacts(survey) ?? {};
+  return site.releases.flatMap(({ name, programs }) => {
+    const seconds = Number(facts[`downtime:${name}`] ?? 0);
+    const volumes = programs?.flatMap((one) => one.volumes);
+    const mayBeLive = (key: string) => {
+      const mounts = volumes?.filter((one) => ("path" in one ? one.path : one.claim) === key);
+      return mounts?.length !== 0 && !mounts?.some(({ mountPath }) => databaseAt(mountPath));
+    };
+    const keys = parseSizeNote(facts[`sizes:${releaseSeries}${name}`])
+      .sort((a, b) => b.bytes - a.bytes)
+      .map(({ part }) => (part.startsWith("/") ? part : part.slice(part.indexOf("/") + 1)))
+      .filter((key) => (declaredMode(site, name, key) ?? "stopped") === "stopped" && mayBeLive(key))
+      .map(shown);
+    if (!(seconds > LONG_SECONDS) || keys.length === 0) return [];
+    return {
+      subject: `release ${name}`,
+      problem: `its last backup has stopped it for ${duration(seconds)}`,
+      advice:
+        `If ${keys.join(" or ")} holds no database, it can be copied while the release runs: add a line like ` +
+        `\`${keys[0]}: live\` to \`backups.releases.${name}.volumes\`, and run \`pulumi up --stack ${stack}\` (docs/large-volumes.md).`,
+    };
+  });
+}

@@ -1,0 +1,69 @@
+import { type Host, isNode, type Site } from "../../../inventory/site";
+import { isWithin } from "../../../inventory/validate/mounts";
+import { type SharedFiles, sharedFilesOf } from "../../shared-files";
+import { workerOf } from "../local";
+import { hasVolumes, planVolumes } from "../plan";
+
+/** Every node can read the sums that CephFS keeps. NFS has to be walked, which one host does, at best on its own disk. */
+function hostsMeasuring(site: Site, { hosts, origin, mountPoint }: SharedFiles): Host[] {
+  const nodes = hosts.filter(isNode);
+  if (mountPoint === site.storage?.filesystem.mountPoint) return nodes;
+  if (origin && hosts.includes(origin.host)) return [origin.host];
+  return nodes.filter(({ state }) => state === "present").slice(0, 1);
+}
+
+/** The hosts that record the sizes of the volumes that are not local. */
+export function sharedSizeHosts(site: Site): Host[] {
+  if (planVolumes(site) === undefined) return [];
+  const [shared] = sharedFilesOf(site);
+  return shared ? hostsMeasuring(site, shared) : site.hosts.filter(isNode);
+}
+
+const isNamed = ({ backups }: Site, path: string) =>
+  backups?.releases?.some(({ volumes = {} }) => path in volumes);
+
+/** The `path` volumes in which this host looks for the leftovers of restores. */
+export function pathsOn(site: Site, host: Host): string[] {
+  const all = site.releases.flatMap((release) =>
+    (release.programs ?? []).flatMap((container) =>
+      container.volumes
+        .flatMap((volume) =>
+          "path" in volume && (!volume.readOnly || isNamed(site, volume.path)) ? volume.path : [],
+        )
+        .filter((path) => {
+          const shared = sharedFilesOf(site).find(({ mountPoint }) => isWithin(path, mountPoint));
+          return shared
+            ? hostsMeasuring(site, shared).includes(host)
+            : workerOf(site, release, container) === host.name;
+        }),
+    ),
+  );
+  return [...new Set(all)];
+}
+
+/** Those of them that the backups of releases name. The timer leaves the others alone, since their disks may be asleep. */
+export function recordedPathsOn(site: Site, host: Host): string[] {
+  return pathsOn(site, host).filter((path) => isNamed(site, path));
+}
+
+/** Whether a host has the timer. */
+export function recordsSizes(site: Site, host: Host): boolean {
+  return (
+    (hasVolumes(site) && isNode(host)) ||
+    sharedSizeHosts(site).includes(host) ||
+    recordedPathsOn(site, host).length > 0
+  );
+}
+
+/** The sizes in the inventory, in bytes by "NAMESPACE/NAME". */
+export function declaredSizes({ releases }: Site): Map<string, number> {
+  const bytesOf = (size: string) => parseInt(size) * 1024 ** (2 + "MGT".indexOf(size.at(-2)!));
+  return new Map(
+    releases.flatMap(({ namespace, programs = [] }) =>
+      programs
+        .flatMap(({ volumes }) => volumes)
+        .filter((volume) => "claim" in volume)
+        .map(({ claim, size }) => [`${namespace}/${claim}`, bytesOf(size)] as const),
+    ),
+  );
+}
