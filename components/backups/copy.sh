@@ -51,7 +51,8 @@ copy_repository() {
   fi
   stage_repository
   borg list --short "$stage" >"$scratch/archives" || refuse_damaged
-  count=$(wc -l <"$scratch/archives")
+  # Many drafts are deleted at once, which is no loss of backups.
+  count=$(grep -vc '^release@_' "$scratch/archives" || :)
   if [ "$count" = 0 ]; then
     [ ! -f "$repository/croft-copy" ] || refuse_copy "it has no backups any more, so its copy stays as it is"
     echo "$host has no backup yet."
