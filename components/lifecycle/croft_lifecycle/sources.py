@@ -94,7 +94,8 @@ class Sources:
                 still = paths if needs_stop else []
                 parts.append(Part(name, [name], repository, self.folder_of(name), paths, still, needs_stop))
         if not parts and not together:
-            raise Failure("it has no volume in the cluster")
+            all_none = "all its volumes are `none`; remove it from `backups.releases`, and give it `allow: [no-backup]`"
+            raise Failure(all_none if self.volumes else "it has no volume in the cluster")
         return [*parts, self.main_part(together)]
 
     def part_of_path(self, path: str, node: str | None) -> Part:

@@ -77,7 +77,7 @@ export async function destinationsOf(
   });
 }
 
-/** Where a `path` is restored; undefined if the release no longer mounts it. */
+/** Where a `path` is restored; undefined if the release no longer mounts it. As in `pathNodes`, its last mount counts. */
 export function destinationOfPath(
   site: Site,
   release: Release,
@@ -86,7 +86,7 @@ export function destinationOfPath(
 ): Destination | undefined {
   const declared = (release.programs ?? []).flatMap(({ volumes }) => volumes);
   const place = volumesOf(site, release)[
-    declared.findIndex((one) => "path" in one && one.path === path)
+    declared.findLastIndex((one) => "path" in one && one.path === path)
   ];
   if (place === undefined) return undefined;
   const shared = sharedFilesOf(site).find(({ mountPoint }) => isWithin(path, mountPoint));

@@ -166,7 +166,7 @@ async function deliver(one: Restored, context: DataContext): Promise<void> {
       { host, folder: `${foldersOf(one).parent}/restoring/data` },
       pool,
     );
-    if (!(await mirror(route, context)).complete)
+    if (!(await mirror(route, context, name)).complete)
       throw new Error(`the unpacked backup of ${name} has changed meanwhile; run this again`);
     await run("end_receiving", one, context);
   } finally {

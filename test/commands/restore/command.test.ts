@@ -25,7 +25,11 @@ test("a release, as it was at some time", () =>
   }));
 
 test.each([
-  ["--stack home --release wiki gw --cluster --to /tmp", /leave out gw --cluster --to$/],
+  ["--stack home --release wiki gw --cluster --to /tmp", /leave out --cluster$/],
+  ["--stack home --release wiki --to /tmp", /need a path/],
+  ["--stack home --release wiki db --list --to /tmp", /leave out --to$/],
+  ["--stack home --release wiki db/../other", /is not a plain path/],
+  ["--stack home gw --list", /add --release RELEASE/],
   ["gw", /--stack is missing/],
   ["--stack home gw etc", /^etc is not an absolute path/],
   ["--stack home gw /etc/../home", /not an absolute path/],

@@ -54,8 +54,9 @@ test("releases are backed up by a control plane that is present, and nothing run
     }),
   );
   expect(plan?.by.host).toBe(node2);
+  expect(plan?.borrowed?.repository).toBe("ssh://backups/srv/kept/node1");
   expect(plan?.releases).toEqual([
-    { name: "wiki", namespace: "web", before: { db: "dump" }, allow: [], paths: [] },
+    { name: "wiki", namespace: "web", before: { db: "dump" }, allow: [], paths: [], pathNodes: {} },
   ]);
   expect(planReleaseBackups(site)).toBeUndefined();
 });
