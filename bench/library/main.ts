@@ -12,7 +12,7 @@ const stack = "bench-library";
 const database = "/srv/croft-local/book/rows";
 const rounds = 3;
 /** No further night begins after this time. Long measurements are less noisy. */
-const REPEAT_SECONDS = 60;
+const REPEAT_SECONDS = 180;
 
 /** With a repository and a cache of its own, on the same disks as Croft's. */
 const borg = `BORG_BASE_DIR=/var/lib/hand BORG_REPO=/srv/hand BORG_PASSCOMMAND='cat ${passphrase}' borg`;

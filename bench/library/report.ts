@@ -66,7 +66,8 @@ the repository. A client there requests the app's Service five times a second, a
 from the database. With an empty library, it is ${spread(downtimes(restarts))} seconds for a plain restart with \`kubectl scale\`, and
 ${spread(downtimes(upgrades))} for an upgrade without a backup.
 
-A night has ${newFiles} new files. It includes the release's stop and pruning, but not the backup of the host's own files. \`borg create\`
+A night has ${newFiles} new files. It includes the release's stop, but not the backup of the host's own files, and no backup is old
+enough to be pruned. \`borg create\`
 by hand copies both volumes without a stop, with the same compression and encryption, into a repository of its own. A walk is that
 command on the unchanged library. Memory is that of Borg, Python and rsync on the node. It is sampled twice a second, as is the space
 beside a volume's data. Figures with a range are medians, and the others are from one run.

@@ -80,7 +80,7 @@ class Backup:
         with host_lock(self.settings.files["lock"], lambda: self.report(waiting)):
             try:
                 with closing(Repositories(self.settings, self.runner, readers)) as repositories:
-                    self.back_up(Sources(release, repositories))
+                    self.back_up(Sources(release.cached(), repositories))
             finally:
                 clean_up(Runner(self.settings.stall_seconds, lambda: None), readers)
         if self.upgrade and not self.upgrade.needs_running:
@@ -102,13 +102,13 @@ class Backup:
         print(f"{self.release.name} has no volume to back up.")
 
     def back_up(self, sources: Sources) -> None:
-        if set(self.release.deleted_claims()) - set(sources.volumes):
+        if set(sources.release.deleted_claims()) - set(sources.volumes):
             raise Failure(f"{scaling.deleted_claim_problem(self.release)}. {scaling.DELETED_CLAIM_ADVICE}")
         parts, archives = sources.parts(), Archives(self.release.name, sources.repositories)
         passes = Passes(parts, archives)
         needs_stop = bool(self.upgrade) or any(part.needs_stop for part in parts)
         # Before a dump fills the empty volume.
-        risk = needs_stop and (self.deleted_claim() or self.misplaced_data(sources))
+        risk = needs_stop and (self.deleted_claim(sources.release) or self.misplaced_data(sources))
         if risk and self.upgrade:
             raise Failure(f"{risk.text}. {risk.advice}")
         archives.begin([volume for part in parts for volume in part.volumes])
@@ -143,12 +143,12 @@ class Backup:
     def allow_advice(self, allowance: str) -> str:
         return f"If this is intended, add `allow: [{allowance}]` to releases.{self.release.name}."
 
-    def deleted_claim(self) -> Problem | None:
-        text = scaling.deleted_claim_problem(self.release)
+    def deleted_claim(self, release: Release) -> Problem | None:
+        text = scaling.deleted_claim_problem(release)
         return Problem(text, scaling.DELETED_CLAIM_ADVICE) if text else None
 
     def misplaced_data(self, sources: Sources) -> Problem | None:
-        text = misplaced_data(sources)
+        text = misplaced_data(self.release, sources)
         advice = (
             f'See "A volume at the wrong path" in docs/data-safety.md. {self.allow_advice("writes-outside-volumes")}'
         )
@@ -193,10 +193,11 @@ class Backup:
         """Returns with the release started again, or left to Helm."""
         release, lease, upgrade = self.release, self.lease, self.upgrade
         # The first copy may have taken hours.
-        if risk := self.deleted_claim():
+        present = release.cached()
+        if risk := self.deleted_claim(present):
             raise Failure(f"{risk.text}. {risk.advice}")
         exclusive = sources.exclusive("stopped", "live") if upgrade else sources.exclusive("stopped")
-        self.images = release.images()
+        self.images = present.images()
         self.report(f"Stopping {release.name}.")
         self.note.write()
         is_handed_over, stopped_at = False, time.monotonic()

@@ -80,6 +80,8 @@ class Copier:
         options = [
             # Borg takes braces for placeholders.
             *["--comment", re.sub("([{}])", r"\1\1", comment), "--compression", "auto,zstd", "--progress"],
+            # This saves a tenth of a walk. The users are those of containers, which cannot make a file immutable.
+            *["--numeric-ids", "--noflags"],
             *["--checkpoint-interval", str(0 if in_stop else self.checkpoint_seconds)],
             *([] if in_stop else ["--json"]),
             *([] if paths else ["--paths-from-stdin"]),

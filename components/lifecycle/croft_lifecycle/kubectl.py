@@ -48,6 +48,20 @@ class Kubectl:
         self.run(namespace, "patch", name, "--type", "merge", "-p", json.dumps(fields))
 
 
+class CachedKubectl(Kubectl):
+    """Asks for each list once. This is for checks that follow each other, and change nothing."""
+
+    def __init__(self, server: str) -> None:
+        super().__init__(server)
+        self.lists: dict[tuple[str, ...], list[Object]] = {}
+
+    def items(self, namespace: str, kinds: str, *options: str) -> list[Object]:
+        key = (namespace, kinds, *options)
+        if key not in self.lists:
+            self.lists[key] = super().items(*key)
+        return self.lists[key]
+
+
 def wait_until(seconds: float, condition: Callable[[], object], interval: float = 1) -> bool:
     """Returns False at the timeout. While the API does not answer, the condition counts as false."""
     deadline = time.monotonic() + seconds

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from .kubectl import Kubectl, Object
+from .kubectl import CachedKubectl, Kubectl, Object
 from .lease import annotation
 
 LOCAL_DIRECTORY = "/srv/croft-local"
@@ -91,6 +91,9 @@ class Release:
     namespace: str
     # Their pods stay in the API, but cannot write.
     offline_nodes: Collection[str] = ()
+
+    def cached(self) -> Release:
+        return replace(self, kubectl=CachedKubectl(self.kubectl.server))
 
     def workloads(self) -> list[Object]:
         listed = self.kubectl.items(self.namespace, "deployments,statefulsets,cronjobs")

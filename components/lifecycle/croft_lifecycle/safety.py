@@ -38,9 +38,8 @@ def writers_of(release: Release) -> list[Writer]:
     return found
 
 
-def misplaced_data(sources: Sources) -> str | None:
+def misplaced_data(release: Release, sources: Sources) -> str | None:
     """Why a stop could erase data, if it could."""
-    release = sources.release
     settings = sources.settings.releases[release.name]
     if "writes-outside-volumes" in settings.allow or not (settings.paths or sources.has_empty_volume()):
         return None
