@@ -10,7 +10,8 @@ import {
   backupsOfRelease,
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
-import { Restored, unpack } from "../../components/lifecycle/data/restore";
+import type { Restored } from "../../components/lifecycle/data/restore";
+import { unpack } from "../../components/lifecycle/data/restore";
 import { withLease } from "../../components/lifecycle/data/with-lease";
 import { hasStalled, runWatched } from "../../components/lifecycle/watchdog";
 import { surroundingsOf } from "../../components/releases/artifacts";

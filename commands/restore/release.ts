@@ -1,11 +1,7 @@
 import { chosen } from "../../components/lifecycle/data/archives";
 import { restoreSecrets, secretsIn } from "../../components/lifecycle/data/chart-secrets";
-import {
-  isHostPath,
-  OpenBackup,
-  openBackup,
-  select,
-} from "../../components/lifecycle/data/contents";
+import type { OpenBackup } from "../../components/lifecycle/data/contents";
+import { isHostPath, openBackup, select } from "../../components/lifecycle/data/contents";
 import {
   type Destination,
   destinationOfPath,
@@ -17,12 +13,12 @@ import {
   backupsOfRelease,
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
+import type { Restored } from "../../components/lifecycle/data/restore";
 import {
   catchUp,
   exchange,
   isIncremental,
   keepsAdded,
-  Restored,
   unpack,
 } from "../../components/lifecycle/data/restore";
 import { withLease } from "../../components/lifecycle/data/with-lease";

@@ -11,7 +11,7 @@ import {
   releasesScriptPath,
   resumeUnit,
 } from "./live/places";
-import { ReleaseBackupsPlan } from "./plan-releases";
+import type { ReleaseBackupsPlan } from "./plan-releases";
 import type { Backups } from "./schema";
 
 /** The additional files of the host that backs up releases, by path. */

@@ -2,7 +2,8 @@ import { UsageError } from "../../../inventory/usage-error";
 import { isWithin } from "../../../inventory/validate/mounts";
 import { accessOf } from "../../../provider/access";
 import { shellScripts } from "../../../provider/shell-file";
-import { ArchivedVolume, parseComment } from "../../backups/live/archive-comment";
+import type { ArchivedVolume } from "../../backups/live/archive-comment";
+import { parseComment } from "../../backups/live/archive-comment";
 import {
   backupConstants,
   cephfsCacheVersion,

@@ -14,7 +14,7 @@ import { Cluster } from "../../releases/live/upgrade/cluster";
 import type { Release } from "../../releases/schema";
 import type { DataContext } from "../context";
 import { fileIn } from "./contents";
-import { Kept } from "./repositories";
+import type { Kept } from "./repositories";
 import { controlPlane } from "./with-lease";
 
 /** The secrets that a chart had generated for the data of a backup, and still generates. */

@@ -4,7 +4,7 @@ import { UsageError } from "../../../inventory/usage-error";
 import { accessOf } from "../../../provider/access";
 import { OfflineError, UnreachableError } from "../../../provider/ssh/errors";
 import { rows } from "../../../provider/text";
-import { ArchivedVolume } from "../../backups/live/archive-comment";
+import type { ArchivedVolume } from "../../backups/live/archive-comment";
 import { releaseSeries } from "../../backups/live/places";
 import { backupServers, type HostBackupPlan, planBackups } from "../../backups/plan";
 import { planReleaseBackups } from "../../backups/plan-releases";

@@ -1,6 +1,5 @@
 import { type Host, type Site, withRole } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
-import { pathNodes } from "../../backups/volume-nodes";
 import { chartRoutes } from "../charts/ingress";
 import { writablePaths } from "../data/host-folders";
 import { helmSecondsOf } from "../install/slow-images";
@@ -22,7 +21,9 @@ export function planUpgrade(
   const release = site.releases.find((one) => one.name === name);
   const backup = site.backups?.releases?.find((one) => one.name === name);
   const isListed = backup !== undefined;
-  const savedPaths = backup ? Object.keys(pathNodes(site, backup)) : [];
+  const savedPaths = Object.entries(backup?.volumes ?? {}).flatMap(([key, mode]) =>
+    key.startsWith("/") && mode !== "none" ? key : [],
+  );
   const isExempt = release === undefined || allows(release, "upgrade-without-backup");
   const backupAccess = isListed && !isExempt && backupHost !== undefined && accessOf(backupHost);
   const webApps = release === undefined ? [] : backendsOf(site, release);

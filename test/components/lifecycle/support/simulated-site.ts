@@ -5,7 +5,7 @@ import { checkVersions } from "../../../../commands/move/prepare";
 import { restore } from "../../../../commands/restore/restore";
 import { rollback } from "../../../../commands/rollback/rollback";
 import { releasesScriptPath } from "../../../../components/backups/live/places";
-import { BackupMode } from "../../../../components/backups/schema";
+import type { BackupMode } from "../../../../components/backups/schema";
 import { planContainers } from "../../../../components/releases/containers/containers";
 import { beginUpgrade } from "../../../../components/releases/live/upgrade/begin";
 import { finishUpgrade } from "../../../../components/releases/live/upgrade/finish";
