@@ -1,6 +1,6 @@
 /** Backups and restores of a real MariaDB on CephFS. Not proved: NFS, the kernel's CephFS driver. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { DataSite } from "./support/data-site";
+import { DataSite, shellRelease } from "./support/data-site";
 import { suiteTest } from "./support/gate";
 import { ownBorg, sumBytes } from "./support/library";
 import { statusOf } from "./support/status";
@@ -9,9 +9,16 @@ const database = ["releases", "book", "programs", "db"];
 
 let data: DataSite;
 beforeAll(async () => {
-  data = await DataSite.raise((document) => document.setIn([...database, "host"], "node1"));
+  data = await DataSite.raise((document) => {
+    document.setIn([...database, "host"], "node1");
+    document.setIn(["releases", "album"], {
+      ...shellRelease(":", "printf new 1<>/data/late"),
+      host: "node3",
+    });
+    document.setIn(["backups", "releases", "album"], { volumes: { "album-data": "live" } });
+  });
 });
-afterAll(() => data.close("book"));
+afterAll(() => data.close("book", "album"));
 
 async function expectRestored(host: string): Promise<void> {
   await data.rows(`${host}: before the first backup`);
@@ -33,6 +40,20 @@ test("so does one on another host", async () => {
   data.edit((document) => document.setIn([...database, "host"], "node2"));
   await data.site.up();
   await expectRestored("node2");
+});
+
+test("a library that another host writes to, until its stop, gets back the files that differ", async () => {
+  const inAlbum = (text: string) => data.inPod("album", `cd /data; ${text}`);
+  const inode = await inAlbum("echo old | tee same edited late >gone; stat -c %i same");
+  await data.must("backup", "--release", "album");
+  await inAlbum("printf new 1<>edited; mv gone added");
+  await data.must("restore", "--release", "album", "--yes");
+  expect(await inAlbum("grep . *; stat -c %i same")).toBe(
+    `edited:old\ngone:old\nlate:old\nsame:old\n${inode}`,
+  );
+  expect(
+    await data.site.on("node2", "cd /srv/home/volumes/album/*/before-restore-*; grep . *"),
+  ).toBe("added:old\nedited:new\nlate:new\n");
 });
 
 test("a volume with data does not become a local one without a move", async () => {

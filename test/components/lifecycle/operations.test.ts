@@ -87,7 +87,7 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
     const { site, cluster, on } = await borgSite();
     await site.upgrade(second);
     on(lastCopy, () => failing("No space left on device", 2));
-    await expect(site.upgrade(third)).rejects.toThrow("No space left on device");
+    await expect(site.upgrade(third)).rejects.toThrow("is full; make room");
     await expect(site.rollBack()).rejects.toThrow("the last upgrade of page has made no backup");
     expect([cluster.state, cluster.images.db]).toEqual(["2", second.db]);
   });
@@ -174,7 +174,10 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
     on(/^borg/, ({ line, folder }) =>
       lastCopy.test(line.join(" "))
         ? `exec 3<db/data/table; ${frozen}`
-        : quick.run(line.slice(1), folder),
+        : quick.run(
+            line.slice(1).filter((one) => one !== "files/data"),
+            folder,
+          ),
     );
     await expect(site.backUp(actor)).rejects.toThrow(
       `\`borg create\` has made no progress for 3 s at ${site.root}/volumes/web/db/data/table`,

@@ -27,7 +27,7 @@ class ScalingTest(ClusterTest):
         self.on_sleep.side_effect = lambda: self.kubectl.objects.pop("pod/db")
         self.stop()
         self.stop()
-        self.assertEqual((self.states(), self.now), (["0 2 command", "0", "1"], 1))
+        self.assertEqual((self.states(), self.now), (["0 2 command", "0", "1"], 0.2))
         self.start()
         self.assertEqual(self.states(), ["2", "0", "1"])
 

@@ -53,4 +53,4 @@ export async function borgSite(
 }
 
 /** Borg's copy of the stopped release. */
-export const lastCopy = /^borg create.*@still/s;
+export const lastCopy = /^borg create.*(@still|::release@page@)/s;
