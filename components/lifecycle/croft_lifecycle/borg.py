@@ -63,9 +63,11 @@ class Borg:
             return RepositoryLocked(
                 f"{self.repository} is locked by another backup, check or copy; try again when it has ended"
             )
-        if re.search("No space left on device|Insufficient free space|quota.*exceeded", output):
+        if full := re.search("No space left on device|Insufficient free space|quota.*exceeded", output):
             where = "that it writes to" if action == "extract" else f"of {self.repository}, or that of Borg's cache,"
-            return Failure(f"`borg {action}` has failed: the disk {where} is full; make room, and run this again")
+            return Failure(
+                f"`borg {action}` has failed: {full[0]}. The disk {where} is full; make room, and run this again"
+            )
         # A stack trace follows the message.
         message = re.split(r"^(?:Traceback|Platform:)", output, flags=re.MULTILINE)[0].splitlines()[-3:]
         cause = re.findall(r"^[\w.]*Error: .*", output, re.MULTILINE)[-1:]

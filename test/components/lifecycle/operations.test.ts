@@ -87,7 +87,7 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
     const { site, cluster, on } = await borgSite();
     await site.upgrade(second);
     on(lastCopy, () => failing("No space left on device", 2));
-    await expect(site.upgrade(third)).rejects.toThrow("is full; make room");
+    await expect(site.upgrade(third)).rejects.toThrow("No space left on device");
     await expect(site.rollBack()).rejects.toThrow("the last upgrade of page has made no backup");
     expect([cluster.state, cluster.images.db]).toEqual(["2", second.db]);
   });
