@@ -192,6 +192,8 @@ test("a volume above its size is reported until its size is raised, and leftover
   ];
   const sized = (size: string) => (document: Inventory) =>
     document.setIn(["releases", "tape"], { ...shellRelease(":"), volumes: { "/data": size } });
+  // In one run with the removal of the release before, this would look like a rename.
+  await data.site.up();
   edit(sized("2Mi"));
   await data.site.up();
   await data.inPod("tape", "head -c 20971520 /dev/zero >/data/recording");
