@@ -31,7 +31,7 @@ describe.each<[string, Command<unknown>, string]>([
   [
     "restore",
     restoreCommand,
-    "write one of --at, --cluster, --fetch-copy, --from-copy, --release, --skip-repository, --stack, --to, --yes",
+    "write one of --at, --cluster, --fetch-copy, --from-copy, --list, --release, --skip-repository, --stack, --to, --yes",
   ],
   ["trust", trustCommand, "write one of --fingerprint, --replace, --stack"],
 ])("%s", (name, command, advice) => {

@@ -39,7 +39,7 @@ test.each([
   ["--stack home gw --cluster", /leave out gw/],
   [
     "--stack home --force",
-    /^--force is unknown; write one of --at, --cluster, --fetch-copy, --from-copy, --release, --skip-repository, --stack, --to, --yes$/,
+    /^--force is unknown; write one of --at, --cluster, --fetch-copy, --from-copy, --list, --release, --skip-repository, --stack, --to, --yes$/,
   ],
 ])("refused: %s", (line, reason) => {
   expect(() => parseRestore(line.split(" "))).toThrow(reason);
