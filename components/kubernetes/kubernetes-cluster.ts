@@ -102,7 +102,8 @@ export class KubernetesCluster extends pulumi.ComponentResource {
       authority: authorities.authority,
       peers: members.filter(({ host }) => host !== node.name),
       version: plan.version,
-      unit: renderKubeletUnit(node.address, stopSeconds),
+      unit: renderKubeletUnit(node, stopSeconds),
+      reservedMiB: node.reservedMiB,
       network: renderCni(),
       labels: node.labels,
       taints: node.taints,
@@ -120,7 +121,7 @@ export class KubernetesCluster extends pulumi.ComponentResource {
         cluster: plan.name,
         candidates: plan.controlPlanes.map((node) => ({
           access: hosts[node.name]!.access,
-          unit: renderKubeletUnit(node.address, stopSeconds),
+          unit: renderKubeletUnit(node, stopSeconds),
           configuration: renderKubeadm(plan, node),
         })),
         version: plan.version,

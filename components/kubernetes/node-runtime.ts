@@ -15,6 +15,7 @@ import { Images } from "./kinds/images/resource";
 import { renderContainerd, renderContainerdUnit, renderRegistryMirror } from "./render-containerd";
 import { renderKubeletFiles } from "./render-kubelet";
 import { podResolverFiles } from "./render-pod-resolver";
+import { reservedMemoryMiB } from "./reserved-memory";
 
 export interface NodeRuntimeArgs extends HostPartArgs {
   /** Kubernetes' version, "v1.36.2". */
@@ -58,7 +59,7 @@ export class NodeRuntime extends pulumi.ComponentResource {
         set: "kubernetes",
         files: {
           "/etc/containerd/config.toml": configuration,
-          ...renderKubeletFiles(args.stopSeconds),
+          ...renderKubeletFiles(args.stopSeconds, reservedMemoryMiB(host)),
           ...podResolverFiles,
           ...(artifacts.mirror === undefined
             ? {}

@@ -12,6 +12,7 @@ import { planForwarding } from "../dns/servers";
 import { interfaceOf, meshMtu } from "../mesh/plan";
 import { dataStopSeconds } from "./live/pods/stopping";
 import { renderCorefile } from "./corefile";
+import { reservedMemoryMiB } from "./reserved-memory";
 import { apiBalancers, apiName } from "../api-endpoint";
 
 /** One host of the cluster. */
@@ -23,6 +24,8 @@ export interface NodePlan {
   readonly labels: Readonly<Record<string, string>>;
   /** "key=value:Effect" or "key:Effect", sorted. */
   readonly taints: readonly string[];
+  /** Memory that pods may not use. */
+  readonly reservedMiB: number;
 }
 
 export interface ClusterPlan {
@@ -95,6 +98,7 @@ function planNode(host: Host): NodePlan {
     address: host.meshAddress,
     labels: { ...Object.fromEntries(labels), ...host.labels },
     taints: [...host.taints, ...added].sort(),
+    reservedMiB: reservedMemoryMiB(host),
   };
 }
 

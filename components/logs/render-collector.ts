@@ -76,6 +76,7 @@ function daemonSet(image: string, server: Host) {
       template: {
         metadata: { labels },
         spec: {
+          priorityClassName: "system-node-critical",
           serviceAccountName: name,
           tolerations: [{ operator: "Exists" }],
           containers: [container],

@@ -68,6 +68,7 @@ export function renderProvisioner({ directory }: VolumesPlan, image: string) {
           runAsGroup: 65532,
           seccompProfile: { type: "RuntimeDefault" },
         },
+        priorityClassName: "system-cluster-critical",
         tolerations: [away("not-ready"), away("unreachable")],
         containers: [
           {

@@ -42,6 +42,7 @@ export function renderTraefik(plan: WebPlan, image: string) {
         metadata: { labels },
         spec: {
           nodeSelector: { "node-role.kubernetes.io/worker": "" },
+          priorityClassName: "system-node-critical",
           serviceAccountName: traefik,
           securityContext: {
             runAsNonRoot: true,

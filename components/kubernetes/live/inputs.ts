@@ -20,6 +20,8 @@ export interface NodeInputs {
   readonly version: string;
   /** Text of kubelet.service; a read appends the drop-ins that somebody has added. */
   readonly unit: string;
+  /** Memory that the kubelet reserves for the system, for the warning of a full node. */
+  readonly reservedMiB: number;
   /** Configuration of the pod network (CNI); a read returns the host's own once flannel has come up. */
   readonly network: string;
   /** Managed labels; others are left alone. */
@@ -55,6 +57,7 @@ export const nodeOnChange = {
   peers: "silent",
   version: "update",
   unit: "update",
+  reservedMiB: "silent",
   network: "update",
   labels: "update",
   taints: "update",

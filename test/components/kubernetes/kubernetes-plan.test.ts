@@ -49,7 +49,8 @@ test.each([
   (roles, taints) => {
     const [node] = planCluster(smallSite({ hosts: [host("a", 21, roles)] }))!.controlPlanes;
     const labels = Object.fromEntries(roles.map((role) => [`node-role.kubernetes.io/${role}`, ""]));
-    expect(node).toEqual({ name: "a", address: "10.9.8.21", taints, labels });
+    const reservedMiB = roles.some((role) => role === "storage") ? 1408 : 384;
+    expect(node).toEqual({ name: "a", address: "10.9.8.21", reservedMiB, taints, labels });
   },
 );
 

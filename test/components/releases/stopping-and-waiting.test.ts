@@ -42,7 +42,7 @@ describe("the stop timeout", () => {
 
   test("sets how long a shutdown and Helm wait", () => {
     const site = siteWith({ image, stopTimeout: "10m" });
-    expect(Object.values(renderKubeletFiles(siteStopSeconds(site)))).toEqual([
+    expect(Object.values(renderKubeletFiles(siteStopSeconds(site), 384)).slice(0, 2)).toEqual([
       expect.stringContaining("shutdownGracePeriod: 625s\nshutdownGracePeriodCriticalPods: 15s\n"),
       "[Login]\nInhibitDelayMaxSec=625\n",
     ]);
@@ -50,7 +50,7 @@ describe("the stop timeout", () => {
   });
 
   test("of logind is read after that of unattended-upgrades", () => {
-    const name = Object.keys(renderKubeletFiles(120))[1]!.split("/").at(-1)!;
+    const name = Object.keys(renderKubeletFiles(120, 384))[1]!.split("/").at(-1)!;
     expect(name > "unattended-upgrades-logind-maxdelay.conf").toBe(true);
   });
 

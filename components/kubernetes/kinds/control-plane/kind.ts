@@ -1,5 +1,6 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { nodeOnChange } from "../../live/inputs";
+import { fullNodeWarnings } from "../../live/node/memory";
 import { joinCluster, joinFaults } from "../../live/membership/joining";
 import { leaveCluster } from "../../live/membership/leaving";
 import { nodeOutputs, nodeWarnings } from "../../live/node/node-read";
@@ -45,6 +46,8 @@ export const kind: Kind<ControlPlaneInputs> = {
     ...upgradeFaults(live?.version, declared.version, minorSteps.controlPlane),
     ...(await joinFaults(reader, declared, "a control plane", live)),
   ],
+
+  warn: fullNodeWarnings,
 
   async read(reader, declared) {
     const answer = await probeControlPlane(reader, declared);

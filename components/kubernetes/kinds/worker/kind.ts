@@ -1,5 +1,6 @@
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
 import { nodeOnChange } from "../../live/inputs";
+import { fullNodeWarnings } from "../../live/node/memory";
 import { joinCluster, joinFaults } from "../../live/membership/joining";
 import { leaveCluster } from "../../live/membership/leaving";
 import { memberFact, readyControlPlane } from "../../live/membership/members";
@@ -36,6 +37,8 @@ export const kind: Kind<WorkerInputs> = {
     ...upgradeFaults(live?.version, declared.version, minorSteps.worker),
     ...(await joinFaults(reader, declared, "a worker", live)),
   ],
+
+  warn: fullNodeWarnings,
 
   async read(reader, declared) {
     const answer = await probeWorker(reader, declared);
