@@ -8,6 +8,7 @@ import type { StoredRelease } from "../../../components/kubernetes/live/api/helm
 import { surroundingsOf } from "../../../components/releases/artifacts";
 import { chartMetadata } from "../../../components/releases/charts/metadata";
 import { announce } from "../../../components/releases/live/upgrade/announce";
+import { describeDowngrades } from "../../../components/releases/live/upgrade/downgrade";
 import {
   progressOf,
   versionsIn,
@@ -63,7 +64,13 @@ function ofImages(programs: object, password = "one") {
 }
 
 /** @param wiki further fields of the release @param sections of the site */
-function said(from: StoredRelease, to: StoredRelease, wiki: object = {}, sections: object = {}) {
+function said(
+  from: StoredRelease,
+  to: StoredRelease,
+  wiki: object = {},
+  sections: object = {},
+  ofData = from,
+) {
   const site = siteOf(documentWith({ app, db }, wiki, sections));
   const upgrade = planUpgrade(site, "wiki", "home", site.hosts[0]);
   const declared = {
@@ -73,7 +80,7 @@ function said(from: StoredRelease, to: StoredRelease, wiki: object = {}, section
     values: to.config!,
     upgrade,
   };
-  return announce(from, versionsIn(from), declared);
+  return announce(from, versionsIn(ofData), declared);
 }
 
 const before = ofImages({ app, db });
@@ -145,6 +152,28 @@ test("an upgrade of volumes without a backup gets a warning, unless that is allo
       warnings: [],
     });
 });
+
+test("a downgrade gets a warning if the release has data, unless a rollback has exchanged them", () => {
+  expect(said(upgraded, before, {}, { backups }).warnings).toEqual([
+    "releases.wiki: this is a downgrade on existing data (db 12.1 -> 11.8), and the older version may be unable to read them. " +
+      "If your checkout is out of date, update it. To go back together with the data, run `npx croft rollback wiki --stack home`. " +
+      "To downgrade on the present data, go on with `pulumi up`.",
+  ]);
+  expect(said({ ...upgraded, manifest: "" }, before).warnings).toEqual([]);
+  expect(said(upgraded, before, {}, { backups }, before).warnings).toEqual([]);
+});
+
+test.each([
+  [{ app: "a:3.0.0" }, { app: "a:2.0.21" }, ["app 3.0.0 -> 2.0.21"]],
+  [{ app: "a:2.9" }, { app: "a:2.10" }, []],
+  [{ app: "a:latest" }, { app: "a:2" }, []],
+  [{ db: "mariadb:11" }, { db: "mysql:9" }, []],
+  [{ "chart.version": "2.0.0" }, { "chart.version": "1.9.0" }, ["chart 2.0.0 -> 1.9.0"]],
+  [{ "values.image.tag": "v2" }, { "values.image.tag": "v1" }, ["values.image.tag v2 -> v1"]],
+  [{ "values.image.tag": "2" }, { "values.image.tag": "1", "values.image.repository": "b" }, []],
+])("the downgrades from %j to %j are %j", (from, to, lines) =>
+  expect(describeDowngrades(from, to)).toEqual(lines),
+);
 
 describe("a chart", () => {
   const values = { image: { tag: "1", pullPolicy: "Always" }, password: "old", empty: null };

@@ -1,3 +1,4 @@
+import { command } from "../../../../inventory/suggest";
 import type { Announcement } from "../../../../provider/kind";
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import type { Named } from "../../../lifecycle/steps";
@@ -5,6 +6,7 @@ import { allowAdvice } from "../../schema/allowances";
 import { describeChanges, type Revised } from "../../upgrade/changes";
 import { sameVersions, type Versions } from "../../upgrade/versions";
 import type { ChartInputs } from "../chart/render";
+import { describeDowngrades } from "./downgrade";
 import type { UpgradePlan } from "./plan";
 import { hasClaims, versionsIn } from "./record";
 
@@ -19,7 +21,7 @@ export const needsOldVersion = ({ hooks = [] }: StoredRelease) =>
   hooks.some(({ events }) => events?.includes("pre-upgrade"));
 
 /**
- * The line that says what a run does to a release, and the warning of an upgrade without a backup.
+ * The line that says what a run does to a release, and the warnings of a downgrade and of an upgrade without a backup.
  * @param from the versions that its data belong to
  */
 export function announce(newest: StoredRelease, from: Versions, declared: Declared): Announcement {
@@ -37,8 +39,28 @@ export function announce(newest: StoredRelease, from: Versions, declared: Declar
   ];
   return {
     lines: parts.length === 0 ? [] : [`${release}: ${parts.join("; ")}`],
-    warnings: isUpgrade && upgrade.warns ? unprotected(newest, declared) : [],
+    warnings: [
+      ...downgraded(newest, from, declared),
+      ...(isUpgrade && upgrade.warns ? unprotected(newest, declared) : []),
+    ],
   };
+}
+
+function downgraded(
+  newest: StoredRelease,
+  from: Versions,
+  { release, versions, upgrade }: Declared,
+): string[] {
+  const downgrades = describeDowngrades(from, versions);
+  if (downgrades.length === 0 || !(hasClaims(newest) || upgrade.paths.length > 0)) return [];
+  const rollback =
+    upgrade.backupHost && hasClaims(newest)
+      ? `To go back together with the data, run \`${command("rollback", `${release} --stack ${upgrade.stack}`)}\`. `
+      : "";
+  return [
+    `releases.${release}: this is a downgrade on existing data (${downgrades.join(", ")}), and the older version may be unable to ` +
+      `read them. If your checkout is out of date, update it. ${rollback}To downgrade on the present data, go on with \`pulumi up\`.`,
+  ];
 }
 
 function unprotected(newest: StoredRelease, { release, upgrade: { paths } }: Declared): string[] {
