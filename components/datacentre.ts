@@ -59,7 +59,7 @@ export interface DatacentreArgs {
   readonly stackSecret?: StackSecret;
   /** Passwords of the power devices; secret. @default {} */
   readonly powerPasswords?: PowerPasswords;
-  /** When this run began. @default absent: no preview warns that the state was not backed up after it */
+  /** When this run began. @default absent: it is not recorded, and no preview warns that the state was not backed up after it */
   readonly startedAt?: string;
 }
 
@@ -104,11 +104,11 @@ export class Datacentre extends pulumi.ComponentResource {
     ]);
     super(Datacentre.type, name, {}, opts);
     const within = { parent: this };
-    const { powerPasswords: passwords = {} } = args;
+    const { powerPasswords: passwords = {}, startedAt } = args;
 
     const hosts: Record<string, ManagedHost> = {};
     for (const host of site.hosts)
-      hosts[host.name] = new ManagedHost(host.name, { site, host, passwords }, within);
+      hosts[host.name] = new ManagedHost(host.name, { site, host, passwords, startedAt }, within);
 
     const mesh = new Mesh("mesh", { site, hosts }, within);
     if (dynamicDnsPassword !== undefined)
@@ -172,7 +172,7 @@ export class Datacentre extends pulumi.ComponentResource {
           mesh,
           passphrase: args.backupPassphrase!,
           stackSecret,
-          startedAt: args.startedAt ?? "",
+          startedAt: startedAt ?? "",
           ...(storage && { storage }),
         },
         within,

@@ -112,7 +112,7 @@ export interface Announcement {
 
 /**
  * One kind of resource. `I` is the shape of its inputs, plain values after the engine has resolved them. Only `refuse`,
- * `warn`, `read`, `create`, `update` and `delete` contact hosts. Each must be idempotent, and `create` adopts what it finds,
+ * `warn`, `read`, `create`, `update`, `saved` and `delete` contact hosts. Each must be idempotent, and `create` adopts what it finds,
  * because an engine that was killed may have lost the record of a finished step.
  */
 export interface Kind<I extends object> {
@@ -166,6 +166,12 @@ export interface Kind<I extends object> {
     news: I,
     changed: readonly (keyof I)[],
   ): Promise<Properties | void>;
+  /**
+   * Notes on the host that the state has these inputs now, with or without a step. It runs only if the program calls `reportSaved`,
+   * and never in a preview or for a resource that `--target` leaves out. An error is only a warning.
+   * @param olds the state's inputs before; empty for a new resource
+   */
+  saved?(session: Session, olds: Partial<I>, news: I): Promise<void>;
   /** Deletes the object; must succeed if it is already gone. */
   delete(session: Session, inputs: I): Promise<void>;
 }

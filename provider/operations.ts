@@ -41,6 +41,18 @@ export class Operations {
     return this.perform(call, operation, inputs, true, work);
   }
 
+  /** For bookkeeping outside any step, which has no row to report on and must not hold up the run. */
+  unattended<T>(work: (session: HostSession) => Promise<T>): Promise<T> {
+    const signal = AbortSignal.timeout(60_000);
+    return work(
+      new HostSession(this.pool, this.probes, {
+        waitForHost: false,
+        signal,
+        progress: () => undefined,
+      }),
+    );
+  }
+
   close(): Promise<void> {
     return this.pool.close();
   }

@@ -5,7 +5,7 @@ import { appliedDigest, DriftOrigins } from "./drift-origin";
 import type { DiffAnswer, OperationCall, ResourceHandlers } from "./grpc/handlers";
 import { containsUnknown } from "./grpc/sentinels";
 import { withoutOffline } from "./host-parts";
-import type { Live, Properties, Reader } from "./kind";
+import type { Live, Properties, Reader, Session } from "./kind";
 import type { AnyKind } from "./kinds/registry";
 import { OfflineHosts } from "./offline-hosts";
 import { Operations } from "./operations";
@@ -81,12 +81,21 @@ export function croftHandlers(
   const reread = new Map<string, Properties>();
   /** What a read has to say about the declaration that follows it, by resource. */
   const announcements = new Map<string, (declared: Properties) => Promise<void>>();
+  /** What follows once the state has a resource's checked inputs. The engine does not check what `--target` leaves out. */
+  const whenSaved = new Map<string, (session: Session) => Promise<void>>();
+  /** The state may keep the former inputs of a failed step, and with `--continue-on-error` the program cannot tell. */
+  const change: Operations["change"] = (call, ...rest) =>
+    operations.change(call, ...rest).catch((error: unknown) => {
+      whenSaved.delete(call.urn);
+      throw error;
+    });
 
   return {
     check({ type, urn, olds, news }) {
       const kind = kindOf(type);
       const inputs = withoutOffline(olds, withKeptInputs(kind, olds, news));
       const failures = checkInputs(kind, news);
+      if (kind.saved) whenSaved.set(urn, (session) => kind.saved!(session, olds, inputs));
       const announce = failures.length === 0 && announcements.get(urn);
       announcements.delete(urn);
       return announce ? announce(inputs).then(() => ({ inputs, failures })) : { inputs, failures };
@@ -125,7 +134,7 @@ export function croftHandlers(
         await previewStep(call, step);
         return { id: "", outputs: {}, refreshBeforeUpdate: true };
       }
-      return operations.change(call, "create", inputs, async (session) => {
+      return change(call, "create", inputs, async (session) => {
         await admit(call, session, step);
         session.progress(kind.sentence("create", inputs));
         const outputs = await keepingPart(kind, session, inputs, () =>
@@ -208,7 +217,7 @@ export function croftHandlers(
         await previewStep(call, step);
         return { outputs: call.olds, refreshBeforeUpdate: true };
       }
-      return operations.change(call, "update", news, async (session) => {
+      return change(call, "update", news, async (session) => {
         await admit(call, session, step);
         session.progress(kind.sentence("update", news));
         const changed = changedInputs(kind.onChange, live, news);
@@ -238,6 +247,17 @@ export function croftHandlers(
           offline.forget(error.hosts, call);
         }
       });
+    },
+
+    /** The provider's only function, which `reportSaved` calls. */
+    async invoke({ args }) {
+      const work = whenSaved.get(String(args["urn"]));
+      try {
+        if (work !== undefined) await operations.unattended(work);
+        return {};
+      } catch (error) {
+        return { result: { warning: (error as Error).message } };
+      }
     },
 
     close: () => operations.close(),

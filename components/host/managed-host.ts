@@ -6,6 +6,7 @@ import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
 import { Packages } from "../../provider/kinds/packages/resource";
 import { Service } from "../../provider/kinds/service/resource";
+import { reportSaved } from "../../provider/saved";
 import { sha256 } from "../../provider/text";
 import { layers } from "../layers";
 import { type PowerPasswords, switchingOf } from "../power/switching";
@@ -24,6 +25,8 @@ export interface ManagedHostArgs {
   readonly host: Host;
   /** Passwords of the devices that switch hosts; secret. @default {} */
   readonly passwords?: PowerPasswords;
+  /** When this run began. @default absent: it is not recorded */
+  readonly startedAt?: string | undefined;
 }
 
 /**
@@ -49,8 +52,10 @@ export class ManagedHost extends pulumi.ComponentResource {
     this.host = args.host;
     this.access = accessOf(args.host);
     const { access } = this;
-    const { site, host } = args;
+    const { site, host, startedAt } = args;
     const plan = planHost(layers, site, host);
+    const releases = site.releases.map((release) => release.name);
+    const run = plan.recordsRuns && startedAt !== undefined && { startedAt, releases };
 
     const machine = new Machine(
       name,
@@ -62,9 +67,11 @@ export class ManagedHost extends pulumi.ComponentResource {
         minimumMemoryMiB: plan.minimumMemoryMiB,
         power: host.state === "stopped" ? "off" : "on",
         switching: switchingOf(site, host, args.passwords ?? {}),
+        run,
       },
       { parent: this },
     );
+    if (run) reportSaved(machine);
     this.memoryMiB = machine.memoryMiB;
     // Change nothing on a machine that is not the intended one or cannot carry its roles.
     const onMachine = { parent: this, dependsOn: [machine] };

@@ -14,6 +14,8 @@ export interface HostPlan {
   readonly minimumMemoryMiB: number;
   /** Whether pods run here, which requires routing between interfaces and no swap. */
   readonly clusterNode: boolean;
+  /** Whether it keeps the record of the last run. Each such host costs every `up` a write of the state. */
+  readonly recordsRuns: boolean;
   /** Kernel modules, sorted. */
   readonly modules: readonly string[];
   readonly parameters: Readonly<Record<string, string>>;
@@ -37,6 +39,7 @@ export function planHost(layers: readonly Layer[], site: Site, host: Host): Host
     files: Object.assign({}, ...shares.map(({ files }) => files)),
     minimumMemoryMiB: shares.reduce((sum, { memoryMiB = 0 }) => sum + memoryMiB, 0),
     clusterNode: isNode(host),
+    recordsRuns: site.kubernetes === undefined || host.roles.includes("control-plane"),
     modules: sorted(shares.flatMap(({ modules = [] }) => modules)),
     parameters: Object.assign({}, ...shares.map(({ parameters }) => parameters)),
     names: planNames(site, host),

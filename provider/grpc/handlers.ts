@@ -154,8 +154,8 @@ export interface ProviderHandlers {
   close?(): Awaitable<void>;
 }
 
-/** The handlers of a provider without configuration and functions. */
+/** The handlers of a provider without configuration. */
 export type ResourceHandlers = Pick<
   Required<ProviderHandlers>,
-  "check" | "diff" | "create" | "read" | "update" | "delete" | "close"
+  "check" | "diff" | "create" | "read" | "update" | "delete" | "invoke" | "close"
 >;

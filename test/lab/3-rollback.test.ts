@@ -30,7 +30,7 @@ afterAll(async () => {
   await site.lab("hosts");
 });
 
-/** Resources with their inputs in clear text, except for what a read keeps for the next one. */
+/** Resources with their inputs in clear text, except for what a read keeps for the next one, and the time of the run. */
 async function described(): Promise<unknown> {
   const kinds = await loadKinds();
 
@@ -40,7 +40,7 @@ async function described(): Promise<unknown> {
   };
   const notes = (type: string) =>
     Object.entries(kinds.get(type)?.onChange ?? {}).flatMap(([name, f]) =>
-      f === "kept" ? name : [],
+      f === "kept" || name === "run" ? name : [],
     );
   const comparable = (type: string, inputs: Record<string, unknown> = {}) =>
     Object.entries(inputs).filter(([name]) => !notes(type).includes(name));

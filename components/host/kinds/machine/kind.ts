@@ -6,6 +6,7 @@ import {
   machineWarnings,
   renamingFaults,
 } from "./facts";
+import { olderStateWarnings, recordRun, removeRecord } from "./last-run";
 import type { MachineInputs } from "./resource";
 import { KEEP_HOSTS_FILE, NAME, READ } from "./shell";
 import { awake, powerOf, start, stop, stopFaults } from "../../../power/stopped-host";
@@ -24,6 +25,7 @@ export const kind: Kind<MachineInputs> = {
     fileSystems: "update",
     power: "update",
     switching: "silent",
+    run: "silent",
   },
   standing: "power",
 
@@ -51,7 +53,10 @@ export const kind: Kind<MachineInputs> = {
   async read(reader, declared) {
     if (declared.access.stopped === true)
       return { inputs: { ...declared, power: await powerOf(declared) } };
-    const facts = await readFacts(reader, declared);
+    const [facts, ofState] = await Promise.all([
+      readFacts(reader, declared),
+      olderStateWarnings(reader, declared),
+    ]);
     return {
       inputs: {
         ...declared,
@@ -65,7 +70,7 @@ export const kind: Kind<MachineInputs> = {
         fileSystems: facts.readOnly === "" ? "writable" : `${facts.readOnly} is read-only`,
         power: "on",
       },
-      warnings: machineWarnings(facts, declared.access.host),
+      warnings: [...machineWarnings(facts, declared.access.host), ...ofState],
       outputs: outputsOf(facts),
     };
   },
@@ -98,7 +103,8 @@ export const kind: Kind<MachineInputs> = {
     }
     return configure(session, news);
   },
-  delete: () => Promise.resolve(),
+  saved: recordRun,
+  delete: removeRecord,
 };
 
 async function configure(session: Session, inputs: MachineInputs): Promise<Properties> {

@@ -22,6 +22,16 @@ export interface MachineInputs {
   /** "off" for a host that is declared stopped. */
   readonly power: "on" | "off";
   readonly switching: Switching;
+  /** The run that has declared this; false on a host that keeps no record of the last run. */
+  readonly run: Run | false;
+}
+
+/** One `pulumi up`. */
+export interface Run {
+  /** "2026-12-01T10:00:00.000Z" */
+  readonly startedAt: string;
+  /** Names of the releases in its inventory. */
+  readonly releases: readonly string[];
 }
 
 /** What is needed to switch the host off and on. */
@@ -42,7 +52,7 @@ export interface Switching {
 /**
  * One host: checks that it can be reached, is the intended one, and can carry its roles. An unmet precondition fails
  * this resource and everything that depends on it. Sets only the host name, makes the SSH server start at boot, keeps
- * cloud-init from rewriting /etc/hosts, and switches the host off and on. Delete forgets the host.
+ * cloud-init from rewriting /etc/hosts, records the last run, and switches the host off and on. Delete forgets the host.
  */
 export class Machine extends kindResource<
   MachineInputs,
