@@ -1,9 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
-import { renewalDays } from "./live/node/certificates";
+import { authorityLifetime, leafLifetime, warnOfExpiry } from "./certificate-lifetimes";
 import type { Authorities } from "./live/node/files";
-
-const hoursOfYear = 8760;
 
 /** kubeadm's names for them. @see kubernetes.io, "PKI certificates and requirements" */
 const commonNames = { ca: "kubernetes", etcd: "etcd-ca", "front-proxy": "front-proxy-ca" } as const;
@@ -18,8 +16,7 @@ const masters = "system:masters";
  * The parts of a cluster that must outlive its hosts: whoever has these can rebuild any of them.
  *
  * Creates: three certificate authorities (key and certificate each, valid for ten years), the key that
- * signs service account tokens, and key and certificate of an administrator and a super-administrator
- * (valid for one year, renewed in the last month).
+ * signs service account tokens, and key and certificate of an administrator and a super-administrator.
  *
  * Delete removes them from the state.
  */
@@ -46,6 +43,8 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
     this.authority = ca.certPem;
     this.administrator = this.client(`${name}-administrator`, "croft", administrators);
     this.superAdministrator = this.client(`${name}-super-administrator`, "croft-super", masters);
+    // The other two CAs were created with it, and expire with it.
+    warnOfExpiry("the cluster", ca.resource, [this.administrator]);
     this.files = pulumi.secret(
       pulumi.all({
         "ca.crt": ca.certPem,
@@ -74,15 +73,15 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
         subject: { commonName: commonNames[which] },
         isCaCertificate: true,
         setSubjectKeyId: true,
-        validityPeriodHours: 10 * hoursOfYear,
+        ...authorityLifetime,
         allowedUses: ["digital_signature", "key_encipherment", "cert_signing"],
       },
       { parent: this },
     );
-    return { key, certPem: certificate.certPem };
+    return { key, certPem: certificate.certPem, resource: certificate };
   }
 
-  /** A key and a client certificate for this user and group, valid for a year. */
+  /** A key and a client certificate for this user and group. */
   client(name: string, user: string, group: string): Client {
     const { ca } = this;
     const key = this.key(name);
@@ -100,24 +99,28 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
         certRequestPem: request.certRequestPem,
         caPrivateKeyPem: ca.key,
         caCertPem: ca.certPem,
-        validityPeriodHours: hoursOfYear,
-        // The same period as for kubeadm's own certificates, so that a site renews all of them at about the same time.
-        earlyRenewalHours: renewalDays * 24,
+        ...leafLifetime,
         allowedUses: ["digital_signature", "key_encipherment", "client_auth"],
       },
       { parent: this },
     );
-    return { certificate: certificate.certPem, key: key.privateKeyPem };
+    return {
+      certificate: certificate.certPem,
+      key: key.privateKeyPem,
+      validityEndTime: certificate.validityEndTime,
+    };
   }
 }
 
 /** Certificate and key, PEM; the key is secret. */
 export interface Client {
   readonly certificate: pulumi.Output<string>;
+  readonly validityEndTime: pulumi.Output<string>;
   readonly key: pulumi.Output<string>;
 }
 
 interface Authority {
   readonly key: pulumi.Output<string>;
   readonly certPem: pulumi.Output<string>;
+  readonly resource: tls.SelfSignedCert;
 }

@@ -1,6 +1,7 @@
 import { stringify } from "yaml";
 import { ownEtcdOf } from "../../artifacts/versions";
 import { apiPort } from "../../inventory/api-port";
+import { validityDays } from "./live/node/certificates";
 import type { ClusterPlan, NodePlan } from "./plan";
 
 /**
@@ -48,6 +49,7 @@ function cluster(plan: ClusterPlan) {
     controlPlaneEndpoint: plan.endpoint,
     // The same algorithm as the CAs' keys.
     encryptionAlgorithm: "ECDSA-P256",
+    certificateValidityPeriod: `${validityDays * 24}h`,
     networking: {
       dnsDomain: "cluster.local",
       podSubnet: plan.podNetwork,

@@ -1,9 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
-import { renewalDays } from "../kubernetes/live/node/certificates";
+import { authorityLifetime, leafLifetime, warnOfExpiry } from "../kubernetes/certificate-lifetimes";
 import type { CertifiedApp } from "./plan";
-
-const hoursOfYear = 8760;
 
 /** Certificate and key of a web app, PEM; the key is secret. */
 export interface AppCertificate {
@@ -14,8 +12,7 @@ export interface AppCertificate {
 /**
  * The site's own CA for the web apps.
  *
- * Creates: its key and root certificate, valid for ten years; for each host name a key and a certificate, valid for one year
- * and renewed in the last month.
+ * Creates: its key and root certificate, valid for ten years; for each host name a key and a certificate.
  *
  * Delete removes them from the state.
  */
@@ -37,7 +34,7 @@ export class PageAuthority extends pulumi.ComponentResource {
       new tls.PrivateKey(owner, { algorithm: "ECDSA", ecdsaCurve: "P256" }, within).privateKeyPem;
 
     const key = keyOf(name);
-    this.certificate = new tls.SelfSignedCert(
+    const root = new tls.SelfSignedCert(
       name,
       {
         privateKeyPem: key,
@@ -45,11 +42,13 @@ export class PageAuthority extends pulumi.ComponentResource {
         subject: { commonName: `Croft ${args.site}` },
         isCaCertificate: true,
         setSubjectKeyId: true,
-        validityPeriodHours: 10 * hoursOfYear,
+        ...authorityLifetime,
         allowedUses: ["digital_signature", "cert_signing"],
       },
       within,
-    ).certPem;
+    );
+    this.certificate = root.certPem;
+    const issued: tls.LocallySignedCert[] = [];
     this.pages = Object.fromEntries(
       args.pages.map(({ id, host }) => {
         const own = keyOf(`${name}-${id}`);
@@ -58,22 +57,22 @@ export class PageAuthority extends pulumi.ComponentResource {
           { privateKeyPem: own, dnsNames: [host] },
           within,
         );
-        const { certPem } = new tls.LocallySignedCert(
+        const leaf = new tls.LocallySignedCert(
           `${name}-${id}`,
           {
             certRequestPem: request.certRequestPem,
             caPrivateKeyPem: key,
             caCertPem: this.certificate,
-            // Apple's systems refuse a certificate that is valid for more than 825 days.
-            validityPeriodHours: hoursOfYear,
-            earlyRenewalHours: renewalDays * 24,
+            ...leafLifetime,
             allowedUses: ["digital_signature", "server_auth"],
           },
           within,
         );
-        return [id, { certificate: certPem, key: own }];
+        issued.push(leaf);
+        return [id, { certificate: leaf.certPem, key: own }];
       }),
     );
+    warnOfExpiry("the web apps", root, issued);
     this.registerOutputs({ certificate: this.certificate });
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Certificates that are about to expire: a plain preview names them with the date, one `up` renews them on that host
+ * Certificates with less than 400 days left: a plain preview names them with the date, one `up` renews them on that host
  * only and puts them to use, and the next preview is empty. Not proved here: certificates that have already expired,
  * which needs another clock, and a kubelet that failed to renew its own.
  */
@@ -12,10 +12,10 @@ beforeAll(async () => {
   site = await LabSite.open();
 });
 
-/** As kubeadm creates them for a cluster whose certificates are valid for ten days. Nothing else is changed. */
+/** As kubeadm creates them for a cluster whose certificates are valid for 400 days. Nothing else is changed. */
 const shorten = (names: readonly string[]) =>
   [
-    "sed 's/^clusterName:/certificateValidityPeriod: 240h\\n&/' /var/lib/croft/kubernetes/kubeadm.yaml >/run/short.yaml",
+    "sed 's/^certificateValidityPeriod:.*/certificateValidityPeriod: 9600h/' /var/lib/croft/kubernetes/kubeadm.yaml >/run/short.yaml",
     ...names.map((name) => `kubeadm certs renew ${name} --config /run/short.yaml >/dev/null`),
     "rm /run/short.yaml",
   ].join(" && ");
@@ -57,14 +57,14 @@ describe.each([
         },
       ]);
       const { stdout } = await site.run("pulumi", ["preview", "--diff", "--non-interactive"]);
-      expect(stdout).toMatch(/certificates: "expires in 9 days \(\d{4}-\d\d-\d\d\): /);
+      expect(stdout).toMatch(/certificates: "expires in 399 days \(\d{4}-\d\d-\d\d\): /);
       for (const name of shown) expect(stdout).toContain(name);
 
       await site.up();
       expect(await site.preview()).toEqual([]);
       for (const port of [6443, 2379]) {
         const days = (Date.parse(await served(host, port)) - Date.now()) / 86_400_000;
-        expect(days, `what port ${port} of ${host} shows`).toBeGreaterThan(300);
+        expect(days, `what port ${port} of ${host} shows`).toBeGreaterThan(818);
       }
       expect(await Promise.all(others.map(servers))).toEqual(untouched);
     },

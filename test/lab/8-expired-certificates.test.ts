@@ -39,7 +39,7 @@ const reissue = (host: string, validity: string) =>
   site.on(
     host,
     `set -e
-     sed 's/^clusterName:/certificateValidityPeriod: ${validity}\\n&/' /var/lib/croft/kubernetes/kubeadm.yaml >/run/short.yaml
+     sed 's/^certificateValidityPeriod:.*/certificateValidityPeriod: ${validity}/' /var/lib/croft/kubernetes/kubeadm.yaml >/run/short.yaml
      kubeadm certs renew all --config /run/short.yaml
      sleep 2`,
   );
@@ -72,6 +72,11 @@ async function expectRecovery(renewed: readonly string[]): Promise<void> {
   await site.up();
   expect(await site.preview()).toEqual([]);
   expect(await memberIds()).toEqual(members);
+  for (const host of planes)
+    await site.on(
+      host,
+      `cd /etc/kubernetes/pki; for f in *.crt etcd/*.crt; do openssl x509 -checkend ${400 * 86_400} -in $f || exit; done`,
+    );
   await site.on("node3", `${kubectl} wait --for condition=Ready nodes --all`);
 }
 

@@ -1,6 +1,8 @@
 import {
+  authorityAdvice,
   certificateExpiries,
   renewalDays,
+  urgentDays,
 } from "../../../components/kubernetes/live/node/certificates";
 import { urlOf, webAppRoutes } from "../../../components/web/plan";
 import { isNode } from "../../../inventory/site";
@@ -10,7 +12,8 @@ import { DAY_SECONDS, duration } from "../../../components/units";
 import { responsesTo } from "../../../components/health/topics/web-apps";
 
 const questions = { certificates: { text: statusScript("report_certificates") } };
-const RENEWAL_SECONDS = renewalDays * DAY_SECONDS;
+/** `pulumi up` renews far earlier, but a site that is left alone needs nobody until then. */
+const URGENT_SECONDS = urgentDays * DAY_SECONDS;
 
 interface Certificate {
   readonly subject: string;
@@ -58,10 +61,9 @@ function ofNodes(survey: Survey): Certificate[] {
       subject: host.name,
       what: `the certificate ${name}`,
       end: end && end.getTime() / 1000,
-      dueSeconds: RENEWAL_SECONDS,
-      advice: /\bca$/.test(name)
-        ? 'Croft renews no CA; see "Certificates" in docs/operating.md.'
-        : renewal(survey),
+      ...(/\bca$/.test(name)
+        ? { dueSeconds: renewalDays * DAY_SECONDS, advice: authorityAdvice }
+        : { dueSeconds: URGENT_SECONDS, advice: renewal(survey) }),
     })),
   );
 }
@@ -79,7 +81,7 @@ function ofWebApps(survey: Survey): Certificate[] {
         what: "the certificate",
         end: response["subject"]?.includes("TRAEFIK DEFAULT CERT") ? undefined : end,
         // The control planes renew it when a third is left, so at a quarter they have failed to.
-        dueSeconds: acme ? (end - time("start date")) / 4 : RENEWAL_SECONDS,
+        dueSeconds: acme ? (end - time("start date")) / 4 : URGENT_SECONDS,
         advice: acme
           ? "`journalctl -u croft-certificates` on the control planes says why."
           : renewal(survey),

@@ -45,7 +45,7 @@ export const RENEWAL: NonNullable<Generated["renewal"]> = {
   due(outputs, now) {
     const end = Date.parse(String(outputs["validityEndTime"]));
     const early = Number(outputs["earlyRenewalHours"] ?? 0) * HOUR;
-    return !Number.isNaN(end) && now.getTime() >= end - early;
+    return !Number.isNaN(end) && now >= end - early;
   },
 };
 

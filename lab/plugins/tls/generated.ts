@@ -17,7 +17,7 @@ export interface Generated {
     /** Inputs that may change without a replacement. */
     readonly inPlace: readonly string[];
     /** Whether it must be renewed now. `outputs` already contain the new in-place inputs. */
-    due(outputs: Properties, now: Date): boolean;
+    due(outputs: Properties, now: number): boolean;
   };
 }
 
@@ -37,7 +37,7 @@ export function generatedResource(generated: Generated): StandInResource {
       );
       const outputs = { ...olds, ...pick(filled(news), inPlace) };
       const inputDiff = diffs.size > 0;
-      if (renewal?.due(outputs, new Date()) === true) {
+      if (renewal?.due(outputs, Date.now()) === true) {
         diffs.set("readyForRenewal", "update-replace");
       }
       return { diffs, inputDiff };
@@ -57,7 +57,7 @@ export function generatedResource(generated: Generated): StandInResource {
       if (Object.keys(outputs).length === 0) {
         throw new Error("cannot be imported: it exists only in the state");
       }
-      const due = renewal?.due(outputs, new Date()) === true;
+      const due = renewal?.due(outputs, Date.now()) === true;
       return { id, inputs, outputs: due ? { ...outputs, readyForRenewal: true } : outputs };
     },
 

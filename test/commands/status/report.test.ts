@@ -4,6 +4,7 @@ import { parseStatus, showStatus } from "../../../commands/status/command";
 import { renderReport } from "../../../commands/status/render";
 import type { Report } from "../../../commands/status/report";
 import type { Site } from "../../../inventory/site";
+import { certifiedFor } from "../../support/certificate";
 import { inventories, siteOf, stackDocument } from "../../support/stacks";
 import {
   ago,
@@ -200,6 +201,15 @@ test("a certificate by ACME needs a person only once its renewal is overdue", ()
   expect(
     [29, 22].map((days) => report({ all: { "web apps": page(days) } }, site).attention.length),
   ).toEqual([0, 1]);
+});
+
+test.each([
+  ["pki/etcd/ca", 449, ["node1: the certificate pki/etcd/ca expires in 449 days"]],
+  ["pki/ca", 450, []],
+  ["pki/apiserver", 30, []],
+])("%s with %i days left: %j", (name, days, expected) => {
+  const certificates = `# ${name}\n${certifiedFor("a", -1, days + 0.5).certificate}`;
+  expect(problems(report({ node1: { certificates: answer({ certificates }) } }))).toEqual(expected);
 });
 
 test("some host must have the virtual IP", () => {

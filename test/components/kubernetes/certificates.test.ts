@@ -20,6 +20,7 @@ import {
 } from "../../../components/kubernetes/live/node/certificates";
 import { renderBootstrap } from "../../../components/kubernetes/live/node/kubeconfig-files";
 import { sha256 } from "../../../provider/text";
+import { certifiedFor } from "../../support/certificate";
 import { golden } from "../../support/golden";
 import { onNode } from "../../support/scripts";
 import { access, begun, FakeSession } from "./fake-session";
@@ -50,9 +51,9 @@ test("a missing or invalid certificate has no expiry", () =>
   ]));
 
 test.each([
-  [31, "valid", []],
-  [30, "valid", []],
-  [29.9, `expires in 29 days (${firstExpiry(all)}): a.conf, b.conf`, ["a.conf", "b.conf"]],
+  [451, "valid", []],
+  [450, "valid", []],
+  [449.9, `expires in 449 days (${firstExpiry(all)}): a.conf, b.conf`, ["a.conf", "b.conf"]],
   [0.5, `expires in 0 days (${firstExpiry(all)}): a.conf, b.conf`, ["a.conf", "b.conf"]],
   [-1, `expired (${firstExpiry(all)}): a.conf, b.conf`, ["a.conf", "b.conf"]],
 ])("%s days before expiry: %s", (days, standing, due) => {
@@ -61,16 +62,59 @@ test.each([
   expect(dueCertificates(ends, daysBefore(days))).toEqual(due);
 });
 
+// Broken by: one threshold for all. A kubelet's certificate lasts a year, so it would be due in every run.
+test("a kubelet's certificate is due only once the kubelet has failed to renew it", () => {
+  const ends = certificateExpiries(`# kubelet\n${authority}`);
+  expect([30, 29.9].map((days) => dueCertificates(ends, daysBefore(days)))).toEqual([
+    [],
+    ["kubelet"],
+  ]);
+});
+
+const withDaysLeft = (days: number) => {
+  const servers = `# admin.conf\n${certifiedFor("kubernetes-admin", -1, days + 0.5).certificate}`;
+  return new FakeSession({ node3: { ...running(others)["node3"], servers } });
+};
+
+// Broken by: a renewal that is refused for the quorum, and so fails the run that gives up a dead host.
+test.each([
+  [3, 0, 300, "expires in 300 days", 0],
+  [1, 0, 300, "expires in 300 days", 0],
+  [5, 1, 300, "expires in 300 days", 0],
+  [3, 1, 300, "valid", 1],
+  [3, 1, 29, "expires in 29 days", 1],
+  [3, 1, 500, "valid", 0],
+])(
+  "%i control planes, %i offline, %i days left: %s, with %i warnings",
+  async (count, offline, days, shown, warnings) => {
+    const peers = Array.from({ length: count - 1 }, (_, n) => ({
+      ...access(`peer${n}`),
+      offline: n < offline,
+    }));
+    const live = await controlPlane.read(withDaysLeft(days), { ...inputs, peers });
+    expect(live?.inputs.certificates.split(" (")[0]).toBe(shown);
+    expect(live?.warnings).toEqual(
+      Array(warnings).fill(expect.stringContaining("bring back peer0")),
+    );
+  },
+);
+
+test("a control plane that has joined with certificates for one year renews them at once", async () => {
+  const session = withDaysLeft(365);
+  await begun(session, controlPlane.create(session, inputs), 1);
+  expect(session.ran[0]?.script.text).toContain("renewing certificates");
+});
+
 test("a missing certificate is reported, valid ones are not", () =>
-  expect(certificateStatus(all, daysBefore(100))).toBe("missing: c.crt"));
+  expect(certificateStatus(all, daysBefore(500))).toBe("missing: c.crt"));
 
 /** Certificates and keys of a control plane, created by the real openssl. */
 const pki = (orders: string) => `cd "$etc/pki"
 openssl() { command openssl "$@" 2>/dev/null; }
-for ca in ca other; do openssl req -x509 -newkey rsa:1024 -nodes -subj /CN=$ca -keyout $ca.key -out $ca.crt -days 400; done
+for ca in ca other; do openssl req -x509 -newkey rsa:1024 -nodes -subj /CN=$ca -keyout $ca.key -out $ca.crt -days 900; done
 issue() {
   openssl req -newkey rsa:1024 -nodes -subj /CN=$1 -keyout $1.key -out $1.csr
-  openssl x509 -req -in $1.csr -CA $2.crt -CAkey $2.key -CAcreateserial -days 365 -out $1.crt
+  openssl x509 -req -in $1.csr -CA $2.crt -CAkey $2.key -CAcreateserial -days 820 -out $1.crt
 }
 issue apiserver ca
 ${orders}
@@ -110,7 +154,7 @@ test.each([
   ["kubelet", "system:node:node2", "issued to system:node:node2: kubelet"],
 ])("the certificate of %s, issued to %s", async (name, user, shown) => {
   const host = new StandInHost({}, { "etc/pki/none": "" });
-  const make = `openssl req -x509 -newkey rsa:1024 -nodes -subj "/O=some/CN=$user" -keyout /dev/null -days 400 2>/dev/null`;
+  const make = `openssl req -x509 -newkey rsa:1024 -nodes -subj "/O=some/CN=$user" -keyout /dev/null -days 900 2>/dev/null`;
   const { stdout } = await host.probe(access("a"), { text: make, vars: { user } });
   expect(certificateStatus(certificateExpiries(`# ${name}\n${stdout}`, {}, "node3"))).toBe(shown);
 });

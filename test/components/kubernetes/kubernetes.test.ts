@@ -100,17 +100,17 @@ test("certificate authorities are secret, and no plain input has a private key",
 });
 
 // Broken by: giving one of these certificates a renewal window of its own.
-test("administrators' certificates are renewed in their last 30 days, CAs never automatically", async () => {
+test("administrators' certificates are renewed in their last 450 days, CAs never automatically", async () => {
   const { resources } = await graph();
   const early = resources
     .filter((r) => /Cert$/.test(r.type))
     .map((r) => [r.name, r.inputs["validityPeriodHours"], r.inputs["earlyRenewalHours"]]);
   expect(early.sort()).toEqual([
-    ["kubernetes-administrator", 8760, 720],
+    ["kubernetes-administrator", 820 * 24, 450 * 24],
     ["kubernetes-ca", 87600, undefined],
     ["kubernetes-etcd", 87600, undefined],
     ["kubernetes-front-proxy", 87600, undefined],
-    ["kubernetes-super-administrator", 8760, 720],
+    ["kubernetes-super-administrator", 820 * 24, 450 * 24],
   ]);
 });
 

@@ -16,6 +16,7 @@ clusterName: small
 kubernetesVersion: v1.36.2
 controlPlaneEndpoint: api.small.internal:6443
 encryptionAlgorithm: ECDSA-P256
+certificateValidityPeriod: 19680h
 networking:
   dnsDomain: cluster.local
   podSubnet: 10.40.0.0/16

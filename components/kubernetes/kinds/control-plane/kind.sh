@@ -173,7 +173,7 @@ renew_certificates() {
     rm -f $KUBELET_CERTIFICATE
     systemctl restart kubelet.service
     await 60 "the kubelet to use its new certificate" test -s $KUBELET_CERTIFICATE
-    # Otherwise the kubeconfig would keep its embedded first certificate, which expires in a year.
+    # Otherwise the kubeconfig would keep its embedded first certificate, which nothing renews.
     step init phase kubelet-finalize enable-client-cert-rotation
   fi
   own_server

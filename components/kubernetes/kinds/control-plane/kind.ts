@@ -1,6 +1,6 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { nodeOnChange } from "../../live/inputs";
 import { fullNodeWarnings } from "../../live/node/memory";
+import { nodeOnChange, settled } from "../../live/inputs";
 import { joinCluster, joinFaults } from "../../live/membership/joining";
 import { leaveCluster } from "../../live/membership/leaving";
 import { nodeOutputs, nodeWarnings } from "../../live/node/node-read";
@@ -16,7 +16,7 @@ import { minorSteps, upgradeFaults } from "../../live/upgrade/validate";
 import { linkBinaries, upgradeControlPlane } from "../../live/upgrade/upgrading";
 import { Slots } from "../../../../provider/ssh/slots";
 import { gate, mayPause, gateAfterRepair } from "./gate";
-import { liveControlPlane, probeControlPlane, serverOf } from "./reading";
+import { liveControlPlane, postponedRenewal, probeControlPlane, serverOf } from "./reading";
 import { reconfigure, restoreAuthorities, restoreKubeconfigs, restoreManifests } from "./repairing";
 import { renewCertificates } from "./renewing";
 import type { ControlPlaneInputs } from "./resource";
@@ -53,17 +53,25 @@ export const kind: Kind<ControlPlaneInputs> = {
     const answer = await probeControlPlane(reader, declared);
     const inputs = liveControlPlane(declared, answer);
     if (inputs === undefined) return undefined;
-    const warnings = nodeWarnings(declared.node, answer);
+    const warnings = [
+      ...nodeWarnings(declared.node, answer),
+      ...postponedRenewal(declared, answer),
+    ];
     return { inputs, outputs: nodeOutputs(answer), warnings };
   },
 
   async create(session, inputs) {
     await joinCluster(session, inputs, inputs);
     await gate(session, inputs);
+    const joined = await probeControlPlane(session, inputs);
+    // A join takes the validity from the cluster's configuration, which this run may not have updated yet.
+    if (liveControlPlane(inputs, joined)?.certificates !== settled.certificates) {
+      await renewCertificates(session, inputs);
+      await gate(session, inputs);
+    }
     // kubeadm gives a new control plane the cluster's version. In a run that also upgrades, the control planes after it
     // are not upgraded yet.
-    const server =
-      (await probeControlPlane(session, inputs)).facts["server_version"] || inputs.version;
+    const server = joined.facts["server_version"] || inputs.version;
     if (server !== inputs.version) await upgrade(session, inputs);
     await settleNode(session, inputs.access, inputs);
     return nodeOutputs(await probeControlPlane(session, inputs));

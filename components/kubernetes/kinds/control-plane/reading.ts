@@ -3,10 +3,17 @@ import type { Answer, Reader } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256, bracketed } from "../../../../provider/text";
 import { parseMembers } from "../../live/etcd/etcd";
+import {
+  certificateStatus,
+  dueCertificates,
+  firstExpiry,
+  renewalDays,
+  urgentDays,
+} from "../../live/node/certificates";
 import { authorityFiles } from "../../live/node/files";
 import { settledControlPlane } from "../../live/inputs";
 import { memberFact } from "../../live/membership/members";
-import { liveNode } from "../../live/node/node-read";
+import { expiriesOf, liveNode } from "../../live/node/node-read";
 import { nodeConstants } from "../../live/shell";
 import type { ControlPlaneInputs } from "./resource";
 
@@ -54,6 +61,8 @@ export function liveControlPlane(
   const { facts } = answer;
   if (memberFact(answer, declared.node) === undefined) return undefined;
   const live = liveNode(declared, answer, serverOf(declared), declared.authorities);
+  const expiries = expiriesOf(answer, declared.authorities, declared.node);
+  const days = isNeededForQuorum(declared) ? urgentDays : renewalDays;
   return {
     ...live,
     membership:
@@ -61,11 +70,30 @@ export function liveControlPlane(
         ? memberStatus(declared, answer)
         : live.membership,
     certificates:
-      facts["renewing"] === undefined ? live.certificates : "renewed, but not in use everywhere",
+      facts["renewing"] === undefined
+        ? certificateStatus(expiries, new Date(), days)
+        : "renewed, but not in use everywhere",
     manifests: facts["manifests"] || settledControlPlane.manifests,
     configuration: facts["configuration"] ?? "",
     authorities: liveAuthorities(declared, facts["authorities"] ?? ""),
   };
+}
+
+/** A renewal would be refused then, and an early one must not stop the run that deals with a lost host. */
+function isNeededForQuorum({ peers }: ControlPlaneInputs): boolean {
+  const present = peers.filter(({ offline }) => !offline).length;
+  return present < peers.length && present <= (peers.length + 1) / 2;
+}
+
+/** A warning if certificates are due, but their renewal has to wait. */
+export function postponedRenewal(declared: ControlPlaneInputs, answer: Answer): string[] {
+  const expiries = expiriesOf(answer).filter(({ name }) => name !== "kubelet");
+  if (!isNeededForQuorum(declared) || dueCertificates(expiries).length === 0) return [];
+  const absent = declared.peers.filter(({ offline }) => offline).map(({ host }) => host);
+  return [
+    `${declared.node}: its certificates expire on ${firstExpiry(expiries)}, and renewing them now would cost etcd its quorum; ` +
+      `bring back ${absent.join(" and ")}, and run \`pulumi up\` again`,
+  ];
 }
 
 /** Whether its etcd member votes and its API server serves; "in the cluster" when both do. */

@@ -1,12 +1,19 @@
 import { X509Certificate } from "node:crypto";
 import { settled } from "../inputs";
 
+/** Of the certificates that only `pulumi up` renews. Apple's systems refuse a web app's if it is above 825 days. */
+export const validityDays = 820;
+
+/** They are renewed from this many days before they expire: at most once a year, and every run leaves well over a year. */
+export const renewalDays = 450;
+
 /**
- * A certificate is renewed from this many days before it expires. A kubelet renews its own when 70 to 90 per cent of a
- * year are over, at least 36 days before it expires, so one with 30 days left has failed to renew. Also, running Croft
- * once a month is enough to renew every certificate in time.
+ * With less than this left, a renewal cannot wait. A kubelet renews its own certificate when 70 to 90 per cent of a year are
+ * over, at least 36 days before it expires, so by then it has failed to.
  */
-export const renewalDays = 30;
+export const urgentDays = 30;
+
+export const authorityAdvice = 'Croft renews no CA; see "Certificates" in docs/operating.md.';
 
 /** The certificate that the kubelet presents to the API. */
 export const kubeletCertificate = "/var/lib/kubelet/pki/kubelet-client-current.pem";
@@ -85,19 +92,30 @@ function authorityOf(name: string): string {
   return name === "front-proxy-client.crt" ? "front-proxy-ca.crt" : "ca.crt";
 }
 
-/** Those that must be renewed now. */
-export function dueCertificates(ends: readonly CertificateExpiry[], now = new Date()): string[] {
+/** Those that must be renewed now. @param days how many those must have left that do not renew themselves */
+export function dueCertificates(
+  ends: readonly CertificateExpiry[],
+  now = new Date(),
+  days = renewalDays,
+): string[] {
   return ends
     .filter(
-      ({ end, fault }) => fault !== "" || end === undefined || daysLeft(end, now) < renewalDays,
+      ({ name, end, fault }) =>
+        fault !== "" ||
+        end === undefined ||
+        daysLeft(end, now) < (name === "kubelet" ? urgentDays : days),
     )
     .map(({ name }) => name)
     .sort();
 }
 
 /** "valid", or what is due: "expires in 12 days (2026-12-03): admin.conf, apiserver.crt; missing: etcd/peer.crt". */
-export function certificateStatus(ends: readonly CertificateExpiry[], now = new Date()): string {
-  const due = new Set(dueCertificates(ends, now));
+export function certificateStatus(
+  ends: readonly CertificateExpiry[],
+  now = new Date(),
+  days = renewalDays,
+): string {
+  const due = new Set(dueCertificates(ends, now, days));
   const groups = new Map<string, string[]>();
   for (const { name, end, fault } of ends.filter(({ name }) => due.has(name))) {
     const when = end === undefined || fault !== "" ? fault : `${left(end, now)} (${dayOf(end)})`;

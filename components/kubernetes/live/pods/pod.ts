@@ -8,6 +8,7 @@ export interface Pod {
   readonly status?: {
     readonly phase?: string;
     readonly reason?: string;
+    readonly message?: string;
     readonly conditions?: readonly Condition[];
     readonly initContainerStatuses?: readonly Container[];
     readonly containerStatuses?: readonly Container[];
