@@ -10,6 +10,9 @@ import { upsAlerts } from "./ups";
 /** Disks of the host itself. What cannot be written, such as a CD, is always full. */
 const free = `(node_filesystem_avail_bytes{fstype!~"tmpfs|ceph|nfs.*|fuse.*"} / node_filesystem_size_bytes and node_filesystem_readonly == 0)`;
 
+/** In five of the last six hours. A trend of minutes, such as a new host's downloads, says nothing about a day. */
+const hasHistory = "count_over_time(node_filesystem_avail_bytes[6h:5m]) > 60";
+
 /** In each of the last three hours, which the restarts after a power cut do not span. The hours overlap by one scrape. */
 const restarting = ["", " offset 1h", " offset 2h"]
   .map((then) => `increase(croft_pod_restarts_total[61m]${then}) > 0`)
@@ -45,7 +48,7 @@ const alerts: Readonly<Record<string, Alert>> = {
       "`kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}` says why, and `kubectl logs --previous` has its last words.",
   },
   DiskFull: {
-    expr: `${free} < 0.03 or ${free} < 0.25 and predict_linear(node_filesystem_avail_bytes[6h], 86400) < 0`,
+    expr: `${free} < 0.03 or ${free} < 0.25 and predict_linear(node_filesystem_avail_bytes[6h], 86400) < 0 and ${hasHistory}`,
     for: "10m",
     summary: "{{ $labels.mountpoint }} of {{ $labels.instance }} is full within a day",
     description:
@@ -94,6 +97,34 @@ const alerts: Readonly<Record<string, Alert>> = {
     for: "10m",
     summary: `{{ $labels.instance }} has {{ printf "%.0f" $value }} °C`,
     description: "Clean its fan and let air through, or give it less to do.",
+  },
+};
+
+const clusterAlerts: Readonly<Record<string, Alert>> = {
+  PodEvicted: {
+    expr: "max by (node, namespace, pod) (croft_pod_evicted) > 0",
+    for: "0s",
+    summary: "{{ $labels.node }} has evicted the pod {{ $labels.namespace }}/{{ $labels.pod }}",
+    description: "It was short of memory or disk space. `npx croft status` says which.",
+  },
+};
+
+/** Several hosts export the same series. */
+const failoverAlerts: Readonly<Record<string, Alert>> = {
+  HostFenced: {
+    expr: "max by (fenced_host) (croft_host_fenced) > 0",
+    for: "0s",
+    summary:
+      "{{ $labels.fenced_host }} was fenced, and its applications were restarted on other hosts",
+    description: "Look at its power and network. It rejoins by itself once it is back.",
+  },
+  FailoverBlocked: {
+    // The five minutes count for each reason, so one that the hosts give only in passing is not sent.
+    expr: "max by (lost_host, reason) (croft_failover_blocked) > 0",
+    for: "5m",
+    summary: "The applications of {{ $labels.lost_host }} cannot fail over: {{ $labels.reason }}",
+    description:
+      "They stay down until the host is back or the cause is gone. `npx croft status` says more.",
   },
 };
 
@@ -176,6 +207,8 @@ export function renderAlerts(site: Site): string {
   const hasData = site.releases.some(claimsVolumes) || (site.backups?.releases ?? []).length > 0;
   return renderRules("home", {
     ...alerts,
+    ...(site.kubernetes && clusterAlerts),
+    ...(site.kubernetes && site.storage && failoverAlerts),
     ...(scheduledJobs(site.releases).length > 0 && jobAlerts),
     ...(site.monitoring?.heartbeat && heartbeatAlerts),
     ...(scrapedContainers(site).length > 0 && metricsAlerts),

@@ -3,11 +3,9 @@
 Argument: the file of pods.py, with "jobs": [{"namespace": ..., "name": ..., "schedule": see schedule.ts}, ...].
 """
 import json
-import ssl
 import sys
-from contextlib import closing
 from datetime import datetime, timedelta
-from http.client import HTTPException, HTTPSConnection
+from http.client import HTTPException
 from http.server import ThreadingHTTPServer
 from socket import AF_INET, AF_INET6
 
@@ -49,29 +47,18 @@ def lines(job, cronjobs, runs):
     return "croft_job_failed%s %d\ncroft_job_due_seconds%s %d\n" % (labels, failed, labels, due.timestamp())
 
 
-def items_of(server, resource):
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.load_verify_locations(settings["identity"])
-    context.load_cert_chain(settings["identity"])
-    with closing(HTTPSConnection(server, timeout=8, context=context)) as api:
-        api.request("GET", "/apis/batch/v1/" + resource)
-        answer = api.getresponse()
-        if answer.status != 200:
-            raise HTTPException(answer.status, answer.reason)
-        return json.load(answer)["items"]
-
-
 class Metrics(pods.Metrics):
     def do_GET(self):
         reasons = []
         for server in settings["servers"]:
             try:
-                running, cronjobs, runs = pods.pods_of(server), items_of(server, "cronjobs"), items_of(server, "jobs")
+                of_pods = pods.metrics_of(server)
+                cronjobs, runs = (pods.items_of(server, "/apis/batch/v1/" + kind) for kind in ("cronjobs", "jobs"))
             except (OSError, HTTPException, ValueError) as error:
                 reasons.append("%s lists no pods or jobs: %r\n" % (server, error))
             else:
                 of_jobs = [lines(job, cronjobs, runs) for job in settings["jobs"]]
-                return self.answer(200, "".join([*map(pods.lines, running), *of_jobs]))
+                return self.answer(200, "".join([of_pods, *of_jobs]))
         sys.stderr.writelines(reasons)
         return self.answer(503, "".join(reasons))
 

@@ -1,4 +1,4 @@
-"""Tells Prometheus which pods fail, for which it asks the cluster's API when it is asked itself.
+"""Tells Prometheus which pods fail or were evicted, for which it asks the cluster's API when it is asked itself.
 
 Argument: a file with {"address": ADDRESS, "port": PORT, "identity": PEM_FILE, "servers": ["ADDRESS:PORT", ...]}.
 """
@@ -14,6 +14,7 @@ from socket import AF_INET, AF_INET6
 # A large image may take this long over a slow line.
 FIRST_START = timedelta(minutes=30)
 STARTING = (None, "ContainerCreating", "PodInitializing")
+EVICTIONS = "/api/v1/events?fieldSelector=reason=Evicted,source=kubelet"
 
 
 def fails(pod, containers):
@@ -36,13 +37,27 @@ def lines(pod):
     return "croft_pod_failing%s %d\ncroft_pod_restarts_total%s %d\n" % (labels, fails(pod, containers), labels, restarts)
 
 
+def eviction_lines(events):
+    """From events, since a StatefulSet or DaemonSet deletes its evicted pod at once. A pod may have several."""
+    evicted = {(e["source"].get("host", ""), e["metadata"]["namespace"], e["involvedObject"].get("name", "")) for e in events}
+    return "".join("croft_pod_evicted{node=%s,namespace=%s,pod=%s} 1\n" % tuple(map(json.dumps, one)) for one in sorted(evicted))
+
+
+def metrics_of(server):
+    return "".join(map(lines, pods_of(server))) + eviction_lines(items_of(server, EVICTIONS))
+
+
 def pods_of(server):
+    return items_of(server, "/api/v1/pods")
+
+
+def items_of(server, path):
     # Read each time, since the certificate is renewed.
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.load_verify_locations(settings["identity"])
     context.load_cert_chain(settings["identity"])
     with closing(HTTPSConnection(server, timeout=8, context=context)) as api:
-        api.request("GET", "/api/v1/pods")
+        api.request("GET", path)
         answer = api.getresponse()
         if answer.status != 200:
             raise HTTPException(answer.status, answer.reason)
@@ -54,11 +69,11 @@ class Metrics(BaseHTTPRequestHandler):
         reasons = []
         for server in settings["servers"]:
             try:
-                pods = pods_of(server)
+                metrics = metrics_of(server)
             except (OSError, HTTPException, ValueError) as error:
-                reasons.append("%s lists no pods: %r\n" % (server, error))
+                reasons.append("%s lists no pods or events: %r\n" % (server, error))
             else:
-                return self.answer(200, "".join(map(lines, pods)))
+                return self.answer(200, metrics)
         sys.stderr.writelines(reasons)
         return self.answer(503, "".join(reasons))
 

@@ -56,7 +56,7 @@ export function withPodsExporter(site: Site, host: Host, prometheus: Daemon): Da
   };
 }
 
-/** The RBAC objects that let this user list pods, and on a site with scheduled jobs also those. */
+/** The RBAC objects that let this user list pods and events, and on a site with scheduled jobs also those. */
 export function renderPodsRbac(user: string, site: Site) {
   const jobs = { apiGroups: ["batch"], resources: ["cronjobs", "jobs"], verbs: ["list"] };
   const apiGroup = "rbac.authorization.k8s.io";
@@ -66,7 +66,7 @@ export function renderPodsRbac(user: string, site: Site) {
       kind: "ClusterRole",
       ...named,
       rules: [
-        { apiGroups: [""], resources: ["pods"], verbs: ["list"] },
+        { apiGroups: [""], resources: ["pods", "events"], verbs: ["list"] },
         ...(scheduledJobs(site.releases).length > 0 ? [jobs] : []),
       ],
     },

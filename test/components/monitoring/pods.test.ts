@@ -51,3 +51,18 @@ test("pods that have terminated or are being deleted do not count", () => {
   expect(metrics(99, { phase: "Failed" })).toBe("");
   expect(metrics(99, of(crashing), { deletionTimestamp: "2026-01-01T00:00:00Z" })).toBe("");
 });
+
+// Broken by: a line for each event. Prometheus takes one sample of a series from a scrape.
+test("an evicted pod has one line, however many events it has", () => {
+  const event = {
+    metadata: { namespace: "home" },
+    involvedObject: { name: "db-0" },
+    source: { host: "node2" },
+  };
+  const code =
+    "import json, sys, pods; sys.stdout.write(pods.eviction_lines(json.load(sys.stdin)))";
+  const options = { cwd: "components/monitoring", input: JSON.stringify([event, event]) };
+  expect(String(execFileSync("python3", ["-Bc", code], options))).toBe(
+    'croft_pod_evicted{node="node2",namespace="home",pod="db-0"} 1\n',
+  );
+});
