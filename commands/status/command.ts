@@ -5,6 +5,7 @@ import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
 import { siteOfStack } from "../site";
 import { renderReport } from "./render";
+import { repeatTimeouts } from "./repeat";
 import { planQuestions, type Report, reportOf } from "./report";
 
 const WATCH_SECONDS = 30;
@@ -60,7 +61,12 @@ export async function showStatus({ json, watch }: StatusArgs, screen: Screen): P
 async function look(stack: string, context: CommandContext): Promise<Report> {
   const site = siteOfStack(stack, context);
   const answers = await askHosts(site.hosts, (host) => planQuestions(site, host), context.env);
-  return reportOf({ stack, site, now: new Date(), ...answers });
+  const survey = { stack, site, now: new Date(), ...answers };
+  return reportOf(
+    await repeatTimeouts(survey, (hosts, questionsOf, seconds) =>
+      askHosts(hosts, questionsOf, context.env, seconds),
+    ),
+  );
 }
 
 export const statusCommand: Command<StatusArgs> = {

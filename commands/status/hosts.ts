@@ -108,13 +108,16 @@ export function outages({ stack, answered, unreachable }: Survey): Problem[] {
   }));
 }
 
+/** Not the updates: on a small machine, apt may take longer than anybody wants to wait. */
+export const lateQuestions = (answers: HostAnswers["answers"]): string[] =>
+  Object.keys(answers).filter((name) => !answers[name] && name !== "updates");
+
 /** What is wrong with a host that answers. */
 export function hostProblems({ host, answers }: HostAnswers, survey: Survey): Problem[] {
   const { disks = [], memory, celsius = 0, clock } = hostStatus(host, survey);
   const found = disks.flatMap(shortagesOf);
   const add = (problem: string, advice: string) => found.push({ problem, advice });
-  // Not the updates: on a small machine, apt may take longer than anybody wants to wait.
-  const late = Object.keys(answers).filter((name) => !answers[name] && name !== "updates");
+  const late = lateQuestions(answers);
   if (late.length > 0)
     add(
       `timed out reporting: ${late.join(", ")}`,

@@ -3,6 +3,7 @@ import { healthTopics } from "../../components/health/check";
 import {
   appliesTo,
   askedFor,
+  type Probe,
   type Problem,
   type Questions,
   type Survey,
@@ -13,13 +14,22 @@ import {
 import type { Exposure } from "../../components/outputs";
 import type { Host, Site } from "../../inventory/site";
 import { findHazards, hazardsProbe } from "./hazards/hazards";
-import { hostProblems, hostQuestions, type HostStatus, hostStatus, outages, upkeep } from "./hosts";
+import {
+  hostProblems,
+  hostQuestions,
+  type HostStatus,
+  hostStatus,
+  lateQuestions,
+  outages,
+  upkeep,
+} from "./hosts";
 import { addresses } from "./topics/addresses";
 import { alerts } from "./topics/alerts";
 import { backups } from "./topics/backups";
 import { certificates } from "./topics/certificates";
 import { jobs } from "./topics/jobs";
 import { operationNotes, operationQuestions } from "./topics/operations";
+import { withPods } from "./topics/pods";
 import { ups } from "./topics/ups";
 import { volumes } from "./topics/volumes";
 
@@ -30,7 +40,7 @@ const topics = {
   mesh,
   services,
   addresses,
-  cluster,
+  cluster: withPods(cluster),
   storage,
   volumes,
   pages,
@@ -72,6 +82,19 @@ export function planQuestions(site: Site, host: Host): Questions {
     operationQuestions(site, host),
     ...ofTopics,
   );
+}
+
+/** The probes whose timeout would be reported as a problem. */
+export function timeoutsOf(survey: Survey): Probe[] {
+  return [
+    ...survey.answered.flatMap(({ host, answers }) =>
+      lateQuestions(answers).map((question) => ({ host, question })),
+    ),
+    ...Object.entries(topics)
+      .filter(([, topic]) => appliesTo(survey.site, topic))
+      .flatMap(([name, { judge }]) => verdictOf(name, judge, survey).problems)
+      .flatMap(({ timeouts = [] }) => timeouts),
+  ];
 }
 
 export function reportOf(survey: Survey): Report {

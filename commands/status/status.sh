@@ -1,5 +1,5 @@
 # What hosts report to `status` beside the health check. Each function runs beside the others, so one that hangs hides only its
-# own facts.
+# own facts. `$seconds` is their timeout.
 
 . ../../components/kubernetes/live/node/node-read.sh
 . ../../provider/systemd.sh
@@ -83,22 +83,35 @@ report_jobs() {
   on_node
   own_server
   fields='{.kind}|{.metadata.namespace}|{.metadata.name}|{.metadata.creationTimestamp}|{.metadata.ownerReferences[0].name}|{.spec.suspend}|{.status}'
-  found=$(timeout "$TIMEOUT" kubectl --server "https://$server" get cronjobs,jobs -A -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
+  found=$(timeout "$seconds" kubectl --server "https://$server" get cronjobs,jobs -A -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
   fact jobs "$found"
+}
+
+# Fact `evictions`: a line for each event of a kubelet about one.
+report_evictions() {
+  on_node
+  own_server
+  fields='{.source.host}|{.metadata.namespace}/{.involvedObject.name}|{.lastTimestamp}|{.message}'
+  found=$(timeout "$seconds" kubectl --server "https://$server" get events -A --field-selector reason=Evicted,source=kubelet \
+    -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
+  fact evictions "$found"
 }
 
 # Fact `leases`: those with $label, as JSON.
 report_leases() {
   on_node
   own_server
-  found=$(timeout "$TIMEOUT" kubectl --server "https://$server" get leases -A -l "$label" -o json)
+  found=$(timeout "$seconds" kubectl --server "https://$server" get leases -A -l "$label" -o json)
   fact leases "$found"
 }
 
 # Facts `inactive`: those of $units that are not running; and `variables` of $ups, or the `error` of asking for them.
 report_ups() {
   for unit in $units; do systemctl --quiet is-active "$unit" || echo "$unit"; done | factf inactive
-  if said=$(timeout "$TIMEOUT" upsc "$ups" 2>&1); then fact variables "$said"; else fact error "$said"; fi
+  said=$(timeout "$seconds" upsc "$ups" 2>&1)
+  code=$?
+  if [ "$code" = 0 ]; then fact variables "$said"; else fact error "$said"; fi
+  return "$code"
 }
 
-report_body() { body=$(curl -q -sf --globoff --noproxy '*' --max-time "$TIMEOUT" "$url") && fact body "$body"; }
+report_body() { body=$(curl -q -sf --globoff --noproxy '*' --max-time "$seconds" "$url") && fact body "$body"; }

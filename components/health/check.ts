@@ -1,6 +1,13 @@
 import type { Host, Site } from "../../inventory/site";
 import { askHosts } from "./survey";
-import { appliesTo, type Questions, type Severity, type Survey, verdictOf } from "./topic";
+import {
+  appliesTo,
+  type Problem,
+  type Questions,
+  type Severity,
+  type Survey,
+  verdictOf,
+} from "./topic";
 import { cluster } from "./topics/cluster";
 import { mesh } from "./topics/mesh";
 import { services } from "./topics/services";
@@ -59,14 +66,22 @@ export function healthProblems(survey: Survey): HealthProblem[] {
           },
         ];
       }
-      return problems.flatMap(({ subject, problem, severity, key = `${subject}: ${problem}` }) =>
-        severity === undefined ? [] : { topic, severity, text: key },
+      return problems.flatMap((problem) =>
+        problem.severity === undefined
+          ? []
+          : { topic, severity: problem.severity, text: textOf(problem) },
       );
     });
   return [
     ...ofHosts.map((text): HealthProblem => ({ topic: "hosts", severity: "blocking", text })),
     ...ofTopics,
   ];
+}
+
+/** The text of a lesser problem stays the same, since `patch` compares it with those before a host's turn. */
+function textOf({ subject, problem, key, severity, timeouts = [] }: Problem): string {
+  if (severity !== "blocking" || timeouts.length === 0) return key ?? `${subject}: ${problem}`;
+  return `${subject}: unknown (timed out): ${problem}`;
 }
 
 export const isBlocking = ({ severity }: HealthProblem): boolean => severity === "blocking";

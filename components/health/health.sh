@@ -1,4 +1,4 @@
-# The probes of the health check. They run in parallel, so one that hangs hides only its own facts.
+# The probes of the health check. They run in parallel, so one that hangs hides only its own facts. `$seconds` is their timeout.
 
 . ../../provider/waiting.sh
 . ../kubernetes/live/etcd/etcd.sh
@@ -16,7 +16,7 @@ report_mesh() {
 }
 
 knock() {
-  case $(timeout "$TIMEOUT" bash -c ': <"/dev/tcp/$0/9" && echo open' "$1" 2>&1) in
+  case $(timeout "$seconds" bash -c ': <"/dev/tcp/$0/9" && echo open' "$1" 2>&1) in
     *open | *refused) echo "$1" ;;
   esac
 }
@@ -37,13 +37,15 @@ report_services() {
 report_api() {
   on_node
   own_server
-  case $(ask /readyz) in ok*) fact ready yes ;; esac
+  reply=$(ask /readyz)
+  case $reply in ok*) fact ready yes ;; esac
 }
 
 report_etcd() {
   on_node
-  etcd_timeout=$TIMEOUT
-  fact health "$(ask_etcd "$local_etcd/health")"
+  etcd_timeout=$seconds
+  health=$(ask_etcd "$local_etcd/health")
+  fact health "$health"
 }
 
 report_dead_mounts() { lost_pods | factf lost; }
@@ -51,7 +53,7 @@ report_dead_mounts() { lost_pods | factf lost; }
 # Reading `$folder/.` triggers an automount. A `df` that hangs is killed if it can be, since such processes would pile up under
 # --watch.
 report_mount() {
-  space=$(within "$TIMEOUT" timeout -s KILL "$TIMEOUT" df -B1 --output=used,avail,ipcent,target "$folder/.") || return
+  space=$(within "$seconds" timeout -s KILL "$seconds" df -B1 --output=used,avail,ipcent,target "$folder/.") || return
   fact space "$space"
 }
 
@@ -60,13 +62,13 @@ report_mount() {
 # Each `cat` reads until all requests that hold its pipe have ended.
 report_web_apps() {
   read -r now _ </proc/uptime
-  deadline=$((${now%.*} + TIMEOUT))
+  deadline=$((${now%.*} + seconds))
   set -f
   set -- $urls
   while [ "$#" -gt 0 ]; do
     read -r now _ </proc/uptime
-    seconds=$((deadline - ${now%.*}))
-    [ "$seconds" -gt 0 ] || break
+    remaining=$((deadline - ${now%.*}))
+    [ "$remaining" -gt 0 ] || break
     size=$(($# < 8 ? $# : 8))
     request_first "$size" "$@" | timeout 1 cat
     shift "$size"
@@ -86,7 +88,7 @@ request_first() {
 # all. /dev/full ends it at the first byte of the body. Only these lines leave the host: others have cookies.
 request() {
   {
-    curl -q -skvN --globoff --noproxy '*' --max-time "$seconds" --connect-to "$route" -o /dev/full \
+    curl -q -skvN --globoff --noproxy '*' --max-time "$remaining" --connect-to "$route" -o /dev/full \
       -w '\n* code: %{http_code}\n* bytes sent: %{size_request}\n* sent at: %{time_pretransfer}\n* ended at: %{time_total}\n' "$1"
     echo "* exit: $?"
   } 2>&1 | sed -nE 's/^\* +((code|bytes sent|sent at|ended at|exit|subject|start date|expire date): )/\1/p'

@@ -14,26 +14,30 @@ import {
   type UnreachableHost,
 } from "./topic";
 
-/** A host sends what it has once no question has finished for this long. Those with a timeout of their own finish sooner. */
-const IDLE_SECONDS = TIMEOUT_SECONDS + 2;
-/** For a host that accepts the login and then runs nothing, as with a dead system disk. */
-const LIMIT_SECONDS = 20;
+/** A host sends what it has once no question has finished for this much longer than the timeout. */
+const IDLE_MARGIN_SECONDS = 2;
+/** Likewise, for a host that accepts the login and then runs nothing, as with a dead system disk. */
+const LIMIT_MARGIN_SECONDS = 10;
 
 /**
  * Asks all hosts that are declared present, in parallel, in one round trip each. The provider's probes would wait for minutes.
+ * @param seconds the timeout, which each script gets as `$seconds`
  * @throws CredentialsError
  */
 export async function askHosts(
   hosts: readonly Host[],
   questionsOf: (host: Host) => Questions,
   env: NodeJS.ProcessEnv,
+  seconds = TIMEOUT_SECONDS,
 ): Promise<Pick<Survey, "answered" | "unreachable">> {
-  const pool = new Pool(env, TIMEOUT_SECONDS * 1000);
+  const pool = new Pool(env, seconds * 1000);
   try {
     const all = await Promise.all(
       hosts
         .filter(({ state }) => state === "present")
-        .map((host) => ask(pool, host, questionsOf(host)).catch((error) => failed(host, error))),
+        .map((host) =>
+          ask(pool, host, questionsOf(host), seconds).catch((error) => failed(host, error)),
+        ),
     );
     return {
       answered: all.filter((one) => "answers" in one),
@@ -44,17 +48,29 @@ export async function askHosts(
   }
 }
 
-async function ask(pool: Pool, host: Host, questions: Questions): Promise<HostAnswers> {
+async function ask(
+  pool: Pool,
+  host: Host,
+  questions: Questions,
+  seconds: number,
+): Promise<HostAnswers> {
   const access = accessOf(host);
-  const scripts = Object.values(questions);
-  const remoteCommand = probeCommand(renderProbes(scripts, IDLE_SECONDS), LIMIT_SECONDS - 2);
+  const scripts = Object.values(questions).map((one) => ({
+    ...one,
+    vars: { ...one.vars, seconds: String(seconds) },
+  }));
+  const limit = seconds + LIMIT_MARGIN_SECONDS;
+  const remoteCommand = probeCommand(
+    renderProbes(scripts, seconds + IDLE_MARGIN_SECONDS),
+    limit - 2,
+  );
   await pool.connect(access, false);
   const before = Date.now() / 1000;
   const reply = await Promise.race([
     pool.exchange(access, { remoteCommand, scripts: scripts.length, waitForHost: false }),
-    sleep(LIMIT_SECONDS * 1000, undefined, { ref: false }),
+    sleep(limit * 1000, undefined, { ref: false }),
   ]);
-  if (reply === undefined) throw unusable(access, `no answer within ${LIMIT_SECONDS} s`);
+  if (reply === undefined) throw unusable(access, `no answer within ${limit} s`);
   const { files, stderr, ended } = reply;
   if (files === undefined) throw unusable(access, stderr.trim().slice(-500), ended);
   const answers = Object.keys(questions).map((name, at) => [name, answerOf(files, at)] as const);

@@ -13,7 +13,6 @@ export const rebootScript = "/run/croft-restart.sh";
 export const healthScript = shellScripts(__dirname, "health.sh", {
   ...nodeConstants,
   REBOOT_SCRIPT: rebootScript,
-  TIMEOUT: TIMEOUT_SECONDS,
 });
 
 /** Scripts for one host, by a name that no other topic uses. */
@@ -54,6 +53,14 @@ export interface Survey {
  */
 export type Severity = "blocking" | "degraded" | "starting";
 
+/** A question to one host. */
+export interface Probe {
+  readonly host: Host;
+  readonly question: string;
+  /** The part of the answer that is meant. @default all of it */
+  readonly fact?: string;
+}
+
 /** Something that is wrong with a site. */
 export interface Problem {
   readonly subject: string;
@@ -65,6 +72,8 @@ export interface Problem {
   readonly unlisted?: true;
   /** A description that stays the same for as long as the problem lasts. @default "subject: problem" */
   readonly key?: string;
+  /** The probes behind it that have timed out. After one timeout, it is unknown whether the problem is real. @default none */
+  readonly timeouts?: readonly Probe[];
 }
 
 export interface Verdict {
@@ -104,9 +113,15 @@ export function askedFor({ answered }: Survey, question: string) {
     .filter(({ answers }) => question in answers)
     .map(({ host, answers }) => {
       const facts: Answer["facts"] = answers[question]?.facts ?? {};
-      return { host, facts, answer: answers[question] };
+      return { host, question, facts, answer: answers[question] };
     });
 }
+
+/** The exit codes of curl, of `timeout` and of `timeout -s KILL`. */
+const TIMEOUT_CODES = [28, 124, 137];
+
+export const hasTimedOut = ({ answer }: { readonly answer: Answer | undefined }): boolean =>
+  answer === undefined || TIMEOUT_CODES.includes(answer.code);
 
 /** The advice for whatever a preview knows more about. It would stop at a host that does not answer. */
 export function repairAdvice({ stack, unreachable }: Survey): string {

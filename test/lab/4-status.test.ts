@@ -5,6 +5,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { suiteTest } from "./support/gate";
 import { LabSite } from "./support/site";
@@ -38,9 +39,19 @@ test("a healthy site, in one round trip a host", async () => {
   for (const host of hosts) expect(Object.keys(host)).toEqual(expect.arrayContaining(columns));
 });
 
+const signal = (name: string) =>
+  site.on("node2", `systemctl kill -s ${name} 'croft-cephfs-*.service'`);
+
+test("a mount that stalls for longer than one timeout is no alarm", async () => {
+  await signal("STOP");
+  const [{ problems }] = await Promise.all([
+    statusOf(site),
+    sleep(18_000).then(() => signal("CONT")),
+  ]);
+  expect(problems.filter((one) => one.includes("/srv/home"))).toEqual([]);
+});
+
 test("a mount that hangs hides nothing else of its host", async () => {
-  const signal = (name: string) =>
-    site.on("node2", `systemctl kill -s ${name} 'croft-cephfs-*.service'`);
   await signal("STOP");
   try {
     const { problems, hosts } = await statusOf(site);
@@ -60,7 +71,7 @@ suiteTest(
       writeFileSync(inventory, before.replace("  node3:\n", "$&    state: offline\n"));
       // A monitor answers until its lease ends.
       await expect
-        .poll(async () => (await statusOf(site)).problems.join("\n"), { timeout: 90_000 })
+        .poll(async () => (await statusOf(site)).problems.join("\n"), { timeout: 180_000 })
         .toMatch(/etcd is not healthy on node1[^]*Ceph does not answer/);
       const began = performance.now();
       const { problems, hosts, layers } = await statusOf(site);

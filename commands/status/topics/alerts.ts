@@ -1,6 +1,12 @@
 import { inMesh, ports } from "../../../components/metrics-ports";
 import { heartbeatAlert } from "../../../components/monitoring/alerts-schema";
-import { askedFor, repairAdvice, type Topic, unknown } from "../../../components/health/topic";
+import {
+  askedFor,
+  hasTimedOut,
+  repairAdvice,
+  type Topic,
+  unknown,
+} from "../../../components/health/topic";
 import { statusScript } from "../script";
 
 const text = statusScript("report_body");
@@ -34,9 +40,10 @@ export const alerts: Topic = {
     );
     if (silent.length > 0) {
       const problem = `no answer from ${silent.join(" and ")} on ${watcher.host.name}`;
+      const timeouts = silent.flatMap((name) => askedFor(survey, name)).filter(hasTimedOut);
       return {
         summary: problem,
-        problems: [{ subject: "alerts", problem, advice: repairAdvice(survey) }],
+        problems: [{ subject: "alerts", problem, timeouts, advice: repairAdvice(survey) }],
       };
     }
     const all = (JSON.parse(watcher.facts["body"]!) as Alert[]).filter(

@@ -60,9 +60,15 @@ export const backups: Topic = {
     const hosts = counted(planBackups(survey.site).length, "host");
     const drills = drillsOf(survey);
     const copy = copyOf(survey);
+    const releases = planReleaseBackups(survey.site)?.releases ?? [];
+    const saved = releases.filter(({ name }) => hasBackup(name, releaseBackupFacts(survey))).length;
+    const withoutHosts =
+      saved === 0
+        ? "none yet"
+        : `${saved} of ${counted(releases.length, "release")} and 0 of ${hosts} backed up`;
     const summary =
       ages.length === 0
-        ? "none yet"
+        ? withoutHosts
         : `${ages.length} of ${hosts} backed up, at most ${duration(Math.max(...ages))} ago`;
     return {
       summary: summary + copy.summary + drills.summary,
@@ -78,6 +84,9 @@ export const backups: Topic = {
 };
 
 const ageOf = (time: string, { now }: Survey) => now.getTime() / 1000 - Number(time);
+
+const hasBackup = (release: string, facts: Answer["facts"] = {}) =>
+  Boolean(facts[`sizes:${releaseSeries}${release}`] ?? facts[`cached:${release}`]);
 
 function backupProblems(subject: string, facts: Answer["facts"], survey: Survey): Problem[] {
   const { since, newest, failed } = facts;
@@ -112,7 +121,7 @@ function releaseProblems(survey: Survey): Problem[] {
     const { name } = release;
     const subject = `release ${name}`;
     const note = facts[`sizes:${releaseSeries}${name}`];
-    if ((note ?? facts[`cached:${name}`] ?? "") === "") {
+    if (!hasBackup(name, facts)) {
       const own = listVolumes(survey).filter(
         (one) => one.release?.name === name && (one.mode ? one.mode !== "none" : one.isClaim),
       );

@@ -1,5 +1,6 @@
 import {
   askedFor,
+  hasTimedOut,
   type Problem,
   repairAdvice,
   type Topic,
@@ -31,13 +32,21 @@ export const ups: Topic = {
     const plan = planUps(survey.site)!;
     const asked = askedFor(survey, "ups");
     if (asked.length === 0) return unknown;
-    const ofHosts = asked.flatMap(({ host: { name: subject }, facts }): Problem[] => [
+    const ofHosts = asked.flatMap(({ facts, ...probe }): Problem[] => [
       ...rows(facts["inactive"]).map((unit) => ({
-        subject,
+        subject: probe.host.name,
         problem: `${unit} does not run`,
         advice: repairAdvice(survey),
       })),
-      ...("variables" in facts ? [] : [{ subject, ...unreadable(plan, facts["error"]) }]),
+      ...("variables" in facts
+        ? []
+        : [
+            {
+              subject: probe.host.name,
+              timeouts: [probe].filter(hasTimedOut),
+              ...unreadable(plan, facts["error"]),
+            },
+          ]),
     ]);
     const answer = asked.find(({ facts }) => "variables" in facts)?.facts["variables"];
     if (answer === undefined) return { summary: "no answer from the UPS", problems: ofHosts };

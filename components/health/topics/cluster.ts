@@ -18,6 +18,7 @@ import { counted, DAY_SECONDS, duration } from "../../units";
 import { clusterObjects, releaseOfContainer } from "../cluster-objects";
 import {
   askedFor,
+  hasTimedOut,
   healthScript,
   namesOf,
   type Problem,
@@ -49,7 +50,8 @@ export const cluster: Topic = {
     const planes = withRole(survey.site, "control-plane").length;
     const etcd = `etcd healthy on ${members.length - unhealthy.length} of ${planes}`;
     const silent = servers.filter(({ facts }) => facts["objects"] === undefined);
-    const unready = askedFor(survey, "api").filter(
+    const readiness = askedFor(survey, "api");
+    const unready = readiness.filter(
       ({ host, facts }) => !facts["ready"] && !silent.some((one) => one.host === host),
     );
     const ofPlatform = (problem: string): Problem => ({
@@ -58,12 +60,17 @@ export const cluster: Topic = {
       advice: repairAdvice(survey),
       severity: "blocking",
     });
+    const failing = (what: string, some: typeof servers, probes = some): Problem[] =>
+      some.length === 0
+        ? []
+        : [{ ...ofPlatform(`${what} on ${namesOf(some)}`), timeouts: probes.filter(hasTimedOut) }];
     const problems = [
-      ...(silent.length > 0 ? [`its API does not answer on ${namesOf(silent)}`] : []),
-      ...(unready.length > 0 ? [`its API server is not ready on ${namesOf(unready)}`] : []),
-      ...(unhealthy.length > 0 ? [`etcd is not healthy on ${namesOf(unhealthy)}`] : []),
-      ...virtualIpProblems(survey),
-    ].map(ofPlatform);
+      // It covers the next problem, and so rests on that probe too.
+      ...failing("its API does not answer", silent, [...silent, ...readiness]),
+      ...failing("its API server is not ready", unready),
+      ...failing("etcd is not healthy", unhealthy),
+      ...virtualIpProblems(survey).map(ofPlatform),
+    ];
     const objects = clusterObjects(survey);
     if (objects === undefined) return { summary: `no API, ${etcd}`, problems };
 

@@ -39,6 +39,11 @@ export const mesh: Topic = {
         subject: "mesh",
         severity: "degraded",
         problem: `${host.name} is cut off from ${namesOf(missed)}`,
+        // A lost packet and a late one look the same.
+        timeouts: [host, ...missed.map((one) => one.host)].map((end) => ({
+          host: end,
+          question: "mesh",
+        })),
         advice: repairAdvice(survey),
       })),
     };

@@ -14,7 +14,7 @@ import {
   askedFor,
   type Problem,
   namesOf,
-  TIMEOUT_SECONDS,
+  hasTimedOut,
   repairAdvice,
   healthScript,
   type Survey,
@@ -26,7 +26,7 @@ import { counted, percent, size } from "../../units";
 
 const MOUNT = healthScript("report_mount");
 const DEAD_MOUNTS = healthScript("report_dead_mounts");
-const CEPH = `timeout ${TIMEOUT_SECONDS} ${STATUS}`;
+const CEPH = `timeout "$seconds" ${STATUS}`;
 
 /** Ceph, and the shared filesystems as their hosts see them. */
 export const storage: Topic = {
@@ -72,10 +72,12 @@ function ceph(survey: Survey): Verdict {
   const { host, answer } = asked.find((one) => one.answer?.code === 0) ?? asked[0]!;
   if (answer?.code !== 0) {
     const summary = "Ceph does not answer";
-    return {
-      summary,
-      problems: [blocking([summary, ...rows(answer?.stderr).slice(-1)].join(": "))],
-    };
+    const problem = blocking([summary, ...rows(answer?.stderr).slice(-1)].join(": "));
+    // The client has a shorter timeout of its own.
+    const timeouts = asked.filter(
+      (one) => hasTimedOut(one) || one.answer?.stderr.includes("the monitors do not answer"),
+    );
+    return { summary, problems: [{ ...problem, timeouts }] };
   }
   const facts = parseFacts(answer.stdout);
   const warnings = warningsOf(facts);
@@ -123,10 +125,11 @@ export function cephGaps(site: Site, facts: ClusterFacts): string[] {
 }
 
 function mount({ mountPoint, hosts, origin }: SharedFiles, survey: Survey): Verdict {
-  const asked = askedFor(survey, mountPoint).map(({ host, facts }) => {
+  const asked = askedFor(survey, mountPoint).map((probe) => {
+    const { host, facts } = probe;
     const [disk] = parseDisks(facts["space"]);
     const isPlainFolder = host === origin?.host && origin.directory === mountPoint;
-    return { host, disk, mounted: disk && (isPlainFolder || disk.mountPoint === mountPoint) };
+    return { ...probe, disk, mounted: disk && (isPlainFolder || disk.mountPoint === mountPoint) };
   });
   if (asked.length === 0) return unknown;
   const good = asked.filter(({ mounted }) => mounted);
@@ -139,6 +142,7 @@ function mount({ mountPoint, hosts, origin }: SharedFiles, survey: Survey): Verd
     .map(([what, some]) => ({
       problem: `${mountPoint} ${what} on ${namesOf(some)}`,
       severity: "blocking" as const,
+      timeouts: some.filter(hasTimedOut),
       advice: repairAdvice(survey),
     }));
   // A host's own disk is reported with that host, and a CephFS has as many inodes as it uses.

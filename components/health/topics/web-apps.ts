@@ -112,9 +112,17 @@ export const webApps: Topic = {
       const probes = asked
         .filter(({ host }) => app.entries.includes(host))
         .map(({ host, facts, proxyWorks }) => {
-          const response = responseOf(facts[app.url(host)]);
+          const fact = app.url(host);
+          const response = responseOf(facts[fact]);
           const [code, state] = [Number(response["code"]), stateOf(response, proxyWorks)];
-          return { host, code, state: state === "up" && app.isRefusal?.(code) ? "refused" : state };
+          const timeouts =
+            !code && response["exit"] === TIMED_OUT ? [{ host, question: QUESTION, fact }] : [];
+          return {
+            host,
+            code,
+            timeouts,
+            state: state === "up" && app.isRefusal?.(code) ? "refused" : state,
+          };
         });
       return { ...app, probes, failed: probes.filter(({ state }) => state === "down") };
     });
@@ -139,6 +147,7 @@ export const webApps: Topic = {
               subject: name,
               severity: "degraded",
               key: `${name} does not answer`,
+              timeouts: failed.flatMap(({ timeouts }) => timeouts),
               problem: `${code ? `error ${code}` : "no answer"} through ${namesOf(failed)}`,
               advice: upstream ? `See whether ${upstream} answers.` : repairAdvice(survey),
             };

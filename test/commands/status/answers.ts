@@ -49,6 +49,9 @@ export const node = (name: string, types = ["Ready"], cordoned = "") =>
   `Node||${name}||||${cordoned}|||${JSON.stringify({ conditions: conditions(...types) })}`;
 export const pod = (name: string, days: number, phase = "Running", owner = "") =>
   `Pod|web|${name}|${inDays(-days)}||node3||${owner}|app-|${JSON.stringify({ phase, conditions: conditions("PodScheduled") })}`;
+/** A ready pod of a Deployment. */
+export const podOf = (namespace: string, name: string, status = {}) =>
+  `Pod|${namespace}|${name}-5d9c-x|||node3||ReplicaSet|${name}-5d9c-|${JSON.stringify({ conditions: conditions("Ready"), ...status })}`;
 export const objects = (...more: string[]) =>
   answer({ objects: [node("node1"), node("node2"), ...more].join("\n") });
 /** A real cluster's documents, with one health check. */
@@ -102,6 +105,7 @@ export const healthy: Answers = {
   mesh: answer({ reached: lab.hosts.map(({ meshAddress }) => meshAddress).join("\n") }),
   cluster: objects(node("node3")),
   leases: answer({ leases: '{"items":[]}' }),
+  evictions: answer({ evictions: "" }),
   services: services(),
   api: answer({ ready: "yes" }),
   etcd: answer({ health: '{"health":"true","reason":""}' }),

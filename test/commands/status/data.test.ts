@@ -2,7 +2,17 @@
 import { describe, expect, test } from "vitest";
 import { renderReport } from "../../../commands/status/render";
 import { siteOf, stackDocument } from "../../support/stacks";
-import { ago, answer, type Answers, inDays, node, objects, problems, report } from "./answers";
+import {
+  ago,
+  answer,
+  type Answers,
+  inDays,
+  node,
+  objects,
+  podOf,
+  problems,
+  report,
+} from "./answers";
 
 const MIB = 2 ** 20;
 const image = "mariadb:11.8";
@@ -19,7 +29,7 @@ function siteWith(wiki: object = {}, backups: object = { releases: { wiki: {} } 
 const claim = (name: string) => `PersistentVolumeClaim|${name.replace("/", "|")}|||||||{}`;
 const notes = (facts = {}) => answer({ since: ago(9000), newest: ago(60), ...facts });
 const healthy: Answers = {
-  cluster: objects(node("node3"), claim("wiki/wiki-data")),
+  cluster: objects(node("node3"), podOf("wiki", "wiki"), claim("wiki/wiki-data")),
   claims: answer({
     claims: "wiki/wiki-data used",
     sizes: `${30 * MIB}\t${folder("wiki/wiki-data")}\n`,
@@ -52,7 +62,7 @@ const killed = (days: number) => {
     cluster: objects(
       node("node3"),
       claim("wiki/wiki-data"),
-      `Pod|wiki|wiki-1|||node3||||${JSON.stringify(status)}`,
+      `Pod|wiki|wiki-1|||node3||ReplicaSet|wiki-5d9c-|${JSON.stringify(status)}`,
     ),
   };
 };
@@ -118,6 +128,14 @@ test("the status says when a drill last passed, and that a later one has failed 
     ["release wiki: its last drill has failed: no rows"],
     ["release wiki: a drill is running, or was interrupted and has left its copy"],
   ]);
+});
+
+test.each([
+  [{}, "none yet"],
+  [{ "sizes:release@wiki": "wiki/wiki-data 1 1" }, "1 of 1 release and 0 of 4 hosts backed up"],
+])("before any host's first backup, with the notes %o: %s", (facts, summary) => {
+  const all = { ...healthy, backup: answer({ since: ago(60), ...facts }) };
+  expect(report({ all }, siteWith()).layers["backups"]?.summary).toBe(summary);
 });
 
 test("an old kill for memory is forgotten", () => expect(problems(look(killed(8)))).toEqual([]));
@@ -262,7 +280,7 @@ test.each([
   ["is being deleted", "used", [`PersistentVolumeClaim|wiki|wiki-data||${inDays(0)}|||||{}`]],
 ])("a declared volume whose claim %s is not called unused", (state, mark, claims) => {
   const answers = {
-    cluster: objects(node("node3"), ...claims),
+    cluster: objects(podOf("wiki", "wiki"), node("node3"), ...claims),
     claims: answer({ claims: `wiki/wiki-data ${mark}` }),
   };
   expect([problems(look(answers)), noted(answers)]).toEqual([

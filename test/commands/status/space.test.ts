@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { uncoveredWarnings } from "../../../components/lifecycle/data/coverage";
 import { siteOf, stackDocument } from "../../support/stacks";
-import { ago, answer, type Answers, node, objects, problems, report } from "./answers";
+import { ago, answer, type Answers, node, objects, podOf, problems, report } from "./answers";
 
 const GIB = 2 ** 30;
 const volumes = {
@@ -33,6 +33,7 @@ const backup = (facts = {}) =>
   answer({ since: ago(9000), newest: ago(60), "sizes:release@app": note, ...facts });
 const cluster = objects(
   node("node3"),
+  podOf("app", "app"),
   ...names.map((one) => `PersistentVolumeClaim|${one.replace("/", "|")}|||||||{}`),
 );
 const look = (all: Answers = {}, site = siteWith(), node2: Answers = { local: local() }) =>

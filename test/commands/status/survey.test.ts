@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { hostQuestions, hostStatus } from "../../../commands/status/hosts";
 import { askHosts } from "../../../components/health/survey";
-import { healthScript, type Questions } from "../../../components/health/topic";
+import { hasTimedOut, healthScript, type Questions } from "../../../components/health/topic";
 import { responsesTo, webApps } from "../../../components/health/topics/web-apps";
 import { statusScript } from "../../../commands/status/script";
 import type { Host } from "../../../inventory/site";
@@ -72,6 +72,7 @@ describe.runIf(has("sshd"))("a survey", { timeout: 60_000 }, () => {
     );
     const answers = Object.values(answered[0]!.answers);
     expect(answers.map((answer) => answer?.facts)).toEqual([{}, undefined, { a: "b" }]);
+    expect(answers.map((answer) => hasTimedOut({ answer }))).toEqual([true, true, false]);
     expect(unreachable.map(({ host, reason }) => `${host.name}: ${reason}`)).toEqual([
       "mute: connecting: no answer within 10 s",
       "behind: its jump host away is offline",

@@ -38,7 +38,18 @@ test.each<[string, string, Answers]>([
     "node1",
     { services: services({ pod_network: "" }) },
   ],
-  ["blocking: cluster: etcd is not healthy on node2", "node2", { etcd: undefined }],
+  ["blocking: cluster: etcd is not healthy on node2", "node2", { etcd: answer({}, { code: 7 }) }],
+  // Broken by: taking what is unknown for healthy.
+  [
+    "blocking: cluster: unknown (timed out): etcd is not healthy on node2",
+    "node2",
+    { etcd: undefined },
+  ],
+  [
+    "blocking: storage: unknown (timed out): Ceph does not answer",
+    "all",
+    { ceph: answer({}, { code: 124 }) },
+  ],
   [
     "blocking: node3: the node is not ready",
     "all",
