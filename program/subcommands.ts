@@ -69,6 +69,10 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     summary: "print or follow the logs of a release or a host",
     load: async () => (await import("../commands/logs/command.js")).logsCommand,
   },
+  restart: {
+    summary: "replace the pods of a release, and wait until they are ready",
+    load: async () => (await import("../commands/restart/command.js")).restartCommand,
+  },
   alert: {
     summary: "send a test message to each receiver of alerts",
     load: async () => (await import("../commands/alert/command.js")).alertCommand,

@@ -13,7 +13,7 @@ const renewSeconds = 15;
 const trustSeconds = 45;
 
 export interface OperationArgs extends Named {
-  readonly name: "upgrade" | "restore" | "rollback" | "move" | "import" | "drill";
+  readonly name: "upgrade" | "restore" | "rollback" | "move" | "import" | "drill" | "restart";
   readonly session: Session;
   /** The control planes, and one of them that is ready. */
   readonly members: readonly HostAccess[];

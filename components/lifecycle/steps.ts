@@ -11,7 +11,7 @@ export interface Named {
 }
 
 /** Why a workload is stopped. Only a person's next command or `pulumi up` starts one that a command has stopped. */
-export type StopReason = "backup" | "upgrade" | "command";
+export type StopReason = "backup" | "upgrade" | "restart" | "command";
 
 /** The arguments and results of the steps in croft_lifecycle/steps.py. */
 export interface Steps {
@@ -23,6 +23,7 @@ export interface Steps {
   stopped_for: [object, StopReason[]];
   stop: [{ volumes: readonly string[] }, boolean];
   start: [{ reasons: readonly StopReason[] }, null];
+  restart: [{ seconds: number }, boolean];
   await_ready: [{ seconds: number }, string[]];
   back_up: [{ settings: string; upgrade: UpgradeBackup }, null];
   run_in_container: [{ pod: string; container: string; script: string }, string | null];

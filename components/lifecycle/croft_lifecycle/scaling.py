@@ -19,7 +19,8 @@ ANNOTATION = "croft.internal/held"
 COMMAND = "command"
 BACKUP = "backup"
 UPGRADE = "upgrade"
-UNATTENDED = (BACKUP, UPGRADE)
+RESTART = "restart"
+UNATTENDED = (BACKUP, UPGRADE, RESTART)
 
 
 def reason_of(workload: Object) -> str:
@@ -145,9 +146,13 @@ def deleted_claim_problem(release: Release) -> str | None:
 DELETED_CLAIM_ADVICE = "Run `pulumi up`, which recreates the claim with its data."
 
 
-def stop_for_command(release: Release, lease: Lease, volumes: Collection[str]) -> None:
+def refuse_deleted_claim(release: Release) -> None:
     if release.pods() and (problem := deleted_claim_problem(release)):
         raise Failure(f"{release.name} was not stopped: {problem}. {DELETED_CLAIM_ADVICE}")
+
+
+def stop_for_command(release: Release, lease: Lease, volumes: Collection[str]) -> None:
+    refuse_deleted_claim(release)
     for name, claim in release.claims().items():
         for other in claim.running if name in volumes else []:
             if (

@@ -13,6 +13,7 @@ from .kubectl import Object
 from .lease import Lease
 from .pods import run_in_container
 from .release import Release
+from .restart import restart
 from .settings import Settings
 
 
@@ -51,6 +52,11 @@ class Steps:
 
     def start(self, reasons: list[str]) -> None:
         scaling.start(self.release, self.lease, reasons)
+
+    def restart(self, seconds: float) -> bool:
+        """One step, so that the release starts again even if the workstation is gone."""
+        with self.lease.renewing():
+            return restart(self.release, self.lease, seconds)
 
     def await_ready(self, seconds: float) -> list[str]:
         return scaling.await_ready(self.release, seconds)

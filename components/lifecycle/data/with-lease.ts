@@ -21,6 +21,10 @@ export class LeasedRelease {
     private isHalfWritten: boolean,
   ) {}
 
+  private get timeoutSeconds(): number {
+    return this.release.timeoutSeconds ?? 300;
+  }
+
   /** Call this before the first change of its data. If the work fails afterwards, the release stays stopped. */
   beginChange(): void {
     this.isHalfWritten = true;
@@ -60,11 +64,25 @@ export class LeasedRelease {
     if (isStopped) say(`${name} starts again, after ${Math.round((Date.now() - begun) / 1000)} s.`);
   }
 
+  /** Replaces its pods. @throws UsageError if it is not running */
+  async restart(): Promise<void> {
+    const { name } = this.release;
+    if (this.isHalfWritten)
+      throw new UsageError(
+        `an interrupted restore, move or import has left ${name} stopped, and its data may be half written; run that command again`,
+      );
+    this.say(`Restarting ${name}. A container that hangs is killed after its stop timeout.`);
+    if (!(await this.operation?.step("restart", { seconds: this.timeoutSeconds })))
+      throw new UsageError(
+        `${name} has no running workload to restart; \`pulumi up\` starts what the inventory declares`,
+      );
+  }
+
   /**
    * @param seconds the timeout; by default the same as Helm's
    * @returns undefined once all its pods are ready, or else a sentence about those that are not
    */
-  async awaitReady(seconds = this.release.timeoutSeconds ?? 300): Promise<string | undefined> {
+  async awaitReady(seconds = this.timeoutSeconds): Promise<string | undefined> {
     if (this.operation === undefined) return undefined;
     const { name, namespace } = this.release;
     this.say(`Waiting for ${name} to become ready.`);

@@ -1,0 +1,61 @@
+/** The command with canned answers. test/components/lifecycle/python/test_restart.py has the other end. */
+import { expect, test } from "vitest";
+import { restart } from "../../../commands/restart/restart";
+import type { Session } from "../../../provider/kind";
+import { stepAnswer, stepOf } from "../../components/lifecycle/support/step-answers";
+import { nodes, smallSite } from "../../support/site";
+
+async function restarting(answers: Record<string, unknown>) {
+  const steps: string[] = [];
+  const lines: string[] = [];
+  const session: Session = {
+    signal: new AbortController().signal,
+    progress() {},
+    probe: async () => ({ ...stepAnswer(), stdout: "{}" }),
+    async run(_access, script, options) {
+      const step = stepOf(script, options)!;
+      steps.push(step);
+      return {
+        ...stepAnswer(step),
+        ...(step in answers && { stdout: JSON.stringify(answers[step]) }),
+      };
+    },
+  };
+  const context = {
+    site: smallSite({ hosts: nodes("solo") }),
+    session,
+    say: (line: string) => void lines.push(line),
+  };
+  const result = await restart({ stack: "home", release: "page" }, context).catch(
+    ({ message }: Error) => message,
+  );
+  return { result, steps, last: lines.at(-1) };
+}
+
+test("a restart has the Lease until the release is ready", async () =>
+  expect(await restarting({ restart: true })).toEqual({
+    result: true,
+    steps: ["acquire", "stopped_for", "restart", "await_ready", "free"],
+    last: "page has restarted, and is ready.",
+  }));
+
+test("it fails if the release does not become ready", async () => {
+  const { result, last } = await restarting({
+    restart: true,
+    await_ready: ["Deployment/page has 0 of 1 pods ready"],
+  });
+  expect(result).toBe(false);
+  expect(last).toContain("but it is not ready after 300 s: Deployment/page has 0 of 1 pods ready");
+});
+
+test("it fails if nothing runs", async () =>
+  expect((await restarting({ restart: false })).result).toBe(
+    "page has no running workload to restart; `pulumi up` starts what the inventory declares",
+  ));
+
+test("it does not start a release on half-written data", async () =>
+  expect(await restarting({ stopped_for: ["command"] })).toEqual({
+    result:
+      "an interrupted restore, move or import has left page stopped, and its data may be half written; run that command again",
+    steps: ["acquire", "stopped_for", "free"],
+  }));
