@@ -12,6 +12,9 @@ export type Versions = Readonly<Record<string, string>>;
 
 export const chartVersionKey = "chart.version";
 
+/** The chart of releases from images. */
+export const ownChartName = "programs";
+
 /** From a Chart.yaml. */
 export interface ChartMetadata {
   readonly name: string;
@@ -24,7 +27,7 @@ const imageValue =
 
 /** The same rule serves a declaration and Helm's record of it, so that both are equal after an upgrade. */
 export function versionsOf({ name, version }: ChartMetadata, values: Values = {}): Versions {
-  if (name === "programs") return imagesOf(values);
+  if (name === ownChartName) return imagesOf(values);
   const images = sortedEntries(leavesOf(values, "values")).filter(
     ([path, value]) => imageValue.test(path) && typeof value !== "boolean",
   );

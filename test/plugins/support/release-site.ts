@@ -205,7 +205,7 @@ export class ReleaseSite {
     return this.seen();
   }
 
-  private helm(...args: readonly string[]): void {
+  helm(...args: readonly string[]): void {
     const flags = ["--namespace", namespace, "--kubeconfig", join(this.folder, "kubeconfig")];
     execFileSync(HELM_BINARY, [...args, ...flags], { stdio: "pipe" });
   }

@@ -24,7 +24,7 @@ export class RefusedError extends Error {
 }
 
 export interface Request {
-  readonly method: "DELETE" | "GET" | "PATCH" | "POST";
+  readonly method: "DELETE" | "GET" | "PATCH" | "POST" | "PUT";
   /** "/api/v1/namespaces/web/services/visits?dryRun=All" */
   readonly path: string;
   /** @default "application/json" */

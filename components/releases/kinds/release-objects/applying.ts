@@ -1,4 +1,5 @@
 import { type KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
+import { type Fields, fieldsOf, without } from "../../../kubernetes/live/api/fields";
 import type { Released } from "./manifest";
 
 /**
@@ -6,6 +7,11 @@ import type { Released } from "./manifest";
  * under this name, and would find another manager's fields in conflict at the next upgrade.
  */
 const manager = "helm";
+
+/** "try" changes nothing (a dry run). */
+export type Way = "try" | "do";
+
+const queryOf = (way: Way) => `fieldManager=${manager}${way === "try" ? "&dryRun=All" : ""}`;
 
 /** The object as the API has it after an apply (or would have it, in a dry run), or why the API refused. */
 export type Applied =
@@ -17,16 +23,15 @@ export type Applied =
  * two ports with one name. Then a merge patch replaces the lists as a whole. It also serves charts with fields that the
  * API does not know: an apply refuses them, while Helm sends them regardless.
  *
- * @param way "try" changes nothing (a dry run)
  * @throws SilentApiError
  */
 export async function applyReleased(
   api: KubernetesApi,
   path: string,
   object: Released,
-  way: "try" | "do" = "do",
+  way: Way = "do",
 ): Promise<Applied> {
-  const query = `fieldManager=${manager}${way === "try" ? "&dryRun=All" : ""}`;
+  const query = queryOf(way);
   const applied = await send(
     api,
     "PATCH",
@@ -55,12 +60,26 @@ export function createReleased(
   return send(api, "POST", `${collection}?fieldManager=${manager}`, "json", object);
 }
 
+/**
+ * Replaces an object that has just been read. It names no version, since every status that a controller writes would be a conflict.
+ * @throws SilentApiError
+ */
+export function replaceObject(
+  api: KubernetesApi,
+  path: string,
+  object: Fields,
+  way: Way,
+): Promise<Applied> {
+  const metadata = without(fieldsOf(object["metadata"]), "resourceVersion");
+  return send(api, "PUT", `${path}?${queryOf(way)}`, "json", { ...object, metadata });
+}
+
 async function send(
   api: KubernetesApi,
-  method: "PATCH" | "POST",
+  method: "PATCH" | "POST" | "PUT",
   path: string,
   type: string,
-  body: Released,
+  body: Fields,
 ): Promise<Applied> {
   try {
     const object = await api.request<Readonly<Record<string, unknown>>>({

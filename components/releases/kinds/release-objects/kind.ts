@@ -1,11 +1,16 @@
 import type { Kind, Live, Properties, Session } from "../../../../provider/kind";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { isUninstalled, type Revision } from "../../../kubernetes/live/api/helm-records";
+import {
+  isUninstalled,
+  type Revision,
+  type StoredRelease,
+} from "../../../kubernetes/live/api/helm-records";
 import { describeOperation, type Lease } from "../../../lifecycle/lease";
 import { installationRefusals } from "../../live/chart/preview";
 import { recreateSecrets } from "../../live/chart/reinstall";
 import { beginUpgrade } from "../../live/upgrade/begin";
 import { awaitForeignLease } from "./busy";
+import { resetContainers } from "./containers";
 import { awaitNamespace } from "./namespace";
 import { noteAvailability, refuseSkippedEdit } from "./outage";
 import { find, type Found, readRelease, readWithRetries } from "./read";
@@ -79,7 +84,7 @@ export const kind: Kind<ReleaseObjectsInputs> = {
 };
 
 function liveOf(
-  { pending, failed, unready, deployed, surveyed, work, warnings }: Found,
+  { pending, failed, unready, edits, deployed, surveyed, work, warnings }: Found,
   declared: ReleaseObjectsInputs,
 ): Live<ReleaseObjectsInputs> | undefined {
   if (pending !== undefined) {
@@ -90,6 +95,7 @@ function liveOf(
   if (failed !== undefined) {
     const differences = {
       revision: [`${failed.version} ${failed.info.status}`, ...unready].join("; "),
+      ...edits,
     };
     const outputs = { description: descriptionOf(failed, declared.values) };
     return { inputs: { ...declared, differences }, outputs };
@@ -129,17 +135,33 @@ async function restore(
     let description = descriptionOf(undefined, values);
     const isNew = !waited && found.newest === undefined && found.pending === undefined;
     if (isNew) return { description };
+    let edited: StoredRelease | undefined;
     await beginUpgrade(session, inputs, {
       read: async () => (seen = await find(api, inputs)).newest,
       async repair() {
+        edited = editedAndReplaced(seen, inputs);
         ({ seen, description } = await reconcile(session, api, inputs, seen, values));
         return seen.newest;
       },
     });
+    // Only now, since a restart would disturb the dumps of the backup, and the check of the web apps before it.
+    if (edited) await resetContainers(api, edited, "do");
     return { description };
   } finally {
     api.close();
   }
+}
+
+/** The newest revision, if its workloads were edited, and the repair leaves them to Helm. */
+function editedAndReplaced(
+  { failed, edits, deployed, surveyed }: Found,
+  { versions }: ReleaseObjectsInputs,
+): StoredRelease | undefined {
+  if (Object.keys(edits).length > 0) return failed;
+  const isEdited = surveyed.some(
+    (one) => one.hasOwnContainers && Object.keys(one.differences).length > 0,
+  );
+  return isEdited && replacedRevision([deployed], versions) !== undefined ? deployed : undefined;
 }
 
 /** Deletes the records of unfinished revisions, and repairs the objects. @returns also the description for Helm */

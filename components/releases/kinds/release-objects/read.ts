@@ -6,9 +6,10 @@ import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
 import { type Lease } from "../../../lifecycle/lease";
 import type { Versions } from "../../upgrade/versions";
 import { foreignLease } from "./busy";
+import { resetContainers } from "./containers";
 import { ManifestError } from "./manifest";
 import { policyWarnings } from "./policies";
-import { getFrom, type Records, recordsOf } from "./record";
+import { getFrom, type Records, recordsOf, wasApplied } from "./record";
 import type { ReleaseObjectsInputs } from "./resource";
 import { survey, type Surveyed } from "./survey";
 import { unreadyPods } from "./unready";
@@ -46,6 +47,8 @@ export interface Found extends Records {
   readonly surveyed: readonly Surveyed[];
   /** The pods of the failed revision that are not ready, and why. */
   readonly unready: readonly string[];
+  /** How the containers of the failed revision were edited, as happens in the search for the cause. */
+  readonly edits: Readonly<Record<string, string>>;
   /** The Lease of another operation that is running. */
   readonly work: Lease | undefined;
   /** The versions that its data belong to; undefined if it is not installed. */
@@ -75,6 +78,7 @@ export async function find(
     warnings: await policyWarnings(api, release, objects),
     // After the survey: a backup takes its Lease before it stops anything.
     work: await foreignLease(api, release),
+    edits: failed && wasApplied(failed) ? await resetContainers(api, failed, "try") : {},
     unready: failed === undefined ? [] : await unreadyPods(getFrom(api), failed),
   };
 }

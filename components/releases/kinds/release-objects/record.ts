@@ -69,9 +69,9 @@ export async function forgetUninstalled(api: KubernetesApi, revision: Revision):
   await setStatus(api, revision, stored, "failed");
 }
 
-/** Whether a failed upgrade had changed all its objects, and failed only while Helm waited for them. @see helm pkg/action/upgrade.go */
+/** Whether a failed revision had written all its objects, and failed only while Helm waited for them. @see helm pkg/action/{install,upgrade}.go */
 export const wasApplied = ({ info: { description = "" } }: StoredRelease): boolean =>
-  /^Upgrade "[^"]*" failed: (post-upgrade hooks|timed out|context deadline|client rate limiter)/.test(
+  /^(Release|Upgrade) "[^"]*" failed: (post-upgrade hooks|timed out|context deadline|client rate limiter)/.test(
     description,
   );
 

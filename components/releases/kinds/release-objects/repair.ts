@@ -3,6 +3,7 @@ import { poll } from "../../../../provider/poll";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { applyReleased, createReleased, isWebhookDown, quotable, webhookSeconds } from "./applying";
 import { finishDeletion } from "./claims";
+import { applyWithContainers } from "./containers";
 import { renewOutlived } from "./outlived";
 import { Resources, within } from "./resources";
 import { isAccount, leaving, missing, type Surveyed, unanswered } from "./survey";
@@ -48,7 +49,8 @@ export async function repair(
       );
     if (objectState === leaving)
       await awaited(session, `${name} to be gone`, () => isGone(api, path));
-    const apply = isDeleted ? createReleased : applyReleased;
+    const update = one.hasOwnContainers ? applyWithContainers : applyReleased;
+    const apply = isDeleted ? createReleased : update;
     const attempt = () => apply(api, path, within(object, place));
     const applied =
       (await poll(session, webhookSeconds, async () => {

@@ -27,7 +27,7 @@ export interface ReleaseObjectsInputs {
   /**
    * Declared empty. A read has an entry for each field that differs, by "Kind namespace/name path", and for each undeclared
    * value: `{ "Deployment web/visits spec.replicas": "0, released as 2", "Service web/visits": "missing" }`. If the newest
-   * revision failed or is unfinished, "revision" is the only entry: no record describes the objects that it left.
+   * revision failed or is unfinished, it has only "revision" and the edits of containers.
    */
   readonly differences: Readonly<Record<string, string>>;
   /** Declared "compared"; if the comparison failed, a read returns the reason. */
@@ -37,8 +37,8 @@ export interface ReleaseObjectsInputs {
 /**
  * The objects of a Helm release as in its newest deployed record. Helm itself compares only values and chart, and never
  * reads the objects again. What was deleted or edited is shown field by field and restored; fields that were not released
- * are left alone. Before Helm changes the versions, the release is backed up. Delete does nothing: the release removes its
- * objects.
+ * are left alone, except in the containers of a release from images. Before Helm changes the versions, the release is backed
+ * up. Delete does nothing: the release removes its objects.
  */
 export class ReleaseObjects extends kindResource<
   ReleaseObjectsInputs,

@@ -4,6 +4,7 @@ import { annotationsOf, type Fields, isFields } from "../../../kubernetes/live/a
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import { at, isDeclaredStopped } from "../../charts/objects";
 import { applyReleased, isWebhookDown, quotable } from "./applying";
+import { applyWithContainers, ownsContainers, withoutAddedValues } from "./containers";
 import { type Released, releasedObjects } from "./manifest";
 import { outlivedPods } from "./outlived";
 import { type Place, Resources, within } from "./resources";
@@ -15,6 +16,8 @@ export interface Surveyed {
   readonly name: string;
   /** Absent while the API has no such kind. */
   readonly place?: Place;
+  /** Whether fields that were added to its containers are differences. @default false */
+  readonly hasOwnContainers?: boolean;
   /** Descriptions by path; "" stands for the whole object. */
   readonly differences: Readonly<Record<string, string>>;
 }
@@ -31,21 +34,20 @@ export const lasting = "cannot be changed in place: ";
  * Compares every object of a release, in the manifest's order, with what the API would make of it.
  * @throws SilentApiError, RefusedError, ManifestError
  */
-export async function survey(
-  api: KubernetesApi,
-  { manifest, name, namespace }: StoredRelease,
-): Promise<Surveyed[]> {
+export async function survey(api: KubernetesApi, stored: StoredRelease): Promise<Surveyed[]> {
+  const { manifest, name, namespace } = stored;
   const resources = new Resources(api);
   return Promise.all(
     releasedObjects(manifest, name, namespace).map(async (released) => {
       const place = await resources.placeOf(released, namespace);
       if (place === undefined) return surveyedAs(released, absent(released));
       const object = within(released, place);
-      const differences = await differencesOf(api, place, object);
+      const hasOwnContainers = ownsContainers(stored, object);
+      const differences = await differencesOf(api, place, object, hasOwnContainers);
       const pods = isAccount(object) ? await outlivedPods(api, place.path) : [];
       const outlived =
         pods.length === 0 ? {} : { pods: `${pods.join(", ")}: older than this account` };
-      return { ...surveyedAs(object, { ...differences, ...outlived }), place };
+      return { ...surveyedAs(object, { ...differences, ...outlived }), place, hasOwnContainers };
     }),
   );
 }
@@ -68,14 +70,17 @@ async function differencesOf(
   api: KubernetesApi,
   { path }: Place,
   object: Released,
+  hasOwnContainers: boolean,
 ): Promise<Differences> {
+  const apply = hasOwnContainers ? applyWithContainers : applyReleased;
   for (let attempt = 1; ; attempt++) {
     const live = await api.request<Readonly<Record<string, unknown>>>({ method: "GET", path });
     if (live === undefined) return absent(object);
     if (metadata(live, "deletionTimestamp") !== undefined) return { "": leaving };
-    const applied = await applyReleased(api, path, object, "try");
+    const applied = await apply(api, path, object, "try");
     if ("refusal" in applied) return refused(object, applied.refusal);
-    const differences = differingFields(live, applied.object, "released");
+    const quoted = hasOwnContainers ? withoutAddedValues(live, object) : live;
+    const differences = differingFields(quoted, applied.object, "released");
     if (isLeftStopped(live, object))
       differences[stopFieldOf(object)] = "left stopped by an interrupted operation";
     // A controller may have written between the two requests, which is no difference: a dry run keeps the version it
