@@ -8,10 +8,12 @@ const ofContainers: readonly (readonly [string, string, string])[] = [
   ["env envFrom env_file", "environment", "{ TZ: Europe/Oslo }"],
   ["args cmd", "command", "[--verbose]"],
   ["resources deploy mem_limit", "memory", "512Mi"],
+  ["mem_reservation", "memoryRequest", "512Mi"],
   ["cpus", "cpu", "1.5"],
   ["volumeMounts persistence", "volumes", "{ /data: 10Gi }"],
   ["nodeSelector nodeName affinity", "host", "node1"],
-  ["readinessProbe livenessProbe startupProbe", "healthcheck", "[redis-cli, ping]"],
+  ["readinessProbe startupProbe", "healthcheck", "[redis-cli, ping]"],
+  ["livenessProbe", "liveness", "2m"],
   ["securityContext", "user", "1000"],
   ["hostNetwork network_mode", "network", "host"],
   ["cap_add", "capabilities", "{ add: [NET_ADMIN] }"],
@@ -32,7 +34,8 @@ const ofReleases: typeof ofContainers = [
 
 const remarks = new Map([
   ["manifests", "`chart` also takes a folder of plain manifests"],
-  ["resources", "the limits are `memory` and `cpu`"],
+  ["resources", "a container has `memory`, `memoryRequest` and `cpu` itself"],
+  ["livenessProbe", "`liveness` says how long the `healthcheck` may fail before a restart"],
   ["deploy", "a container has `replicas`, `memory` and `cpu` itself"],
   ["securityContext", "a container has `user`, `capabilities` and `readOnlyRoot` itself"],
   ["initContainers", "an init container is one of the `programs`, with `runBefore`"],

@@ -149,6 +149,7 @@ function renderContainer(name: string, fields: Values): Values {
   return filled({
     name,
     resources: filled({
+      // Not its `memoryRequest`: the copy has to fit on the node beside the original.
       requests: filled({ memory: "16Mi", cpu: cpu && "10m" }),
       limits: filled({ memory, cpu }),
     }),
@@ -156,7 +157,7 @@ function renderContainer(name: string, fields: Values): Values {
       name,
       ...(value ? { value } : {}),
     })),
-    ...without(fields, "memory", "cpu", "environment", "ports"),
+    ...without(fields, "memory", "memoryRequest", "cpu", "environment", "ports"),
     // Otherwise a filesystem that is mounted below a read-only `path` would be writable.
     volumeMounts: (volumeMounts as Values[]).map((mount) =>
       mount["readOnly"] && !mount["subPath"]

@@ -1,8 +1,6 @@
 import { posix } from "node:path";
-import {
-  containerDefaults,
-  type ContainerConfig,
-} from "../../components/releases/schema/container";
+import type { ContainerConfig } from "../../components/releases/schema/container";
+import { defaultMemoryLimit } from "../../components/releases/schema/resources";
 import { claimName, isWithin } from "../../components/releases/containers/containers";
 import { sharedFilesOf } from "../../components/shared-files";
 import { type Site, withRole } from "../../inventory/site";
@@ -83,7 +81,7 @@ export class Mounts {
     if (service.shm_size) config.tmpfs["/dev/shm"] = service.shm_size;
     for (const entry of service.tmpfs ?? [])
       config.tmpfs[tidy(entry.split(":")[0]!)] =
-        sizeOf(/size=([^,]+)/.exec(entry)?.[1]) ?? containerDefaults.memory;
+        sizeOf(/size=([^,]+)/.exec(entry)?.[1]) ?? defaultMemoryLimit;
     for (const { target, source = target } of service.devices ?? [])
       addDevice(source, target, config, member);
     for (const mount of service.volumes ?? []) this.add(mount, config, member);
@@ -101,7 +99,7 @@ export class Mounts {
     const here = source && isRelative(source) ? project.readPath(source) : undefined;
     if (!/^\/./.test(target)) without("its target in the container is not an absolute path");
     else if (mount.type === "tmpfs" || remote === "tmpfs" || source === "/dev/shm")
-      config.tmpfs[target] = mount.tmpfs?.size ?? containerDefaults.memory;
+      config.tmpfs[target] = mount.tmpfs?.size ?? defaultMemoryLimit;
     else if (isDockerSocket(source))
       without("the site has no Docker, so features that need it will fail");
     else if (source === "/") without("name the folders that it needs, each as a `path`");

@@ -3,8 +3,8 @@ import { capabilityName } from "../../components/releases/containers/capabilitie
 import {
   type ContainerConfig,
   isNamespacedSysctl,
-  unlimited,
 } from "../../components/releases/schema/container";
+import { unlimited } from "../../components/releases/schema/resources";
 import { withoutGaps } from "./compose/variables";
 import type { Member } from "./members";
 import { keepsHostNetwork } from "./ports";

@@ -1,7 +1,7 @@
 import { registryOf } from "../../inventory/image-reference";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { defaultStopSeconds } from "../kubernetes/live/pods/stopping";
-import { unlimited } from "./schema/container";
+import { unlimited } from "./schema/resources";
 import type { Container } from "./containers/containers";
 import { podsSharingClaims, runsOnSchedule } from "./containers/jobs";
 import {
@@ -13,6 +13,7 @@ import {
   renderMountWait,
   volumeName,
 } from "./render/mounts";
+import { renderProbes } from "./render/probes";
 import { filled, literally, type Surroundings, type Values } from "./render/values";
 import { mentionOf, mentionsIn } from "./secrets/secrets";
 
@@ -135,7 +136,7 @@ function writtenClaims(containers: readonly Container[]): string[] {
   return [...new Set(volumes.flatMap((one) => ("claim" in one && !one.readOnly ? one.claim : [])))];
 }
 
-/** Fields of a container, besides `memory`, `cpu`, `ports` and `environment`, which the chart expands. */
+/** Fields of a container, besides `memory`, `memoryRequest`, `cpu`, `ports` and `environment`, which the chart expands. */
 function renderContainer(container: Container, around: Surroundings): Values {
   const { name, memory, ports, user, devices } = container;
   const variables = Object.entries(container.environment);
@@ -145,17 +146,15 @@ function renderContainer(container: Container, around: Surroundings): Values {
     // Kubernetes pulls `latest` at every start, even beside a digest, so the container could not start while the registry is down.
     imagePullPolicy: container.image.tag === "latest" && "IfNotPresent",
     memory: memory !== unlimited && memory,
+    memoryRequest: container.memoryRequest,
     cpu: container.millicores && cpuQuantity(container.millicores),
     ports,
     command: container.entrypoint.map(literally),
     args: container.command.map(literally),
     environment: Object.fromEntries(plain.map(([key, value]) => [key, literally(value)])),
     envFrom: variables.some(isSecret) && [{ secretRef: { name: `${name}-environment` } }],
-    readinessProbe: probeOf(container),
-    ...(container.sidecar && {
-      restartPolicy: "Always",
-      startupProbe: startupProbeOf(container, around),
-    }),
+    restartPolicy: container.sidecar && "Always",
+    ...renderProbes(container, around),
     // Without a device plugin, Kubernetes lets only a privileged container open a device.
     securityContext: filled({
       runAsUser: user?.uid,
@@ -171,28 +170,6 @@ function renderContainer(container: Container, around: Surroundings): Values {
 /** In the form that the API returns. */
 function cpuQuantity(millicores: number): string {
   return millicores % 1000 === 0 ? String(millicores / 1000) : `${millicores}m`;
-}
-
-/**
- * What the other containers of a sidecar's pod wait for. It is never a port, since one of them may be serving that. The sidecar
- * is restarted if it has not passed after about five minutes.
- */
-function startupProbeOf(sidecar: Container, around: Surroundings): Values | undefined {
-  const { healthcheck } = sidecar;
-  if (healthcheck === "none") return undefined;
-  const command = healthcheck.length > 0 ? healthcheck : around.imageHealthcheckOf(sidecar);
-  if (command.length === 0) return undefined;
-  const exec = { command: command.map(literally) };
-  return { exec, periodSeconds: 2, timeoutSeconds: 30, failureThreshold: 150 };
-}
-
-/** An exec probe costs more than a TCP probe, so it runs less often. Its timeout is Docker's default. */
-function probeOf({ healthcheck, ports }: Container): Values | undefined {
-  if (healthcheck === "none") return undefined;
-  if (healthcheck.length > 0)
-    return { exec: { command: healthcheck.map(literally) }, periodSeconds: 10, timeoutSeconds: 30 };
-  const port = ports.find(({ protocol }) => protocol === "TCP")?.port;
-  return port ? { tcpSocket: { port }, periodSeconds: 3, timeoutSeconds: 3 } : undefined;
 }
 
 const isSecret = ([, value]: readonly [string, string]) => mentionsIn(value).length > 0;

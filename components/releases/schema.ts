@@ -18,7 +18,8 @@ import {
   chartSettingsOf,
   releaseMetricsField,
 } from "./schema/chart";
-import { container, containerFields, numberOrText, secondsOf } from "./schema/container";
+import { container, containerFields } from "./schema/container";
+import { numberOrText, secondsOf } from "./schema/quantities";
 import { exposeFields, type Reach, reachOf } from "./schema/expose";
 import { type NetworkPolicyConfig, networkPolicyField } from "./schema/network-policy";
 import { type Page, pageField, pagesOf } from "./schema/page";

@@ -9,6 +9,7 @@ test.each([
   ["env: { A: b }", "environment: { TZ: Europe/Oslo }"],
   ["args: [a]", "command: [--verbose]"],
   ["resources: { limits: { memory: 1Gi } }", "memory: 512Mi"],
+  ["mem_reservation: 1g", "memoryRequest: 512Mi"],
   ["volumeMounts: []", "volumes: { /data: 10Gi }"],
   ["readinessProbe: {}", "healthcheck: [redis-cli, ping]"],
   ["securityContext: {}", "user: 1000"],
@@ -40,6 +41,7 @@ test.each([
     "volumes: { /mnt/photos: /photos }",
     /with `\/photos: { path: \/mnt\/photos }` if \/mnt\/photos is the folder of the host/,
   ],
+  ["livenessProbe: {}", /the `healthcheck` may fail.*`liveness: 2m`/],
   ["restart: always", /is not needed, since a container is always restarted/],
   ['environment: { A: "${DB_PASSWORD}" }', /^warning: .*\$\{DB_PASSWORD\} is not substituted/],
   ["environment: { ID: 0x1A62 }", /^warning: .*0x1A62 is read as 6754; put it in quotes$/],
@@ -52,4 +54,5 @@ test.each([
   'environment: { ID: "0x1A62", A: "${spring.name}" }',
   'entrypoint: [sh, -c], command: ["serve --port 80"]',
   "readOnlyRoot: True",
+  "page: { name: app, port: 80 }, healthcheck: { path: /health }",
 ])("%s is meant", (fields) => expect(of(fields)).toEqual([]));

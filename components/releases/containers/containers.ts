@@ -3,12 +3,9 @@ import { type ImageReference, parseImage } from "../../../inventory/image-refere
 import { sortedEntries } from "../../../inventory/sorted-entries";
 import { dataStopSeconds, defaultStopSeconds } from "../../kubernetes/live/pods/stopping";
 import { type Build, buildOf, builtImage } from "../schema/build";
-import {
-  type ContainerConfig,
-  containerDefaults,
-  millicoresOf,
-  secondsOf,
-} from "../schema/container";
+import { type ContainerConfig, containerDefaults } from "../schema/container";
+import { secondsOf } from "../schema/quantities";
+import { defaultMemoryLimit, millicoresOf } from "../schema/resources";
 import { caVariables } from "./site-ca";
 
 export interface ContainerPort {
@@ -43,6 +40,8 @@ export interface Container {
   readonly volumes: readonly ContainerVolume[];
   /** A size, or "unlimited". */
   readonly memory: string;
+  /** A size. @default absent: that of charts/programs */
+  readonly memoryRequest?: string;
   readonly sysctls: Readonly<Record<string, string>>;
   readonly devices: readonly string[];
   readonly capabilities: { readonly add: readonly string[]; readonly drop: readonly string[] };
@@ -50,7 +49,10 @@ export interface Container {
   /** Sizes by path. */
   readonly tmpfs: Readonly<Record<string, string>>;
   /** Empty if readiness is probed on a port. */
-  readonly healthcheck: readonly string[] | "none";
+  readonly healthcheck:
+    readonly string[] | { readonly path: string; readonly port?: number | undefined } | "none";
+  /** How long the `healthcheck` may fail before a restart. @default absent: for ever */
+  readonly livenessSeconds?: number;
   /** Whether the other containers of its pod wait for it. */
   readonly sidecar: boolean;
   readonly hostNetwork: boolean;
@@ -110,7 +112,7 @@ function containerOf(
   config: ContainerConfig,
   pagePorts: readonly number[],
 ): Container {
-  const { user, host, cpu, hostname, runBefore, schedule } = config;
+  const { user, host, cpu, hostname, runBefore, schedule, memoryRequest, liveness } = config;
   const build = config.build === undefined ? undefined : buildOf(config.build);
   const [uid = 0, gid = uid] = String(user).split(":").map(Number);
   return {
@@ -136,13 +138,15 @@ function containerOf(
           : { path: volume.path };
       return { mountPath, readOnly: volume.readOnly ?? false, ...source };
     }),
-    memory: config.memory ?? containerDefaults.memory,
+    memory: config.memory ?? defaultMemoryLimit,
+    ...(memoryRequest === undefined ? {} : { memoryRequest }),
     sysctls: asStrings(config.sysctls),
     devices: [...new Set(config.devices)],
     capabilities: { add: config.capabilities?.add ?? [], drop: config.capabilities?.drop ?? [] },
     readOnlyRoot: config.readOnlyRoot ?? false,
     tmpfs: config.tmpfs ?? {},
     healthcheck: config.healthcheck ?? [],
+    ...(liveness === undefined ? {} : { livenessSeconds: secondsOf(String(liveness)) }),
     sidecar: config.sidecar ?? false,
     hostNetwork: config.network === hostNetwork,
     replicas: config.replicas ?? containerDefaults.replicas,

@@ -6,11 +6,14 @@ import { longestStopSeconds } from "../../kubernetes/live/pods/stopping";
 import { capability } from "../containers/capabilities";
 import { parseSchedule } from "../containers/schedule";
 import { buildField } from "./build";
+import { probeFields } from "./probes";
+import { numberOrText, secondsOf, sizeReason } from "./quantities";
+import { resourceFields } from "./resources";
 
-export const containerDefaults = { memory: "1Gi", replicas: 1, metricsPath: "/metrics" } as const;
+export { secondsOf } from "./quantities";
+export { unlimited } from "./resources";
 
-/** A container's memory request, and therefore its lowest possible limit. */
-export const leastMebibytes = 16;
+export const containerDefaults = { replicas: 1, metricsPath: "/metrics" } as const;
 
 const image = text((value) => {
   if (parseImage(value)) return undefined;
@@ -19,36 +22,6 @@ const image = text((value) => {
     ? `has no tag; write one like ${tagged}`
     : "is not an image reference; write one like docker.io/library/mariadb:11.8";
 });
-
-function sizeReason(value: string): string | undefined {
-  if (/^[1-9]\d{0,5}[MGT]i$/.test(value)) return undefined;
-  const [, number, unit] = /^([1-9]\d{0,5}) ?([mgt])i?b?$/i.exec(value) ?? [];
-  const advice = unit ? `${number}${unit.toUpperCase()}i` : "one like 512Mi or 2Gi";
-  return `${shown(value)} is not a size; write ${advice}`;
-}
-
-/** The value of `memory` for a container without a limit. */
-export const unlimited = "unlimited";
-
-const memory = text((value) => {
-  if (value === unlimited) return undefined;
-  if (/^(none|no|off|0|unlimited)$/i.test(value))
-    return `${shown(value)} is not a size; write ${unlimited}`;
-  return /^\d+Mi$/.test(value) && parseInt(value) < leastMebibytes
-    ? `no container starts in ${value}; write ${leastMebibytes}Mi`
-    : sizeReason(value);
-});
-
-/** 1.5 or "1500m" in millicores; NaN for anything else. */
-export function millicoresOf(quantity: string | number): number {
-  const [, cores, millicores] = /^(?:(\d{1,3}(?:\.\d+)?)|(\d{1,6})m)$/.exec(String(quantity)) ?? [];
-  return cores === undefined ? Number(millicores) : Math.round(Number(cores) * 1000);
-}
-
-const cpu = numberOrText(
-  (value) => millicoresOf(value) >= 10,
-  "is not a CPU limit of at least 0.01 cores; write one like 2, 0.5 or 500m",
-);
 
 /** Linux allows 64 characters. */
 const hostname = text((value) =>
@@ -62,13 +35,6 @@ export function isNamespacedSysctl(name: string): boolean {
   return /^(net(\.[\w-]+)+|kernel\.(shm\w+|msg\w+|sem)|fs\.mqueue\.\w+)$/.test(name);
 }
 
-/** A number, or a string that adds a suffix to one. */
-export function numberOrText(isValid: (value: string) => boolean, error: string) {
-  return z
-    .union([z.number(), z.string()], { error })
-    .refine((value) => isValid(String(value)), { error });
-}
-
 const port = numberOrText(
   (value) => /^[1-9]\d*(\/(tcp|udp))?$/.test(value) && parseInt(value) <= 65535,
   "is not a container port; write one like 8080 or 53/udp",
@@ -78,12 +44,6 @@ const user = numberOrText(
   (value) => /^\d{1,9}(:\d{1,9})?$/.test(value),
   'is not a numeric UID or UID:GID; write one like 1000 or "1000:100"',
 );
-
-/** "90s" or "5m" in seconds; NaN for any other string. */
-export function secondsOf(duration: string): number {
-  const [, number, unit] = /^([1-9]\d*)([sm])$/.exec(duration) ?? [];
-  return Number(number) * (unit === "m" ? 60 : 1);
-}
 
 const stopTimeout = numberOrText(
   (value) => secondsOf(value) <= longestStopSeconds,
@@ -200,14 +160,7 @@ export const containerFields = {
         "filesystem or of the container's `host`. Both mappings accept `readOnly: true`.",
     )
     .meta({ examples: [{ "/config": "10Gi" }] }),
-  memory: memory
-    .optional()
-    .describe("Memory limit, or `unlimited`. A container that exceeds it is killed and restarted.")
-    .meta({ default: containerDefaults.memory, examples: ["2Gi"] }),
-  cpu: cpu
-    .optional()
-    .describe("CPU limit in cores or millicores. By default, there is none.")
-    .meta({ examples: [1.5] }),
+  ...resourceFields,
   hostname: hostname
     .optional()
     .describe("The pod's hostname, which may have dots. Only the pod itself resolves it.")
@@ -268,16 +221,7 @@ export const containerFields = {
       "Sizes of tmpfs mounts, by mount path. Their contents count towards the `memory` limit.",
     )
     .meta({ examples: [{ "/dev/shm": "128Mi" }] }),
-  healthcheck: z
-    .union([z.array(z.string()).min(1, { error: "is empty; remove it" }), z.literal("none")], {
-      error: "is neither a command nor `none`; write one like [redis-cli, ping]",
-    })
-    .optional()
-    .describe(
-      "Readiness probe: a command that runs in the container every ten seconds, instead of the check of a port. The " +
-        "container receives traffic only while it is ready. With `none`, it is ready as soon as it runs.",
-    )
-    .meta({ examples: [["redis-cli", "ping"]] }),
+  ...probeFields,
   stopTimeout: stopTimeout
     .optional()
     .describe(

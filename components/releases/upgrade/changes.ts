@@ -104,6 +104,7 @@ function inventoryFields(values: Values): Map<string, Values> {
     containersIn(values).map(({ name, pod, fields }) => {
       const shared = name === pod ? fieldsOf(podsIn(values)[pod]) : {};
       const security = fieldsOf(fields["securityContext"]);
+      const readiness = fieldsOf(fields["readinessProbe"]);
       const mounts = ((fields["volumeMounts"] ?? []) as Values[]).filter((one) => !one["subPath"]);
       const isTmpfs = (mount: Values) => String(mount["name"]).startsWith("tmpfs-");
       const its = {
@@ -115,12 +116,14 @@ function inventoryFields(values: Values): Map<string, Values> {
         volumes: mounts.filter((one) => !isTmpfs(one)),
         tmpfs: mounts.filter(isTmpfs),
         memory: fields["memory"],
+        memoryRequest: fields["memoryRequest"],
         cpu: fields["cpu"],
         user: [security["runAsUser"], security["runAsGroup"]],
         devices: security["privileged"],
         capabilities: security["capabilities"],
         readOnlyRoot: security["readOnlyRootFilesystem"],
-        healthcheck: fieldsOf(fields["readinessProbe"])["exec"],
+        healthcheck: readiness["exec"] ?? readiness["httpGet"],
+        liveness: fieldsOf(fields["livenessProbe"])["failureThreshold"],
         sidecar: fields["restartPolicy"],
         network: [pod, shared["hostNetwork"]],
         host: shared["host"],

@@ -17,7 +17,7 @@ export function composeHabitFindings({ path, config }: DraftContainer): Finding[
         `${variable}} is not substituted, so the container gets it as it is; write the value, or $(secret:NAME) for one of the release's \`secrets\``,
       );
   }
-  const test = typeof healthcheck === "object" ? healthcheck.map(String) : [];
+  const test = Array.isArray(healthcheck) ? healthcheck.map(String) : [];
   if (probeCommandOf(test) !== test)
     warn(
       ["healthcheck"],

@@ -5,6 +5,8 @@ import { didYouMean } from "../../../inventory/suggest";
 import { hostNetwork, isWithin } from "../containers/containers";
 import { chartFields } from "../schema/chart";
 import { containerFields } from "../schema/container";
+import { mebibytesOf } from "../schema/quantities";
+import { defaultMemoryLimit, unlimited } from "../schema/resources";
 import { composeHabitFindings } from "./compose-habits";
 import {
   type DraftContainer,
@@ -16,6 +18,7 @@ import {
 import { jobFindings } from "./jobs";
 import { pageFindings } from "./pages";
 import { isGuest, podFindings, podMembers } from "./pods";
+import { probeFindings } from "./probes";
 import { secretFindings } from "./secrets";
 import { mountFindings } from "./volumes";
 
@@ -38,6 +41,8 @@ export function containerFindings(draft: Draft): Finding[] {
           missingImage,
       ),
       ...podFindings(draft, container, containers),
+      ...probeFindings(draft, container),
+      ...memoryFindings(draft, container),
       ...composeHabitFindings(container),
       ...jobFindings(draft, container, containers),
       ...hostFindings(draft, container, containers),
@@ -105,6 +110,18 @@ function nameReason(container: DraftContainer, all: readonly DraftContainer[]): 
   return first === container
     ? undefined
     : `${pathText(first.path)} has the same name in the namespace ${namespace}; rename one of the two`;
+}
+
+/** The API refuses a request above the limit. */
+function memoryFindings({ isRefused }: Draft, { path, config }: DraftContainer): Finding[] {
+  const { memory = defaultMemoryLimit, memoryRequest } = config;
+  if (memoryRequest === undefined || memory === unlimited || isRefused([...path, "memory"]))
+    return [];
+  return found(
+    [...path, "memoryRequest"],
+    mebibytesOf(memoryRequest) > mebibytesOf(memory) &&
+      `is more than the container's limit, which \`memory\` sets; write ${memory}`,
+  );
 }
 
 /** A device or local folder ties a pod to one host. */

@@ -25,7 +25,7 @@ export function jobFindings(
     ),
     ...strayFindings(
       job,
-      ["ports", "healthcheck"],
+      ["ports", "healthcheck", "liveness"],
       "is not for a container with a `schedule`, which runs to completion",
     ),
     ...found(

@@ -113,7 +113,7 @@ function initFindings(
     ),
     ...strayFindings(
       container,
-      ["ports", "healthcheck", "sidecar"],
+      ["ports", "healthcheck", "liveness", "sidecar"],
       "is not for a container with `runBefore`, which runs to completion",
     ),
   ];

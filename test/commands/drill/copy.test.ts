@@ -30,6 +30,12 @@ function objectsOf(site: Site, folders: string[] = []) {
   return Object.fromEntries(objects.map((one) => [`${one.kind} ${one.metadata.name}`, one]));
 }
 
+test("a copy does not request the memory of its original a second time", () => {
+  const copyOf = (fields: object) =>
+    objectsOf(siteOf({ ...stackDocument("lab"), releases: { wiki: { image: "a:1", ...fields } } }));
+  expect(copyOf({ memoryRequest: "1Gi" })).toEqual(copyOf({}));
+});
+
 test("a copy has no device, host network, port, socket or writable `path`, and nothing starts before its firewall", () => {
   const volumes = {
     "/data": { size: "1Gi", local: true },

@@ -13,6 +13,7 @@ const spec = "spec.template.spec";
 describe.runIf(has("helm"))("the chart", () => {
   test.each([
     [{}, { requests: { memory: "16Mi" }, limits: { memory: "1Gi" } }],
+    [{ memoryRequest: "512Mi" }, { requests: { memory: "512Mi" }, limits: { memory: "1Gi" } }],
     [{ memory: "unlimited" }, { requests: { memory: "16Mi" } }],
     [
       { memory: "unlimited", cpu: 1.5 },

@@ -117,6 +117,13 @@ test("a job's image is a version, and a change of a job restarts nothing", () =>
   ]);
 });
 
+test("the line names a new request, HTTP check and liveness", () => {
+  const fields = { memoryRequest: "64Mi", healthcheck: { path: "/", port: 80 }, liveness: "2m" };
+  expect(said(before, ofImages({ app, db: { ...db, ...fields } })).lines).toEqual([
+    "wiki: db changes memoryRequest, healthcheck, liveness; db restarts",
+  ]);
+});
+
 test("a new secret restarts its users, and the line has neither value", () =>
   expect(said(before, ofImages({ app, db }, "two")).lines).toEqual([
     "wiki: the secret password changes; db restarts",

@@ -18,6 +18,60 @@ export const cases = faultCases("containers", [
     faults: [],
   },
   {
+    title: "a container with an HTTP check, liveness and a memory request",
+    text: withFields(
+      "ports: [80], healthcheck: { path: /up?full=1 }, liveness: 30s, memoryRequest: 1024Mi",
+    ),
+    faults: [],
+  },
+  {
+    title: "a memory request without a limit",
+    text: withFields("memoryRequest: 8Gi, memory: unlimited"),
+    faults: [],
+  },
+  {
+    title: "a memory request above the default limit",
+    text: withFields("memoryRequest: 1025Mi"),
+    faults: [
+      "site.yaml:60:22 releases.app.memoryRequest: is more than the container's limit, which `memory` sets; write 1Gi",
+    ],
+  },
+  {
+    title: "liveness with only a port",
+    text: withFields("liveness: 2m, ports: [80]"),
+    faults: [
+      "site.yaml:60:22 releases.app.liveness: needs a `healthcheck`, since the port of a process that hangs stays open; remove this, or add one like `healthcheck: { path: /health }`",
+    ],
+  },
+  {
+    title: "liveness that is shorter than one check",
+    text: withFields("liveness: 29s, healthcheck: [ls]"),
+    faults: [
+      "site.yaml:60:22 releases.app.liveness: is not a duration between 30 seconds and a day; write one like 2m",
+    ],
+  },
+  {
+    title: "liveness of a job",
+    text: withFields('liveness: 2m, schedule: "@daily"'),
+    faults: [
+      "site.yaml:60:22 releases.app.liveness: is not for a container with a `schedule`, which runs to completion; remove this",
+    ],
+  },
+  {
+    title: "an HTTP check without any TCP port",
+    text: withFields("healthcheck: { path: /up }, ports: [53/udp]"),
+    faults: [
+      "site.yaml:60:22 releases.app.healthcheck.port: is missing, and the container has neither a `page` nor a TCP port; write a line like `port: 8080`",
+    ],
+  },
+  {
+    title: "an HTTP check with a relative path",
+    text: withFields("healthcheck: { path: up, port: 80 }"),
+    faults: [
+      "site.yaml:60:37 releases.app.healthcheck.path: up is not the path of a URL; write one like /health",
+    ],
+  },
+  {
     title: "a container's capability as Docker spells it",
     text: withFields("capabilities: { add: [cap_net_admin] }"),
     faults: [
@@ -96,7 +150,7 @@ export const cases = faultCases("containers", [
     title: "a health check as one string",
     text: withFields("healthcheck: redis-cli ping"),
     faults: [
-      "site.yaml:60:22 releases.app.healthcheck: is neither a command nor `none`; write one like [redis-cli, ping]",
+      "site.yaml:60:22 releases.app.healthcheck: is not a command, an HTTP request or `none`; write one like [redis-cli, ping] or { path: /health, port: 8080 }",
     ],
   },
   {

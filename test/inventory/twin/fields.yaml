@@ -149,6 +149,9 @@ noOutsideAddress:
   - releases.*.volumes.*.path
   - releases.*.volumes.*.readOnly
   - releases.*.memory
+  - releases.*.memoryRequest
+  - releases.*.healthcheck.path
+  - releases.*.liveness
   - releases.*.cpu
   - releases.*.hostname
   - releases.*.sysctls.*
