@@ -51,6 +51,8 @@ kubernetes:
 storage:
   version: 20.2.4
   replicas: 3
+  # The pods of a lost node start on the others after three minutes.
+  failover: {}
   # Nothing in a lab is worth keeping, so `pulumi destroy` may erase all of it.
   erase: [lab]
   filesystem:

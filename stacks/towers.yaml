@@ -82,6 +82,8 @@ storage:
   version: 20.2.4
   # Two copies, one in each tower: there is no place for a third. The server has a monitor, so either tower may fail.
   replicas: 2
+  # The pods of a lost node start on the others after three minutes.
+  failover: {}
   filesystem:
     name: home
     mountPoint: /srv/home

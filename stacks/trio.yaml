@@ -47,6 +47,8 @@ kubernetes:
 storage:
   version: 20.2.4
   replicas: 3
+  # The pods of a lost node start on the others after three minutes.
+  failover: {}
   filesystem:
     name: home
     mountPoint: /srv/home

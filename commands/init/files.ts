@@ -135,7 +135,7 @@ storage:
   replicas: ${Math.min(3, having("storage"))}
   filesystem:
     mountPoint: ${cephMountPoint}
-`,
+${having("worker") > 1 ? "  # The pods of a lost node start on the others after three minutes.\n  failover: {}\n" : ""}`,
     having("monitoring") > 0 &&
       `
 monitoring:

@@ -5,7 +5,7 @@
 
 # Runs until it is stopped.
 keep_lock() {
-  exec 9>>/run/croft-patch.lock
+  exec 9>>"$LOCK"
   flock --wait 2 9 || exit "$TAKEN"
   progress locked
   sleep infinity

@@ -1,5 +1,6 @@
 import { rebootScript } from "../../components/health/topic";
 import { nodeConstants } from "../../components/kubernetes/live/shell";
+import { patchLock } from "../../components/storage/fencing/places";
 import { shellScripts } from "../../provider/shell-file";
 
 /** Exists on a host from the beginning of its turn until the site is healthy again. It lists what was degraded before. */
@@ -18,6 +19,7 @@ export const packagesScript = shellScripts(__dirname, "packages.sh", {
 /** The functions of host.sh. */
 export const hostScript = shellScripts(__dirname, "host.sh", {
   ...nodeConstants,
+  LOCK: patchLock,
   NOTE,
   REBOOT_SCRIPT: rebootScript,
   TAKEN,

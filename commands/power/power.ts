@@ -1,8 +1,11 @@
 import { interruptionsOf } from "../../components/health/duties";
 import { cycle, CYCLE_SECONDS } from "../../components/power/switch";
+import { pauseFile } from "../../components/storage/fencing/places";
+import { fencingHosts } from "../../components/storage/fencing/plan";
 import { listNames } from "../../components/units";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
 import type { Standing } from "../../provider/ssh/standing";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
@@ -80,7 +83,21 @@ async function cycleAll(
   context.say(`${listNames(hosts)}: without power for ${CYCLE_SECONDS} seconds, at once.`);
   context.say("  What is not on the disks yet is lost.");
   if (!yes && !(await agreed(context, "do it"))) return false;
+  await pauseFailover(hosts, context);
   return forEach(hosts, context, (host) => cycle(machineOf(host, context)));
+}
+
+/** `power off` needs none of this: it drains the hosts, or sets Ceph's flags. */
+async function pauseFailover(
+  cycled: readonly Host[],
+  { site, session }: PowerContext,
+): Promise<void> {
+  if (site.storage?.failover === undefined) return;
+  const others = fencingHosts(site).filter(({ name }) => !cycled.some((one) => one.name === name));
+  // A control plane that does not answer must not keep the owner from resetting a host.
+  await Promise.allSettled(
+    others.map((host) => session.run(accessOf(host), { text: `touch ${pauseFile}` })),
+  );
 }
 
 async function switchAll(

@@ -13,6 +13,10 @@ import { CephService } from "./kinds/ceph-service/resource";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
 import { storageArtifact } from "./artifacts";
+import { fencingCaps } from "./fencing/caps";
+import { Fencing } from "./fencing/fencing";
+import { fencingClient } from "./fencing/places";
+import { fencingHosts } from "./fencing/plan";
 import { cephKey, clusterId } from "./keys";
 import {
   mayEraseCluster,
@@ -44,8 +48,8 @@ export interface CephStorageArgs {
  *
  * Creates: keys for the orchestrator and the clients; a StorageHost per host; the CephCluster, created once; the CephHosts,
  * one after another; monitors, managers and metadata servers; a CephOsd per disk; the CephFS; its clients, one for all
- * nodes and one for each roaming peer that may mount it; the CephHealth, which waits until Ceph can be used; the
- * CephMetrics, if the site is monitored; the SharedFilesystem; the VirtualDisks and the ObjectStorage, if it has them.
+ * nodes, one that fences them, and one for each roaming peer; the CephHealth, which waits until Ceph can be used; the
+ * CephMetrics, if the site is monitored; the SharedFilesystem; the Fencing, the VirtualDisks and the ObjectStorage, if it has them.
  *
  * Delete unmounts the filesystem everywhere and then destroys the whole cluster. For that, `storage.erase` in the
  * inventory must contain the site's name; otherwise cluster and filesystem are protected, and the preview is refused.
@@ -186,14 +190,24 @@ export class CephStorage extends pulumi.ComponentResource {
       mon: `allow r fsname=${filesystem.name}`,
       osd: `allow rw tag cephfs data=${filesystem.name}`,
     };
-    const clientOf = (client: string, secret: pulumi.Output<string>) =>
+    const clientOf = (
+      client: string,
+      secret: pulumi.Output<string>,
+      own: Readonly<Record<string, string>> = caps,
+    ) =>
       new CephClient(
         `${name}-${client}`,
-        { members, client, key: secret, caps },
+        { members, client, key: secret, caps: own },
         { ...inside, dependsOn: [cluster] },
       );
-    const nodesKey = clientKey("client");
-    const client = clientOf(filesystem.name, nodesKey);
+    const { privateKeyOpenssh: seed } = key("client");
+    const nodesKey = pulumi.secret(seed.apply(cephKey));
+    const canFence = fencingHosts(site).length > 0;
+    const fencingKey = pulumi.secret(seed.apply((text) => cephKey(text, fencingClient)));
+    const clients = [
+      clientOf(filesystem.name, nodesKey),
+      ...(canFence ? [clientOf(fencingClient, fencingKey, fencingCaps(filesystem.name))] : []),
+    ];
     this.roaming = Object.fromEntries(
       filesystem.peers.map((peer) => {
         // Each peer has its own client, so that its access can be revoked separately. The dot sets its name apart from the
@@ -218,14 +232,16 @@ export class CephStorage extends pulumi.ComponentResource {
     const shared = new SharedFilesystem(
       `${name}-${filesystem.name}`,
       {
+        site,
         filesystem,
         fsid,
         key: nodesKey,
+        fencingKey,
         monitors: plan.monitors,
         hosts: plan.mounts.map((host) => hosts[host.name]!),
         mesh,
         storageHosts: plan.hosts.map((host) => host.name),
-        dependsOn: [healthy, client],
+        dependsOn: [healthy, ...clients],
         nodes: args.nodes ?? [],
       },
       within,
@@ -234,7 +250,11 @@ export class CephStorage extends pulumi.ComponentResource {
     const disks = site.storage.virtualDisks?.length
       ? new VirtualDisks(`${name}-disks`, { site, hosts, mesh, members, cluster, healthy }, within)
       : undefined;
-    this.ready = [...shared.ready, ...(disks?.ready ?? [])];
+    const dependsOn = [...shared.ready, ...(args.nodes ?? [])];
+    const fencing = canFence
+      ? new Fencing(`${name}-fencing`, { site, hosts, dependsOn }, within)
+      : undefined;
+    this.ready = [...shared.ready, ...(fencing?.ready ?? []), ...(disks?.ready ?? [])];
     if (site.storage.objects !== undefined)
       this.objects = new ObjectStorage(
         `${name}-objects`,

@@ -1,4 +1,6 @@
 import type { PreparationOf } from "../layer";
+import { fencingHosts } from "./fencing/plan";
+import { renderFencingFiles } from "./fencing/render";
 import { tiebreakerOf } from "./monitors";
 import { gatewayHosts } from "./objects";
 import { planStorage } from "./plan";
@@ -26,13 +28,17 @@ export const prepareStorage: PreparationOf = (site, host) => {
   const mounts = planStorage(site)?.mounts.some(({ name }) => name === host.name) ?? false;
   // Debian has no such package for arm64.
   const client = mounts && host.architecture === "amd64" ? ["ceph-fuse"] : [];
+  const fences = fencingHosts(site).some(({ name }) => name === host.name);
+  // This package depends on python3-rados.
+  if (fences) client.push("python3-cephfs");
+  const fencing = fences ? renderFencingFiles(site, host) : {};
   const stores = host.roles.includes("storage");
   if (!stores && tiebreakerOf(site.hosts, site.storage)?.name !== host.name)
-    return { packages: client };
+    return { packages: client, files: fencing };
   return {
     // podman and what cephadm needs to run it, and the library that Croft queries Ceph with.
     packages: ["catatonit", "crun", "lvm2", "podman", "python3-rados", ...client],
     memoryMiB: (stores ? 1024 : 0) + (gatewayHosts(site).includes(host) ? 128 : 0),
-    files: { ...podmanExclusion, ...undisturbedCeph },
+    files: { ...podmanExclusion, ...undisturbedCeph, ...fencing },
   };
 };

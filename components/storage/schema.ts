@@ -20,6 +20,8 @@ export interface Storage {
   readonly tiebreaker?: string | false;
   /** The one CephFS, mounted on every cluster node at `mountPoint`. */
   readonly filesystem: Filesystem;
+  /** @default absent: the pods of a lost node wait until it is declared offline */
+  readonly failover?: { readonly afterSeconds: number };
   /** S3-compatible object storage. @default absent: none */
   readonly objects?: Objects;
   /** In name order. @default absent: none */
@@ -60,6 +62,8 @@ export const defaults = {
   /** Two copies can be lost without losing data. Also Ceph's default. */
   replicas: 3,
   filesystem: "home",
+  /** Long enough for a switch to restart, and short enough for an application to be back within five minutes. */
+  failoverSeconds: 180,
 } as const;
 
 /** The example in messages and in the reference. */
@@ -168,6 +172,23 @@ const schema = z
           .meta({ examples: [["laptop"]] }),
       })
       .describe("The site's shared filesystem (CephFS)."),
+    failover: z
+      .strictObject({
+        // Healthy kubelets can be silent for most of a minute when an API server dies. After more than the maximum,
+        // Kubernetes would evict the pods before their node is fenced.
+        afterSeconds: z
+          .int()
+          .min(60)
+          .max(300)
+          .optional()
+          .describe("How long a node may be silent before it is fenced.")
+          .meta({ default: defaults.failoverSeconds }),
+      })
+      .optional()
+      .describe(
+        "[Automatic failover](failover.md): a node that is lost is fenced off the CephFS, and its pods start on other " +
+          "nodes. Write `{}` for the defaults.",
+      ),
     objects: z
       .strictObject({
         users: z
@@ -218,6 +239,9 @@ export const storageSection = section(
         directories: Object.fromEntries(sortedEntries(storage.filesystem.directories)),
         peers: [...(storage.filesystem.peers ?? [])].sort(),
       },
+      ...(storage.failover && {
+        failover: { afterSeconds: storage.failover.afterSeconds ?? defaults.failoverSeconds },
+      }),
       ...(storage.objects && { objects: { users: [...storage.objects.users].sort() } }),
       ...(storage.virtualDisks && {
         virtualDisks: sortedEntries(storage.virtualDisks).map(([name, { size, ...place }]) => ({

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type Host, isNode } from "../../inventory/site";
+import { type Host, isNode, type Site } from "../../inventory/site";
+import { fenceAccessOf, fencingHosts } from "./fencing/plan";
 import { CephDirectory } from "./kinds/ceph-directory/resource";
 import { CephMount } from "./kinds/ceph-mount/resource";
 import { CephRemount } from "./kinds/ceph-remount/resource";
@@ -8,11 +9,14 @@ import type { Mesh } from "../mesh/mesh";
 import type { Filesystem } from "./schema";
 
 export interface SharedFilesystemArgs {
+  readonly site: Site;
   readonly filesystem: Filesystem;
   /** Identity of the cluster it lives in. */
   readonly fsid: pulumi.Input<string>;
   /** Key of the client, which has the filesystem's name. A secret. */
   readonly key: pulumi.Input<string>;
+  /** Key of the client that fences nodes. A secret. */
+  readonly fencingKey: pulumi.Input<string>;
   /** Mesh addresses of the monitors. */
   readonly monitors: readonly string[];
   /** Hosts that mount it. */
@@ -42,8 +46,9 @@ export class SharedFilesystem extends pulumi.ComponentResource {
 
   constructor(name: string, args: SharedFilesystemArgs, opts?: pulumi.ComponentResourceOptions) {
     super(SharedFilesystem.type, name, {}, opts);
-    const { filesystem, monitors, fsid, key, mesh, storageHosts } = args;
+    const { site, filesystem, monitors, fsid, key, fencingKey, mesh, storageHosts } = args;
     const mounts = args.hosts.map(({ host, access, ready }) => {
+      const fencing = fenceAccessOf(site, host);
       return new CephMount(
         `${name}-${host.name}`,
         {
@@ -54,6 +59,8 @@ export class SharedFilesystem extends pulumi.ComponentResource {
           key,
           monitors,
           mountPoint: filesystem.mountPoint,
+          ...(fencing && { fencing }),
+          ...(fencingHosts(site).includes(host) && { fencingKey }),
         },
         {
           parent: this,

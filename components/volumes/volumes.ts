@@ -48,8 +48,8 @@ export interface VolumesArgs {
  * Dynamically provisioned volumes, as folders of the shared filesystem, or of the only node's disk; and local volumes.
  *
  * Creates: upstream's local-path-provisioner with its namespace, RBAC objects and configuration; the
- * StorageClass that is the cluster's default; a Job that erases the data of the claims listed in `erase`; a GivenUpNode
- * for each node that is declared offline; the VolumesPlace; the LocalVolumes.
+ * StorageClass that is the cluster's default; a Job that erases the data of the claims listed in `erase`; without Ceph,
+ * a GivenUpNode for each node that is declared offline; the VolumesPlace; the LocalVolumes.
  *
  * Delete keeps the volumes that exist, and their data.
  */
@@ -68,8 +68,9 @@ export class Volumes extends pulumi.ComponentResource {
     // It depends on nothing: a run without a preview must fail before a node has joined or a mount hides the data.
     const place = new VolumesPlace(name, { nodes, members, source, directory }, { parent: this });
     const onNodes = { parent: this, dependsOn: [...args.standsOn] };
-    for (const { name: node } of site.hosts.filter((h) => isNode(h) && h.state === "offline"))
-      new GivenUpNode(`${name}-${node}`, { members, node }, onNodes);
+    if (site.storage === undefined)
+      for (const { name: node } of site.hosts.filter((h) => isNode(h) && h.state === "offline"))
+        new GivenUpNode(`${name}-${node}`, { members, node }, onNodes);
     const local = planLocalVolumes(site);
     this.ready = [
       ...(plan === undefined ? [place] : this.provisioning(name, args, plan, place)),

@@ -19,7 +19,7 @@ async function changeOf(stack: string, change: (document: Document) => void) {
 
 /** Without inputs that only say how hosts are reached, since many resources hold the accesses of all members. */
 function loud(changed: Record<string, string[]>): Record<string, string[]> {
-  const silent = /^(access|members|peers|nodes|candidates|controlPlanes)$|^hosts\[\d+\]/;
+  const silent = /^(access|members|peers|nodes|candidates|controlPlanes|fencing)$|^hosts\[\d+\]/;
   return Object.fromEntries(
     Object.entries(changed)
       .map(([name, inputs]) => [name, inputs.filter((input) => !silent.test(input))] as const)
@@ -164,8 +164,10 @@ test("declaring a host offline changes only the access to it, and has its pods r
   const { added, removed, changed, edges } = await changeOf("lab", ({ hosts }) => {
     hosts["node3"]!["state"] = "offline";
   });
-  expect(added).toEqual(["croft:volumes:GivenUpNode volumes-node3"]);
-  expect([removed, edges, loud(changed)]).toEqual([[], {}, {}]);
+  expect(added).toEqual(["croft:storage:FencedNode storage-fencing-node3"]);
+  expect([removed, loud(changed)]).toEqual([[], {}]);
+  // A release would otherwise wait for a pod that cannot move yet.
+  expect(Object.keys(edges)).toContain("kubernetes:helm.sh/v3:Release releases-visits");
 });
 
 // Broken by: shutting it down in a row that no preview shows, or letting Ceph copy its data meanwhile.

@@ -35,7 +35,7 @@ test("a dead host stops nothing once it is declared offline", async () => {
   declare(({ hosts }) => (hosts["node3"]!.state = "offline"));
   // What ran there may start elsewhere.
   expect(await site.up()).toEqual([
-    { op: "create", kind: "croft:volumes:GivenUpNode", name: "volumes-node3", fields: [] },
+    { op: "create", kind: "croft:storage:FencedNode", name: "storage-fencing-node3", fields: [] },
   ]);
   expect(await site.preview()).toEqual([]);
 });

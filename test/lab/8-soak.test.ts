@@ -7,6 +7,7 @@
 import { randomInt } from "node:crypto";
 import { afterAll, beforeAll, expect, onTestFailed, test } from "vitest";
 import { book, DataSite } from "./support/data-site";
+import { expectOneWriter, witness } from "./support/failover";
 import { eventually } from "./support/site";
 import { disrupt } from "./support/soak/disrupt";
 import { disruptions, scheduleOf } from "./support/soak/schedule";
@@ -31,6 +32,7 @@ let writers: RowWriter[] = [];
 beforeAll(async () => {
   data = await DataSite.raise((document) => {
     document.setIn(["releases", "diary"], document.createNode(diary));
+    document.setIn(["releases", "book", "programs", "witness"], witness);
     document.setIn(["backups", "releases", "diary"], {});
   });
   // A drill needs a backup, and `status` asks for one of each host.
@@ -80,6 +82,7 @@ test("no acknowledged row is lost", { timeout: (minutes + 60) * 60_000 }, async 
     missing.delete(event.disruption);
     await expectRedundancy();
     await expectRows();
+    await expectOneWriter(data);
   }
 
   for (const { release, acknowledged, longestGapSeconds } of writers)

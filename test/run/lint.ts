@@ -14,7 +14,7 @@ export interface Linter {
 const cached = (name: string) =>
   `--cache --cache-strategy content --cache-location dist/.${name}cache`;
 
-const lifecyclePackage = "components/lifecycle/croft_lifecycle";
+const packages = "components/lifecycle/croft_lifecycle components/storage/fencing/croft_fencing";
 
 export const linters: readonly Linter[] = [
   {
@@ -29,12 +29,12 @@ export const linters: readonly Linter[] = [
   },
   {
     name: "ruff format",
-    command: `"$0" format --check --quiet --no-cache ${lifecyclePackage} test/components/lifecycle/python`,
+    command: `"$0" format --check --quiet --no-cache ${packages} test/components/*/python`,
     isInstalled: () => existsSync(ruff),
   },
   {
     name: "mypy",
-    command: `PYTHONPATH=${quote(mypyFolder)} python3 -m mypy --strict --no-error-summary --cache-dir dist/.mypycache ${lifecyclePackage}`,
+    command: `PYTHONPATH=${quote(mypyFolder)} python3 -m mypy --strict --no-error-summary --cache-dir dist/.mypycache ${packages}`,
     isInstalled: () => existsSync(mypyFolder),
   },
   { name: "eslint", command: `npx eslint . --max-warnings 0 ${cached("eslint")}` },

@@ -30,3 +30,14 @@ export function grantCommand(...grant: Parameters<typeof renderGrant>): CephComm
 
 /** The unit that mounts a CephFS on a managed host. */
 export const mountUnit = (filesystem: string): string => `croft-cephfs-${filesystem}.service`;
+
+/** The files of that mount, by the names of their shell variables. Only control planes have the last one. */
+export function clientPaths(filesystem: string) {
+  const folder = `/etc/croft/ceph/${filesystem}`;
+  return {
+    conf: `${folder}/ceph.conf`,
+    keyring: `${folder}/keyring`,
+    table: `${folder}/fstab`,
+    fencing_keyring: `${folder}/fencing.keyring`,
+  };
+}

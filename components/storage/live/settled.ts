@@ -15,5 +15,6 @@ export const settled = {
     enabled: true,
     files: "as declared",
     watchdog: "as declared",
+    fence: "none",
   },
 } as const;

@@ -7,11 +7,13 @@ import { parsePower } from "../../../commands/power/command";
 import { power } from "../../../commands/power/power";
 import type { HealthProblem } from "../../../components/health/check";
 import { POWER_OFF } from "../../../components/power/switch";
+import { pauseFile } from "../../../components/storage/fencing/places";
 import type { Switch } from "../../../devices/switches";
-import type { Host } from "../../../inventory/site";
+import type { Host, Site } from "../../../inventory/site";
 import type { HostAccess } from "../../../provider/access";
 import type { Answer, Script } from "../../../provider/kind";
 import { host, smallSite } from "../../support/site";
+import { siteOf, stackDocument } from "../../support/stacks";
 
 const answer: Answer = { code: 0, stdout: "", stderr: "", facts: {} };
 const hosts = [
@@ -23,6 +25,7 @@ const hosts = [
 
 /** Machines by name, and what has happened to them. Only the gate has no switch. */
 class Room {
+  site: Site = smallSite({ hosts });
   readonly lines: string[] = [];
   readonly log: string[] = [];
   readonly powered = new Set(hosts.map(({ name }) => name));
@@ -44,7 +47,7 @@ class Room {
   async does(line: string, reply: string | undefined = "yes"): Promise<boolean> {
     const served = () => ["gate", "node"].every((name) => this.running.has(name));
     return power(parsePower(`${line} --stack small`.split(" ")), {
-      site: smallSite({ hosts }),
+      site: this.site,
       session: {
         run: (access, script) => this.run(access, script),
         probe: () => Promise.resolve(answer),
@@ -76,6 +79,7 @@ class Room {
   }
 
   private run({ host: name }: HostAccess, { text }: Script): Promise<Answer> {
+    if (text.includes(pauseFile)) this.log.push(`${name} pauses failover`);
     if (text === POWER_OFF) {
       this.running.delete(name);
       this.log.push(`${name} shuts down`);
@@ -223,6 +227,13 @@ test("a host that hangs gets its power back", async () => {
   const room = new Room();
   expect(await room.does("cycle node")).toBe(true);
   expect(room.log).toEqual(["node off", "node on"]);
+});
+
+test("the other control planes pause their failover before that", async () => {
+  const room = new Room();
+  room.site = siteOf(stackDocument("lab"));
+  expect(await room.does("cycle node2")).toBe(true);
+  expect(room.log).toEqual(["node1 pauses failover", "node3 pauses failover", "node2 off", "node2 on"]);
 });
 
 test("what is on", async () => {

@@ -35,7 +35,7 @@ test("a host gets the packages of its roles, of the mesh's carriers, and for wha
   expect(packagesOf(gate1!)).toEqual([...everywhere, "haproxy", "socat"].sort());
   expect(packagesOf(node1!)).toEqual([...everywhere, ...ofNode].sort());
   expect(packagesOf(labNode!, lab)).toEqual(
-    [...everywhere, ...ofNode, ...ofStorage, "ceph-fuse"].sort(),
+    [...everywhere, ...ofNode, ...ofStorage, "ceph-fuse", "python3-cephfs"].sort(),
   );
   expect(packagesOf({ ...labNode!, architecture: "arm64" }, lab)).not.toContain("ceph-fuse");
   const both = { ...site, mesh: { ...site.mesh, carriers: ["wireguard", "tinc"] as const } };

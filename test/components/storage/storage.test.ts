@@ -30,6 +30,8 @@ test("children of the lab's storage", async () => {
   expect(names(ours(await labGraph()))).toEqual(
     [
       ...["node1", "node2", "node3"].flatMap(perHost),
+      "croft:storage:CephClient storage-croft_fencing",
+      "croft:storage:Fencing storage-fencing",
       "croft:storage:CephClient storage-home",
       "croft:storage:CephCluster storage",
       "croft:storage:CephDirectory storage-home-visits",
@@ -122,15 +124,16 @@ test.each([
   expect(before.get(waiting ?? later)).toContain(earlier);
 });
 
-test("the orchestrator's private key and the client's key are the only secrets", async () => {
+test("the orchestrator's private key and the clients' keys are the only secrets", async () => {
   const resources = ours(await labGraph());
   const secret = resources.filter((r) => r.secrets.length > 0 && !r.type.startsWith("tls:"));
   expect(Object.fromEntries(secret.map((r) => [`${r.type} ${r.name}`, r.secrets]))).toEqual({
     "croft:storage:CephCluster storage": ["sshPrivateKey"],
+    "croft:storage:CephClient storage-croft_fencing": ["key"],
     "croft:storage:CephClient storage-home": ["key"],
-    "croft:storage:CephMount storage-home-node1": ["key"],
-    "croft:storage:CephMount storage-home-node2": ["key"],
-    "croft:storage:CephMount storage-home-node3": ["key"],
+    "croft:storage:CephMount storage-home-node1": ["fencingKey", "key"],
+    "croft:storage:CephMount storage-home-node2": ["fencingKey", "key"],
+    "croft:storage:CephMount storage-home-node3": ["fencingKey", "key"],
   });
 });
 
@@ -147,6 +150,7 @@ test("Ceph knows its hosts by their mesh addresses", async () => {
   expect([...new Set(touched)].sort()).toEqual([
     "access",
     "controlPlanes",
+    "fencing",
     "hosts[1].address",
     "members",
   ]);

@@ -157,11 +157,10 @@ test("children, and what waits for them", async () => {
 });
 
 // Broken by: a StatefulSet that waits for ever for its pod on a dead host.
-test("a node that is declared offline gets the out-of-service taint", async () => {
-  const off = stackDocument("lab");
-  off.hosts["node2"]!["state"] = "offline";
+test("without Ceph, a node that is declared offline gets the out-of-service taint", async () => {
+  const off = stackDocument("pi");
+  const worker = Object.keys(off.hosts)[1]!;
+  off.hosts[worker]!["state"] = "offline";
   const given = (await recordingOf(off)).resources.filter((r) => r.type === GivenUpNode.type);
-  expect(given.map(({ name, inputs }) => [name, inputs["node"]])).toEqual([
-    ["volumes-node2", "node2"],
-  ]);
+  expect(given.map(({ name, inputs }) => [name, inputs["node"]])).toEqual([[`volumes-${worker}`, worker]]);
 });

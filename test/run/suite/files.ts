@@ -18,8 +18,8 @@ export interface SuiteFile {
 /** The gate has the main path of every feature and every rule of data safety. Names without a folder are in test/lab. */
 const table: Record<Needs, { gate: string; rest: string }> = {
   ceph: {
-    gate: `1-first-up 2-tampering-core 4-dead-host 4-patch 4-power-off-on 4-status 5-cephfs-consistency 5-database-restore
-      5-monitoring 5-node-guards 5-object-storage 5-secret-leaks 5-volumes 9-destroy`,
+    gate: `1-first-up 2-tampering-core 4-dead-host 4-failover 4-patch 4-power-off-on 4-status 5-cephfs-consistency
+      5-database-restore 5-monitoring 5-node-guards 5-object-storage 5-secret-leaks 5-volumes 9-destroy`,
     rest: `0-twin 1-installed-package 2-preview-matches-up 2-tampering-ceph 3-rollback 4-bulk-deletion 4-cluster-outage
       4-stopped-host 5-examples 8-soak`,
   },

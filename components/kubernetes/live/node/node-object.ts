@@ -2,8 +2,10 @@
 export interface NodeFacts {
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
-  /** Sorted, without those that Kubernetes itself sets and removes. */
+  /** Sorted, without those that Kubernetes itself sets and removes, and without that of a fence. */
   readonly taints: readonly string[];
+  /** Whether it has the taint of a fence, which must stay until the node has its CephFS mount again. */
+  readonly fenced: boolean;
   readonly schedulable: boolean;
   /** "v1.36.2" */
   readonly kubeletVersion: string;
@@ -37,6 +39,9 @@ interface NodeObject {
 const ownTaints =
   /^node\.kubernetes\.io\/(not-ready|unreachable|unschedulable|network-unavailable|(memory|disk|pid)-pressure)$/;
 
+const isFence = ({ key, value }: { key: string; value?: string }) =>
+  key === "node.kubernetes.io/out-of-service" && value === "fenced";
+
 /**
  * @param json a Node as the API returns it
  * @throws SyntaxError if the text is not JSON
@@ -48,9 +53,10 @@ export function parseNode(json: string): NodeFacts {
     labels: node.metadata?.labels ?? {},
     annotations: node.metadata?.annotations ?? {},
     taints: (node.spec?.taints ?? [])
-      .filter((taint) => !ownTaints.test(taint.key))
+      .filter((taint) => !ownTaints.test(taint.key) && !isFence(taint))
       .map((taint) => `${taint.key}${taint.value ? `=${taint.value}` : ""}:${taint.effect}`)
       .sort(),
+    fenced: node.spec?.taints?.some(isFence) ?? false,
     schedulable: node.spec?.unschedulable !== true,
     kubeletVersion: node.status?.nodeInfo?.kubeletVersion ?? "",
     ready: ready?.status === "True",

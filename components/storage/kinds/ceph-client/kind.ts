@@ -1,12 +1,23 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { sha256 } from "../../../../provider/text";
+import { withFencesOf, withoutFences } from "../../fencing/caps";
 import { grantCommand } from "../../live/client-files";
-import { ceph } from "../../live/commands";
+import { answering, ceph } from "../../live/commands";
+import type { ClusterFacts } from "../../live/facts";
 import { readCluster } from "../../live/read-cluster";
 import type { CephClientInputs } from "./resource";
 
-const put = (session: Session, { members, client, key, caps }: CephClientInputs) =>
-  ceph(session, members, [grantCommand(`client.${client}`, key, caps)]);
+/** The nodes' client has the name of its filesystem. Its fences are no drift, and outlast an update. */
+const canHaveFences = ({ filesystems }: ClusterFacts, client: string) =>
+  filesystems.some(({ name }) => name === client);
+
+async function put(session: Session, { members, client, key, caps }: CephClientInputs) {
+  const { facts } = await answering(session, members);
+  const live = canHaveFences(facts, client) ? facts.clients[`client.${client}`]?.caps : undefined;
+  await ceph(session, members, [
+    grantCommand(`client.${client}`, key, withFencesOf(live ?? {}, caps)),
+  ]);
+}
 
 export const kind: Kind<CephClientInputs> = {
   type: "croft:storage:CephClient",
@@ -24,10 +35,11 @@ export const kind: Kind<CephClientInputs> = {
   async read(reader, declared) {
     const seen = await readCluster(reader, declared.members);
     const live = seen?.facts.clients[`client.${declared.client}`];
-    if (live === undefined) return undefined;
+    if (seen === undefined || live === undefined) return undefined;
     const hash = sha256(declared.key);
     const key = live.key === hash ? declared.key : "[differs]";
-    return { inputs: { ...declared, key, caps: live.caps } };
+    const caps = canHaveFences(seen.facts, declared.client) ? withoutFences(live.caps) : live.caps;
+    return { inputs: { ...declared, key, caps } };
   },
   create: put,
   update: (session, _olds, news) => put(session, news),

@@ -1,5 +1,5 @@
 . ../../../../provider/waiting.sh
-. ../../live/dead-mounts.sh
+. ../../fencing/rejoin.sh
 
 # Which driver this host uses; the same test for all scripts. The kernel driver is avoided on a host with an OSD: a host that
 # runs out of memory writes its cache back to the OSD, which needs memory for that. On arm64 there is no choice: Debian has
@@ -32,6 +32,7 @@ read_mount() {
   digest 0644 "$conf"
   digest 0600 "$keyring"
   digest 0600 "$table"
+  digest 0600 "$fencing_keyring"
   digest 0644 "/etc/systemd/system/$unit"
   fact enabled "$(systemctl is-enabled "$unit" 2>/dev/null)"
   digest 0644 "$WATCHDOG_SCRIPT"
@@ -39,6 +40,14 @@ read_mount() {
   fact watchdog "$(systemctl is-enabled "$WATCHDOG_UNIT" 2>/dev/null) $(systemctl is-active "$WATCHDOG_UNIT")"
   if answers; then fact mounted yes; fi
   lost_pods | factf lost
+  fact fence "$(within 3 fence_stage)"
+}
+
+# The watchdog must not rejoin at the same time. `apply_mount` starts it again.
+prepare_rejoin() {
+  systemctl stop "$WATCHDOG_UNIT" 2>/dev/null
+  progress "stopping the containers from before the fence"
+  stop_old_writers
 }
 
 # Files are passed as variables; the unit depends on the chosen driver. A mount that answers is kept unless `fresh` is
@@ -49,6 +58,11 @@ apply_mount() {
   umask 077
   printf '%s' "$conf_text" | put 0644 "$conf"
   printf '%s' "$keyring_text" | put 0600 "$keyring"
+  if [ -n "$fencing_keyring_text" ]; then
+    printf '%s' "$fencing_keyring_text" | put 0600 "$fencing_keyring"
+  else
+    rm -f "$fencing_keyring"
+  fi
   if [ "$driver" = kernel ]; then
     printf '%s' "$table_text" | put 0600 "$table"
     unit_text=$kernel_text
@@ -105,7 +119,7 @@ remove_mount() {
   rm -f "$WATCHDOG_SCRIPT" "/etc/systemd/system/$WATCHDOG_UNIT"
   systemctl disable --now --quiet "$unit" 2>/dev/null
   umount --lazy --no-canonicalize "$mount" 2>/dev/null
-  rm -f "/etc/systemd/system/$unit" "$conf" "$keyring" "$table"
+  rm -f "/etc/systemd/system/$unit" "$conf" "$keyring" "$table" "$fencing_keyring"
   systemctl daemon-reload
   chattr -i "$mount" 2>/dev/null
   rmdir "$mount" "$(dirname "$conf")" /etc/croft/ceph /etc/croft 2>/dev/null

@@ -1,23 +1,33 @@
 import type { Answer, Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256, rows } from "../../../../provider/text";
-import { mountUnit } from "../../live/client-files";
+import { nodeConstants } from "../../../kubernetes/live/shell";
+import { isBlocked } from "../../fencing/caps";
+import { changeFence } from "../../fencing/change";
+import { clientPaths, mountUnit } from "../../live/client-files";
+import { answering } from "../../live/commands";
 import { settled } from "../../live/settled";
 import { renderWatchdog, watchdogScript, watchdogUnit } from "../../live/watchdog";
 import { renderFiles, renderUnit } from "./render";
 import type { CephMountInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh", {
+  ...nodeConstants,
   WATCHDOG_SCRIPT: watchdogScript,
   WATCHDOG_UNIT: watchdogUnit,
 });
 export const READ = script("read_mount");
 export const APPLY = script("apply_mount");
+const PREPARE_REJOIN = script("prepare_rejoin");
 const REMOVE = script("remove_mount");
 
-function names(inputs: CephMountInputs): Record<string, string> {
-  const [conf = "", keyring = "", table = ""] = Object.keys(renderFiles(inputs));
-  return { conf, keyring, table, unit: mountUnit(inputs.filesystem), mount: inputs.mountPoint };
+function names({ access, filesystem, mountPoint }: CephMountInputs): Record<string, string> {
+  return {
+    ...clientPaths(filesystem),
+    unit: mountUnit(filesystem),
+    mount: mountPoint,
+    node: access.host,
+  };
 }
 
 /** Paths of the files that differ from what the inputs render for this driver. */
@@ -57,10 +67,10 @@ export function describePods(facts: Answer["facts"]): string {
 }
 
 function describeWatchdog(
-  { filesystem, mountPoint }: CephMountInputs,
+  { access, filesystem, mountPoint }: CephMountInputs,
   facts: Answer["facts"],
 ): string {
-  const { script, unit } = renderWatchdog(filesystem, mountPoint);
+  const { script, unit } = renderWatchdog(access.host, filesystem, mountPoint);
   if (
     facts[watchdogScript] !== sha256(script) ||
     facts[`/etc/systemd/system/${watchdogUnit}`] !== sha256(unit)
@@ -74,17 +84,42 @@ function describeWatchdog(
 /** Inputs that a running mount cannot change. It learns of new monitors by itself. */
 const mountedWith: readonly (keyof CephMountInputs)[] = ["fsid", "client", "key"];
 
-async function put(session: Session, inputs: CephMountInputs, fresh: boolean) {
-  const [conf_text = "", keyring_text = "", table_text = ""] = Object.values(renderFiles(inputs));
+/** Mounts, after lifting the host's fence if it has one. A new host may find that of an earlier one at its address. */
+async function put(
+  session: Session,
+  inputs: CephMountInputs,
+  changed: readonly (keyof CephMountInputs)[] = [],
+) {
+  const { access, client, fencing } = inputs;
+  const fresh = changed.some((input) => mountedWith.includes(input));
+  if (fencing === undefined) return mount(session, inputs, fresh);
+  const { facts } = await answering(session, fencing.members);
+  const blocked = isBlocked(facts.clients[`client.${client}`]?.caps, fencing.address);
+  if (blocked) {
+    // The fence may be unfinished. The kubelet must find the old pods deleted, or it would start them without the mount.
+    await changeFence(session, fencing, "hold", access.host);
+    await session.run(access, { text: PREPARE_REJOIN, vars: names(inputs) });
+    await changeFence(session, fencing, "unblock", access.host);
+  }
+  const outputs = await mount(session, inputs, fresh);
+  if (blocked || changed.includes("fence"))
+    await changeFence(session, fencing, "admit", access.host);
+  return outputs;
+}
+
+async function mount(session: Session, inputs: CephMountInputs, fresh: boolean) {
+  const [conf_text = "", keyring_text = "", table_text = "", fencing_keyring_text = ""] =
+    Object.values(renderFiles(inputs));
   const kernel_text = renderUnit("kernel", inputs);
   const fuse_text = renderUnit("fuse", inputs);
-  const watchdog = renderWatchdog(inputs.filesystem, inputs.mountPoint);
+  const watchdog = renderWatchdog(inputs.access.host, inputs.filesystem, inputs.mountPoint);
   const vars = {
     ...names(inputs),
     fresh: fresh ? "yes" : "no",
     conf_text,
     keyring_text,
     table_text,
+    fencing_keyring_text,
     kernel_text,
     fuse_text,
     watchdog_script: watchdog.script,
@@ -113,6 +148,9 @@ export const kind: Kind<CephMountInputs> = {
     enabled: "update",
     files: "update",
     watchdog: "update",
+    fence: "update",
+    fencing: "silent",
+    fencingKey: "update",
   },
   check({ mountPoint }) {
     const good = /^(\/[A-Za-z0-9._-]+)+$/.test(mountPoint);
@@ -134,17 +172,13 @@ export const kind: Kind<CephMountInputs> = {
         mounted: facts["mounted"] === "yes",
         pods: describePods(facts),
         watchdog: describeWatchdog(declared, facts),
+        fence: facts["fence"] || settled.mount.fence,
       },
       outputs: { driver: facts["driver"] },
     };
   },
-  create: (session, inputs) => put(session, inputs, false),
-  update: (session, _olds, news, changed) =>
-    put(
-      session,
-      news,
-      changed.some((input) => mountedWith.includes(input)),
-    ),
+  create: (session, inputs) => put(session, inputs),
+  update: (session, _olds, news, changed) => put(session, news, changed),
   async delete(session, inputs) {
     await session.run(inputs.access, { text: REMOVE, vars: names(inputs) });
   },

@@ -1,20 +1,21 @@
 import { bracketed } from "../../../../provider/text";
 import { meshInterfaces } from "../../../mesh/live/names";
-import { renderConfiguration, renderKeyring } from "../../live/client-files";
+import { fencingClient } from "../../fencing/places";
+import { clientPaths, renderConfiguration, renderKeyring } from "../../live/client-files";
 import { fuseArguments } from "../../live/fuse-options";
 import type { CephMountInputs } from "./resource";
 
-function folder({ filesystem }: CephMountInputs): string {
-  return `/etc/croft/ceph/${filesystem}`;
-}
-
 /** By path. The keyring and the fstab contain the key. Only the kernel driver needs the fstab. */
 export function renderFiles(inputs: CephMountInputs): Readonly<Record<string, string>> {
-  const { client, key, fsid, monitors } = inputs;
+  const { client, key, fsid, monitors, fencingKey } = inputs;
+  const paths = clientPaths(inputs.filesystem);
   return {
-    [`${folder(inputs)}/ceph.conf`]: renderConfiguration(fsid, monitors),
-    [`${folder(inputs)}/keyring`]: renderKeyring(`client.${client}`, key),
-    [`${folder(inputs)}/fstab`]: renderTable(inputs),
+    [paths.conf]: renderConfiguration(fsid, monitors),
+    [paths.keyring]: renderKeyring(`client.${client}`, key),
+    [paths.table]: renderTable(inputs),
+    ...(fencingKey && {
+      [paths.fencing_keyring]: renderKeyring(`client.${fencingClient}`, fencingKey),
+    }),
   };
 }
 
@@ -35,6 +36,7 @@ function renderTable({ filesystem, client, key, monitors, mountPoint }: CephMoun
  */
 export function renderUnit(driver: "kernel" | "fuse", inputs: CephMountInputs): string {
   const { filesystem, client, mountPoint } = inputs;
+  const { conf, keyring, table } = clientPaths(filesystem);
   const clear = `ExecStartPre=-/bin/umount --lazy --quiet ${mountPoint}`;
   const service =
     driver === "kernel"
@@ -42,13 +44,13 @@ export function renderUnit(driver: "kernel" | "fuse", inputs: CephMountInputs): 
           "Type=oneshot",
           "RemainAfterExit=yes",
           clear,
-          `ExecStart=/bin/mount --internal-only --fstab ${folder(inputs)}/fstab ${mountPoint}`,
+          `ExecStart=/bin/mount --internal-only --fstab ${table} ${mountPoint}`,
           `ExecStop=/bin/umount --lazy ${mountPoint}`,
         ]
       : [
           "Type=exec",
           clear,
-          `ExecStart=/usr/bin/ceph-fuse -f --conf ${folder(inputs)}/ceph.conf --keyring ${folder(inputs)}/keyring` +
+          `ExecStart=/usr/bin/ceph-fuse -f --conf ${conf} --keyring ${keyring}` +
             ` --id ${client} --client_fs ${filesystem} ${fuseArguments} ${mountPoint} -o noatime`,
           `ExecStopPost=-/bin/umount --lazy --quiet ${mountPoint}`,
         ];

@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { HostAccess } from "../../../../provider/access";
 import { kindResource } from "../../../../provider/resource";
+import type { FenceAccess } from "../../fencing/change";
 import { settled } from "../../live/settled";
 
 export interface CephMountInputs {
@@ -24,6 +25,12 @@ export interface CephMountInputs {
   readonly files: string;
   /** "as declared": the watchdog's files match, and it is enabled and running. */
   readonly watchdog: string;
+  /** "none"; a read has the stage of the node's fence. An update stops the old containers, and then lifts it. */
+  readonly fence: string;
+  /** @default absent: nobody can fence this host */
+  readonly fencing?: FenceAccess;
+  /** The key with which this host fences others. A secret. @default absent: it does not */
+  readonly fencingKey?: string;
 }
 
 /**

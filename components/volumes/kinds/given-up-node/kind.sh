@@ -1,13 +1,5 @@
 . ../../../kubernetes/live/node/node.sh
 
-read_node_object() {
-  on_node
-  use_admin_kubeconfig
-  [ -n "$(member)" ] || exit 1
-  object=$(bounded get node "$node" --ignore-not-found -o json) || exit 1
-  fact node "$object"
-}
-
 taint_node() {
   on_node
   use_admin_kubeconfig
@@ -19,8 +11,8 @@ taint_node() {
 untaint_node() {
   on_node
   use_admin_kubeconfig
-  # It may be gone already: the node has left, or it has its declared taints again.
-  case " $(kubectl get node "$node" --ignore-not-found -o 'jsonpath={.spec.taints[*].key}') " in
-    *" $key "*) kubectl taint node "$node" "$key:NoExecute-" >/dev/null ;;
+  # It may be gone already: the node has left, has its declared taints again, or has that of a fence instead.
+  case " $(kubectl get node "$node" --ignore-not-found -o 'jsonpath={range .spec.taints[*]}{.key}={.value} {end}') " in
+    *" $key=nodeshutdown "*) kubectl taint node "$node" "$key:NoExecute-" >/dev/null ;;
   esac
 }

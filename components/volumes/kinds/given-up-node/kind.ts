@@ -1,15 +1,13 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers, SilentError } from "../../../../provider/silence";
 import { readyControlPlane } from "../../../kubernetes/live/membership/members";
-import { parseNode } from "../../../kubernetes/live/node/node-object";
+import { readAbsentNode } from "../../../kubernetes/live/node/absent-node";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import type { GivenUpNodeInputs } from "./resource";
 
 const key = "node.kubernetes.io/out-of-service";
 
 const script = shellScripts(__dirname, "kind.sh", nodeConstants);
-const READ = script("read_node_object");
 const TAINT = script("taint_node");
 const UNTAINT = script("untaint_node");
 
@@ -26,17 +24,8 @@ export const kind: Kind<GivenUpNodeInputs> = {
     verb === "delete" ? `let pods run on ${node} again` : `let the pods of ${node} start elsewhere`,
 
   async read(reader, declared) {
-    const { node } = declared;
-    const results = await firstThenOthers(
-      declared.members.filter(({ offline }) => offline !== true),
-      (access) => reader.probe(access, { text: READ, vars: { node } }).catch(() => undefined),
-      (answer) => answer?.code === 0,
-    );
-    const answer = results.find((one) => one?.code === 0);
-    if (answer === undefined)
-      throw new SilentError(`reading the taints of ${node}: no API answers`);
-    const object = answer.facts["node"] ?? "";
-    return object !== "" && parseNode(object).taints.includes(`${key}=nodeshutdown:NoExecute`)
+    const node = await readAbsentNode(reader, declared.members, declared.node);
+    return node?.taints.includes(`${key}=nodeshutdown:NoExecute`)
       ? { inputs: declared }
       : undefined;
   },

@@ -3,6 +3,14 @@ import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
 import type { DataSite } from "../data-site";
+import {
+  awaitFailover,
+  awaitRejoin,
+  databaseNode,
+  type Failure,
+  failures,
+  gatherOn,
+} from "../failover";
 import { eventually, type LabSite } from "../site";
 import type { SoakEvent } from "./schedule";
 
@@ -13,6 +21,16 @@ const podsOf = async (data: DataSite, release: string) =>
   (await data.kubectl(`-n ${release} get pods -o name`))
     .split("\n")
     .filter((pod) => pod.startsWith("pod/db-"));
+
+/** Of the node with the database on the CephFS, until that runs elsewhere. */
+const withFailover = (failure: Failure) => async (data: DataSite) => {
+  const node = await databaseNode(data);
+  await gatherOn(data, node);
+  await failure.begin(data.site, node);
+  await awaitFailover(data, node);
+  await failure.end(data.site, node);
+  await awaitRejoin(data, node);
+};
 
 /** Each causes its disruption, asserts that it has happened and ends it, but does not wait for the site to recover. */
 export const disrupt: Record<
@@ -40,6 +58,8 @@ export const disrupt: Record<
     await sleep(seconds * 1000);
     await site.lab("fault", "unblock", host);
   },
+  longCrash: withFailover(failures.crash),
+  apiCut: withFailover(failures.apiCut),
   async backup(data, { release }) {
     const before = await podsOf(data, release);
     await data.must("backup", "--release", release);

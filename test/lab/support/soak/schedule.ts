@@ -1,6 +1,15 @@
 import { Random } from "../random";
 
-export const disruptions = ["crash", "reboot", "cut", "backup", "drill", "killedUp"] as const;
+export const disruptions = [
+  "crash",
+  "reboot",
+  "cut",
+  "backup",
+  "drill",
+  "killedUp",
+  "longCrash",
+  "apiCut",
+] as const;
 
 /** One step of a soak. Each disruption uses the fields that it needs. */
 export interface SoakEvent {

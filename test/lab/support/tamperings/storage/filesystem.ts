@@ -192,6 +192,14 @@ export const filesystemTamperings: readonly Tampering[] = [
     inside: "CephFS",
   },
   {
+    title: "a fence that a restore of the cluster has brought back",
+    host: "node2",
+    command:
+      "kubectl --kubeconfig /etc/kubernetes/admin.conf annotate node node2 croft.internal/fence=held",
+    rows: [row(mount, "storage-home-node2", "fence")],
+    inside: "CephFS",
+  },
+  {
     title: "CephFS remounted by hand, and a pod that holds the former mount",
     host: "node3",
     command:

@@ -1,0 +1,9 @@
+. ./node.sh
+
+read_node_object() {
+  on_node
+  use_admin_kubeconfig
+  [ -n "$(member)" ] || exit 1
+  object=$(bounded get node "$node" --ignore-not-found -o json) || exit 1
+  fact node "$object"
+}

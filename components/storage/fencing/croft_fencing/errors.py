@@ -1,0 +1,2 @@
+class Unavailable(Exception):
+    """The API or Ceph cannot do this now. Every step may be repeated."""
