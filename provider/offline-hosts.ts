@@ -24,6 +24,14 @@ export class OfflineHosts {
     );
   }
 
+  /** Whether a new resource only enters the state for now. The first read of its host then finds it missing. */
+  defers(inputs: Properties, call: OperationCall): boolean {
+    const access = accessIn(inputs);
+    if (access?.offline !== true || inputs["deferrable"] !== true) return false;
+    this.once([access.host], call, "not running, so it gets its new resources once it is back");
+    return true;
+  }
+
   /**
    * Refuses work on an offline host already in the preview, which must not promise what the run cannot do.
    * @param sentence describes the work

@@ -127,6 +127,8 @@ export function croftHandlers(
     async create(call) {
       const kind = kindOf(call.type);
       const { inputs } = call;
+      if (offline.defers(inputs, call))
+        return { id: call.preview ? "" : kind.id(inputs), outputs: {}, refreshBeforeUpdate: true };
       offline.refuse(inputs, () => kind.sentence("create", inputs));
       await renamed.refuse(call.urn, inputs);
       const step = { kind, verb: "create", declared: inputs } as const;

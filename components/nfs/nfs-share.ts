@@ -79,7 +79,12 @@ export class NfsShare extends pulumi.ComponentResource {
       // systemd starts no automount without its mount unit. The Service below overrides this file.
       const loadable = new File(
         `${name}-${client}-unit`,
-        { access, path: `/usr/lib/systemd/system/${unit}`, content: renderMount(plan) },
+        {
+          access,
+          path: `/usr/lib/systemd/system/${unit}`,
+          content: renderMount(plan),
+          deferrable: true,
+        },
         on(client, []),
       );
       // Before the mount, since systemd sets up no automount over a directory that is mounted already.

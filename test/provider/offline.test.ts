@@ -13,7 +13,8 @@ const PROGRAM = `
 const { File } = compiled("provider/kinds/file/resource");
 const access = JSON.parse(process.env.ACCESS);
 for (const name of process.env.FILES.split(" ").filter((name) => name !== ""))
-  new File(name, { access, path: process.env.FOLDER + "/" + name, content: process.env.CONTENT ?? "one\\n" });
+  new File(name, { access, path: process.env.FOLDER + "/" + name, content: process.env.CONTENT ?? "one\\n",
+    ...(name === "late" && { deferrable: true }) });
 `;
 
 describe.runIf(has("sshd", "engine"))("a host that is off", { timeout: 240_000 }, () => {
@@ -95,6 +96,19 @@ ${state === "out" ? "" : twin}mesh: { kind: wireguard, network: 10.66.0.0/24 }
     );
     expect((await engine.run(["up", "--yes", "--skip-preview"], more)).code).not.toBe(0);
     expect(await engine.preview(world("offline"))).toEqual([]);
+  });
+
+  test("does not stop an update of Croft, and gets what that adds when it is back", async () => {
+    const more = { FILES: "a b late", CONTENT: "two\n" };
+    expect(await engine.up(world("offline", more))).toContain(
+      "gets its new resources once it is back",
+    );
+    expect(await engine.preview(world("offline", more))).toEqual([]);
+    await sshd.start();
+    await engine.up(world("present", more));
+    expect(readFileSync(file("late"), "utf8")).toBe("two\n");
+    await engine.up(world("present"));
+    await sshd.stop();
   });
 
   // Broken by: dropping a resource from the state, whose object then nobody knows when the host is back.

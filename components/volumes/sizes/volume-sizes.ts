@@ -26,6 +26,7 @@ export class VolumeSizes extends pulumi.ComponentResource {
         `${name}-${host.name}`,
         {
           access,
+          deferrable: true,
           unit: `${sizesUnit}.timer`,
           unitText: sizesTimerText,
           // systemd reads the other unit again when this one is applied.

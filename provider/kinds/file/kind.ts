@@ -7,6 +7,7 @@ export const kind: Kind<FileInputs> = {
   type: "croft:host:File",
   onChange: {
     access: "silent",
+    deferrable: "silent",
     path: "replace",
     content: "update",
     owner: "update",

@@ -16,6 +16,8 @@ export interface FileInputs extends FileSpec {
    * failing step under the real engine.
    */
   readonly checker: string;
+  /** True if an update of Croft adds it to existing hosts, and must not fail for one that is offline. @default absent: it fails */
+  readonly deferrable?: true;
 }
 
 /** One file, written atomically (temporary file, fsync, rename). Delete removes it. */

@@ -17,6 +17,7 @@ export const kind: Kind<ServiceInputs> = {
   type: "croft:host:Service",
   onChange: {
     access: "silent",
+    deferrable: "silent",
     unit: "replace",
     unitText: "update",
     dropIns: "update",

@@ -24,6 +24,8 @@ export interface ServiceInputs {
   readonly files: Readonly<Record<string, string>>;
   /** Paths of the binaries, installed by an Artifact, whose versions are in `restartOn`, by the same keys. */
   readonly programs: Readonly<Record<string, string>>;
+  /** True if an update of Croft adds it to existing hosts, and must not fail for one that is offline. @default absent: it fails */
+  readonly deferrable?: true;
 }
 
 /**
