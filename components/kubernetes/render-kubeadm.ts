@@ -3,6 +3,7 @@ import { ownEtcdOf } from "../../artifacts/versions";
 import { apiPort } from "../../inventory/api-port";
 import { validityDays } from "./live/node/certificates";
 import type { ClusterPlan, NodePlan } from "./plan";
+import { evictionMiB } from "./reserved-memory";
 
 /**
  * etcd's heartbeat interval and election timeout, in milliseconds.
@@ -76,7 +77,7 @@ const kubelet = {
   // Upstream's thresholds (10 and 15 per cent) are hundreds of gigabytes on a large disk that also holds other data.
   evictionHard: {
     "imagefs.available": `${leastFreeGibibytes}Gi`,
-    "memory.available": "100Mi",
+    "memory.available": `${evictionMiB}Mi`,
     "nodefs.available": `${leastFreeGibibytes}Gi`,
     "nodefs.inodesFree": "5%",
   },

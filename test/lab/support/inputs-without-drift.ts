@@ -20,6 +20,7 @@ const node = {
   cluster: identity,
   address: "where others find the node, declared by the mesh, whose peers are rows of their own",
   endpoint: "where the node looks for the API; its name is a line in the row of /etc/hosts",
+  reservedMiB: "for a warning; the setting is in the row of the kubelet's drop-in",
   authority: "what joining trusts; a host that joined under another one shows in `membership`",
   peers: members,
   version:
@@ -36,6 +37,7 @@ const virtualDisk = "on a machine with its own kernel, in test/kernel/virtual-di
 
 export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "croft:host:Machine": {
+    run: "what the record of the last run is compared with; in 5-memory-and-old-state",
     access,
     architecture: "a running system's; only another machine or another installation has another",
     power: "a host that is off without being declared so stops the run",

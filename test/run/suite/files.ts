@@ -31,7 +31,7 @@ const table: Record<Needs, { gate: string; rest: string }> = {
   small: { gate: "7-firewall", rest: "6-32-bit-userland 6-interruptions 6-killed-engine" },
   own: {
     gate: `0-twin-isolation 4-maas 5-application-upgrades 5-backup-copy 5-builder 5-builds 5-chart-life
-      5-compose-migration 5-container-fields 5-dockerfiles 5-large-volumes
+      5-compose-migration 5-container-fields 5-dockerfiles 5-hung-applications 5-large-volumes 5-memory-and-old-state
       5-data-guards 5-library-and-jobs 5-local-volumes 5-logs-and-metrics 5-operation-pairs 5-release-backups
       5-scripts 7-access 7-foreign-ingress 7-mesh-migration 9-first-site`,
     rest: `1-application-life 2-host-kinds 5-docker-migration 5-parallel-releases 5-routes-and-clients 5-single-node
