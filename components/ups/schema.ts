@@ -2,7 +2,7 @@ import { z } from "zod";
 import { shown } from "../../inventory/one-line";
 import { addressOrName, port, text } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
-import { secondsOf } from "../releases/schema/container";
+import { secondsOf } from "../releases/schema/quantities";
 
 /** The stack's secret with the NUT server's password. */
 export const upsPasswordSetting = "upsPassword";

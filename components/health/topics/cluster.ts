@@ -13,7 +13,7 @@ import {
   troubleOf,
 } from "../../kubernetes/live/pods/pod";
 import { allowAdvice, allows } from "../../releases/schema/allowances";
-import { unlimited } from "../../releases/schema/container";
+import { unlimited } from "../../releases/schema/resources";
 import { counted, DAY_SECONDS, duration } from "../../units";
 import { clusterObjects, releaseOfContainer } from "../cluster-objects";
 import {
@@ -126,15 +126,20 @@ function nodeProblems(nodes: readonly ClusterObject[], survey: Survey): Problem[
   });
 }
 
-function podProblems(unready: readonly ClusterObject[], { now }: Survey): Problem[] {
+function podProblems(unready: readonly ClusterObject[], { site, now }: Survey): Problem[] {
   const failing = unready.filter((pod) => isFailing(pod, now));
   const listed = failing.slice(0, maxListedPods);
   const problems = unready.map((pod): Problem => {
     const { namespace, metadata, owner, namePrefix, node } = pod;
+    const running = pod.status.containerStatuses?.find(
+      ({ ready, state }) => !ready && "running" in state,
+    );
+    const release = running && releaseOfContainer(site, namespace, metadata.name, running.name);
+    const restart = release ? ` If it hangs, run \`npx croft restart ${release.name}\`.` : "";
     return {
       subject: `pod ${namespace}/${metadata.name}`,
       problem: troubleOf(pod),
-      advice: `\`kubectl -n ${namespace} describe pod ${metadata.name}\` and its logs say more.`,
+      advice: `\`kubectl -n ${namespace} describe pod ${metadata.name}\` and its logs say more.${restart}`,
       // A Deployment's pod has another name after a drain.
       key: `pod ${namespace}/${owner === "ReplicaSet" ? `${namePrefix}*` : metadata.name} is not ready`,
       // Jobs come and go, so their pods say nothing about what maintenance has done.

@@ -10,9 +10,6 @@ import { probeFields } from "./probes";
 import { numberOrText, secondsOf, sizeReason } from "./quantities";
 import { resourceFields } from "./resources";
 
-export { secondsOf } from "./quantities";
-export { unlimited } from "./resources";
-
 export const containerDefaults = { replicas: 1, metricsPath: "/metrics" } as const;
 
 const image = text((value) => {

@@ -116,7 +116,7 @@ async function prepare(
   if (sameVersions(from, versions)) {
     // The repair has set only what the chart declares, which need not include the number of replicas.
     if (isHeld && record === undefined && !operation.isInherited)
-      await operation.step("start", { reasons: ["backup", "upgrade", "command"] });
+      await operation.step("start", { reasons: ["backup", "upgrade", "restart", "command"] });
     return record !== undefined;
   }
   // A further attempt has to reach the state before the first one, and keeps its backup.
