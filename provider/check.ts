@@ -21,6 +21,7 @@ export function checkInputs(kind: AnyKind, inputs: Properties): InputFault[] {
     .filter((property) => !known.includes(property))
     .map((property) => ({ property, reason: `${kind.type} has no such input` }));
   const missing = known
+    .filter((property) => !kind.optional?.includes(property))
     .filter((property) => inputs[property] === undefined || inputs[property] === null)
     .map((property) => ({ property, reason: "is required" }));
   const faults = [...foreign, ...missing, ...accessFaults(inputs["access"])];

@@ -120,6 +120,8 @@ export interface Kind<I extends object> {
   readonly type: string;
   /** Every input and what a difference in it means. Check refuses an input that is not listed. */
   readonly onChange: { readonly [K in keyof Required<I>]: OnChange };
+  /** The inputs that may be absent. @default none */
+  readonly optional?: readonly (keyof I)[];
   /** The input that says whether its host is on: the only one that can change while that is declared stopped. */
   readonly standing?: keyof I;
   /**

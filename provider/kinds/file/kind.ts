@@ -5,6 +5,7 @@ import type { FileInputs } from "./resource";
 
 export const kind: Kind<FileInputs> = {
   type: "croft:host:File",
+  optional: ["deferrable"],
   onChange: {
     access: "silent",
     deferrable: "silent",

@@ -15,6 +15,7 @@ type Action = "restart" | "reload" | "keep";
 
 export const kind: Kind<ServiceInputs> = {
   type: "croft:host:Service",
+  optional: ["deferrable"],
   onChange: {
     access: "silent",
     deferrable: "silent",

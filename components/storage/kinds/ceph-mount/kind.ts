@@ -135,6 +135,7 @@ async function mount(session: Session, inputs: CephMountInputs, fresh: boolean) 
 
 export const kind: Kind<CephMountInputs> = {
   type: "croft:storage:CephMount",
+  optional: ["fencing", "fencingKey"],
   onChange: {
     access: "silent",
     fsid: "update",
