@@ -98,6 +98,9 @@ const backendOptions: Readonly<Record<Listener["traffic"], readonly string[]>> =
     "    option httpchk",
     "    http-check send meth GET uri /readyz ver HTTP/1.1 hdr Host kubernetes",
     "    http-check expect status 200",
+    // By default, an answer may take only one interval. Busy servers would then all be taken out, and get busier when their
+    // clients reconnect. A dead host still fails after one interval, since it accepts no connection.
+    "    timeout check 10s",
     // The check only tests whether the server is ready. Its certificate is verified by the clients, since TLS is passed
     // through. Connections to a server that goes down are cut; otherwise a watch would wait an hour for a dead host.
     `    default-server ${check} check-ssl verify none on-marked-down shutdown-sessions`,
