@@ -167,7 +167,7 @@ test("declaring a host offline changes only the access to it, and has its pods r
   expect(added).toEqual(["croft:storage:FencedNode storage-fencing-node3"]);
   expect([removed, loud(changed)]).toEqual([[], {}]);
   // A release would otherwise wait for a pod that cannot move yet.
-  expect(Object.keys(edges)).toContain("kubernetes:helm.sh/v3:Release releases-visits");
+  expect(edges["croft:releases:ReleaseObjects releases-visits"]).toEqual([`+ ${added[0]}`]);
 });
 
 // Broken by: shutting it down in a row that no preview shows, or letting Ceph copy its data meanwhile.

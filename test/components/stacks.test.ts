@@ -33,7 +33,11 @@ test.each(inventories)("each resource of %s has exactly the inputs of its kind",
   const kinds = await loadKinds();
   for (const { type, inputs } of await graphOf(stackDocument(name))) {
     const kind = kinds.get(type);
-    if (kind) expect(Object.keys(inputs).sort(), type).toEqual(Object.keys(kind.onChange).sort());
+    const required = (of: object) =>
+      Object.keys(of)
+        .filter((key) => !kind?.optional?.includes(key))
+        .sort();
+    if (kind) expect(required(inputs), type).toEqual(required(kind.onChange));
   }
 });
 

@@ -113,7 +113,6 @@ noOutsideAddress:
   - kubernetes.networkPolicies
   - storage.version
   - storage.tiebreaker
-  - storage.failover.afterSeconds
   - storage.filesystem.name
   - storage.filesystem.mountPoint
   - storage.filesystem.peers

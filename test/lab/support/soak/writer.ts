@@ -31,7 +31,7 @@ export class RowWriter {
   private async write(): Promise<void> {
     let last = Date.now();
     for (let number = 1; !this.isStopped; number += 1) {
-      const row = `row ${number}`;
+      const row = `row ${number} at ${Date.now()}`;
       if ((await this.request("--data-binary", row))?.has(row)) {
         this.acknowledged.push(row);
         this.longestGapSeconds = Math.max(this.longestGapSeconds, (Date.now() - last) / 1000);
