@@ -40,10 +40,10 @@ afterAll(async () => {
   await writer.stop();
   await reportFigures(
     "Failover",
-    `${machine()}
+    `Measured by \`npm run test:lab -- --record 4-failover\` on ${machine()}.
 
 Seconds from the failure of a node until a web app with MariaDB acknowledges a row on another one. The node also has an
-API server, a monitor, an OSD and the active metadata server. One run of \`test/lab/4-failover\`.
+API server, a monitor, an OSD and the active metadata server. Each was measured once, with all four hosts on these cores.
 
 | failure | \`afterSeconds\` | seconds |\n| - | - | - |\n${figures.join("\n")}\n`,
   );

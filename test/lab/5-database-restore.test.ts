@@ -1,5 +1,5 @@
 /** Backups and restores of a real MariaDB on CephFS. Not proved: NFS, the kernel's CephFS driver. */
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFailed, onTestFinished, test } from "vitest";
 import { DataSite, shellRelease } from "./support/data-site";
 import { suiteTest } from "./support/gate";
 import { ownBorg, sumBytes } from "./support/library";
@@ -93,21 +93,19 @@ suiteTest("a stand-in for an offline control plane starts no second full copy", 
 
   await site.lab("fault", "crash", "node1");
   const undo = data.edit((document) => document.setIn(["hosts", "node1", "state"], "offline"));
-  let expected: string[];
-  try {
-    await site.up();
-    await expect
-      .poll(() => data.kubectl("-n book get pods -o jsonpath={..spec.nodeName}"), patiently)
-      .toMatch(/^node[23] node[23]$/);
-    expected = await data.rows("while node1 is offline");
-    await data.must("backup", "--release", "book");
-    expect((await storedMiB()) - before).toBeLessThan(20);
-    expect(await site.on("node2", ownBorg("list --short"))).not.toContain("release@");
-  } finally {
-    undo();
-    await site.lab("fault", "start", "node1");
-    await site.up();
-  }
+  onTestFailed(async () => void (await site.lab("fault", "start", "node1")));
+  await site.up();
+  await expect
+    .poll(() => data.kubectl("-n book get pods -o jsonpath={..spec.nodeName}"), patiently)
+    .toMatch(/^node[23] node[23]$/);
+  const expected = await data.rows("while node1 is offline");
+  await data.must("backup", "--release", "book");
+  expect((await storedMiB()) - before).toBeLessThan(20);
+  expect(await site.on("node2", ownBorg("list --short"))).not.toContain("release@");
+
+  undo();
+  await site.lab("fault", "start", "node1");
+  await site.up();
 
   // Borg's cache on node1 lacks what the stand-in has written.
   await data.rows("after its return");

@@ -40,7 +40,9 @@ class Failover:
         self.heartbeats.observe(now, renewals)
         self.heartbeats.postpone(map(name_of, filter(is_shutting_down, nodes)), now + BOOT_SECONDS)
 
-        self.obstacles = {name: "Ceph is unavailable" for name, stage in self.stages.items() if stage == "blocking"}
+        self.obstacles = {
+            name: "Ceph has not completed its fence" for name, stage in self.stages.items() if stage == "blocking"
+        }
         waiting = [name for name, stage in self.stages.items() if stage in ("blocking", "stopped", "mounted")]
         if name := next(iter(waiting), None) or self.lost_node(now):
             with self.api.lock(self.settings.host):
