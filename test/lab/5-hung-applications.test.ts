@@ -104,11 +104,12 @@ test("a pod has its memory request", async () =>
   expect(await ofPod("watched", "spec.containers[0].resources.requests.memory")).toBe("48Mi"));
 
 test("a container that hangs is restarted only if it has `liveness`", async () => {
+  await kubectl("-n slow exec deployment/slow -- rm /tmp/up");
   await hang("plain");
   await hang("watched");
-  await reaches("watched", "true 1");
   await reaches("plain", "false 0");
-  expect(await stateOf("watched")).toBe("true 1");
+  // It may be ready twice: a new container inherits `started` from the old one until its first startup probe.
+  await reaches("watched", "true 1");
 });
 
 test("`croft restart` waits for the release's Lease, and cures the other", async () => {
@@ -138,6 +139,10 @@ test("it replaces the pods of a chart, and the preview is empty afterwards", asy
   expect(new Set([...before, ...(await ofPods("metadata.uid"))]).size).toBe(4);
   expect(await ofPods(`${container}.ready`)).toEqual(["true", "true"]);
   expect(await site.preview()).toEqual([]);
+});
+
+test("the start after a liveness failure may be slow too", async () => {
+  await expect.poll(() => stateOf("slow"), { timeout: 180_000, interval: 3000 }).toBe("true 1");
 });
 
 test("`status` names a container without a pod, and `up` reverts an added command but no annotation", async () => {
