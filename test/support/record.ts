@@ -145,7 +145,8 @@ export async function record(
     }),
     // An error thrown here would end in promises of the SDK that nobody awaits.
     call: ({ token }) => {
-      if (token !== "croft:index:saved") faults.push(`the program called ${token}, which nothing mocks`);
+      if (token !== "croft:index:saved")
+        faults.push(`the program called ${token}, which nothing mocks`);
       return {};
     },
   };

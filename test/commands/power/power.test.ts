@@ -233,7 +233,12 @@ test("the other control planes pause their failover before that", async () => {
   const room = new Room();
   room.site = siteOf(stackDocument("lab"));
   expect(await room.does("cycle node2")).toBe(true);
-  expect(room.log).toEqual(["node1 pauses failover", "node3 pauses failover", "node2 off", "node2 on"]);
+  expect(room.log).toEqual([
+    "node1 pauses failover",
+    "node3 pauses failover",
+    "node2 off",
+    "node2 on",
+  ]);
 });
 
 test("what is on", async () => {

@@ -162,5 +162,7 @@ test("without Ceph, a node that is declared offline gets the out-of-service tain
   const worker = Object.keys(off.hosts)[1]!;
   off.hosts[worker]!["state"] = "offline";
   const given = (await recordingOf(off)).resources.filter((r) => r.type === GivenUpNode.type);
-  expect(given.map(({ name, inputs }) => [name, inputs["node"]])).toEqual([[`volumes-${worker}`, worker]]);
+  expect(given.map(({ name, inputs }) => [name, inputs["node"]])).toEqual([
+    [`volumes-${worker}`, worker],
+  ]);
 });
