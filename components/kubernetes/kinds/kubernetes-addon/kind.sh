@@ -9,10 +9,15 @@ compare_addon() {
   scratch
   code=0
   printf '%s' "$objects" | bounded diff $APPLY_FLAGS 2>"$tmp/why" || code=$?
+  # An API that is ready is only busy, which is no reason to apply the objects again.
+  if [ "$code" = 124 ] && ask /readyz | grep -q '^ok'; then
+    code=0
+    printf '%s' "$objects" | timeout 60 kubectl --server "https://$server" diff $APPLY_FLAGS 2>"$tmp/why" || code=$?
+  fi
   case $code in
     0) exit 0 ;;
     1) live=$(printf '%s' "$objects" | bounded get --ignore-not-found -o json -f -) && fact live "$live" && exit 0 ;;
-    124) echo "its API did not answer within 15 seconds" >&2 ;;
+    124) echo "its API did not answer in time" >&2 ;;
   esac
   cat "$tmp/why" >&2
   exit 2
