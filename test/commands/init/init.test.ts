@@ -161,3 +161,9 @@ describe("in a folder of one's own", () => {
     expect(dependencies).toEqual({ croft: `file:${join(folder, "../c.tgz")}` });
   });
 });
+
+test("a site with Ceph gets automatic failover if its pods have somewhere to go", () => {
+  const first = `a=192.168.1.11,worker,control-plane,storage,${disk}`;
+  expect(siteFrom(first).storage).not.toHaveProperty("failover");
+  expect(siteFrom(first, "b=192.168.1.12,worker").storage?.failover).toEqual({ afterSeconds: 180 });
+});

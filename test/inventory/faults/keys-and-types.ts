@@ -27,7 +27,7 @@ export const cases = faultCases("keys and types", [
     title: "a field deep down",
     edits: [["replicas: 3", "replicas: 3\n  crush: host"]],
     faults: [
-      "site.yaml:53:3 storage.crush: is unknown here; remove it (known here: erase, filesystem, objects, replicas, tiebreaker, version, virtualDisks)",
+      "site.yaml:53:3 storage.crush: is unknown here; remove it (known here: erase, failover, filesystem, objects, replicas, tiebreaker, version, virtualDisks)",
     ],
   },
   {

@@ -78,7 +78,7 @@ export const cases = faultCases("keys in another place", [
     title: "what only looks like another section's",
     edits: [["  replicas: 3\n", "  replicas: 3\n  peers: [laptop]\n"]],
     faults: [
-      "site.yaml:53:3 storage.peers: is unknown here; remove it (known here: erase, filesystem, objects, replicas, tiebreaker, version, virtualDisks)",
+      "site.yaml:53:3 storage.peers: is unknown here; remove it (known here: erase, failover, filesystem, objects, replicas, tiebreaker, version, virtualDisks)",
     ],
   },
   {
