@@ -1,6 +1,6 @@
 . ./node.sh
 
-read_node_object() {
+read_absent_node() {
   on_node
   use_admin_kubeconfig
   [ -n "$(member)" ] || exit 1

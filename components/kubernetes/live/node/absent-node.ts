@@ -5,7 +5,7 @@ import { firstThenOthers, SilentError } from "../../../../provider/silence";
 import { nodeConstants } from "../shell";
 import { type NodeFacts, parseNode } from "./node-object";
 
-const READ = shellScripts(__dirname, "absent-node.sh", nodeConstants)("read_node_object");
+const READ = shellScripts(__dirname, "absent-node.sh", nodeConstants)("read_absent_node");
 
 /**
  * The Node of a host that cannot be asked itself; undefined if the cluster has none.
