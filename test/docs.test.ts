@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
@@ -26,15 +27,29 @@ const anchorsOf = (page: string) =>
       .replaceAll(" ", "-"),
   );
 
+const exists = (page: string, anchor?: string) =>
+  existsSync(page) && (anchor === undefined || anchorsOf(page).includes(anchor));
+
 test("every link leads to a file and a heading that exist", () => {
   const broken = pages.flatMap((page) =>
     [...proseOf(page).matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)/g)]
-      .filter(([, file, anchor]) => {
-        const target = file ? join(dirname(page), file) : page;
-        return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
-      })
+      .filter(([, file, anchor]) => !exists(file ? join(dirname(page), file) : page, anchor))
       .map(([link]) => `${page}: ${link}`),
   );
+  expect(broken).toEqual([]);
+});
+
+test("so does every page that a message, a comment or an example names", () => {
+  const grep = ["grep", "-E", "docs/[a-z-]+\\.md", "--", ":!test", ":!*.md"];
+  const broken = execFileSync("git", grep, { encoding: "utf8" })
+    .split("\n")
+    // These cite the docs of another project.
+    .filter((line) => !/(containerd|BuildKit's)[ \d.]* docs\//.test(line))
+    .filter((line) =>
+      [...line.matchAll(/(?<![\w/])(docs\/[a-z-]+\.md)(?:#([\w-]+))?/g)].some(
+        ([, page, anchor]) => !exists(page!, anchor),
+      ),
+    );
   expect(broken).toEqual([]);
 });
 

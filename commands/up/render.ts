@@ -61,7 +61,7 @@ function dnsStep(site: Site, { route: { host }, address, resolved }: LastMile): 
   return [
     problem,
     `In your router's DHCP settings, hand out ${servers.join(" and ")} for DNS, and reconnect this workstation.`,
-    "Leave the router's own upstream servers as they are (docs/dns.md).",
+    "Leave the router's own upstream servers as they are (docs/mesh.md#dns).",
   ];
 }
 

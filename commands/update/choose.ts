@@ -27,7 +27,7 @@ export interface Choice {
   readonly notes: readonly string[];
 }
 
-const dumpGuide = "docs/finding-updates.md#postgresql";
+const dumpGuide = "docs/application-upgrades.md#postgresql";
 
 /** The version that an image or chart gets. @throws Error if its registry cannot be asked */
 export async function choose(

@@ -152,7 +152,7 @@ const release = z
       .optional()
       .describe(
         "How volumes are copied, by a volume's name or its `path`: `stopped` for a database, `live` for a " +
-          "[library](large-volumes.md) that is copied while the release runs, and `none` for a cache. By default, a " +
+          "[library](backups.md#large-volumes) that is copied while the release runs, and `none` for a cache. By default, a " +
           "volume with a size is `stopped`, and a `path` is `none`.",
       )
       .meta({ examples: [{ library: "live", thumbnails: "none" }] }),

@@ -58,7 +58,7 @@ const logs = z
       .meta({ default: defaults.logs.size }),
   })
   .describe(
-    "Collects the journals of all hosts and the logs of all containers in VictoriaLogs ([logs.md](logs.md)).",
+    "Collects the journals of all hosts and the logs of all containers in VictoriaLogs ([logs](monitoring.md#logs)).",
   );
 
 const schema = z

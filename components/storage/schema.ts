@@ -186,7 +186,7 @@ const schema = z
       })
       .optional()
       .describe(
-        "[Automatic failover](failover.md): a node that is lost is fenced off the CephFS, and its pods start on other " +
+        "[Automatic failover](ceph.md#failover): a node that is lost is fenced off the CephFS, and its pods start on other " +
           "nodes. Write `{}` for the defaults.",
       ),
     objects: z
@@ -201,14 +201,14 @@ const schema = z
       })
       .optional()
       .describe(
-        "S3-compatible object storage ([object-storage.md](object-storage.md)). Removing this section does not delete " +
+        "S3-compatible [object storage](ceph.md#object-storage). Removing this section does not delete " +
           "the buckets, unless `erase` lists the site's name.",
       ),
     virtualDisks: z
       .record(z.string(), virtualDisk)
       .optional()
       .describe(
-        "Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual-disks.md](virtual-disks.md)). " +
+        "Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual disks](ceph.md#virtual-disks)). " +
           "Removing an entry does not delete its data, unless `erase` lists its name or the site's name.",
       )
       .meta({ examples: [{ vault: { size: "100Gi", host: "nas", mountPoint: "/srv/vault" } }] }),

@@ -123,7 +123,7 @@ const schema = z
       .meta({ examples: [["pi1"]] }),
   })
   .describe(
-    "A [UPS](ups.md), monitored by NUT. In a long power outage the hosts shut down in order, and they start again " +
+    "A [UPS](power.md#ups), monitored by NUT. In a long power outage the hosts shut down in order, and they start again " +
       `when it ends. It needs the stack's secret \`${upsPasswordSetting}\`.`,
   );
 

@@ -54,7 +54,7 @@ const paths = {
 const forNut = { owner: "root:nut", mode: "0640" };
 
 /**
- * Shuts the site down in a long power outage, without the workstation. docs/ups.md describes the steps.
+ * Shuts the site down in a long power outage, without the workstation. docs/power.md#ups describes the steps.
  *
  * Creates, on each host that the UPS powers: the scripts; upsmon's configuration and service; the socket that shows whether
  * it still writes. On Ceph's administrators, the service that removes the flags. On the UPS's host, NUT's users, driver and

@@ -35,7 +35,7 @@ const schema = z
     defaultHost: dnsLabel
       .optional()
       .describe(
-        "Makes the volumes of releases from images [local](local-volumes.md), unless they say `local: false`. A container " +
+        "Makes the volumes of releases from images [local](volumes.md#local-volumes), unless they say `local: false`. A container " +
           "with such a volume and without a `host` runs on this worker.",
       )
       .meta({ examples: ["node1"] }),

@@ -66,7 +66,7 @@ const shared = {
     .array(debianPackage)
     .optional()
     .describe(
-      "Distribution [packages](scripts.md#packages) to install in addition to those that Croft needs. Removing a " +
+      "Distribution [packages](library.md#packages) to install in addition to those that Croft needs. Removing a " +
         "package from the list does not uninstall it.",
     )
     .meta({ examples: [["htop", "vim"]] }),

@@ -175,7 +175,7 @@ export async function readerOfPart(
     async (by) => [by, await allArchivesOf(by, context)] as const,
   ).catch(({ message }: Error) => {
     throw new UsageError(
-      `${place}, which cannot be read: ${message.trim()}\nSee "After the loss of its host" in docs/local-volumes.md, ${others}`,
+      `${place}, which cannot be read: ${message.trim()}\nSee docs/volumes.md#after-the-loss-of-its-host, ${others}`,
     );
   });
   if (archives.some((one) => one.name === archive)) return by;

@@ -256,7 +256,7 @@ export const containerFields = {
     .optional()
     .describe(
       "Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a " +
-        "[scheduled job](jobs.md), which runs to completion at these times.",
+        "[scheduled job](applications.md#scheduled-jobs), which runs to completion at these times.",
     )
     .meta({ examples: ["0 3 * * *"] }),
   replicas: z

@@ -11,7 +11,7 @@ import { imageRow, serve, VersionsProject } from "../../support/versions-project
 
 const wrote = (files = "stacks/home.yaml and artifacts/lock.yaml") =>
   `Wrote ${files}. \`pulumi up --stack home\` applies the change.`;
-const dumpGuide = "docs/finding-updates.md#postgresql";
+const dumpGuide = "docs/application-upgrades.md#postgresql";
 
 describe.runIf(has("registry"))("with a registry", () => {
   let registry: PrivateRegistry;
