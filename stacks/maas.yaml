@@ -64,7 +64,9 @@ kubernetes:
   podNetwork: 10.244.0.0/16
   serviceNetwork: 10.96.0.0/16
 
+# This example declares no storage. Releases can keep data on local volumes, NFS or Ceph (docs/volumes.md).
+#
 # Not supported yet:
 # - Configuring the bond and the VLAN, and one address of the Zotac per network: every host connects to the one above.
-# - Shared storage, and so any release that keeps data.
-# - Ubuntu: everything has been tested on Debian 12 only.
+#
+# Not tested: a real MaaS, and Ubuntu itself (docs/lab.md#what-was-tried-on-what).

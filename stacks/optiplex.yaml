@@ -172,4 +172,6 @@ releases:
     memory: 2Gi
 
 # Not supported yet:
-# - A second UPS, and one that is reached over the network without a NUT server. No real UPS has been tested, only NUT's simulator.
+# - A second UPS, and one that is reached over the network without a NUT server.
+#
+# Not tested: a real UPS, only NUT's simulator (docs/lab.md#what-was-tried-on-what).

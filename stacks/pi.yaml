@@ -117,6 +117,7 @@ releases:
         memory: 512Mi
 
 # Not supported yet:
-# - CPU limits, and memory limits for the pods that kubeadm creates.
+# - Resource limits for the control plane's pods and kube-proxy. Releases from images have `cpu` and `memory`.
 # - Switching a board by its PoE port.
-# - Raspberry Pi OS and Ubuntu: everything has been tested on Debian 12 only.
+#
+# Not tested: real boards, Raspberry Pi OS and Ubuntu. arm64 has run only as an emulated worker (docs/lab.md#what-was-tried-on-what).

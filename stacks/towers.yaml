@@ -150,4 +150,5 @@ releases:
 
 # Not supported yet:
 # - Leaving a host out of the copy in the bucket.
-# - Ubuntu: everything has been tested on Debian 12 only.
+#
+# Not tested: Ubuntu itself (docs/lab.md#what-was-tried-on-what).

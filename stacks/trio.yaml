@@ -77,5 +77,7 @@ releases:
       memory: 4Gi
 
 # Not supported yet:
-# - Block devices (Rook, RBD): the volumes of Kafka and Cassandra are folders of the CephFS.
-# - Ubuntu: everything has been tested on Debian 12 only.
+# - Rook, and block devices (RBD) for PersistentVolumeClaims: the volumes of Kafka and Cassandra are folders of the CephFS.
+#   Only a host can mount a block device, with `storage.virtualDisks`.
+#
+# Not tested: Ubuntu itself (docs/lab.md#what-was-tried-on-what).
