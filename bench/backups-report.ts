@@ -1,4 +1,4 @@
-import { spread } from "./page";
+import { spread } from "./figures";
 
 /** All times are seconds. */
 export interface Figures {
@@ -13,7 +13,7 @@ export interface Figures {
   readonly cluster: { readonly restore: number; readonly up: number };
 }
 
-/** The backups' part of docs/benchmarks.md. */
+/** The report on backups. */
 export function renderBackups(machine: string, figures: Figures): string {
   const { files, changed, first, nightly, cluster } = figures;
   const size = Math.round(files / 100);

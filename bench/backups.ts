@@ -4,7 +4,7 @@ import { backupConstants } from "../components/backups/live/places";
 import { shellScripts } from "../provider/shell-file";
 import { LabSite } from "../test/lab/support/site";
 import { type Figures, renderBackups } from "./backups-report";
-import { machine, say, writePart } from "./page";
+import { machine, reportFigures, say } from "./figures";
 
 const borgScript = shellScripts(__dirname, "../components/backups/live/borg.sh", backupConstants);
 
@@ -48,7 +48,7 @@ export async function backups(): Promise<void> {
 
     say("restoring the cluster");
     const shape = { files, changed, first, nightly, cluster: await restoreCluster(site) };
-    await writePart("Backups", renderBackups(machine(), shape));
+    reportFigures("Backups", renderBackups(machine(), shape));
   } finally {
     writeFileSync(inventory, before);
     await site.up();

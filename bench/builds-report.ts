@@ -1,4 +1,4 @@
-import { median, spread } from "./page";
+import { median, spread } from "./figures";
 
 /** The seconds that one edit took. */
 export interface Edit {
@@ -10,7 +10,7 @@ export interface Edit {
   readonly buildkit: number;
 }
 
-/** The part of docs/benchmarks.md about builds. */
+/** The report on builds. */
 export function renderBuilds(machine: string, edits: readonly Edit[]): string {
   const all = (field: keyof Edit) => edits.map((edit) => edit[field]);
   const row = (title: string, field: keyof Edit) =>

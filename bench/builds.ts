@@ -9,7 +9,7 @@ import { buildkitFolder } from "../components/builds/live/places";
 import { LabSite } from "../test/lab/support/site";
 import { answerOf, baseImage, toyApp, toyDockerfile, toyInventory } from "../test/lab/support/toy";
 import { type Edit, renderBuilds } from "./builds-report";
-import { machine, say, writePart } from "./page";
+import { machine, reportFigures, say } from "./figures";
 
 const stack = "bench-builds";
 const rounds = 3;
@@ -39,7 +39,7 @@ export async function builds(): Promise<void> {
       });
       say(JSON.stringify(edits.at(-1)));
     }
-    await writePart("Builds", renderBuilds(machine(), edits));
+    reportFigures("Builds", renderBuilds(machine(), edits));
   } finally {
     rmSync(context, { recursive: true });
     await LabSite.remove(stack);

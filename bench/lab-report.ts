@@ -10,7 +10,7 @@ export interface Figures {
   readonly addWorker: number;
 }
 
-/** The lab's part of docs/benchmarks.md. */
+/** The report on the lab. */
 export function renderReport(figures: Figures): string {
   const rows = figures.hosts
     .map(({ host, connections, roundTrips }) => `| ${host} | ${connections} | ${roundTrips} |`)

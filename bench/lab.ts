@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { eventually, LabSite } from "../test/lab/support/site";
 import { withWorker } from "../test/lab/support/worker";
+import { machine, reportFigures, say } from "./figures";
 import { preview } from "./floor/main";
 import { renderReport, type Figures } from "./lab-report";
-import { machine, say, writePart } from "./page";
 import { traffic } from "./traffic";
 
 const inventory = "stacks/lab.yaml";
@@ -43,8 +43,7 @@ export async function lab(): Promise<void> {
   await site.lab("hosts");
 
   const figures: Figures = { machine: machine(), firstUp, hosts, addWorker };
-  await writePart("The lab", renderReport(figures));
-  say("updated docs/benchmarks.md");
+  reportFigures("The lab", renderReport(figures));
 }
 
 async function tracedPreview(site: LabSite): Promise<Figures["hosts"]> {

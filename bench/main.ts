@@ -3,13 +3,13 @@ import { applications } from "./applications/main";
 import { backups } from "./backups";
 import { builds } from "./builds";
 import { compare } from "./compare/main";
+import { say } from "./figures";
 import { preview } from "./floor/main";
 import { lab } from "./lab";
 import { library } from "./library/main";
 import { mesh } from "./mesh";
 import { monitoring } from "./monitoring";
 import { mounts } from "./mounts";
-import { say } from "./page";
 import { ports } from "./ports";
 import { scale } from "./scale/main";
 import { status } from "./status";
@@ -34,7 +34,7 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
   scale: ({ positionals }) => scale(...positionals),
 };
 
-const usage = `npm run bench -- [NAME]: measures one thing and writes its part of docs/benchmarks.md
+const usage = `npm run bench -- [NAME]: measures one thing and prints its report
 
   lab                     from bare hosts to a running web app (the default); takes the lab down first
   preview                 previews of the unchanged site, compared with the engine alone; on a lab that is up
@@ -46,10 +46,10 @@ const usage = `npm run bench -- [NAME]: measures one thing and writes its part o
   ports                   failover of a release's address when its node is lost; on a lab that is up
   volumes                 from a claim to its volume, and writing to it; on a lab that is up
   mounts                  options of ceph-fuse: what they read, and what they cost; on a lab that is up
-  applications [COUNT]    one new release, thirty, and a database's commits; on a lab that is up. Another COUNT only prints the report
+  applications [COUNT]    one new release, COUNT (30) of them, and a database's commits; on a lab that is up
   builds                  from an edited line to the new answer, compared with BuildKit alone; on a node of its own
   library [node|cephfs] [FILES...]
-                          backups of a database beside many files; on a node of its own. With FILES, it only prints the report
+                          backups of a database beside many files; on a node of its own
   monitoring              the monitoring host's daemons with many simulated hosts; needs no lab
   scale [HOSTS...]        previews of many simulated hosts
 `;

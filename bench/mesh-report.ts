@@ -1,4 +1,4 @@
-import { spread } from "./page";
+import { spread } from "./figures";
 
 /** One measurement of a carrier. */
 export interface CarrierRun {
@@ -11,7 +11,7 @@ export interface CarrierRun {
 
 const daemons = { tinc: "tinc 1.0, `tincd`", wireguard: "WireGuard, `wireguard-go`" } as const;
 
-/** The carriers' part of docs/benchmarks.md. */
+/** The report on tinc and WireGuard. */
 export function renderMesh(machine: string, seconds: number, runs: readonly CarrierRun[]): string {
   const rows = (["tinc", "wireguard"] as const).map((carrier) => {
     const own = runs.filter((run) => run.carrier === carrier);

@@ -1,7 +1,7 @@
 import { meshInterfaces } from "../components/mesh/live/names";
 import { MeshSite } from "../test/lab/support/mesh-site";
+import { machine, reportFigures, say } from "./figures";
 import { type CarrierRun, renderMesh } from "./mesh-report";
-import { machine, say, writePart } from "./page";
 
 const seconds = 10;
 const rounds = 3;
@@ -19,7 +19,7 @@ export async function mesh(): Promise<void> {
         runs.push(await run(site, carrier));
         say(JSON.stringify(runs.at(-1)));
       }
-    await writePart("tinc and WireGuard", renderMesh(machine(), seconds, runs));
+    reportFigures("tinc and WireGuard", renderMesh(machine(), seconds, runs));
   } finally {
     await MeshSite.remove();
   }

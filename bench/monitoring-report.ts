@@ -48,7 +48,7 @@ function disk({ series }: Load, size: number): number {
 
 const percent = (share: number) => `${(share * 100).toFixed(1)} %`;
 
-/** Monitoring's part of docs/benchmarks.md. */
+/** The report on monitoring. */
 export function renderMonitoring(machine: string, loads: readonly Load[]): string {
   // All hosts repeat the samples of one. With fewer hosts, fewer scrapes are late, and late samples are larger.
   const { exporter, bytesPerValue: size } = loads[0]!;

@@ -17,6 +17,7 @@ import { daemonsOf } from "../components/monitoring/daemons";
 import { run } from "../lab/twin/run";
 import { eventually } from "../test/lab/support/site";
 import { host, smallSite } from "../test/support/site";
+import { machine, reportFigures, say } from "./figures";
 import { proportionalKiB } from "./memory";
 import {
   bytesPerValue,
@@ -25,7 +26,6 @@ import {
   renderMonitoring,
   type Written,
 } from "./monitoring-report";
-import { machine, say, writePart } from "./page";
 
 const sizes = [10, 100];
 /** How long each size is measured, once the daemons have started and every host has been scraped a few times. */
@@ -51,7 +51,7 @@ export async function monitoring(): Promise<void> {
       say(`${size} hosts, for ${settling + seconds} s`);
       loads.push(await watch(folder, size));
     }
-    await writePart("Monitoring", renderMonitoring(machine(), loads));
+    reportFigures("Monitoring", renderMonitoring(machine(), loads));
   } finally {
     rmSync(folder, { recursive: true });
   }

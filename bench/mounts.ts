@@ -1,6 +1,6 @@
 import { fuseArguments, invalidateCallback } from "../components/storage/live/fuse-options";
 import { LabSite } from "../test/lab/support/site";
-import { machine, median, say, writePart } from "./page";
+import { machine, median, reportFigures, say } from "./figures";
 
 const ROUNDS = 3;
 const host = "node1";
@@ -70,7 +70,7 @@ export async function mounts(): Promise<void> {
     ...Object.keys(jobs),
   ];
   const table = [head, head.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`);
-  await writePart(
+  reportFigures(
     "ceph-fuse",
     `Measured by \`npm run bench -- mounts\` on ${machine()}.
 

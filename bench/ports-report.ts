@@ -1,6 +1,6 @@
-import { spread } from "./page";
+import { spread } from "./figures";
 
-/** The part of docs/benchmarks.md about the addresses of releases. @param gaps seconds, one for each lost node */
+/** The report on the addresses of releases. @param gaps seconds, one for each lost node */
 export function renderPorts(machine: string, gaps: readonly number[]): string {
   return `Measured by \`npm run bench -- ports\` on ${machine}.
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { longestGap, withBroker } from "../test/lab/support/broker";
 import { LabSite } from "../test/lab/support/site";
-import { machine, say, writePart } from "./page";
+import { machine, reportFigures, say } from "./figures";
 import { renderPorts } from "./ports-report";
 
 const inventory = "stacks/lab.yaml";
@@ -21,7 +21,7 @@ export async function ports(): Promise<void> {
       gaps.push(await longestGap(site));
       say(`the address moved: ${gaps.at(-1)!.toFixed(1)} s without an answer`);
     }
-    await writePart("Service addresses", renderPorts(machine(), gaps));
+    reportFigures("Service addresses", renderPorts(machine(), gaps));
   } finally {
     writeFileSync(inventory, before);
     await site.up();

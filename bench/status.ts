@@ -1,5 +1,5 @@
 import { LabSite } from "../test/lab/support/site";
-import { machine, median, say, spread, writePart } from "./page";
+import { machine, median, reportFigures, say, spread } from "./figures";
 import { timed } from "./timed";
 
 const RUNS = 5;
@@ -22,7 +22,7 @@ export async function status(): Promise<void> {
     say(`status ${cost.wall} s, preview ${preview.cost.wall} s`);
   }
   const ratio = median(times.status) / median(times.preview);
-  await writePart(
+  reportFigures(
     "Status",
     `Measured by \`npm run bench -- status\` on ${machine()}.
 

@@ -1,4 +1,4 @@
-import { spread } from "./page";
+import { spread } from "./figures";
 
 /** All times are seconds. */
 export interface Figures {
@@ -10,7 +10,7 @@ export interface Figures {
   readonly mount: readonly number[];
 }
 
-/** The part of docs/benchmarks.md about volumes on demand. */
+/** The report on volumes on demand. */
 export function renderVolumes(
   machine: string,
   { claims, megabytes, volume, mount }: Figures,

@@ -1,6 +1,6 @@
 import { catalogue } from "../artifacts/catalogue";
 import { eventually, LabSite } from "../test/lab/support/site";
-import { machine, say, writePart } from "./page";
+import { machine, reportFigures, say } from "./figures";
 import { renderVolumes } from "./volumes-report";
 
 const node = "node2";
@@ -55,7 +55,7 @@ export async function volumes(): Promise<void> {
       writes.volume.push(difference(await site.on("workstation", inPod)));
       writes.mount.push(await seconds(site, node, write(shared)));
     }
-    await writePart("Volumes", renderVolumes(machine(), { claims, megabytes, ...writes }));
+    reportFigures("Volumes", renderVolumes(machine(), { claims, megabytes, ...writes }));
   } finally {
     await site.on("workstation", "kubectl delete namespace croft-bench --timeout=170s");
     // The provisioner still looks into the folders until then.

@@ -1,4 +1,4 @@
-import { spread } from "./page";
+import { spread } from "./figures";
 
 export interface Figures {
   /** Milliseconds of single requests over a connection that stays open. */
@@ -10,7 +10,7 @@ export interface Figures {
   readonly gaps: readonly number[];
 }
 
-/** The part of docs/benchmarks.md about web apps. */
+/** The report on web apps. */
 export function renderWeb(machine: string, { page, pod, memory, gaps }: Figures): string {
   return `Measured by \`npm run bench -- web\` on ${machine}.
 

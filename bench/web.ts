@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseDocument } from "yaml";
 import { eventually, LabSite } from "../test/lab/support/site";
-import { machine, say, writePart } from "./page";
+import { machine, reportFigures, say } from "./figures";
 import { renderWeb } from "./web-report";
 
 const inventory = "stacks/lab.yaml";
@@ -43,7 +43,7 @@ export async function web(): Promise<void> {
       gaps.push(await gapOfMove(site));
       say(`the virtual IP moved: ${gaps.at(-1)!.toFixed(1)} s without an answer`);
     }
-    await writePart("Web apps", renderWeb(machine(), { ...answers, memory, gaps }));
+    reportFigures("Web apps", renderWeb(machine(), { ...answers, memory, gaps }));
   } finally {
     writeFileSync(inventory, before);
     await site.up();

@@ -1,6 +1,6 @@
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import type { LabSite } from "../../test/lab/support/site";
-import { say } from "../page";
+import { say } from "../figures";
 
 export const commitCount = 300;
 const rounds = 3;

@@ -3,40 +3,34 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { counter, pageOf, withReleases } from "../../test/lab/support/images";
 import { eventually, LabSite } from "../../test/lab/support/site";
+import { machine, reportFigures, say } from "../figures";
 import { layFloor, quietPreview } from "../floor/main";
-import { machine, say, writePart } from "../page";
 import { measureCommits } from "./commits";
 import { applyPlainly, manifestsOf, removeLeftovers } from "./plain";
 import { type Change, type Many, renderMany, renderOne } from "./report";
 
 const inventory = "stacks/lab.yaml";
-const usualCount = 30;
 const rounds = 3;
 
 /** Writes the lab's inventory with a `web` section and these releases. */
 type Declare = (releases: object) => void;
 
-/**
- * `npm run bench -- applications [COUNT]`: one new application, then many, and the commits of a database. The lab must be up.
- * @param count with another than the usual, the run is a trial, and its report is only printed
- */
-export async function applications(count = String(usualCount)): Promise<void> {
+/** `npm run bench -- applications [COUNT]`: one new application, then many, and the commits of a database. The lab must be up. */
+export async function applications(count = "30"): Promise<void> {
   if (!/^[1-9]\d?$/.test(count))
     throw new Error(`${count} is not a number of releases from 1 to 99`);
-  const publish = (title: string, text: string) =>
-    Number(count) === usualCount ? writePart(title, text) : void process.stdout.write(`${text}\n`);
   const site = await LabSite.open();
   const before = readFileSync(inventory, "utf8");
   const declare: Declare = (releases) => writeFileSync(inventory, withReleases(before, releases));
   const folder = mkdtempSync(join(tmpdir(), "croft-bench-"));
   try {
     await clear(site, declare);
-    await publish("Applications", renderOne(machine(), await addOneByOne(site, declare)));
+    reportFigures("Applications", renderOne(machine(), await addOneByOne(site, declare)));
     await clear(site, declare);
     const many = await measureMany(site, declare, Number(count), folder);
     await clear(site, declare);
     const commits = await measureCommits(site, declare);
-    await publish("Many applications", renderMany(machine(), many, commits));
+    reportFigures("Many applications", renderMany(machine(), many, commits));
   } finally {
     rmSync(folder, { recursive: true });
     writeFileSync(inventory, before);

@@ -1,4 +1,4 @@
-import { median, spread } from "../page";
+import { median, spread } from "../figures";
 import type { Cost } from "../timed";
 import { commitCount, type Commits } from "./commits";
 
@@ -64,7 +64,7 @@ export function renderMany(machine: string, many: Many, commits: Commits): strin
   return `${measured(machine)}
 
 The lab gets ${count} releases from a small image, each with a volume and an ingress route. Both installations end when all pods
-are ready. The previews ran alternately with those of [the floor](#an-unchanged-site), ${previews.length} times each.
+are ready. The previews ran alternately with those of the engine alone, ${previews.length} times each.
 
 | job | seconds, median (range) | floor | its seconds | ratio | goal |
 | --- | --- | --- | --- | --- | --- |

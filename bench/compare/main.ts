@@ -7,7 +7,7 @@ import { projectRoot, stackPaths, type StackPaths } from "../../lab/paths";
 import { run } from "../../lab/twin/run";
 import { sshArguments } from "../../lab/twin/ssh";
 import { accessOf, type HostAccess } from "../../provider/access";
-import { machine, say, writePart } from "../page";
+import { machine, reportFigures, say } from "../figures";
 import type { Cost } from "../timed";
 import { renderComparison } from "./report";
 import { itemCount, FOLDER, managedHost } from "./state";
@@ -64,10 +64,7 @@ export async function compare(stack: string): Promise<void> {
       }
     const rows = [...costs].map(([{ name, command }, list]) => ({ name, command, costs: list }));
     const shape = { hosts: hosts.length, items: itemCount(hosts[0]!), rows };
-    await writePart(
-      "Croft, Ansible and pyinfra",
-      renderComparison({ machine: machine(), ...shape }),
-    );
+    reportFigures("Croft, Ansible and pyinfra", renderComparison({ machine: machine(), ...shape }));
   } finally {
     await Promise.all(accesses.map((access) => on(access, `rm -rf ${FOLDER}`)));
     rmSync(folder, { recursive: true });

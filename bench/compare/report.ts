@@ -1,5 +1,5 @@
+import { median, spread } from "../figures";
 import type { Cost } from "../timed";
-import { median, spread } from "../page";
 
 /** What one tool needed to find nothing to do, run by run. */
 export interface Row {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { parseDocument } from "yaml";
 import { packageRoot } from "../../lab/paths";
 import { LabSite } from "../../test/lab/support/site";
-import { machine, say, writePart } from "../page";
+import { machine, reportFigures, say } from "../figures";
 import { BenchProject } from "../project";
 import { type Cost, timed } from "../timed";
 import { hostSeconds } from "../traffic";
@@ -31,7 +31,7 @@ export async function preview(): Promise<void> {
       say(`preview ${croft.wall.toFixed(1)} s, floor ${costs.at(-1)!.floor.wall.toFixed(1)} s`);
     }
     const allLayers = await withAllLayers(site, folder);
-    await writePart(
+    reportFigures(
       "An unchanged site",
       renderFloor({ machine: machine(), resources, costs, allLayers }),
     );

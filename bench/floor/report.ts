@@ -1,4 +1,4 @@
-import { median, spread } from "../page";
+import { median, spread } from "../figures";
 import type { Cost } from "../timed";
 
 export interface PreviewCost extends Cost {

@@ -3,7 +3,7 @@ import { libraryBook, sumBytes, writeFiles } from "../../test/lab/support/librar
 import { inventoryOf, kubernetes } from "../../test/lab/support/own-site";
 import { LabSite } from "../../test/lab/support/site";
 import { newImage, oldImage } from "../../test/lab/support/versioned-book";
-import { machine, say, writePart } from "../page";
+import { machine, reportFigures, say } from "../figures";
 import { kubectl, observe } from "./observe";
 import { fileBytes, newFiles, type Part, planParts } from "./plan";
 import { type Night, type Observed, renderLibrary, type Size } from "./report";
@@ -28,9 +28,7 @@ const restart = `set -e; ${kubectl} scale deployment --all --replicas=0
 export async function library(args: readonly string[]): Promise<void> {
   for (const part of planParts(args)) {
     try {
-      const report = await measure(part);
-      process.stdout.write(`${report}\n`);
-      if (!part.isTrial) await writePart(part.title, report);
+      reportFigures(part.title, await measure(part));
     } finally {
       await LabSite.remove(stack);
     }

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageRoot } from "../../lab/paths";
 import type { LabSite } from "../../test/lab/support/site";
-import { say } from "../page";
+import { say } from "../figures";
 import type { Observed } from "./report";
 
 export const kubectl = "kubectl --kubeconfig /etc/kubernetes/admin.conf -n book";

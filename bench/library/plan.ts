@@ -1,4 +1,4 @@
-/** Where the library is. Each has a site of its own, and a part of docs/benchmarks.md. */
+/** Where the library is. Each has a site of its own, and a report. */
 const parts = [
   {
     name: "node",
@@ -14,8 +14,7 @@ const parts = [
   },
 ];
 
-/** The report of a trial is only printed. */
-export type Part = (typeof parts)[number] & { readonly isTrial: boolean };
+export type Part = (typeof parts)[number];
 
 export const fileBytes = 1024;
 export const newFiles = 100;
@@ -27,11 +26,9 @@ export function planParts(args: readonly string[]): Part[] {
   const wrong = counts.find((count) => !/^[1-9]\d*$/.test(count));
   if (wrong !== undefined)
     throw new Error(`${wrong} is not a number of files; write library [node|cephfs] [FILES...]`);
-  const isTrial = counts.length > 0;
   const sizes = counts.map(Number).sort((a, b) => a - b);
   return (named.length > 0 ? named : parts).map((part) => ({
     ...part,
-    ...(isTrial && { sizes }),
-    isTrial,
+    ...(sizes.length > 0 && { sizes }),
   }));
 }

@@ -1,4 +1,4 @@
-import { median, spread } from "../page";
+import { median, spread } from "../figures";
 import { fileBytes, newFiles } from "./plan";
 
 /** What one operation has cost. */
@@ -46,7 +46,7 @@ const mebibytes = (...all: readonly number[]) =>
 const ratio = (value: number, base: number) => `**${(value / base).toFixed(2)}**`;
 const seconds = (...all: readonly number[]) => (all.length > 1 ? spread(all) : all[0]!.toFixed(1));
 
-/** A part of docs/benchmarks.md about a library. */
+/** The report on a library. */
 export function renderLibrary(
   machine: string,
   part: string,

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
 import type { HostAccess } from "../../provider/access";
+import { machine, reportFigures, say } from "../figures";
 import { peakMemory } from "../memory";
-import { machine, say, writePart } from "../page";
 import { BenchProject } from "../project";
 import { traffic } from "../traffic";
 import { renderScale, type Size } from "./report";
@@ -24,7 +24,7 @@ export async function scale(...args: string[]): Promise<void> {
       const hosts = await simulator.grow(count);
       sizes.push(await measure(hosts, simulator.sshKey, join(folder, String(count))));
     }
-    await writePart("Many hosts", renderScale({ machine: machine(), sizes }));
+    reportFigures("Many hosts", renderScale({ machine: machine(), sizes }));
   } finally {
     simulator.close();
     rmSync(folder, { recursive: true });

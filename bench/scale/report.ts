@@ -1,4 +1,4 @@
-import { median, spread } from "../page";
+import { median, spread } from "../figures";
 
 export interface Size {
   readonly hosts: number;

@@ -1,6 +1,5 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { renderMany, renderOne } from "../../bench/applications/report";
+import { renderMany } from "../../bench/applications/report";
 
 const edits = [1, 2, 3].map((page) => ({ page, up: page + 10 }));
 
@@ -18,9 +17,4 @@ test("each job is compared with its own floor", () => {
     "1.10",
     "31.00",
   ]);
-});
-
-test("a new measurement keeps the prose of the docs", () => {
-  const [, prose] = renderOne("a machine", edits).split("\n\n");
-  expect(readFileSync("docs/benchmarks.md", "utf8")).toContain(prose);
 });

@@ -2,12 +2,12 @@ import { expect, test } from "vitest";
 import { planParts } from "../../bench/library/plan";
 import { renderLibrary } from "../../bench/library/report";
 
-test("a part runs alone if it is named, and other sizes make a trial", () => {
+test("a part runs alone if it is named, and numbers replace its sizes", () => {
   const planned = (...args: string[]) =>
-    planParts(args).map(({ name, sizes, isTrial }) => `${name} ${sizes.join()} ${isTrial}`);
-  expect(planned()).toEqual(["node 2000,20000,200000 false", "cephfs 2000,20000 false"]);
-  expect(planned("cephfs")).toEqual(["cephfs 2000,20000 false"]);
-  expect(planned("node", "1000", "200")).toEqual(["node 200,1000 true"]);
+    planParts(args).map(({ name, sizes }) => `${name} ${sizes.join()}`);
+  expect(planned()).toEqual(["node 2000,20000,200000", "cephfs 2000,20000"]);
+  expect(planned("cephfs")).toEqual(["cephfs 2000,20000"]);
+  expect(planned("node", "1000", "200")).toEqual(["node 200,1000"]);
   expect(() => planned("ceph")).toThrow(
     "ceph is not a number of files; write library [node|cephfs] [FILES...]",
   );

@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { machine, reportFigures } from "../../bench/figures";
 import { DataSite } from "./support/data-site";
 import {
   awaitFailover,
@@ -18,7 +19,6 @@ import {
   stageOf,
   witness,
 } from "./support/failover";
-import { machine, reportFigures } from "./support/figures";
 import { suiteTest } from "./support/gate";
 import { eventually } from "./support/site";
 import { RowWriter } from "./support/soak/writer";
@@ -38,9 +38,9 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await writer.stop();
-  await reportFigures(
+  reportFigures(
     "Failover",
-    `Measured by \`npm run test:lab -- --record 4-failover\` on ${machine()}.
+    `Measured by \`npm run test:lab -- 4-failover\` on ${machine()}.
 
 Seconds from the failure of a node until a web app with MariaDB acknowledges a row on another one. The node also has an
 API server, a monitor, an OSD and the active metadata server. Each was measured once, with all four hosts on these cores.

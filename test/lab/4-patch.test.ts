@@ -1,13 +1,13 @@
 /**
  * Hosts with old packages and a pending restart are patched while a web app is loaded twice a second. For that time their apt knows
- * only a folder of sample packages. Not proved here: a new kernel, which containers do not have. Its figures go to
- * docs/benchmarks.md.
+ * only a folder of sample packages. Not proved here: a new kernel, which containers do not have. It prints
+ * figures for docs/benchmarks.md.
  */
 import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { parseDocument } from "yaml";
-import { machine, reportFigures } from "./support/figures";
+import { machine, reportFigures } from "../../bench/figures";
 import { MAKE_ARCHIVE } from "../commands/patch/archive";
 import { suiteTest } from "./support/gate";
 import { Machines } from "./support/machines";
@@ -169,9 +169,9 @@ test("it stops at a host that does not come back, continues there, and the web a
     );
     return `${(Math.max(...gaps) / 1000).toFixed(1)} s`;
   };
-  await reportFigures(
+  reportFigures(
     "Patching",
-    `Measured by \`npm run test:lab -- --record 4-patch\` on ${machine()}.
+    `Measured by \`npm run test:lab -- 4-patch\` on ${machine()}.
 
 ${hosts.length} hosts got a few small packages and rebooted, while a web app was requested twice a second. The time includes more than a
 minute for which the first host stayed off. Containers boot faster than physical machines.

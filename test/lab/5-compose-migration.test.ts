@@ -1,6 +1,6 @@
 /**
  * Follows docs/migrating-from-compose.md on a machine that is the old one and the new one, and goes back again. The test
- * creates this twin, and removes it. Its figures go to docs/benchmarks.md. Not proved here: Docker itself. podman runs the
+ * creates this twin, and removes it. It prints figures for docs/benchmarks.md. Not proved here: Docker itself. podman runs the
  * old containers, and apt gets empty packages with the names and conflicts of Docker's.
  */
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { machine, reportFigures } from "./support/figures";
+import { machine, reportFigures } from "../../bench/figures";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { projectRoot, stackPaths } from "../../lab/paths";
 import { suiteTest } from "./support/gate";
@@ -235,9 +235,9 @@ test("a copy into the running release asks first, and holds it still", long, asy
   const begin = Date.now();
   expect(await croft("done", ...copy, "--yes")).toMatch(/is stopped[^]*Copied[^]*starts again/);
   await expectWebApp(newPage, "early", "late");
-  await reportFigures(
+  reportFigures(
     "Migrating from Docker Compose",
-    `Measured by \`npm run test:lab -- --record 5-compose-migration\` on ${machine()}.
+    `Measured by \`npm run test:lab -- 5-compose-migration\` on ${machine()}.
 
 A web app with a MariaDB of ${figures.size}, on one host. Downloads come from the lab's mirror.
 

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { machine, reportFigures } from "./support/figures";
+import { machine, reportFigures } from "../../bench/figures";
 import { traffic } from "../../bench/traffic";
 import { twinNetwork } from "../../lab/twin/plan";
 import { alertServices, botToken } from "../support/alert-services";
@@ -245,9 +245,9 @@ test("logs add no round trip to a preview", async () => {
   rmSync(folder, { recursive: true });
   expect(trips).toEqual(["solo", "watch"].map((host) => ({ host, connections: 1, roundTrips: 1 })));
   const upload = "^/lib/systemd/systemd-journal-upload";
-  await reportFigures(
+  reportFigures(
     "Logs",
-    `Measured by \`npm run test:lab -- --record 5-logs-and-metrics\` on ${machine()}.
+    `Measured by \`npm run test:lab -- 5-logs-and-metrics\` on ${machine()}.
 
 The site has one node and a monitoring host, and has run for about ten minutes; one pod writes a line each second. A preview takes
 one round trip to each host, as without logs. The proportional set size includes the pages of binaries and journal files, which

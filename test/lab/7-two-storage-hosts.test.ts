@@ -1,11 +1,11 @@
 /**
  * Two storage hosts and a rented server: a site with one monitor gets three, and then each host loses its power in turn while
- * files are written. The test creates this twin, and removes it. Its figures go to docs/benchmarks.md, so run it without a lab.
+ * files are written. The test creates this twin, and removes it. It prints figures for docs/benchmarks.md, so run it without a lab.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { machine, reportFigures } from "./support/figures";
+import { machine, reportFigures } from "../../bench/figures";
 import { addressesIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { startWriting } from "./support/writing";
@@ -138,9 +138,9 @@ test(
       await writing.checkOn(reader);
       rows.push(`| ${gone} | ${files} | ${longestSeconds.toFixed(1)} s |`);
     }
-    await reportFigures(
+    reportFigures(
       "Two storage hosts",
-      `Measured by \`npm run test:lab -- --record 7-two-storage-hosts\` on ${machine()}.
+      `Measured by \`npm run test:lab -- 7-two-storage-hosts\` on ${machine()}.
 
 The hosts a8 and i7 have the disks, and edge has the third monitor, with a latency of 12 ms each way. Each host loses power once,
 without a shutdown, and starts again. Meanwhile a storage host writes files of 64 KiB one after another. The longest wait is

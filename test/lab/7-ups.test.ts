@@ -1,13 +1,13 @@
 /**
  * Power outages, reported by NUT's dummy-ups, on a site whose database runs on a control plane and has its files on another
- * host's Ceph. The test creates this twin, and removes it. Each test continues where the one before has ended, and the figures go
- * to docs/benchmarks.md. Not proved here: that a real UPS cuts and restores its output, and that firmware then starts the machines.
+ * host's Ceph. The test creates this twin, and removes it. Each test continues where the one before has ended, and the last prints figures
+ * for docs/benchmarks.md. Not proved here: that a real UPS cuts and restores its output, and that firmware then starts the machines.
  * The test does both.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { machine, reportFigures } from "./support/figures";
+import { machine, reportFigures } from "../../bench/figures";
 import type { Report } from "../../commands/status/report";
 import { upsDashboard } from "../../components/monitoring/ups";
 import { guestbook } from "./support/applications";
@@ -288,9 +288,9 @@ suiteTest("somebody else's NUT server shuts the site down at low battery", long,
   await site.on("spare", `${reports("OL")}; sleep 5; systemctl restart nut-server`);
   await recovers("low battery at another NUT server", [began, one!], "one", "store", "watch");
 
-  await reportFigures(
+  reportFigures(
     "Power outages",
-    `Measured by \`npm run test:lab -- --record 7-ups\` on ${machine()}.
+    `Measured by \`npm run test:lab -- 7-ups\` on ${machine()}.
 
 One host has Kubernetes with a web app and MariaDB, one has Ceph with the database's files, and one has the monitoring. A fourth is
 dead in the first outage, and is the NUT server in the second. The shutdown lasts from NUT's signal until the last host is off, and

@@ -2,14 +2,14 @@
  * Ceph is upgraded by an edit of the inventory alone: the preview shows the steps, files are written all the while, and the
  * run that upgrades is killed half-way. It begins with the version of Debian 13, since the lab builds Ceph from Debian's
  * packages. Run this by itself, without a lab or on one that is up on that version. The lab stays upgraded.
- * Its figures go to docs/benchmarks.md.
+ * It prints figures for docs/benchmarks.md.
  */
 import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { machine, reportFigures } from "./support/figures";
+import { machine, reportFigures } from "../../bench/figures";
 import { expectLockedCeph } from "./support/ceph-images";
 import { nodes } from "./support/served";
 import { eventually, LabSite } from "./support/site";
@@ -113,9 +113,9 @@ test("Ceph goes on when the run that upgrades it is killed, and the next run fol
   await expectLockedCeph(site);
 
   await writing.checkOn("node3");
-  await reportFigures(
+  reportFigures(
     "Upgrading Ceph",
-    `Measured by \`npm run test:lab -- --record 9-ceph-upgrade\` on ${machine()}.
+    `Measured by \`npm run test:lab -- 9-ceph-upgrade\` on ${machine()}.
 
 From ${old} to ${today} on ${nodes.length} hosts, while files of 64 KiB were written one after another. The run was killed half-way and started again; the time covers both.
 

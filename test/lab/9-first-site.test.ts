@@ -7,9 +7,9 @@ import { X509Certificate } from "node:crypto";
 import { appendFileSync, readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { machine, reportFigures } from "../../bench/figures";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { withBrowser } from "./support/browser";
-import { machine, reportFigures } from "./support/figures";
 import { suiteTest } from "./support/gate";
 import { type Answer, asInstalled, NewUser, password } from "./support/new-user";
 import { addressIn, inventoryOf, kubernetes } from "./support/own-site";
@@ -205,9 +205,9 @@ du -smxc / /var 2>/dev/null | tail -n 1 | cut -f 1`;
     expect(disk).toBeLessThan(16_000);
     rows.push(`| ${what} | ${memory} | ${disk} |`);
   }
-  await reportFigures(
+  reportFigures(
     "A first site",
-    `Measured by \`npm run test:lab -- --record 9-first-site\` on ${machine()}.
+    `Measured by \`npm run test:lab -- 9-first-site\` on ${machine()}.
 
 The two hosts of [Your first site](first-site.md) at its end. Memory is the proportional set size of all processes, and disk is \`du\`. The hosts
 are containers with the lab's images, so neither includes a kernel.

@@ -2,12 +2,12 @@
  * A site on old versions is taken to those of new sites, and then to the next minor version of Kubernetes, by edits of its
  * inventory alone. Each preview shows the steps, and the web app is loaded twice a second all the while. Run this by itself,
  * without a lab or on one with the old versions, and take the lab down afterwards: Kubernetes cannot be downgraded. Each step
- * writes its figures to docs/benchmarks.md. Not proved here: an interrupted upgrade.
+ * prints figures for docs/benchmarks.md. Not proved here: an interrupted upgrade.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { clusterImagesOf } from "../../artifacts/versions";
-import { machine, reportFigures } from "./support/figures";
+import { machine, reportFigures } from "../../bench/figures";
 import { nodes } from "./support/served";
 import { LabSite } from "./support/site";
 
@@ -65,9 +65,9 @@ test.each([
     const { seconds, gap, lost, loads, away, cordoned } = await watched(() => site.up());
     const summary = `${step}: ${seconds.toFixed(0)} s, longest gap ${gap.toFixed(1)} s, ${lost} of ${loads} loads lost, pods away for ${away.toFixed(1)} s`;
     process.stderr.write(`${summary}\n`);
-    await reportFigures(
+    reportFigures(
       `Upgrading Kubernetes to ${step}`,
-      `Measured by \`npm run test:lab -- --record 9-kubernetes-upgrade\` on ${machine()}.
+      `Measured by \`npm run test:lab -- 9-kubernetes-upgrade\` on ${machine()}.
 
 From ${describeVersions(from)} to ${describeVersions(to)}, with three control planes that also run the pods. The web app was requested twice a second.
 

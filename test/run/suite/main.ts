@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { stderrProgress } from "../../../lab/progress";
 import { isLocked, withFileLock } from "../../../lab/toolchain/file-lock";
@@ -16,7 +16,6 @@ const options = {
   failed: flag,
   gate: flag,
   keep: flag,
-  record: flag,
   report: flag,
   project: { type: "string" },
 } as const;
@@ -36,7 +35,6 @@ async function main(args: string[]): Promise<boolean> {
   const isStale = (result: Result) =>
     values.again || (values.failed && !result.passed) || !counts(result, run);
   const printTable = () => console.log(renderTable(names, readResults(resultsFile)));
-  if (values.record) process.env["CROFT_TEST_BENCHMARKS"] = resolve("docs/benchmarks.md");
   if (!values.report) {
     mkdirSync(suiteFolder, { recursive: true });
     const lock = join(suiteFolder, "lock");
