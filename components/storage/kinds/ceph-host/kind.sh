@@ -29,13 +29,12 @@ receive_admin_files() {
   put 0600 "$keyring"
 }
 
+has_admin_files() { [ -s "$keyring" ] && [ -s "$conf" ]; }
+
+# The orchestrator distributes it once in each of its rounds, and a round on slow hosts takes minutes.
 await_admin_key() {
-  i=0
-  until [ -s /etc/ceph/ceph.client.admin.keyring ] && [ -s /etc/ceph/ceph.conf ]; do
-    i=$((i + 1))
-    if [ "$i" -gt 90 ]; then echo "the orchestrator did not deliver the admin key" >&2; exit 1; fi
-    sleep 1
-  done
+  name_admin_files
+  await 600 "Ceph's orchestrator to deliver the admin key" has_admin_files
 }
 
 # `with_units FUNCTION`: calls it with the units that start Ceph at boot: each daemon that the orchestrator has placed

@@ -77,7 +77,7 @@ async function awaitAdminFiles(
   { access, labels }: CephHostInputs,
 ): Promise<void> {
   if (!labels.includes("_admin")) return;
-  await session.run(access, { text: AWAIT_ADMIN_KEY }, { timeoutSeconds: 120 });
+  await session.run(access, { text: AWAIT_ADMIN_KEY }, { timeoutSeconds: 660 });
 }
 
 export const kind: Kind<CephHostInputs> = {
