@@ -172,11 +172,12 @@ export const hostTamperings: readonly Tampering[] = [
     proof: { command: "systemctl is-active chrony", prints: "active" },
   },
   {
+    // Not chrony: on a storage host, cephadm's periodic `check-host` enables that again.
     title: "a service disabled",
     host: "node1",
-    command: "systemctl --quiet disable chrony 2>/dev/null",
-    rows: [row("croft:host:Service", "node1", "enablement")],
-    proof: { command: "systemctl is-enabled chrony 2>/dev/null", prints: "enabled" },
+    command: "systemctl --quiet disable containerd",
+    rows: [row("croft:host:Service", "kubernetes-node1-containerd", "enablement")],
+    proof: { command: "systemctl is-enabled containerd", prints: "enabled" },
   },
   {
     title: "a service that nothing asks for at boot",
