@@ -77,6 +77,8 @@ kubernetes:
   address: 192.168.10.10
   version: v1.36.8
   containerd: 2.3.8
+  # Encrypted Secrets, an audit log, no profiling, and strict file modes.
+  hardened: true
   # Releases do not wait for each other, unless they say `after`. This many are installed at a time.
   parallelReleases: 8
   podNetwork: 10.244.0.0/16

@@ -47,6 +47,8 @@ mesh:
 kubernetes:
   version: v1.36.8
   containerd: 2.3.8
+  # Encrypted Secrets, an audit log, no profiling, and strict file modes.
+  hardened: true
   # Releases do not wait for each other. Installing only a few at a time keeps the boards responsive.
   parallelReleases: 4
   podNetwork: 10.244.0.0/16

@@ -116,6 +116,8 @@ mesh:
 kubernetes:
   version: v${versions.kubernetes}
   containerd: ${containerd}
+  # Encrypted Secrets, an audit log, no profiling, and strict file modes.
+  hardened: true
   # Releases do not wait for each other, unless they say \`after\`. This many are installed at a time.
   parallelReleases: ${parallelReleases(machines)}
 `,

@@ -50,6 +50,8 @@ start_cluster() {
   await_pod etcd serves
   own_server
   await_pod kube-apiserver serves
+  # The snapshot has an older configuration for joins, perhaps without the encryption key. The next run uploads the present one.
+  touch "$own/reconfiguring"
 }
 
 restart_watchers() {

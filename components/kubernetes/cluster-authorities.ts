@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import { authorityLifetime, leafLifetime, warnOfExpiry } from "./certificate-lifetimes";
+import { renderApiServerFiles } from "./hardening";
 import type { Authorities } from "./live/node/files";
 
 /** kubeadm's names for them. @see kubernetes.io, "PKI certificates and requirements" */
@@ -46,16 +47,18 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
     // The other two CAs were created with it, and expire with it.
     warnOfExpiry("the cluster", ca.resource, [this.administrator]);
     this.files = pulumi.secret(
-      pulumi.all({
-        "ca.crt": ca.certPem,
-        "ca.key": ca.key,
-        "etcd/ca.crt": etcd.certPem,
-        "etcd/ca.key": etcd.key,
-        "front-proxy-ca.crt": frontProxy.certPem,
-        "front-proxy-ca.key": frontProxy.key,
-        "sa.key": serviceAccount.privateKeyPem,
-        "sa.pub": serviceAccount.publicKeyPem,
-      }),
+      pulumi
+        .all({
+          "ca.crt": ca.certPem,
+          "ca.key": ca.key,
+          "etcd/ca.crt": etcd.certPem,
+          "etcd/ca.key": etcd.key,
+          "front-proxy-ca.crt": frontProxy.certPem,
+          "front-proxy-ca.key": frontProxy.key,
+          "sa.key": serviceAccount.privateKeyPem,
+          "sa.pub": serviceAccount.publicKeyPem,
+        })
+        .apply((files) => ({ ...files, ...renderApiServerFiles(files["ca.key"]!) })),
     );
     this.registerOutputs({ authority: this.authority });
   }

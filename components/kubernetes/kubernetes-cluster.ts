@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import type { Site } from "../../inventory/site";
 import { ControlPlane } from "./kinds/control-plane/resource";
+import { EncryptedSecrets } from "./kinds/encrypted-secrets/resource";
 import { Addon } from "./kinds/kubernetes-addon/resource";
 import { Cluster } from "./kinds/kubernetes-cluster/resource";
 import { Worker } from "./kinds/worker/resource";
@@ -28,7 +29,7 @@ import {
 import { renderCni, renderFlannel } from "./render-flannel";
 import { renderKubeadm } from "./render-kubeadm";
 import { renderKubeconfig } from "./render-kubeconfig";
-import { renderKubeletUnit } from "./render-kubelet";
+import { renderKubeletOptions, renderKubeletUnit } from "./render-kubelet";
 
 export interface KubernetesClusterArgs {
   /** A site with a `kubernetes` section. */
@@ -48,7 +49,7 @@ export interface KubernetesClusterArgs {
  * A kubeadm cluster on the site's control planes and workers.
  *
  * Creates: the certificate authorities; a NodeRuntime per host; the Cluster, initialised once; the ControlPlanes, one after
- * another; flannel; the Workers, all at once.
+ * another; flannel; the Workers, all at once; on a hardened cluster, EncryptedSecrets.
  *
  * Delete removes the workers, then the control planes one after another; the cluster ceases to exist with the last one.
  */
@@ -104,6 +105,8 @@ export class KubernetesCluster extends pulumi.ComponentResource {
       version: plan.version,
       unit: renderKubeletUnit(node, stopSeconds),
       reservedMiB: node.reservedMiB,
+      kubeletConfig: renderKubeletOptions(plan),
+      ...(plan.hardened && { strictModes: true as const }),
       network: renderCni(),
       labels: node.labels,
       taints: node.taints,
@@ -123,6 +126,9 @@ export class KubernetesCluster extends pulumi.ComponentResource {
           access: hosts[node.name]!.access,
           unit: renderKubeletUnit(node, stopSeconds),
           configuration: renderKubeadm(plan, node),
+          ...(Object.keys(plan.apiServerArgs).length > 0 && {
+            initialConfiguration: renderKubeadm({ ...plan, apiServerArgs: {} }, node),
+          }),
         })),
         version: plan.version,
         authority: authorities.authority,
@@ -158,6 +164,12 @@ export class KubernetesCluster extends pulumi.ComponentResource {
           { parent: this, dependsOn: [before, ...prerequisitesOf(node)] },
         ),
       );
+    }
+
+    if (plan.hardened) {
+      // Any API server that does not encrypt yet would store a Secret in plain text again.
+      const options = { parent: this, dependsOn: controlPlanes };
+      new EncryptedSecrets(name, { cluster: plan.name, members }, options);
     }
 
     const flannel = this.flannel(name, plan, args, members);

@@ -12,6 +12,7 @@ import { planForwarding } from "../dns/servers";
 import { interfaceOf, meshMtu } from "../mesh/plan";
 import { dataStopSeconds } from "./live/pods/stopping";
 import { renderCorefile } from "./corefile";
+import type { Flags } from "./hardening";
 import { reservedMemoryMiB } from "./reserved-memory";
 import { apiBalancers, apiName } from "../api-endpoint";
 
@@ -38,6 +39,10 @@ export interface ClusterPlan {
   readonly serviceNetwork: string;
   /** CoreDNS's configuration; "" for kubeadm's own. */
   readonly corefile: string;
+  readonly hardened: boolean;
+  /** The owner's options. */
+  readonly apiServerArgs: Flags;
+  readonly kubeletConfig: Readonly<Record<string, unknown>>;
   /** How many hosts the two CoreDNS replicas are spread over. */
   readonly dnsHosts: number;
   /** Names and addresses in the API's certificate besides those of the control plane it belongs to, sorted. */
@@ -73,6 +78,9 @@ export function planCluster(site: Site): ClusterPlan | undefined {
     podNetwork: kubernetes.podNetwork,
     serviceNetwork: kubernetes.serviceNetwork,
     corefile: kubernetes.corefile || (forwarding ? renderCorefile(forwarding) : ""),
+    hardened: kubernetes.hardened ?? false,
+    apiServerArgs: kubernetes.apiServerArgs ?? {},
+    kubeletConfig: kubernetes.kubeletConfig ?? {},
     dnsHosts: Math.min(2, [...controlPlanes, ...workers].filter(takesDns).length),
     certificateNames: planCertificateNames(site),
     interfaceName: interfaceOf(site.mesh.carriers[0]!),

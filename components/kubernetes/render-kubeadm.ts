@@ -1,6 +1,7 @@
 import { stringify } from "yaml";
 import { ownEtcdOf } from "../../artifacts/versions";
 import { apiPort } from "../../inventory/api-port";
+import { apiServerFlags, auditVolume, type Flags, noProfiling } from "./hardening";
 import { validityDays } from "./live/node/certificates";
 import type { ClusterPlan, NodePlan } from "./plan";
 import { evictionMiB } from "./reserved-memory";
@@ -20,7 +21,7 @@ const etcdTiming = { "heartbeat-interval": "500", "election-timeout": "5000" } a
  */
 export function renderKubeadm(plan: ClusterPlan, node: NodePlan): string {
   return [initialisation(node), cluster(plan), kubelet, kubeProxy(plan)]
-    .map((document) => stringify(document, { lineWidth: 0 }))
+    .map((document) => stringify(document, { lineWidth: 0, compat: "yaml-1.1" }))
     .join("---\n");
 }
 
@@ -41,6 +42,7 @@ function initialisation(node: NodePlan) {
 }
 
 function cluster(plan: ClusterPlan) {
+  const { hardened } = plan;
   const imageTag = ownEtcdOf(plan.version);
   return {
     apiVersion: "kubeadm.k8s.io/v1beta4",
@@ -56,14 +58,29 @@ function cluster(plan: ClusterPlan) {
       podSubnet: plan.podNetwork,
       serviceSubnet: plan.serviceNetwork,
     },
-    apiServer: { certSANs: plan.certificateNames },
+    apiServer: {
+      certSANs: plan.certificateNames,
+      extraArgs: extraArgs({ ...apiServerFlags(hardened), ...plan.apiServerArgs }),
+      ...(hardened && { extraVolumes: [auditVolume] }),
+    },
+    ...(hardened && {
+      controllerManager: { extraArgs: extraArgs(noProfiling) },
+      scheduler: { extraArgs: extraArgs(noProfiling) },
+    }),
     etcd: {
       local: {
         ...(imageTag === undefined ? {} : { imageTag }),
-        extraArgs: Object.entries(etcdTiming).map(([name, value]) => ({ name, value })),
+        extraArgs: extraArgs(etcdTiming),
       },
     },
   };
+}
+
+/** Sorted, so that the order in the inventory does not matter. */
+function extraArgs(flags: Flags) {
+  return Object.keys(flags)
+    .sort()
+    .map((name) => ({ name, value: flags[name] }));
 }
 
 /** With less free disk space, the kubelet evicts pods. */

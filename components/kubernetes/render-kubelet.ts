@@ -1,10 +1,9 @@
 import { stringify } from "yaml";
 import { shellFile } from "../../provider/shell-file";
 import { sha256 } from "../../provider/text";
-import type { NodePlan } from "./plan";
+import { kubeletDropIns } from "./live/node/node-files";
+import type { ClusterPlan, NodePlan } from "./plan";
 import { podResolvConf, podResolverScript, podResolverTriggers } from "./render-pod-resolver";
-
-const dropInFolder = "/etc/croft/kubelet.conf.d";
 
 const raiseLimitScript = "/usr/local/lib/croft/raise-limit.sh";
 
@@ -21,19 +20,29 @@ const marginSeconds = 10;
 
 const shutdownSeconds = (stopSeconds: number) => stopSeconds + marginSeconds + criticalPodsSeconds;
 
+const header = { apiVersion: "kubelet.config.k8s.io/v1beta1", kind: "KubeletConfiguration" };
+
 /**
  * Settings that override kubeadm's. They are a drop-in because kubeadm rewrites the main file only when a node joins or upgrades.
  * @see kubernetes.io, "Node Shutdowns" and "Set Kubelet Parameters Via A Configuration File"
  */
 function renderDropIn(stopSeconds: number, reservedMiB: number): string {
   return stringify({
-    apiVersion: "kubelet.config.k8s.io/v1beta1",
-    kind: "KubeletConfiguration",
+    ...header,
     shutdownGracePeriod: `${shutdownSeconds(stopSeconds)}s`,
     shutdownGracePeriodCriticalPods: `${criticalPodsSeconds}s`,
     resolvConf: podResolvConf,
     systemReserved: { memory: `${reservedMiB}Mi` },
   });
+}
+
+/** The drop-in with the owner's options; "" if there are none. The kubelet parses YAML 1.1, in which `on` is a boolean. */
+export function renderKubeletOptions({ kubeletConfig }: ClusterPlan): string {
+  if (Object.keys(kubeletConfig).length === 0) return "";
+  return stringify(
+    { ...header, ...kubeletConfig },
+    { version: "1.1", lineWidth: 0, sortMapEntries: true },
+  );
 }
 
 /**
@@ -46,7 +55,7 @@ export function renderKubeletFiles(
   reservedMiB: number,
 ): Record<string, string> {
   return {
-    [`${dropInFolder}/50-croft.conf`]: renderDropIn(stopSeconds, reservedMiB),
+    [`${kubeletDropIns}/50-croft.conf`]: renderDropIn(stopSeconds, reservedMiB),
     // The last name in alphabetical order wins. unattended-upgrades-logind-maxdelay.conf sets 30 seconds and beats the kubelet's
     // own 99-kubelet.conf, after which the kubelet disables graceful node shutdown. The kubelet makes logind reload this.
     "/etc/systemd/logind.conf.d/zz-croft-kubelet.conf": `[Login]\nInhibitDelayMaxSec=${shutdownSeconds(stopSeconds)}\n`,
@@ -74,9 +83,9 @@ Wants=network-online.target systemd-logind.service ${podResolverTriggers.join(" 
 After=network-online.target containerd.service systemd-logind.service
 
 [Service]
-# Restarts the kubelet when ${dropInFolder} changes: ${sha256(renderDropIn(stopSeconds, reservedMiB)).slice(0, 16)}
+# Restarts the kubelet when ${kubeletDropIns} changes: ${sha256(renderDropIn(stopSeconds, reservedMiB)).slice(0, 16)}
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
-Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml --config-dir=${dropInFolder}"
+Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml --config-dir=${kubeletDropIns}"
 EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
 ExecStartPre=/bin/sh ${podResolverScript}
 ${raiseLimits.join("\n")}

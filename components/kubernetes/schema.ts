@@ -6,6 +6,7 @@ import { shown } from "../../inventory/one-line";
 import { network, text, version } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { corefile } from "./corefile";
+import { optionFields } from "./options-schema";
 
 export interface Kubernetes {
   /** "v1.36.2" */
@@ -24,6 +25,12 @@ export interface Kubernetes {
   readonly networkPolicies?: true;
   /** How many releases are installed at a time. @default absent: each waits for the one before it */
   readonly parallelReleases?: number;
+  /** @default absent: kubeadm's defaults */
+  readonly hardened?: true;
+  /** By name, without the dashes. @default absent: none */
+  readonly apiServerArgs?: Readonly<Record<string, string>>;
+  /** Fields of a KubeletConfiguration. @default absent: none */
+  readonly kubeletConfig?: Readonly<Record<string, unknown>>;
   /** CoreDNS's configuration. @default "" kubeadm's own */
   readonly corefile: string;
 }
@@ -110,7 +117,7 @@ const schema = z
       .boolean()
       .optional()
       .describe(
-        "Whether to enforce NetworkPolicies, and to [isolate the releases from images](network-policies.md) from each " +
+        "Experimental. Whether to enforce NetworkPolicies, and to [isolate the releases from images](network-policies.md) from each " +
           "other and the public ones from the home network.",
       )
       .meta({ default: false, examples: [true] }),
@@ -125,10 +132,11 @@ const schema = z
           "it, each release waits for the one before it.",
       )
       .meta({ examples: [4] }),
+    ...optionFields,
     corefile: corefile
       .optional()
       .describe(
-        "A complete CoreDNS Corefile that replaces kubeadm's. CoreDNS's `reload` plugin applies it within a minute.",
+        "A complete CoreDNS Corefile that replaces kubeadm's. CoreDNS's `reload` plugin applies it within two minutes.",
       ),
   })
   .describe(
@@ -148,6 +156,13 @@ export const kubernetesSection = section(
       ...(kubernetes.metricsServer && { metricsServer: true }),
       ...(kubernetes.networkPolicies && { networkPolicies: true }),
       ...(kubernetes.parallelReleases && { parallelReleases: kubernetes.parallelReleases }),
+      ...(kubernetes.hardened && { hardened: true }),
+      ...(kubernetes.apiServerArgs && {
+        apiServerArgs: Object.fromEntries(
+          Object.entries(kubernetes.apiServerArgs).map(([name, value]) => [name, String(value)]),
+        ),
+      }),
+      ...(kubernetes.kubeletConfig && { kubeletConfig: kubernetes.kubeletConfig }),
       corefile: kubernetes.corefile ?? "",
     },
 );

@@ -22,6 +22,10 @@ export interface NodeInputs {
   readonly unit: string;
   /** Memory that the kubelet reserves for the system, for the warning of a full node. */
   readonly reservedMiB: number;
+  /** The kubelet's drop-in with the owner's options; "" for none. */
+  readonly kubeletConfig: string;
+  /** Only root may read the kubelet's unit and configuration. @default absent: everybody may, as kubeadm has it */
+  readonly strictModes?: true;
   /** Configuration of the pod network (CNI); a read returns the host's own once flannel has come up. */
   readonly network: string;
   /** Managed labels; others are left alone. */
@@ -58,6 +62,8 @@ export const nodeOnChange = {
   version: "update",
   unit: "update",
   reservedMiB: "silent",
+  kubeletConfig: "update",
+  strictModes: "update",
   network: "update",
   labels: "update",
   taints: "update",

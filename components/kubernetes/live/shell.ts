@@ -3,7 +3,14 @@ import { shellScripts } from "../../../provider/shell-file";
 import { kubeletCertificate } from "./node/certificates";
 import { cniFile, subnetFile } from "./network/cni";
 import { kubeconfigs } from "./node/kubeconfig-files";
-import { kubeletFiles, manifests, rootOwnedFolders, rootOwnedPaths } from "./node/node-files";
+import {
+  kubeletFiles,
+  kubeletOptionsFile,
+  manifests,
+  rootOwnedFolders,
+  rootOwnedPaths,
+  strictFiles,
+} from "./node/node-files";
 import { binaryFolders, binaries } from "./node/binaries";
 
 /** Constants of the shell functions in this folder, for every script that includes some. */
@@ -13,11 +20,13 @@ export const nodeConstants = {
   KUBECONFIGS: kubeconfigs,
   KUBELET_CERTIFICATE: kubeletCertificate,
   KUBELET_FILES: kubeletFiles,
+  KUBELET_OPTIONS_FILE: kubeletOptionsFile,
   MANIFESTS: manifests,
   PROGRAMS: binaries,
   PROGRAM_FOLDERS: binaryFolders,
   ROOT_OWNED_FOLDERS: rootOwnedFolders,
   ROOT_OWNED_PATHS: rootOwnedPaths,
+  STRICT_FILES: strictFiles,
   SUBNET_FILE: subnetFile,
 };
 

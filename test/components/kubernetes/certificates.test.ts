@@ -6,10 +6,8 @@ import { X509Certificate } from "node:crypto";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { kind as controlPlane } from "../../../components/kubernetes/kinds/control-plane/kind";
-import {
-  reconfigure,
-  restoreAuthorities,
-} from "../../../components/kubernetes/kinds/control-plane/repairing";
+import { uploadConfiguration } from "../../../components/kubernetes/kinds/control-plane/configuring";
+import { restoreAuthorities } from "../../../components/kubernetes/kinds/control-plane/repairing";
 import { renewCertificates } from "../../../components/kubernetes/kinds/control-plane/renewing";
 import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
 import {
@@ -241,7 +239,7 @@ test("if kubeadm cannot renew a certificate, the old one and its key stay", asyn
     { kubeadm: "echo no luck; exit 1" },
     { ...pki, "own/member": "digest" },
   );
-  await expect(reconfigure(host, inputs)).rejects.toThrow("no luck");
+  await expect(uploadConfiguration(host, inputs)).rejects.toThrow("no luck");
   for (const [path, text] of Object.entries(pki)) expect(host.text(path)).toBe(text);
 });
 

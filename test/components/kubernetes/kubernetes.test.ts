@@ -80,8 +80,11 @@ test("certificate authorities are secret, and no plain input has a private key",
   expect(cluster.secrets).toEqual(["authorities"]);
   expect(member.secrets).toEqual(["authorities"]);
   expect(Object.keys(member.inputs["authorities"] as object).sort()).toEqual([
+    "audit-policy.yaml",
     "ca.crt",
     "ca.key",
+    "decrypting.conf",
+    "encrypting.conf",
     "etcd/ca.crt",
     "etcd/ca.key",
     "front-proxy-ca.crt",

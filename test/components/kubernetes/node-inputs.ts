@@ -22,6 +22,7 @@ export const nodeInputs: NodeInputs = {
   version: "v1.36.2",
   reservedMiB: 384,
   unit: "unit",
+  kubeletConfig: "",
   network: "network",
   labels: {},
   taints: [],

@@ -86,6 +86,7 @@ export class StandInHost implements Session {
         .replaceAll("/usr/local/lib/systemd", `${this.folder}/local`)
         .replaceAll("/usr/local/lib/croft", `${this.folder}/croft`)
         .replaceAll("/usr/local/bin/", `${this.folder}/bin/`)
+        .replaceAll("/etc/croft/kubelet.conf.d", `${this.folder}/kubelet/conf.d`)
         .replaceAll("/etc/croft/mesh", `${this.folder}/mesh`)
         .replaceAll("/root/.ssh", `${this.folder}/ssh`)
         .replaceAll("/etc/haproxy", `${this.folder}/haproxy`)

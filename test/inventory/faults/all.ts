@@ -3,6 +3,7 @@ import { cases as addresses } from "./addresses";
 import { cases as artifacts } from "./artifacts";
 import { cases as backups } from "./backups";
 import { cases as builds } from "./builds";
+import { cases as clusterOptions } from "./cluster-options";
 import { cases as containers } from "./containers";
 import { cases as corefile } from "./corefile";
 import { cases as dns } from "./dns";
@@ -55,6 +56,7 @@ export const subjects = [
   roles,
   labelsAndTaints,
   corefile,
+  clusterOptions,
   dns,
   storage,
   filesystem,

@@ -52,6 +52,8 @@ neverContacted:
 # The owner's own text, in which Croft cannot tell an address. Only the firewall applies.
 freeText:
   - kubernetes.corefile
+  - kubernetes.apiServerArgs.*
+  - kubernetes.kubeletConfig.*
   - releases.*.build.args.*
   - releases.*.entrypoint
   - releases.*.command

@@ -25,7 +25,7 @@ const table: Record<Needs, { gate: string; rest: string }> = {
   },
   cluster: {
     gate: `3-worker-join-leave 4-hazards 5-backups 5-dns 5-image-releases 5-ports 5-virtual-ip 5-wildcard-certificate
-      8-certificate-renewal`,
+      8-certificate-renewal 8-cluster-options`,
     rest: "2-tampering-cluster 4-lost-cluster-state 5-acme 5-home-assistant 5-kafka 5-web",
   },
   small: { gate: "7-firewall", rest: "6-32-bit-userland 6-interruptions 6-killed-engine" },
@@ -33,7 +33,7 @@ const table: Record<Needs, { gate: string; rest: string }> = {
     gate: `0-twin-isolation 4-maas 5-application-upgrades 5-backup-copy 5-builder 5-builds 5-chart-life
       5-compose-migration 5-container-fields 5-dockerfiles 5-hung-applications 5-large-volumes 5-memory-and-old-state
       5-data-guards 5-library-and-jobs 5-local-volumes 5-logs-and-metrics 5-operation-pairs 5-release-backups
-      5-scripts 7-access 7-foreign-ingress 7-mesh-migration 9-first-site`,
+      5-scripts 7-access 7-foreign-ingress 7-mesh-migration 8-hardening 9-first-site`,
     rest: `1-application-life 2-host-kinds 5-docker-migration 5-parallel-releases 5-routes-and-clients 5-single-node
       5-slow-images 6-lockout 6-transient-units 7-ipv6-mesh 8-expired-certificates 9-fresh-machines
       9-released-builds 9-released-rollback 9-ubuntu-userland`,

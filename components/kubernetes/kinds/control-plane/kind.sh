@@ -69,26 +69,6 @@ recreate_kubeconfigs() {
   rm -f $TRANSIENT_CONFIG_FILE
 }
 
-# Leaves out etcd's manifest: it lists the members at the time of its creation, which no configuration records. The file
-# `reconfiguring` stays until all is done, so that the next preview shows a run that was killed in between.
-reconfigure_servers() {
-  on_node
-  touch "$own/reconfiguring"
-  receive_files
-  regenerate "$etc/pki/apiserver.crt $etc/pki/apiserver.key" kubeadm_step init phase certs apiserver --config "$own/kubeadm.yaml"
-  kubeadm_step init phase control-plane all --config "$own/kubeadm.yaml"
-  cp "$etc"/manifests/kube-*.yaml "$own/manifests/"
-  kubeadm_step init phase upload-config all --config "$own/kubeadm.yaml"
-  kubeadm_step upgrade node phase kubelet-config
-  keep_kubelet
-  systemctl restart kubelet.service
-}
-
-end_reconfiguring() {
-  on_node
-  rm -f "$own/reconfiguring"
-}
-
 # Moves the files in from outside the directory: the kubelet must never see half a manifest, or two of them. A manifest
 # whose saved copy is missing is accepted as it is, as on a node that has lost its entire membership record.
 restore_manifests() {

@@ -3,6 +3,7 @@ import { fullNodeWarnings } from "../../live/node/memory";
 import { nodeOnChange, settled } from "../../live/inputs";
 import { joinCluster, joinFaults } from "../../live/membership/joining";
 import { leaveCluster } from "../../live/membership/leaving";
+import { applyStrictModes, configureKubelet } from "../../live/node/kubelet-options";
 import { nodeOutputs, nodeWarnings } from "../../live/node/node-read";
 import {
   restrictPermissions,
@@ -17,7 +18,8 @@ import { linkBinaries, upgradeControlPlane } from "../../live/upgrade/upgrading"
 import { Slots } from "../../../../provider/ssh/slots";
 import { gate, mayPause, gateAfterRepair } from "./gate";
 import { liveControlPlane, postponedRenewal, probeControlPlane, serverOf } from "./reading";
-import { reconfigure, restoreAuthorities, restoreKubeconfigs, restoreManifests } from "./repairing";
+import { encryptionFaults, replaceManifests, uploadConfiguration } from "./configuring";
+import { restoreAuthorities, restoreKubeconfigs, restoreManifests } from "./repairing";
 import { renewCertificates } from "./renewing";
 import type { ControlPlaneInputs } from "./resource";
 
@@ -26,6 +28,7 @@ const departures = new Slots(1);
 
 export const kind: Kind<ControlPlaneInputs> = {
   type: "croft:kubernetes:ControlPlane",
+  optional: ["strictModes"],
   onChange: {
     ...nodeOnChange,
     configuration: "update",
@@ -45,6 +48,7 @@ export const kind: Kind<ControlPlaneInputs> = {
   refuse: async (reader, declared, live) => [
     ...upgradeFaults(live?.version, declared.version, minorSteps.controlPlane),
     ...(await joinFaults(reader, declared, "a control plane", live)),
+    ...(await encryptionFaults(reader, declared, live)),
   ],
 
   warn: fullNodeWarnings,
@@ -64,8 +68,9 @@ export const kind: Kind<ControlPlaneInputs> = {
     await joinCluster(session, inputs, inputs);
     await gate(session, inputs);
     const joined = await probeControlPlane(session, inputs);
+    const live = liveControlPlane(inputs, joined);
     // A join takes the validity from the cluster's configuration, which this run may not have updated yet.
-    if (liveControlPlane(inputs, joined)?.certificates !== settled.certificates) {
+    if (live?.certificates !== settled.certificates) {
       await renewCertificates(session, inputs);
       await gate(session, inputs);
     }
@@ -73,7 +78,14 @@ export const kind: Kind<ControlPlaneInputs> = {
     // are not upgraded yet.
     const server = joined.facts["server_version"] || inputs.version;
     if (server !== inputs.version) await upgrade(session, inputs);
+    // The same holds for the flags. `kubeadm init` has had none of the owner's, so that a bad one can be undone here.
+    if ((await replaceManifests(session, inputs)) || live?.configuration !== inputs.configuration) {
+      await uploadConfiguration(session, inputs);
+      await gate(session, inputs);
+    }
+    if (live?.kubeletConfig !== inputs.kubeletConfig) await configureKubelet(session, inputs);
     await settleNode(session, inputs.access, inputs);
+    await applyStrictModes(session, inputs);
     return nodeOutputs(await probeControlPlane(session, inputs));
   },
 
@@ -84,6 +96,7 @@ export const kind: Kind<ControlPlaneInputs> = {
       changed.includes("authorities") && (await restoreAuthorities(session, news));
     // Before anything that stops a pod: only a running kubelet, with all four manifests, starts it again.
     if (changed.includes("kubeletFiles")) await restoreKubeletFiles(session, news);
+    if (changed.includes("kubeletConfig")) await configureKubelet(session, news);
     if (changed.includes("kubelet")) await restartKubelet(session, news);
     if (changed.includes("manifests")) await restoreManifests(session, news);
     // Before anything that queries an API server, which may not be able to serve without these.
@@ -93,8 +106,9 @@ export const kind: Kind<ControlPlaneInputs> = {
     if (changed.includes("version")) await upgrade(session, news);
     else if (changed.includes("programs")) await linkBinaries(session, news);
     if (changed.includes("configuration")) {
+      await replaceManifests(session, news);
       await gateAfterRepair(session, news);
-      await reconfigure(session, news);
+      await uploadConfiguration(session, news);
     }
     if (changed.includes("unit") || changed.includes("membership"))
       await restartKubelet(session, news);
@@ -103,6 +117,7 @@ export const kind: Kind<ControlPlaneInputs> = {
       if (changed.includes("membership")) await restoreNetwork(session, news, serverOf(news), 60);
       await settleNode(session, news.access, news, olds.labels);
     }
+    await applyStrictModes(session, news);
     return nodeOutputs(await probeControlPlane(session, news));
   },
 

@@ -1,10 +1,7 @@
 import type { Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { joinConfiguration } from "../../live/addons/addon-objects";
-import { recordAddons } from "../../live/addons/addons";
 import {
   fileLines,
-  kubeadmFile,
   transientConfigFile,
   transientConfigLines,
   sentAuthorities,
@@ -23,8 +20,6 @@ const script = shellScripts(__dirname, "kind.sh", {
 });
 const receive = { text: script("receive_authorities") };
 const recreate = { text: script("recreate_kubeconfigs") };
-const regenerate = { text: script("reconfigure_servers") };
-const unmark = { text: script("end_reconfiguring") };
 const restore = { text: script("restore_manifests") };
 
 /** Restores the certificate authorities. @returns whether servers run with the wrong ones, and must be restarted */
@@ -45,15 +40,6 @@ export async function restoreKubeconfigs(session: Session, inputs: ControlPlaneI
   const names = files.filter((file) => file !== kubeletConf).join(" ");
   const options = { stdin: transientConfigLines(inputs.configuration) };
   if (names !== "") await session.run(inputs.access, { ...recreate, vars: { names } }, options);
-}
-
-/** Recreates the certificate, the static pods and the kubelet's configuration, and uploads the configuration for later joins. */
-export async function reconfigure(session: Session, inputs: ControlPlaneInputs) {
-  await session.run(inputs.access, regenerate, {
-    stdin: fileLines([kubeadmFile(inputs.configuration)]),
-  });
-  await recordAddons(session, inputs.access, joinConfiguration);
-  await session.run(inputs.access, unmark);
 }
 
 /** Restores the static pod manifests from the copies taken when kubeadm created them. */

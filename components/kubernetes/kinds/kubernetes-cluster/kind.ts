@@ -77,12 +77,12 @@ export const kind: Kind<ClusterInputs> = {
       return;
     }
     const begun = answers.find(({ facts }) => facts["running"] !== undefined) ?? answers[0]!;
-    const { access, unit, configuration } = begun.candidate;
+    const { access, unit, configuration, initialConfiguration = configuration } = begun.candidate;
     session.progress(`on ${access.host}`);
     await session.run(
       access,
       { ...initialise, vars: { version: inputs.version, unit, digest: own } },
-      { timeoutSeconds: 600, stdin: initialFiles(inputs, configuration) },
+      { timeoutSeconds: 600, stdin: initialFiles(inputs, initialConfiguration) },
     );
     await recordAddons(session, access);
     await settleAddons(session, inputs);

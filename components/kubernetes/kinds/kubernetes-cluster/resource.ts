@@ -10,6 +10,8 @@ export interface Candidate {
   readonly unit: string;
   /** kubeadm's configuration with this host as the first one. */
   readonly configuration: string;
+  /** The same without the owner's flags, if there are any: `kubeadm init` could not undo a bad one. */
+  readonly initialConfiguration?: string;
 }
 
 export interface ClusterInputs {

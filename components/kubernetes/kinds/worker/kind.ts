@@ -4,6 +4,7 @@ import { fullNodeWarnings } from "../../live/node/memory";
 import { joinCluster, joinFaults } from "../../live/membership/joining";
 import { leaveCluster } from "../../live/membership/leaving";
 import { memberFact, readyControlPlane } from "../../live/membership/members";
+import { applyStrictModes, configureKubelet } from "../../live/node/kubelet-options";
 import { liveNode, nodeOutputs, nodeWarnings, READ_NODE } from "../../live/node/node-read";
 import {
   awaitNode,
@@ -17,11 +18,16 @@ import {
 import { settleNode } from "../../live/membership/settling";
 import { minorSteps, upgradeFaults } from "../../live/upgrade/validate";
 import { linkBinaries, upgradeWorker } from "../../live/upgrade/upgrading";
+import { Turns } from "../../live/upgrade/turns";
 import { renewCertificate } from "./renewing";
 import type { WorkerInputs } from "./resource";
 
+/** The engine updates all workers at once, but a new option must fail on no more than one. */
+const optionTurns = new Turns();
+
 export const kind: Kind<WorkerInputs> = {
   type: "croft:kubernetes:Worker",
+  optional: ["strictModes"],
   onChange: nodeOnChange,
 
   id: ({ cluster, node }) => `${cluster}/${node}`,
@@ -49,7 +55,9 @@ export const kind: Kind<WorkerInputs> = {
 
   async create(session, inputs) {
     await joinCluster(session, inputs);
+    if (inputs.kubeletConfig !== "") await configureKubelet(session, inputs);
     await settle(session, inputs);
+    await applyStrictModes(session, inputs);
     return nodeOutputs(await probeWorker(session, inputs));
   },
 
@@ -58,6 +66,10 @@ export const kind: Kind<WorkerInputs> = {
     if (changed.includes("permissions")) await restrictPermissions(session, news);
     // Before anything that stops a pod: only a running kubelet starts it again.
     if (changed.includes("kubeletFiles")) await restoreKubeletFiles(session, news);
+    if (changed.includes("kubeletConfig")) {
+      session.progress("waiting for its turn");
+      await optionTurns.take(news.cluster, () => configureKubelet(session, news));
+    }
     if (changed.includes("kubelet")) await restartKubelet(session, news);
     if (changed.includes("certificates")) await renewCertificate(session, news);
     if (changed.includes("network")) await restoreNetwork(session, news, news.endpoint);
@@ -69,6 +81,7 @@ export const kind: Kind<WorkerInputs> = {
     // A recreated Node object has different pod CIDRs.
     if (changed.includes("membership")) await restoreNetwork(session, news, news.endpoint, 60);
     await settle(session, news, olds.labels);
+    await applyStrictModes(session, news);
     return nodeOutputs(await probeWorker(session, news));
   },
 

@@ -132,7 +132,7 @@ cleanup_node() {
     # Removes only the rules of the cluster's own chains.
     $tables-save | grep -v -e KUBE- -e FLANNEL- -e CNI- -e 'flanneld' | $tables-restore || true
   done
-  for path in "$etc" /var/lib/etcd /var/lib/kubelet /run/flannel /var/lib/cni $CNI_FILE "$own"; do
+  for path in "$etc" /var/lib/etcd /var/lib/kubelet /run/flannel /var/lib/cni $CNI_FILE $KUBELET_OPTIONS_FILE "$own"; do
     # A folder that is a mount point cannot be deleted; it is enough that it is empty.
     rm -rf --one-file-system "$path" || [ -z "$(ls -A "$path")" ]
   done

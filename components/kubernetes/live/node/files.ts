@@ -14,7 +14,17 @@ export function fileLines(files: readonly SentFile[]): string {
   return `${lines.join("")}\n`;
 }
 
-/** The CAs and the service account key, by path below /etc/kubernetes/pki. */
+export const pkiFolder = "/etc/kubernetes/pki";
+
+/** The API server's encryption configurations, below that folder. Both decrypt Secrets, but only one encrypts them. */
+export const encryptionFiles = {
+  decrypting: "decrypting.conf",
+  encrypting: "encrypting.conf",
+} as const;
+
+export const auditPolicyFile = "audit-policy.yaml";
+
+/** The CAs, the service account key and those three files, by path below that folder. */
 export type Authorities = Readonly<Record<string, string>>;
 
 /** The files that Pulumi creates; kubeadm creates the rest from them. */
@@ -27,13 +37,15 @@ export const authorityFiles = [
   "front-proxy-ca.key",
   "sa.key",
   "sa.pub",
+  ...Object.values(encryptionFiles),
+  auditPolicyFile,
 ] as const;
 
 /** Only root may read the keys. */
 export function sentAuthorities(authorities: Authorities): SentFile[] {
   return Object.entries(authorities).map(([path, content]) => ({
-    path: `/etc/kubernetes/pki/${path}`,
-    mode: path.endsWith(".key") ? "600" : "644",
+    path: `${pkiFolder}/${path}`,
+    mode: /\.(key|conf)$/.test(path) ? "600" : "644",
     content,
   }));
 }

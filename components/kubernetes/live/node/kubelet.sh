@@ -90,9 +90,9 @@ restart_kubelet() {
   await 30 "the kubelet" kubelet_settled 2>/dev/null || :
 }
 
-kubelet_settled() {
-  ! systemctl -q is-active kubelet.service || curl -sf --max-time 2 http://localhost:10248/healthz >/dev/null
-}
+kubelet_settled() { ! systemctl -q is-active kubelet.service || kubelet_healthy; }
+
+kubelet_healthy() { curl -sf --max-time 2 http://localhost:10248/healthz >/dev/null; }
 
 # The kubelet records the resources allocated to its pods in checkpoint files, and does not start if it cannot read one.
 # This moves aside the file that its last log lines name. Pods keep running.

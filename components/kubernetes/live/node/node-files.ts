@@ -21,6 +21,14 @@ export const manifests = staticPods.map((name) => `${name}.yaml`);
  */
 export const kubeletFiles = ["config.yaml", "kubeadm-flags.env"] as const;
 
+/** The kubelet reads every file in this folder, in alphabetical order, and the last value of a field counts. */
+export const kubeletDropIns = "/etc/croft/kubelet.conf.d";
+
+export const kubeletOptionsFile = `${kubeletDropIns}/60-inventory.conf`;
+
+/** On a hardened node, only root may read these: checks 4.1.1 and 4.1.9 of the CIS Kubernetes Benchmark 1.12. */
+export const strictFiles = ["/etc/systemd/system/kubelet.service", "/var/lib/kubelet/config.yaml"];
+
 /** "as made", or what is wrong: "config.yaml was edited, /etc/kubernetes/manifests/evil.yaml is undeclared". */
 export function kubeletFilesStatus(facts: Answer["facts"]): string {
   const foreign = rows(facts["foreign_pods"]).map((path) => `${path} is undeclared`);
@@ -46,7 +54,7 @@ export const rootOwnedFolders = [
   "/etc/kubernetes/manifests",
 ];
 
-/** "root's alone", or the files whose permissions are too wide. @param fact of `read_permissions` */
-export function permissionsStatus(fact = ""): string {
-  return fact.trim() === "" ? settled.permissions : fact.trim().split("\n").sort().join(", ");
+/** "root's alone", or the files whose permissions are too wide. @param facts of `read_permissions` */
+export function permissionsStatus(...facts: readonly (string | undefined)[]): string {
+  return [...new Set(facts.flatMap(rows))].sort().join(", ") || settled.permissions;
 }

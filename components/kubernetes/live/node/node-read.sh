@@ -36,9 +36,11 @@ too_open() {
   find $ROOT_OWNED_FOLDERS -maxdepth 0 \( ! -user root -o -perm /022 \) "$@" 2>/dev/null || :
 }
 
-# Fact `permissions`: one "/etc/kubernetes/pki/ca.key 0644 root:root" per line, nothing if no file is too open.
+# Fact `permissions`: one "/etc/kubernetes/pki/ca.key 0644 root:root" per line, nothing if no file is too open. Fact
+# `readable`: the same for the files that only a hardened node restricts.
 read_permissions() {
   fact permissions "$(too_open -printf '%p %#m %u:%g\n')"
+  fact readable "$(find $STRICT_FILES -maxdepth 0 -perm /177 -printf '%p %#m %u:%g\n' 2>/dev/null || :)"
 }
 
 # The part of a read that all nodes share; `server` is "host:port" of the API that the node uses.
@@ -48,6 +50,7 @@ read_node() {
   read_kubelet_service
   read_programs
   read_kubelet_files
+  [ ! -f $KUBELET_OPTIONS_FILE ] || factf kubelet_options <$KUBELET_OPTIONS_FILE
   read_kubeconfigs
   read_cni
   read_permissions

@@ -127,9 +127,13 @@ export function liveNode<I extends NodeInputs>(
       answer.facts["network"] ??
       declared.network,
     kubelet: answer.facts["kubelet"] ?? "",
+    kubeletConfig: answer.facts["kubelet_options"] ?? "",
     kubeletFiles: kubeletFilesStatus(answer.facts),
     kubeconfigs: kubeconfigStatus(kubeconfigFaults(answer, declared, own)),
-    permissions: permissionsStatus(answer.facts["permissions"]),
+    permissions: permissionsStatus(
+      answer.facts["permissions"],
+      declared.strictModes && answer.facts["readable"],
+    ),
     programs: binaryStatus(answer.facts["programs"] ?? "", versionsIn(declared.version)[0]),
     certificates: certificateStatus(expiriesOf(answer, authorities, declared.node)),
     ...(node === undefined

@@ -1,0 +1,72 @@
+import { z } from "zod";
+import { quoted } from "../../inventory/one-line";
+
+/** Croft, the load balancers or kubeadm's probes depend on these, also where a server would start with another value. */
+const reservedFlags = new Set(
+  `advertise-address anonymous-auth bind-address client-ca-file encryption-provider-config etcd-cafile etcd-certfile
+   etcd-keyfile etcd-prefix etcd-servers etcd-servers-overrides secure-port service-account-key-file
+   service-account-signing-key-file service-cluster-ip-range tls-cert-file tls-private-key-file`.split(
+    /\s+/,
+  ),
+);
+
+/** The same for the kubelet. */
+const reservedFields = new Set(
+  `apiVersion cgroupDriver containerRuntimeEndpoint healthzBindAddress healthzPort kind port resolvConf rotateCertificates
+   shutdownGracePeriod shutdownGracePeriodCriticalPods staticPodPath`.split(/\s+/),
+);
+
+const reserved = "Croft depends on its own value of this option; remove it";
+
+function flagReason(name: string, value: unknown): string | undefined {
+  if (/^--[a-z][a-z0-9-]*$/.test(name)) return `write it without the dashes: ${name.slice(2)}`;
+  if (!/^[a-z][a-z0-9-]*$/.test(name))
+    return `${quoted(name)} is not the name of a flag; write one like oidc-client-id`;
+  if (reservedFlags.has(name)) return reserved;
+  return /\p{Cc}/u.test(String(value))
+    ? "has a line break; write the value on one line"
+    : undefined;
+}
+
+function fieldReason(name: string): string | undefined {
+  if (/^[a-z][A-Za-z0-9]*$/.test(name)) return reservedFields.has(name) ? reserved : undefined;
+  return `${quoted(name)} is not a field of a KubeletConfiguration; write one like maxPods, and not the name of a flag`;
+}
+
+const eachEntry =
+  (reason: (name: string, value: unknown) => string | undefined) =>
+  (entries: Readonly<Record<string, unknown>>, context: z.RefinementCtx) => {
+    for (const [name, value] of Object.entries(entries)) {
+      const message = reason(name, value);
+      if (message !== undefined) context.addIssue({ code: "custom", path: [name], message });
+    }
+  };
+
+/** The fields of the section `kubernetes` that configure its servers. */
+export const optionFields = {
+  hardened: z
+    .boolean()
+    .optional()
+    .describe(
+      "Whether to [harden the cluster](security.md#hardening): encrypted Secrets, an audit log, no profiling, and strict " +
+        "file modes.",
+    )
+    .meta({ default: false, examples: [true] }),
+  apiServerArgs: z
+    .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
+    .superRefine(eachEntry(flagReason))
+    .optional()
+    .describe(
+      "More flags of the API server, without their dashes. They are [rolled out](operating.md#options-of-the-api-server-and-the-kubelet) " +
+        "one node at a time, and undone if the first server does not start with them.",
+    )
+    .meta({ examples: [{ "oidc-issuer-url": "https://id.example.org", "oidc-client-id": "k8s" }] }),
+  kubeletConfig: z
+    .record(z.string(), z.unknown())
+    .superRefine(eachEntry(fieldReason))
+    .optional()
+    .describe(
+      "Fields of the KubeletConfiguration of all nodes. They are rolled out like `apiServerArgs`.",
+    )
+    .meta({ examples: [{ maxPods: 200 }] }),
+};
