@@ -28,7 +28,7 @@ function policyFindings(draft: Draft): Finding[] {
       path,
       isWritten &&
         isOff &&
-        "has no effect, since no release is isolated; add `networkPolicies: true` to `kubernetes`, or remove this",
+        "has no effect, since no release is isolated; add `networkPolicies: true` to `kubernetes` (experimental), or remove this",
     );
   });
 }

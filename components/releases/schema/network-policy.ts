@@ -47,6 +47,6 @@ export type NetworkPolicyConfig = Readonly<z.infer<typeof networkPolicy>>;
 export const networkPolicyField = networkPolicy
   .optional()
   .describe(
-    "Exceptions to the [isolation](network-policies.md) of a release from images, on a site with " +
+    "Exceptions to the [isolation](network-policies.md) of a release from images, on a site with the experimental " +
       "`kubernetes.networkPolicies`.",
   );

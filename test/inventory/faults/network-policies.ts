@@ -85,7 +85,7 @@ export const cases = faultCases("network policies", [
     text: site(blog("networkPolicy: { from: [db] }"), ""),
     faults: [],
     warnings: [
-      "site.yaml:19:5 releases.blog.networkPolicy: has no effect, since no release is isolated; add `networkPolicies: true` to `kubernetes`, or remove this",
+      "site.yaml:19:5 releases.blog.networkPolicy: has no effect, since no release is isolated; add `networkPolicies: true` to `kubernetes` (experimental), or remove this",
     ],
   },
   {
