@@ -123,7 +123,7 @@ test.each([
 /** The step of each script, by what it calls. */
 const acts = (session: FakeSession) =>
   session.ran.map(({ host, script }) => {
-    const act = /kubeadm_step upgrade node| drain_node\n|use_programs kubelet|kubectl apply/.exec(
+    const act = /kubeadm_step upgrade node| drain_node\n|use_programs kubelet|kubectl apply|init phase control-plane/.exec(
       script.text,
     );
     return `${host}: ${act?.[0].trim()}`;
@@ -188,11 +188,13 @@ test.each([
   ["the declared version", "v1.36.2", 0],
 ])("a control plane that joins with %s ends with the declared one", async (_, version, steps) => {
   const { node3 } = running(others);
-  const session = new FakeSession({ node3: { ...node3!, server_version: version } });
+  const facts = { ...node3!, server_version: version, configuration: "configuration" };
+  const session = new FakeSession({ node3: facts });
   const joining = controlPlane.create(session, controlPlaneInputs).catch(() => undefined);
   await (steps === 0 ? joining : begun(session, joining, steps));
-  expect(acts(session)).toHaveLength(steps);
-  expect(acts(session)[0]).toBe(steps === 0 ? undefined : "node3: kubeadm_step upgrade node");
+  // Without an upgrade, it only gets the declared manifests.
+  expect(acts(session)).toHaveLength(steps || 1);
+  expect(acts(session)[0]).toBe(`node3: ${steps ? "kubeadm_step upgrade node" : "init phase control-plane"}`);
 });
 
 // Broken by: recording the addons only if all has gone well. The next run would then first revert those of the new

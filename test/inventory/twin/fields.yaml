@@ -111,6 +111,7 @@ noOutsideAddress:
   - kubernetes.containerd
   - kubernetes.podNetwork
   - kubernetes.serviceNetwork
+  - kubernetes.hardened
   - kubernetes.metricsServer
   - kubernetes.networkPolicies
   - storage.version
