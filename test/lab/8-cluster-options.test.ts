@@ -46,11 +46,15 @@ test("a flag that the API server does not know is undone on the first node", () 
     /former one is restored.*kubernetes.apiServerArgs.*unknown flag: --oidc-issuer/,
   ));
 
-test("so is a field that the kubelet does not know", () =>
+test("so is a value that the kubelet rejects", () =>
   expectUndone(
-    { kubeletConfig: { maxPod: 200 } },
-    /former one is restored.*kubernetes.kubeletConfig.*maxPod/,
+    { kubeletConfig: { imageGCHighThresholdPercent: 200 } },
+    /former one is restored.*kubernetes.kubeletConfig.*imageGCHighThresholdPercent/,
   ));
+
+// Broken by: leaving it to the kubelet, which ignores it.
+test("a misspelt field of the kubelet is refused", () =>
+  expectUndone({ kubeletConfig: { maxPod: 200 } }, /kubeletConfig is invalid.*unknown field "maxPod"/));
 
 /** Runs `pulumi up` while a client asks the load balancer for the web app, and for a Secret. */
 async function upWithoutDowntime(): Promise<void> {

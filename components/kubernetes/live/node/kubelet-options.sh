@@ -18,9 +18,21 @@ kubelet_stays_up() {
   await 30 "the kubelet" kubelet_healthy 2>/dev/null
 }
 
+# The kubelet ignores an unknown field in a drop-in, but kubeadm decodes strictly. Without a version, it would look one up online.
+validate_kubelet_options() {
+  scratch
+  printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: %s\n---\n%s\n' \
+    "$(kubeadm version -o short)" "$options" >"$tmp/options.yaml"
+  reason=$(kubeadm config validate --config "$tmp/options.yaml" 2>&1 | sed -n 's/.*error unmarshaling configuration [^}]*}: //p')
+  [ -n "$reason" ] || return 0
+  echo "kubernetes.kubeletConfig is invalid, so no kubelet is changed: $reason. Correct it, and run \`pulumi up\` again." >&2
+  return 1
+}
+
 # If a kubelet that was healthy does not run with `$options`, the former ones are restored. Its pods keep running.
 configure_kubelet() {
   on_node
+  [ -z "$options" ] || validate_kubelet_options
   former=$(cat $KUBELET_OPTIONS_FILE 2>/dev/null || :)
   await 15 "the kubelet" kubelet_healthy 2>/dev/null && was_healthy=yes || was_healthy=no
   progress "restarting the kubelet"
