@@ -54,7 +54,10 @@ test("so is a value that the kubelet rejects", () =>
 
 // Broken by: leaving it to the kubelet, which ignores it.
 test("a misspelt field of the kubelet is refused", () =>
-  expectUndone({ kubeletConfig: { maxPod: 200 } }, /kubeletConfig is invalid.*unknown field "maxPod"/));
+  expectUndone(
+    { kubeletConfig: { maxPod: 200 } },
+    /kubeletConfig is invalid.*unknown field "maxPod"/,
+  ));
 
 /** Runs `pulumi up` while a client asks the load balancer for the web app, and for a Secret. */
 async function upWithoutDowntime(): Promise<void> {

@@ -123,9 +123,10 @@ test.each([
 /** The step of each script, by what it calls. */
 const acts = (session: FakeSession) =>
   session.ran.map(({ host, script }) => {
-    const act = /kubeadm_step upgrade node| drain_node\n|use_programs kubelet|kubectl apply|init phase control-plane/.exec(
-      script.text,
-    );
+    const act =
+      /kubeadm_step upgrade node| drain_node\n|use_programs kubelet|kubectl apply|init phase control-plane/.exec(
+        script.text,
+      );
     return `${host}: ${act?.[0].trim()}`;
   });
 
@@ -194,7 +195,9 @@ test.each([
   await (steps === 0 ? joining : begun(session, joining, steps));
   // Without an upgrade, it only gets the declared manifests.
   expect(acts(session)).toHaveLength(steps || 1);
-  expect(acts(session)[0]).toBe(`node3: ${steps ? "kubeadm_step upgrade node" : "init phase control-plane"}`);
+  expect(acts(session)[0]).toBe(
+    `node3: ${steps ? "kubeadm_step upgrade node" : "init phase control-plane"}`,
+  );
 });
 
 // Broken by: recording the addons only if all has gone well. The next run would then first revert those of the new

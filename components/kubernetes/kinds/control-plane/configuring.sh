@@ -31,7 +31,7 @@ replace_manifests() {
   former=$(latest_api_server) exited='' ready=no
   kubeadm_step init phase control-plane all --config $TRANSIENT_CONFIG_FILE
   rm -f $TRANSIENT_CONFIG_FILE
-  [ -n "$(compare_with_copies "$etc/manifests" "$tmp/former" $(ls "$tmp/former"))" ] || return 0
+  [ -n "$(compare_with_copies "$etc/manifests" "$tmp/former" kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml)" ] || return 0
   if [ "$was_ready" = yes ] && ! cmp -s "$tmp/former/kube-apiserver.yaml" "$etc/manifests/kube-apiserver.yaml"; then
     progress "restarting the API server"
     await 300 "the API server" successor_settled 2>/dev/null || :
