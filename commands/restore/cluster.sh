@@ -51,7 +51,7 @@ start_cluster() {
   own_server
   await_pod kube-apiserver serves
   # The snapshot has an older configuration for joins, perhaps without the encryption key. The next run uploads the present one.
-  touch "$own/reconfiguring"
+  put 600 "$own/reconfiguring" </dev/null
 }
 
 restart_watchers() {

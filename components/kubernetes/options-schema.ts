@@ -19,9 +19,10 @@ const reservedFields = new Set(
 const reserved = "Croft depends on its own value of this option; remove it";
 
 function flagReason(name: string, value: unknown): string | undefined {
-  if (/^--[a-z][a-z0-9-]*$/.test(name)) return `write it without the dashes: ${name.slice(2)}`;
+  if (/^--[a-z][a-z0-9-]*$/.test(name))
+    return `must not begin with dashes; rename it to ${name.slice(2)}`;
   if (!/^[a-z][a-z0-9-]*$/.test(name))
-    return `${quoted(name)} is not the name of a flag; write one like oidc-client-id`;
+    return `${quoted(name)} is not the name of a flag; remove it`;
   if (reservedFlags.has(name)) return reserved;
   return /\p{Cc}/u.test(String(value))
     ? "has a line break; write the value on one line"
@@ -30,7 +31,9 @@ function flagReason(name: string, value: unknown): string | undefined {
 
 function fieldReason(name: string): string | undefined {
   if (/^[a-z][A-Za-z0-9]*$/.test(name)) return reservedFields.has(name) ? reserved : undefined;
-  return `${quoted(name)} is not a field of a KubeletConfiguration; write one like maxPods, and not the name of a flag`;
+  const meant = name.replace(/^-+/, "").replace(/-(.)/g, (_, next: string) => next.toUpperCase());
+  const advice = /^[a-z][A-Za-z0-9]*$/.test(meant) ? `rename it to ${meant}` : "remove it";
+  return `${quoted(name)} is not a field of a KubeletConfiguration; ${advice}`;
 }
 
 const eachEntry =

@@ -97,3 +97,6 @@ export const settledControlPlane = { ...settled, manifests: "as made" } as const
 
 /** The same for the cluster itself. */
 export const settledCluster = { addons: "in place", etcd: "in order" } as const;
+
+/** The same for the Secrets of a hardened cluster. */
+export const allEncrypted = { secrets: "encrypted" } as const;

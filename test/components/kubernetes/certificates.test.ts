@@ -99,7 +99,7 @@ test.each([
 
 test("a control plane that has joined with certificates for one year renews them at once", async () => {
   const session = withDaysLeft(365);
-  await begun(session, controlPlane.create(session, inputs), 1);
+  await controlPlane.create(session, inputs);
   expect(session.ran[0]?.script.text).toContain("renewing certificates");
 });
 

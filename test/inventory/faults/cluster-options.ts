@@ -10,7 +10,7 @@ export const cases = faultCases("options of the API server and the kubelet", [
     title: "a flag with its dashes",
     edits: declared("apiServerArgs: { --event-ttl: 2h }"),
     faults: [
-      'site.yaml:47:20 kubernetes.apiServerArgs["--event-ttl"]: write it without the dashes: event-ttl',
+      "site.yaml:47:20 kubernetes.apiServerArgs.--event-ttl: must not begin with dashes; rename it to event-ttl",
     ],
   },
   {
@@ -31,7 +31,7 @@ export const cases = faultCases("options of the API server and the kubelet", [
     title: "a flag of the kubelet instead of a field",
     edits: declared("kubeletConfig: { max-pods: 200 }"),
     faults: [
-      'site.yaml:47:20 kubernetes.kubeletConfig.max-pods: "max-pods" is not a field of a KubeletConfiguration; write one like maxPods, and not the name of a flag',
+      'site.yaml:47:20 kubernetes.kubeletConfig.max-pods: "max-pods" is not a field of a KubeletConfiguration; rename it to maxPods',
     ],
   },
   {

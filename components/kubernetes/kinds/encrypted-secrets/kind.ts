@@ -1,9 +1,10 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers } from "../../../../provider/silence";
+import { allEncrypted } from "../../live/inputs";
 import { readyControlPlane } from "../../live/membership/members";
 import { nodeConstants } from "../../live/shell";
-import { allEncrypted, type EncryptedSecretsInputs } from "./resource";
+import type { EncryptedSecretsInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh", nodeConstants);
 const read = { text: script("read_secrets") };

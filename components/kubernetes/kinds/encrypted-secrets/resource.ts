@@ -1,5 +1,6 @@
 import type { HostAccess } from "../../../../provider/access";
 import { kindResource } from "../../../../provider/resource";
+import { allEncrypted } from "../../live/inputs";
 
 export interface EncryptedSecretsInputs {
   readonly cluster: string;
@@ -8,8 +9,6 @@ export interface EncryptedSecretsInputs {
   /** Declared "encrypted"; a read reports Secrets that etcd has in plain text, as after the restore of an older snapshot. */
   readonly secrets: string;
 }
-
-export const allEncrypted = { secrets: "encrypted" } as const;
 
 /**
  * An API server encrypts a Secret only when it writes it, so this rewrites those that are older than the setting. Delete leaves
