@@ -76,12 +76,7 @@ function cluster(plan: ClusterPlan) {
   };
 }
 
-/** Sorted, so that the order in the inventory does not matter. */
-function extraArgs(flags: Flags) {
-  return Object.keys(flags)
-    .sort()
-    .map((name) => ({ name, value: flags[name] }));
-}
+const extraArgs = (flags: Flags) => Object.entries(flags).map(([name, value]) => ({ name, value }));
 
 /** With less free disk space, the kubelet evicts pods. */
 export const leastFreeGibibytes = 4;

@@ -158,8 +158,11 @@ export const kubernetesSection = section(
       ...(kubernetes.parallelReleases && { parallelReleases: kubernetes.parallelReleases }),
       ...(kubernetes.hardened && { hardened: true }),
       ...(kubernetes.apiServerArgs && {
+        // Sorted, so that their order in the inventory restarts nothing.
         apiServerArgs: Object.fromEntries(
-          Object.entries(kubernetes.apiServerArgs).map(([name, value]) => [name, String(value)]),
+          Object.entries(kubernetes.apiServerArgs)
+            .map(([name, value]) => [name, String(value)] as const)
+            .sort(([a], [b]) => (a < b ? -1 : 1)),
         ),
       }),
       ...(kubernetes.kubeletConfig && { kubeletConfig: kubernetes.kubeletConfig }),

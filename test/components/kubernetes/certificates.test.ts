@@ -99,8 +99,10 @@ test.each([
 
 test("a control plane that has joined with certificates for one year renews them at once", async () => {
   const session = withDaysLeft(365);
-  await controlPlane.create(session, inputs);
-  expect(session.ran[0]?.script.text).toContain("renewing certificates");
+  const joining = controlPlane.create(session, inputs).catch(() => undefined);
+  await expect.poll(() => session.ran[0]?.script.text).toContain("renewing certificates");
+  session.cancel();
+  await joining;
 });
 
 test("a missing certificate is reported, valid ones are not", () =>

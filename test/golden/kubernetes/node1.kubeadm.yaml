@@ -28,6 +28,9 @@ apiServer:
     - 192.0.2.11
     - 192.0.2.12
     - api.small.internal
+  extraArgs:
+    - name: encryption-provider-config
+      value: /etc/kubernetes/pki/decrypting.conf
 etcd:
   local:
     extraArgs:
