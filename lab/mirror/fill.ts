@@ -97,6 +97,14 @@ export async function ensureWorkerArtifacts(
   await fill(workerRows(processor, stated), [], progress);
 }
 
+/** Adds images that no inventory names to the mirror. */
+export async function ensureImages(
+  rows: readonly ArtifactRow[],
+  progress: Progress,
+): Promise<void> {
+  await fill(rows, [], progress);
+}
+
 function fill(
   rows: readonly ArtifactRow[],
   charts: readonly PublishedChart[],

@@ -17,6 +17,8 @@ export interface GoBinary {
   readonly stamps: Readonly<Record<string, string>>;
   /** The binary needs C on amd64. It is still linked statically, so that it runs on any host. @default false */
   readonly cgo?: boolean;
+  /** The binary is the package's compiled tests. @default false */
+  readonly isTest?: boolean;
   /** "module@version" for the lock file. */
   readonly origin: string;
 }
@@ -68,6 +70,16 @@ function kubernetes(name: string, version: string): GoBinary {
     origin: `k8s.io/kubernetes@v${version}`,
   };
 }
+
+/** The version of Kubernetes whose conformance tests the lab builds. */
+export const conformanceVersion = "1.36.8";
+
+/** A program of Kubernetes' conformance tests. */
+const conformance = (name: string, path: string): GoBinary => ({
+  ...kubernetes(name, conformanceVersion),
+  module: `${modules}/conformance`,
+  packages: [path],
+});
 
 function simple(
   name: string,
@@ -266,6 +278,10 @@ const list: readonly GoBinary[] = [
     "wireguard-go",
     "golang.zx2c4.com/wireguard",
   ),
+  { ...conformance("e2e.test", "k8s.io/kubernetes/test/e2e"), isTest: true },
+  conformance("agnhost", "k8s.io/kubernetes/test/images/agnhost"),
+  conformance("nonewprivs", "k8s.io/kubernetes/test/images/nonewprivs"),
+  conformance("sample-apiserver", "k8s.io/sample-apiserver"),
   {
     name: "visits",
     version: versions.visits,

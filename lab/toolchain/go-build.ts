@@ -20,7 +20,7 @@ export function goBuildArguments(binary: GoBinary, output: string): string[] {
   const stamps = Object.entries(binary.stamps).map(([name, value]) => `-X ${name}=${value}`);
   const link = ["-s", "-w", ...stamps, ...(binary.cgo ? ['-extldflags "-static"'] : [])];
   return [
-    "build",
+    ...(binary.isTest ? ["test", "-c", "-vet=off"] : ["build"]),
     "-mod=readonly",
     "-buildvcs=false",
     "-trimpath",
@@ -103,6 +103,16 @@ async function requireGo({ name, module }: GoBinary): Promise<void> {
       `building ${name} needs Go ${version} or newer; install it from https://go.dev/dl/\n${(error as Error).message}`,
     );
   }
+}
+
+/** Downloads the module that a binary is built from. @returns its folder */
+export async function goSourceFolder({ module, origin }: GoBinary): Promise<string> {
+  const { stdout } = await run(goCommand(), ["mod", "download", "-json", origin], {
+    cwd: join(packageRoot(), module),
+    env: goEnvironment(),
+    timeoutSeconds: buildSeconds,
+  });
+  return (JSON.parse(stdout) as { Dir: string }).Dir;
 }
 
 /** Does nothing if the binary is in the cache. @throws Error if Go is missing or older than its go.mod requires */

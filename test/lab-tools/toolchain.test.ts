@@ -124,12 +124,13 @@ test("the lab can build all that a site on any of its Kubernetes versions needs"
 });
 
 test("what the other host binaries depend on has one version in all, so that it is compiled once", () => {
-  // Pulumi needs later versions, and its language host and the old plugin are years older. MetalLB and metrics-server
-  // have those of Kubernetes. The others in this list are built as their authors pin them.
+  // Pulumi needs later versions, and its language host and the old plugin are years older. MetalLB, metrics-server and
+  // the conformance tests have those of Kubernetes. The others in this list are built as their authors pin them.
   const apart = [
     "pulumi",
     "pulumi-language-nodejs",
     "flannel-cni",
+    "conformance",
     "metallb",
     "metrics-server",
     "miniflux",

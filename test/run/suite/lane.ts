@@ -22,6 +22,7 @@ import type { Lane } from "./run";
 /** Has the results and the logs. */
 export const suiteFolder = ".suite";
 export const resultsFile = join(suiteFolder, "results.json");
+export const suiteLock = join(suiteFolder, "lock");
 
 /** Has the lanes. It is outside the checkout, since some tests install Croft as a package. */
 export const scratchFolder = join(

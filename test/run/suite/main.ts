@@ -1,12 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync } from "node:fs";
-import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { stderrProgress } from "../../../lab/progress";
 import { isLocked, withFileLock } from "../../../lab/toolchain/file-lock";
 import { filesMatching, type SuiteFile, suiteFiles } from "./files";
 import { labsOnMachine } from "./labs";
-import { CheckoutLane, resultsFile, scratchFolder, suiteFolder } from "./lane";
+import { CheckoutLane, resultsFile, scratchFolder, suiteFolder, suiteLock } from "./lane";
 import { counts, readResults, renderTable, type Result, writeResults } from "./results";
 import { runFiles } from "./run";
 
@@ -37,10 +36,9 @@ async function main(args: string[]): Promise<boolean> {
   const printTable = () => console.log(renderTable(names, readResults(resultsFile)));
   if (!values.report) {
     mkdirSync(suiteFolder, { recursive: true });
-    const lock = join(suiteFolder, "lock");
-    if (await isLocked(lock))
+    if (await isLocked(suiteLock))
       throw new Error("the suite is already running in this checkout; --report shows its results");
-    await withFileLock(lock, async () => {
+    await withFileLock(suiteLock, async () => {
       const kept = Object.entries(readResults(resultsFile)).filter(
         ([name, result]) => !(names.includes(name) && isStale(result)),
       );

@@ -1,4 +1,13 @@
-import { chownSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  chownSync,
+  linkSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import type { Progress } from "../../../progress";
 import { cacheEntry } from "../../../toolchain/cache-entry";
@@ -104,7 +113,7 @@ async function pack(tar: string, fill: (tree: string) => Promise<void>): Promise
 }
 
 async function writeFiles(
-  { programs, goBinaries = {}, texts = {}, user }: ApplicationRecipe,
+  { programs, goBinaries = {}, texts = {}, links = {}, setuid = [], user }: ApplicationRecipe,
   tree: string,
   progress: Progress,
 ): Promise<void> {
@@ -120,6 +129,11 @@ async function writeFiles(
   for (const [path, name] of Object.entries(goBinaries)) {
     const { folder } = await ensureGoBinary(goBinary(name), "amd64", progress);
     put(path, readFileSync(join(folder, name)), 0o755);
+  }
+  for (const path of setuid) chmodSync(join(tree, path), 0o4755);
+  for (const [path, target] of Object.entries(links)) {
+    mkdirSync(dirname(join(tree, path)), { recursive: true });
+    symlinkSync(target, join(tree, path));
   }
   for (const { id, folders } of users)
     for (const folder of folders) {

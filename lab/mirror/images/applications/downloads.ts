@@ -1,7 +1,9 @@
-import { mkdirSync, readFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { Upstream } from "../../../../artifacts/upstream";
 import { unpackCondaPackage } from "../../../toolchain/conda-forge";
+import { goBinary } from "../../../toolchain/go-binaries";
+import { goSourceFolder } from "../../../toolchain/go-build";
 import { sha256OfFile } from "../../../toolchain/hash";
 import { run } from "../../../twin/run";
 import type { Downloads } from "./recipe";
@@ -52,5 +54,16 @@ export const condaPackages = (list: string): Downloads => ({
     const lines = readFileSync(file, "utf8").matchAll(/^(\w+) +(\S+) (\S+) (\S+)$/gm);
     for (const [, sha256 = "", name = "", version = "", build = ""] of lines)
       await unpackCondaPackage({ name, version, build, sha256 }, join(tree, "usr/local"));
+  },
+});
+
+/** Files of Kubernetes' test/images, in the image's root. @param list lines of their paths there */
+export const kubernetesTestFiles = (list: string): Downloads => ({
+  origin: "Kubernetes' test/images",
+  list,
+  async fetch(file, tree) {
+    const images = join(await goSourceFolder(goBinary("agnhost")), "test/images");
+    for (const path of readFileSync(file, "utf8").trim().split("\n"))
+      copyFileSync(join(images, path), join(tree, basename(path)));
   },
 });

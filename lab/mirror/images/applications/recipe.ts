@@ -20,6 +20,10 @@ export interface ApplicationRecipe {
   };
   /** Content of further files, by path. @default none */
   readonly texts?: Readonly<Record<string, string>>;
+  /** Maps the path of a symbolic link to its target. @default none */
+  readonly links?: Readonly<Record<string, string>>;
+  /** Paths of the executables that run as root, whoever starts them. @default none */
+  readonly setuid?: readonly string[];
   /** What Debian lacks. @default nothing */
   readonly downloads?: Downloads;
   readonly start: Omit<ImageConfig, "architecture">;

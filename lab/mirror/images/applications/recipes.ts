@@ -5,6 +5,7 @@ import { renderedChartsIn } from "../../../../components/releases/charts/lock";
 import { taggedImage } from "../../../../inventory/image-reference";
 import { goBinary } from "../../../toolchain/go-binaries";
 import { searchPath } from "../layout";
+import { conformanceRecipes } from "./conformance";
 import { condaPackages, jars, wheels } from "./downloads";
 import type { ApplicationRecipe } from "./recipe";
 
@@ -144,7 +145,9 @@ export const applicationRecipes = {
 
 /** @param image a full reference with its tag @returns undefined if the lab cannot build it */
 export const applicationRecipe = (image: string): ApplicationRecipe | undefined =>
-  Object.values(applicationRecipes).find((recipe) => recipe.image === image);
+  [...Object.values(applicationRecipes), ...conformanceRecipes].find(
+    (recipe) => recipe.image === image,
+  );
 
 /**
  * Those of these images that the charts of an inventory render. The catalogue does not know what charts run.
