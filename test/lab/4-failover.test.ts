@@ -159,7 +159,9 @@ test("a running node that is declared offline stays fenced until it is declared 
   await data.site.up();
   expect(await stageOf(data, node)).toBe("");
   expect(await writesAfter(node, ":")).toBe("yes\n");
-  expect(await ceph(node, "auth get client.home | grep caps")).not.toContain("network");
+  // The key must stay in the container, whose output goes to the journal.
+  const caps = "cephadm shell -- sh -c 'ceph auth get client.home | grep caps' 2>/dev/null";
+  expect(await data.site.on(node, caps)).not.toContain("network");
   await expectIntact();
   await data.site.quiet(120);
 });

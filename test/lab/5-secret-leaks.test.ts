@@ -12,6 +12,7 @@ import { found, secretTexts } from "./support/secrets";
 import { LabSite } from "./support/site";
 
 const hosts = ["gate", "node1", "node2", "node3"];
+const adminKeyring = "/etc/ceph/ceph.client.admin.keyring";
 
 let site: LabSite;
 let secrets: string[];
@@ -21,13 +22,16 @@ beforeAll(async () => {
   secrets = secretTexts(JSON.parse(stdout));
   const passphrase = site.environment["PULUMI_CONFIG_PASSPHRASE_FILE"] ?? "";
   secrets.push(readFileSync(passphrase, "utf8").trim());
+  // Ceph has generated this one, so the state does not have it.
+  secrets.push(/key = (\S+)/.exec(await site.on("node1", `cat ${adminKeyring}`))![1]!);
 });
 
-/** Damages files so that their secrets are written again: mesh keys, and certificate authorities' keys. */
+/** Damages files so that their secrets are written again: mesh keys, certificate authorities' keys, and Ceph's admin key. */
 const damage = `
 for file in /etc/wireguard/wg0.conf /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key; do
   if [ -e "$file" ]; then echo '# damaged' >>"$file"; fi
-done`;
+done
+rm -f ${adminKeyring}`;
 
 /** Command lines and environments of all processes, ten times a second until the stop file exists. */
 const watch = `
@@ -79,10 +83,17 @@ test("the state, its backups and its history have none in clear text", () => {
   for (const path of files) expect(found(secrets, readFileSync(path, "utf8")), path).toEqual([]);
 });
 
+// Broken by: cephadm's own modes.
+test("only root can read cephadm's log, which has Ceph's keys", async () => {
+  const read = "setpriv --reuid=65534 --regid=65534 --clear-groups cat /var/log/ceph/cephadm.log";
+  for (const host of ["node1", "node2", "node3"])
+    expect(await site.on(host, `${read} 2>&1 >/dev/null; true`)).toContain("Permission denied");
+});
+
 test("temporary files and logs of the hosts have none", async () => {
   const list = "find /tmp /var/tmp /run/croft* /var/lib/croft -type f -exec cat {} + 2>/dev/null";
   for (const host of hosts) {
-    const text = await site.on(host, `${list}; journalctl -q --no-pager -n 20000 -o cat; true`);
+    const text = await site.on(host, `${list}; journalctl -q --no-pager -o cat; true`);
     expect(found(secrets, text), host).toEqual([]);
   }
 });

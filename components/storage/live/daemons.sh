@@ -15,8 +15,15 @@ folders_gone() {
   for folder in "/var/log/ceph/$fsid" "/var/lib/ceph/$fsid/crash"; do [ -d "$folder" ] || echo "$folder"; done
 }
 
-# Creates them as the orchestrator would.
+# cephadm writes the keys that it generates or deploys to its log, and creates that file for all users to read.
+hide_cephadm_log() { mkdir -p /var/log/ceph && chmod o-rwx /var/log/ceph; }
+cephadm_log_is_public() {
+  [ -e /var/log/ceph/cephadm.log ] && [ -n "$(find -H /var/log/ceph -maxdepth 0 -perm -o+x)" ]
+}
+
+# Creates the missing folders as the orchestrator would.
 make_folders() (
+  hide_cephadm_log
   for folder in $(folders_gone); do
     mkdir -p "$folder" && chmod 0770 "$folder" && chown --reference="/var/lib/ceph/$fsid" "$folder"
   done

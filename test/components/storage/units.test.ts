@@ -102,6 +102,14 @@ test("missing folders that the containers mount are named and created", async ()
   expect(await described(host)).toBe("enabled");
 });
 
+test("a log of cephadm that all users can read is named and hidden", async () => {
+  const host = hostWith({}, { ...files, "ceph-log/cephadm.log": "" });
+  await host.run(access("a"), { text: "chmod 0755 /var/log/ceph" });
+  expect(await described(host)).toMatch(/^all users can read the keys in \S+\/cephadm.log$/);
+  await host.run(access("a"), enabling("F"));
+  expect(await described(host)).toBe("enabled");
+});
+
 // Broken by: assuming that an enabled unit will start. A drop-in may prevent that, or start something else.
 test("drop-ins for one daemon or for all are undeclared, and are removed", async () => {
   const drops = ["ceph-F@osd.0.service.d/own.conf", "ceph-F@.service.d/all.conf"];

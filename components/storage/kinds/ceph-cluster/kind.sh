@@ -8,6 +8,17 @@ survey_host() {
   for osd in /var/lib/ceph/*/osd.*; do if [ -d "$osd" ]; then fact osds yes; break; fi; done
 }
 
+# Runs a command while podman does not write the output of new containers to the journal, since the bootstrap prints its keys
+# in some. Ceph's daemons name their log driver themselves.
+without_journal() (
+  setting=/etc/containers/containers.conf.d/50-croft-bootstrap.conf
+  trap 'rm -f "$setting"' EXIT
+  trap 'exit 143' TERM HUP
+  mkdir -p "${setting%/*}"
+  printf '[containers]\nlog_driver = "k8s-file"\n' >"$setting"
+  "$@"
+)
+
 # The record distinguishes an unfinished bootstrap, which has no data yet and may be cleared, from a real cluster. The
 # orchestrator's SSH is set up afterwards with Croft's own key, so no key is generated here.
 bootstrap_cluster() {
@@ -20,10 +31,11 @@ bootstrap_cluster() {
   fi
   printf %s "$fsid" > "$record"
   printf %s "$settings" > "$work/ceph.conf"
+  hide_cephadm_log
   progress "bootstrapping monitor and manager"
   # By default, cephadm waits only a minute for the manager, and a small or busy host needs longer to load its modules. This
   # script's own timeout still applies.
-  cephadm --retry 300 --image "$image" bootstrap --fsid "$fsid" --mon-ip "$address" --config "$work/ceph.conf" \
+  without_journal cephadm --retry 300 --image "$image" bootstrap --fsid "$fsid" --mon-ip "$address" --config "$work/ceph.conf" \
     --skip-ssh --skip-pull --skip-dashboard --skip-monitoring-stack --skip-firewalld --orphan-initial-daemons >&2
   # New clusters from 20.2.4 and 19.2.6 on refuse the keys that Debian's client and kernels before 7.0 can use. Earlier
   # versions have no such setting.
@@ -44,7 +56,8 @@ bootstrap_cluster() {
 rescue_admin() {
   conf=/etc/ceph/ceph.conf keyring=/etc/ceph/ceph.client.admin.keyring
   [ -d "/var/lib/ceph/$fsid/mon.$host" ] || exit 1
-  ask() { timeout 60 cephadm shell --fsid "$fsid" --name "mon.$host" -- ceph -n mon. -k "/var/lib/ceph/mon/ceph-$host/keyring" "$@"; }
+  # Not `cephadm shell`: podman writes the output of a new container to the journal, and this one has the key.
+  ask() { timeout 60 cephadm enter --fsid "$fsid" --name "mon.$host" -- ceph -n mon. -k "/var/lib/ceph/mon/ceph-$host/keyring" "$@"; }
   progress "restoring ceph.conf and the admin key"
   umask 077
   text=$(ask config generate-minimal-conf 2>/dev/null) || exit 1

@@ -29,6 +29,8 @@ receive_admin_files() {
   put 0600 "$keyring"
 }
 
+prepare_to_join() { hide_cephadm_log; }
+
 has_admin_files() { [ -s "$keyring" ] && [ -s "$conf" ]; }
 
 # The orchestrator distributes it once in each of its rounds, and a round on slow hosts takes minutes.
@@ -79,6 +81,7 @@ read_units() { with_units report_each; }
 report_each() {
   {
     [ $# = 0 ] || for folder in $(folders_gone); do echo "$folder is gone"; done
+    [ $# = 0 ] || ! cephadm_log_is_public || echo "all users can read the keys in /var/log/ceph/cephadm.log"
     for unit in "$@" "ceph-$fsid@.service"; do
       find_drop_ins "$unit"
       for file in $drop_ins; do echo "$file is undeclared"; done

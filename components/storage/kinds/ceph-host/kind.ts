@@ -67,6 +67,7 @@ const deliverKey: CephCommand = {
 
 const script = shellScripts(__dirname, "kind.sh");
 const AWAIT_ADMIN_KEY = script("await_admin_key");
+const PREPARE = script("prepare_to_join");
 
 /**
  * Waits for the files that the label `_admin` distributes: without the key on a second host, losing the first would lock
@@ -137,6 +138,7 @@ export const kind: Kind<CephHostInputs> = {
   async create(session, inputs) {
     const { access, members, address, labels } = inputs;
     await clearFormerDaemons(session, inputs);
+    await session.run(access, { text: PREPARE });
     await ceph(
       session,
       members,

@@ -175,7 +175,7 @@ export const cephClusterTamperings: readonly Tampering[] = [
     rows: [row(cluster, "storage", "serving")],
     alone: "nobody may ask the cluster anything",
     proof: {
-      command: `cephadm shell -- ceph auth get client.admin 2>/dev/null | grep -c 'allow \\*'`,
+      command: `cephadm shell -- sh -c "ceph auth get client.admin | grep -c 'allow \\*'" 2>/dev/null`,
       prints: "4",
     },
   },
