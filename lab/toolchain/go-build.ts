@@ -5,7 +5,7 @@ import { cacheFolder, packageRoot } from "../paths";
 import type { Progress } from "../progress";
 import { run } from "../twin/run";
 import { cacheEntry, knownEntry, type CacheEntry } from "./cache-entry";
-import type { GoBinary } from "./go-binaries";
+import type { GoBinary } from "./go-recipe";
 import { sha256OfTexts } from "./hash";
 import { substitutesOf, withSubstitutes } from "./substitutes";
 

@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Progress } from "../../lab/progress";
-import { conformanceVersion } from "../../lab/toolchain/go-binaries";
+import { conformanceVersion } from "../../lab/toolchain/go-recipe";
 import { run } from "../../lab/twin/run";
 import { inventoryOf, kubernetes } from "../lab/support/own-site";
 import { CheckoutCopy } from "../run/suite/checkout-copy";
