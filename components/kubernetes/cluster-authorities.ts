@@ -3,6 +3,7 @@ import * as tls from "@pulumi/tls";
 import { authorityLifetime, leafLifetime, warnOfExpiry } from "./certificate-lifetimes";
 import { renderApiServerFiles } from "./hardening";
 import type { Authorities } from "./live/node/files";
+import { knownInPreview, type SigningRequest } from "./preview-certificate";
 
 /** kubeadm's names for them. @see kubernetes.io, "PKI certificates and requirements" */
 const commonNames = { ca: "kubernetes", etcd: "etcd-ca", "front-proxy": "front-proxy-ca" } as const;
@@ -43,7 +44,8 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
     this.ca = ca;
     this.authority = ca.certPem;
     this.administrator = this.client(`${name}-administrator`, "croft", administrators);
-    this.superAdministrator = this.client(`${name}-super-administrator`, "croft-super", masters);
+    const own = this.client(`${name}-super-administrator`, "croft-super", masters);
+    this.superAdministrator = { ...own, certificate: knownInPreview(own.certificate, own.request) };
     // The other two CAs were created with it, and expire with it.
     warnOfExpiry("the cluster", ca.resource, [this.administrator]);
     this.files = pulumi.secret(
@@ -96,12 +98,15 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
       },
       { parent: this },
     );
+    const signing = {
+      certRequestPem: request.certRequestPem,
+      caPrivateKeyPem: ca.key,
+      caCertPem: ca.certPem,
+    };
     const certificate = new tls.LocallySignedCert(
       name,
       {
-        certRequestPem: request.certRequestPem,
-        caPrivateKeyPem: ca.key,
-        caCertPem: ca.certPem,
+        ...signing,
         ...leafLifetime,
         allowedUses: ["digital_signature", "key_encipherment", "client_auth"],
       },
@@ -111,6 +116,7 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
       certificate: certificate.certPem,
       key: key.privateKeyPem,
       validityEndTime: certificate.validityEndTime,
+      request: pulumi.output(signing),
     };
   }
 }
@@ -120,6 +126,7 @@ export interface Client {
   readonly certificate: pulumi.Output<string>;
   readonly validityEndTime: pulumi.Output<string>;
   readonly key: pulumi.Output<string>;
+  readonly request: pulumi.Output<SigningRequest>;
 }
 
 interface Authority {

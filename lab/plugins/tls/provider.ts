@@ -1,5 +1,5 @@
 // Must be first: the X.509 library that the other modules import does not load without it.
-import "./reflect";
+import "../../../components/kubernetes/x509-reflect";
 import type { InvokeAnswer, InvokeCall } from "../../../provider/grpc/handlers";
 import type { StandIn, StandInResource } from "../stand-in";
 import { packageVersion } from "../package-version";
