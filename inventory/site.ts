@@ -118,6 +118,18 @@ export function takesDns({ taints }: Pick<Host, "taints">): boolean {
   );
 }
 
+/** Whether a taint keeps pods without a toleration, such as Traefik's, off a node. */
+export function isTainted({ taints }: Pick<Host, "taints">): boolean {
+  return taints.some((taint) => !taint.endsWith(":PreferNoSchedule"));
+}
+
+/** Hosts that the clients of web apps connect to: the load balancers, or else the workers that run Traefik, if any does. */
+export function webEntryHosts(site: Site): readonly Host[] {
+  const workers = withRole(site, "worker");
+  const choices = [withRole(site, "load-balancer"), workers.filter((host) => !isTainted(host))];
+  return choices.find(({ length }) => length > 0) ?? workers;
+}
+
 /** Hosts that mount the CephFS: the nodes of the cluster, or Ceph's own hosts on a site without a cluster. */
 export function mountingHosts<Some extends Pick<Host, "roles">>(
   hosts: readonly Some[],

@@ -1,5 +1,12 @@
 import { parseAddress } from "../../inventory/network";
-import { type Host, type RoamingPeer, type Site, withRole } from "../../inventory/site";
+import {
+  type Host,
+  isTainted,
+  type RoamingPeer,
+  type Site,
+  webEntryHosts,
+  withRole,
+} from "../../inventory/site";
 import { webAppHosts, planWeb } from "../web/plan";
 import { homeAddress, ownDomain, serversAmong } from "./servers";
 
@@ -59,9 +66,7 @@ function webRecords(site: Site): DnsRecord[] {
 
 /** Traefik runs on the workers and serves web apps too, so visitors need no detour through a balancer on the internet. */
 function webHostsAtHome(site: Site): Host[] {
-  const workers = withRole(site, "worker").filter(({ taints }) =>
-    taints.every((taint) => taint.endsWith(":PreferNoSchedule")),
-  );
+  const workers = withRole(site, "worker").filter((host) => !isTainted(host));
   const running = [withRole(site, "load-balancer"), workers].map((hosts) =>
     hosts.filter((host) => host.state === "present" && homeAddress(host) !== undefined),
   );
@@ -83,7 +88,7 @@ export function planPeerDns(site: Site): PeerDnsPlan | undefined {
   if (site.dns === undefined || peers.length === 0) return undefined;
   const domain = ownDomain(site.name, site.domain);
   const inMesh = (hosts: readonly Host[]) => hosts.map(({ meshAddress }) => meshAddress);
-  const proxies = [webHostsAtHome(site), withRole(site, "load-balancer"), withRole(site, "worker")];
+  const proxies = [webHostsAtHome(site), webEntryHosts(site)];
   const addresses = inMesh(proxies.find(({ length }) => length > 0) ?? []);
   return {
     peers,

@@ -1,4 +1,4 @@
-import { type Host, isNode, type Site, withRole } from "../../inventory/site";
+import { type Host, isNode, type Site, webEntryHosts, withRole } from "../../inventory/site";
 import { serversAmong } from "../dns/servers";
 import { proxyHosts } from "../loadbalancer/plan";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
@@ -59,7 +59,7 @@ export function interruptionsOf(site: Site, host: Host): string[] {
     const [workers, balancers] = [withRole(site, "worker"), withRole(site, "load-balancer")];
     if (isOnly(workers)) return "all applications are unavailable: it is the only worker";
     if (isOnly(balancers)) return "all web apps are unavailable: it is the only load balancer";
-    if (!isAmong(host, balancers.length > 0 ? balancers : workers)) return false;
+    if (!isAmong(host, webEntryHosts(site))) return false;
     const failsOver = isAmong(host, virtualIpHostsOf(site)) && !isOnly(virtualIpHostsOf(site));
     return !failsOver && `web apps are unavailable to clients that connect to ${host.address}`;
   };

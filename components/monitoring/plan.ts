@@ -1,5 +1,12 @@
 import { apiPort } from "../../inventory/api-port";
-import { type Host, isNode, type Power, type Site, withRole } from "../../inventory/site";
+import {
+  type Host,
+  isNode,
+  type Power,
+  type Site,
+  webEntryHosts,
+  withRole,
+} from "../../inventory/site";
 import { bracketed } from "../../provider/text";
 import { inMesh, ports } from "../metrics-ports";
 import { exposedPorts, entryHostsOf } from "../ports/exposed-ports";
@@ -84,8 +91,7 @@ export function planProbes(site: Site): readonly Probe[] {
     instance: host.name,
     parameters: { module: "tls", target: inMesh(host, apiPort) },
   }));
-  const balancers = withRole(site, "load-balancer");
-  const proxies = balancers.length > 0 ? balancers : withRole(site, "worker");
+  const proxies = webEntryHosts(site);
   const apps = webAppRoutes(site).flatMap((route) =>
     httpProbes(`${route.host}${route.path ?? ""}`, proxies, (proxy) => ({
       target: `https://${inMesh(proxy, 443)}${probePathOf(route)}`,

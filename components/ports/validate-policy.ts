@@ -1,6 +1,7 @@
 import { stemOf } from "../../inventory/address-range";
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
+import { isTainted } from "../../inventory/site";
 import { podOf } from "../releases/containers/containers";
 import { draftContainers, found } from "../releases/validate/drafts";
 import { announcers } from "../service-addresses/plan";
@@ -66,7 +67,7 @@ function placementFindings(
     return away.some((it) => it.name === host)
       ? [{ reason: `${rule}, and ${host} is not; ${advice}, or remove this` }]
       : [];
-  const open = away.find(({ taints }) => taints.every((it) => it.endsWith(":PreferNoSchedule")));
+  const open = away.find((host) => !isTainted(host));
   if (open === undefined) return [];
   const reason = `${rule}, but the pod may be scheduled on ${open.name}; ${advice}`;
   return [{ reason, warning: true }];

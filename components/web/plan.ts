@@ -1,7 +1,7 @@
 import { artifactFaults, type ArtifactSources } from "../../artifacts/resolve";
 import { startPageImage } from "../../artifacts/versions";
 import { pathText } from "../../inventory/fault";
-import { type Role, type Site, withRole } from "../../inventory/site";
+import { type Role, type Site, webEntryHosts, withRole } from "../../inventory/site";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import type { ComponentFault } from "../refuse";
 import { type ChartRoute, chartRoutes } from "../releases/charts/ingress";
@@ -79,7 +79,7 @@ export interface WebPlan {
   readonly authentication?: Authentication;
   /** The ACME CA that issues the certificates, and where its challenges come in. @default absent: the site's own CA */
   readonly acme?: Acme & {
-    /** Mesh address of the first balancer, or of the first worker on a site without balancers. */
+    /** Mesh address of the first balancer, or of the first worker with Traefik on a site without balancers. */
     readonly through: string;
   };
 }
@@ -89,13 +89,13 @@ export function planWeb(site: Site): WebPlan | undefined {
   const { web } = site;
   if (web === undefined) return undefined;
   const balancers = withRole(site, "load-balancer");
+  const entryHosts = webEntryHosts(site);
   // The first one, even while it is off: switching to another would restart every Traefik.
-  const entryHost = [...balancers, ...withRole(site, "worker")][0]!;
+  const entryHost = entryHosts[0]!;
   const { address } = site.kubernetes ?? {};
-  const role = balancers.length > 0 ? "load-balancer" : "worker";
   const virtualHosts = virtualIpHosts(site.hosts);
   const usesVirtualIp =
-    virtualHosts.length > 0 && virtualHosts.every(({ roles }) => roles.includes(role));
+    virtualHosts.length > 0 && virtualHosts.every((host) => entryHosts.includes(host));
   const { authentication } = web;
   const readsFiles = (web.pages ?? authentication) !== undefined || usesFromHome(site);
   const routes = site.releases.flatMap((release) => routesOf(release, web));

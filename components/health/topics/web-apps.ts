@@ -1,7 +1,7 @@
 import { inMesh } from "../../metrics-ports";
 import { exposedPorts, entryHostsOf } from "../../ports/exposed-ports";
 import { probePathOf, type Route, urlOf, webAppRoutes } from "../../web/plan";
-import { type Host, type Site, withRole } from "../../../inventory/site";
+import { type Host, type Site, webEntryHosts } from "../../../inventory/site";
 import { bracketed, rows } from "../../../provider/text";
 import {
   askedFor,
@@ -44,10 +44,9 @@ function refusalsOf({ from, login }: Route) {
 }
 
 function webAppsOf(site: Site): WebApp[] {
-  const balancers = withRole(site, "load-balancer");
   const named = webAppRoutes(site).map((route): WebApp => ({
     name: urlOf(route),
-    entries: balancers.length > 0 ? balancers : withRole(site, "worker"),
+    entries: webEntryHosts(site),
     url: () => probeUrlOf(route),
     upstream: route.url,
     isRefusal: refusalsOf(route),

@@ -1,4 +1,4 @@
-import { type Host, type Site, withRole } from "../../../inventory/site";
+import { type Host, isTainted, type Site, withRole } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { chartRoutes } from "../charts/ingress";
 import { writablePaths } from "../data/host-folders";
@@ -48,7 +48,7 @@ export const imageNodes = (site: Site): ImageNode[] =>
   withRole(site, "worker").map((host) => ({
     access: accessOf(host),
     architecture: host.architecture,
-    isTainted: host.taints?.some((taint) => !taint.endsWith(":PreferNoSchedule")) ?? false,
+    isTainted: isTainted(host),
   }));
 
 /** The backends of a release's routes that serve plain HTTP. */

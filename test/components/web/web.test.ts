@@ -4,11 +4,13 @@
  */
 import { expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";
+import { webApps } from "../../../components/health/topics/web-apps";
 import { planListeners } from "../../../components/loadbalancer/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
+import { planProbes } from "../../../components/monitoring/plan";
 import { planWeb, serviceFaults, webArtifactFaults } from "../../../components/web/plan";
 import { renderIngress, renderTraefik } from "../../../components/web/render";
-import type { Site } from "../../../inventory/site";
+import { type Site, withRole } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
@@ -52,6 +54,22 @@ test("web apps are behind the first balancer, or the first worker on a site with
     certified,
   });
   expect(planWeb(smallSite())).toBe(undefined);
+});
+
+// Broken by: taking any worker, although Traefik tolerates no taint.
+test.each([
+  ["camera:NoSchedule", false],
+  ["camera:NoExecute", false],
+  ["camera:PreferNoSchedule", true],
+])("clients, probes and status use a worker with the taint %s: %s", (taint, isUsed) => {
+  const [first, ...others] = withoutBalancers.hosts;
+  const tainted = { ...first!, taints: [taint] };
+  const changed = { ...withoutBalancers, hosts: [tainted, ...others] };
+  const [, second] = withRole(changed, "worker");
+  expect(planWeb(changed)!.front).toBe((isUsed ? tainted : second!).address);
+  const targets = planProbes(changed).map(({ parameters }) => parameters["target"]);
+  expect(targets.includes("https://10.9.8.21:443/")).toBe(isUsed);
+  expect(JSON.stringify(webApps.questions(changed, tainted)).includes(page.host)).toBe(isUsed);
 });
 
 test("balancers pass ports 80 and 443 to the workers, with the client's address ahead of the TLS", () => {
