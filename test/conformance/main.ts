@@ -16,6 +16,7 @@ const flag = { type: "boolean" } as const;
 const options = { again: flag, failed: flag, report: flag };
 const resultsFile = join(suiteFolder, "conformance.json");
 const log = join(suiteFolder, "conformance.log");
+let isInterrupted = false;
 
 /** `npm run test:conformance`, which CONTRIBUTING.md describes. @returns whether all selected tests have passed */
 async function main(args: string[]): Promise<boolean> {
@@ -55,7 +56,10 @@ async function runOpen(
   if (open.length === 0) return;
   await ensureImages(conformanceImages, progress);
   // The terminal sends it to the tests too. They end, and then the site is removed.
-  process.once("SIGINT", () => progress("interrupted; the next run continues"));
+  process.once("SIGINT", () => {
+    isInterrupted = true;
+    progress("interrupted; the next run continues");
+  });
   await withSite(progress, (kubeconfig) => {
     progress(`running ${open.length} tests; their log is ${log}`);
     return runInBatches(open, async (batch) => {
@@ -69,7 +73,8 @@ async function runOpen(
 main(process.argv.slice(2)).then(
   (passed) => (process.exitCode = passed ? 0 : 1),
   ({ message }: Error) => {
-    console.error(`test:conformance: ${message}`);
-    process.exitCode = 2;
+    // After an interruption, the error only says that a test has not run.
+    if (!isInterrupted) console.error(`test:conformance: ${message}`);
+    process.exitCode = isInterrupted ? 130 : 2;
   },
 );

@@ -41,9 +41,20 @@ export const conformanceRecipes: readonly ApplicationRecipe[] = [
   agnhost("agnhost:2.66.1", "pause"),
   agnhost("agnhost:2.55", "pause"),
   agnhost("nautilus:1.8", "test-webserver"),
+  {
+    ...agnhost("kitten:1.8", "test-webserver"),
+    downloads: kubernetesTestFiles("kitten-files.txt"),
+  },
   nginx("1.15-4"),
   nginx("1.27-0"),
-  { ...bare, image: `${repository}/busybox:1.37.0-1`, start: { cmd: ["sh"] } },
+  {
+    ...bare,
+    image: `${repository}/busybox:1.37.0-1`,
+    // The shell of Debian's BusyBox drops variables with names such as `data-1`, which tests expect from `sh -c env`.
+    packages: ["bash"],
+    links: { "usr/bin/sh": "bash" },
+    start: { cmd: ["sh"] },
+  },
   { ...networkTools, image: `${repository}/glibc-dns-testing:2.0.0`, start: { cmd: ["bash"] } },
   {
     ...bare,
