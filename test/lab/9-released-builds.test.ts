@@ -6,7 +6,7 @@ import { readContext } from "../../components/builds/live/context";
 import { buildsFolder } from "../../components/builds/live/places";
 import { buildOf } from "../../components/releases/schema/build";
 import { folderWith, writeFiles } from "../support/contexts";
-import { releasedProject, releasedSite, updateCroft } from "./support/released";
+import { releasedProject, releasedSite, takeOver } from "./support/released";
 import { LabSite } from "./support/site";
 import { answerOf, baseImage, toyApp, toyDockerfile, toyInventory } from "./support/toy";
 
@@ -26,6 +26,8 @@ let project: string;
 let site: LabSite;
 let layer: string;
 const answer = () => expect.poll(() => answerOf(site), { timeout: 180_000, interval: 1000 });
+const pods = () =>
+  site.on("one", "kubectl --kubeconfig /etc/kubernetes/admin.conf -n toy get pods -o name");
 
 beforeAll(async () => {
   declare();
@@ -40,12 +42,14 @@ afterAll(async () => {
   rmSync(project, { recursive: true });
 });
 
-test("the takeover installs BuildKit, and builds nothing", async () => {
+test("the takeover installs BuildKit, and neither builds nor restarts the application", async () => {
   await answer().toMatch(/^second /);
   layer = (await answerOf(site)).split(" ")[1]!;
-  updateCroft(project);
-  const steps = (await site.up()).filter(({ name }) => /^builds|toy/.test(name));
-  expect(steps).toMatchObject([{ op: "create", name: "builds-one" }]);
+  const before = await pods();
+  const shown = await takeOver(site, project, "e2896ccf-builds");
+  const ofBuilds = shown.filter(({ name }) => name.startsWith("builds"));
+  expect(ofBuilds).toMatchObject([{ op: "create", name: "builds-one" }]);
+  expect(await pods()).toBe(before);
   await answer().toBe(`second ${layer}`);
   expect(await site.preview()).toEqual([]);
 });

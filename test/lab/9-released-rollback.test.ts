@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { releasesScriptPath, resumeUnit } from "../../components/backups/live/places";
 import { bookOn } from "./support/book";
 import { inventoryOf, kubernetes } from "./support/own-site";
-import { expectUpgradeSteps, releasedProject, releasedSite, updateCroft } from "./support/released";
+import { releasedProject, releasedSite, takeOver } from "./support/released";
 import { eventually, LabSite } from "./support/site";
 import { newImage, oldImage, versionedBook } from "./support/versioned-book";
 
@@ -48,10 +48,7 @@ test("the first `pulumi up` starts a release whose backup by 0.2.0 has died", lo
   await eventually("the stop", 300, isStopped);
   await site.on("one", `systemctl stop ${resumeUnit}; systemctl kill -s KILL dying; true`);
 
-  updateCroft(project);
-  const shown = await site.preview();
-  await expectUpgradeSteps("e2896ccf-stopped", shown);
-  expect(new Set(await site.up())).toEqual(new Set(shown));
+  await takeOver(site, project, "e2896ccf-stopped");
   expect(await rows()).toEqual(["before the upgrade", "after the upgrade"]);
   expect(await site.preview()).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { stringify } from "yaml";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
 import { addressesIn } from "./support/own-site";
-import { expectUpgradeSteps, releasedProject, releasedSite, updateCroft } from "./support/released";
+import { releasedProject, releasedSite, takeOver } from "./support/released";
 import { eventually, LabSite } from "./support/site";
 
 const stack = "released";
@@ -116,10 +116,7 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
     const expectedRows = hasDatabase && (await rows("after the backup"));
     const [count, before] = [await visit(), await identity()];
 
-    updateCroft(project);
-    const shown = await site.preview();
-    await expectUpgradeSteps(commit, shown);
-    expect(new Set(await site.up())).toEqual(new Set(shown));
+    await takeOver(site, project, commit);
     await site.quiet(300);
     expect(await identity()).toBe(before);
     // The probes of monitoring count as visits too.

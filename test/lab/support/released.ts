@@ -47,3 +47,21 @@ export async function expectUpgradeSteps(commit: string, steps: readonly Step[])
   const lines = steps.map(({ op, kind, name }) => `${op} ${kind.split(":").at(-1)!} ${name}\n`);
   await expect(lines.join("")).toMatchFileSnapshot(resolve(`test/golden/upgrades/${commit}.txt`));
 }
+
+/** The preview cannot know a renewed certificate, so it names the whole content of that Secret. */
+const asExecuted = (step: Step): Step =>
+  step.kind === "kubernetes:core/v1:Secret" && step.fields.join() === "data,stringData"
+    ? { ...step, fields: ['data["tls.crt"]'] }
+    : step;
+
+/**
+ * Updates Croft, and expects that the preview matches this golden file and that `pulumi up` does what it shows.
+ * @returns those steps
+ */
+export async function takeOver(site: LabSite, project: string, golden: string) {
+  updateCroft(project);
+  const shown = await site.preview();
+  await expectUpgradeSteps(golden, shown);
+  expect(await site.up()).toEqual(shown.map(asExecuted));
+  return shown;
+}

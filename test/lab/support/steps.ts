@@ -16,7 +16,8 @@ export interface ReportedStep {
   readonly detailedDiff?: Record<string, unknown> | null;
 }
 
-const quiet = new Set(["same", "read", "refresh"]);
+/** The last two are the halves of a `replace`, which the event log lists beside it and a preview does not. */
+const quiet = new Set(["same", "read", "refresh", "create-replacement", "delete-replaced"]);
 
 /** The steps that change something, sorted by name, since the engine's own order differs from run to run. */
 export function changes(steps: readonly ReportedStep[]): Step[] {
