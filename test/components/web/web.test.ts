@@ -72,6 +72,19 @@ test.each([
   expect(JSON.stringify(webApps.questions(changed, tainted)).includes(page.host)).toBe(isUsed);
 });
 
+test.each([
+  [[], "192.0.2.100"],
+  [["camera:NoSchedule"], "192.0.2.22"],
+])("if a holder of the virtual IP has the taints %j, web apps are at %s", (taints, front) => {
+  const [first, ...others] = withRole(site, "worker").map((host) => ({
+    ...host,
+    roles: ["control-plane", "worker"] as const,
+  }));
+  const kubernetes = { ...site.kubernetes!, address: "192.0.2.100" };
+  const hosts = [{ ...first!, taints }, ...others];
+  expect(planWeb({ ...site, kubernetes, hosts })!.front).toBe(front);
+});
+
 test("balancers pass ports 80 and 443 to the workers, with the client's address ahead of the TLS", () => {
   const listeners = planListeners(site).filter(({ traffic }) => traffic !== "api");
   const workers = (port: number) => [
