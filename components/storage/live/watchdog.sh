@@ -31,11 +31,14 @@ watch_mount() {
       lost=$(lost_containers)
       [ -n "$lost" ] || checked=$device
       [ -n "$lost" ] && [ "$(fence_stage)" = none ] || continue
-      for id in $lost; do
-        echo "restarting the container $id, which has a dead mount"
-        cri stop --timeout 10 "$id" >/dev/null &
-      done
-      wait
+      # In a subshell, since `wait` would otherwise also wait for the watcher of the fence, which never ends.
+      (
+        for id in $lost; do
+          echo "restarting the container $id, which has a dead mount"
+          cri stop --timeout 10 "$id" >/dev/null &
+        done
+        wait
+      )
     fi
   done
 }
