@@ -18,11 +18,19 @@ export const volumeTargets = (site: Site) =>
 export const releaseTargets = (name: string) =>
   ["releases", "ports", "policies"].map((layer) => `**::${layer}-${name}`);
 
+/**
+ * A targeted run keeps an undeclared resource by writing it to the state before the first resource that depended on it. In parallel,
+ * a second dependent can overtake it, and the state then fails Pulumi's integrity check.
+ * @see getDependencySteps in pkg/resource/deploy/step_generator.go of Pulumi 3.259
+ */
+const serially = "--parallel=1";
+
 /** The command that builds a release's images, and leaves the release alone. */
 export const buildOnly = (release: string, stack: string) =>
-  `pulumi up --stack ${stack} --target '**:BuiltImages::releases-${release}'`;
+  `pulumi up --stack ${stack} ${serially} --target '**:BuiltImages::releases-${release}'`;
 
-export const up = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
+export const upInParallel = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
+export const up = [...upInParallel, serially];
 
 /** The URNs of the undeclared resources that depend on a target. Pulumi refuses to run unless they are targets too. */
 export const untargetedDeletions = (output: string): string[] =>

@@ -12,6 +12,7 @@ import {
   requireUnlocked,
   targetedPulumi,
   up,
+  upInParallel,
   volumeTargets,
 } from "../pulumi";
 import type { CommandContext } from "../run";
@@ -66,7 +67,9 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
       return rest.output;
     },
     async apply(releases) {
-      const { succeeded, output } = await pulumi(up, [guardTarget, ...targetsOf(releases)]);
+      // Helm would wait in vain for a release that needs another stopped one, and does not say so in `after`.
+      const args = releases.length > 1 ? upInParallel : up;
+      const { succeeded, output } = await pulumi(args, [guardTarget, ...targetsOf(releases)]);
       if (!succeeded)
         throw new Error(
           `${output}\nThe data have moved, but \`pulumi up\` has failed. Remove the cause, and run this command again.`,
