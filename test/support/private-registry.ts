@@ -6,6 +6,8 @@ import { createServer, type Server } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { vi } from "vitest";
+import { stderrProgress } from "../../lab/progress";
+import { ensurePackages } from "../run/setup";
 import { type Certified, certifiedFor } from "./certificate";
 import { freePorts } from "./free-ports";
 
@@ -60,6 +62,7 @@ export class PrivateRegistry {
 
   /** @param isOpen whether it asks for no token at all */
   static async start(address = "127.0.0.1", isOpen = false): Promise<PrivateRegistry> {
+    await ensurePackages({ "docker-registry": "docker-registry" }, stderrProgress());
     const [port, tokenPort] = await freePorts(2);
     const signer = certifiedFor("tokens", -1, 1);
     const tokens = createServer(({ url = "", headers: { authorization } }, response) => {
