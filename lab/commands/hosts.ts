@@ -18,7 +18,7 @@ import { ensureToolchain, ensureWireguardGo } from "../toolchain/toolchain";
 import { ensureWorkstation } from "../toolchain/workstation";
 import { raiseLimits } from "../twin/limits";
 import type { MirrorFacts } from "../twin/overlay";
-import { run } from "../twin/run";
+import { requireWorkstation } from "../twin/requirements";
 import { Twin } from "../twin/twin";
 import type { Command, CommandInput } from "./command";
 
@@ -48,9 +48,7 @@ export async function raiseHosts(
 ): Promise<Raised> {
   // Checks that may fail come before the slow steps.
   const stated = inventoryData(readInventory(projectRoot(), stack, inventory)) as unknown;
-  if (process.getuid?.() !== 0) {
-    throw new Error("run the lab as root: it starts a Docker daemon and attaches disks");
-  }
+  await requireWorkstation(statedIn(stated).kubernetes !== undefined);
   // This binary is always built from source, so every new cache needs Go.
   await requireGoFor(goBinary("registry"), "amd64");
   await ensureWorkstation(progress);
@@ -78,8 +76,6 @@ async function raise(
   inventory?: string,
 ): Promise<Raised> {
   raiseLimits(limitsRecord(), progress);
-  // Hosts have no kernel modules to load. Since version 27.3, Docker loads these only when it needs them itself.
-  await run("sh", ["-c", "modprobe --all br_netfilter overlay"], { allowFailure: true });
   const twin = await Twin.open(stack, progress, inventory);
   await twin.up(progress, async (gateway) => {
     const { http, registry } = await serveMirror(gateway, progress);

@@ -7,7 +7,7 @@ import type { Progress } from "../progress";
 import { ensureWorkstation } from "../toolchain/workstation";
 import { ensureHostKey, ensureWorkstationKey, writeKnownHosts } from "../twin/keys";
 import type { TwinNetwork } from "../twin/plan";
-import { resolverText } from "../twin/resolver";
+import { hostResolver } from "../twin/resolver";
 import { run, type RunResult } from "../twin/run";
 import { sshArguments } from "../twin/ssh";
 import { ensureMachineImage } from "./image";
@@ -58,6 +58,8 @@ export class VirtualMachine {
     await run("cp", ["--recursive", "--sparse=always", `${image}/.`, folder]);
     const drives = ["disk", ...disks].map((drive) => join(folder, `${drive}.img`));
     await run("truncate", ["--size=8G", ...drives]);
+    // The system disk has the size that the README asks for.
+    await run("truncate", ["--size=16G", drives[0]!]);
     // Separate files: the lab rewrites its known_hosts, which lists only its containers.
     const paths = { ...stack, hostKeys: folder, knownHosts: join(folder, "known_hosts") };
     const { publicKey } = await ensureHostKey(paths, facts);
@@ -139,7 +141,7 @@ async function identify(facts: MachineFacts, paths: StackPaths, folder: string):
   const lan = `[Match]\nName=eth0\n\n[Network]\nAddress=${address}/24\nGateway=${network.gateway}\n`;
   put("/etc/hostname", `${name}\n`);
   put("/etc/hosts", `127.0.0.1\tlocalhost\n127.0.1.1\t${name}\n`);
-  put("/etc/resolv.conf", resolverText(readFileSync("/etc/resolv.conf", "utf8")));
+  put("/etc/resolv.conf", hostResolver());
   put("/etc/systemd/network/lan.network", lan);
   put("/etc/ssh/ssh_host_ed25519_key", readFileSync(join(paths.hostKeys, name), "utf8"), 0o600);
   put("/root/.ssh/authorized_keys", `${(await ensureWorkstationKey(paths)).publicKey}\n`);

@@ -1,13 +1,16 @@
 import { existsSync } from "node:fs";
 import type { Progress } from "../progress";
+import { osRelease } from "../twin/debian-sources";
 import { run } from "../twin/run";
 
 /** A binary that the lab calls, and the Debian package that contains it. */
 type Need = readonly [binary: string, packageName: string];
 
-const needs: readonly Need[] = [
+/** What every lab needs on a workstation with this Debian release. */
+export const needsOn = (codename: string): readonly Need[] => [
   ["dockerd", "docker.io"],
-  ["docker", "docker.io"],
+  // Since Debian 13, docker.io only recommends the client.
+  ["docker", codename === "bookworm" ? "docker.io" : "docker-cli"],
   ["mmdebstrap", "mmdebstrap"],
   ["ssh", "openssh-client"],
   ["ssh-keygen", "openssh-client"],
@@ -42,7 +45,7 @@ const folders = (): string[] => [
 export function missingPackages(
   hasBinary: (name: string) => boolean,
   hasFile: (path: string) => boolean,
-  binaries: readonly Need[] = needs,
+  binaries: readonly Need[],
 ): readonly string[] {
   const missing = [
     ...binaries.filter(([binary]) => !hasBinary(binary)),
@@ -60,7 +63,7 @@ export const isInstalled = (binary: string): boolean =>
  */
 export async function ensureWorkstation(
   progress: Progress,
-  binaries: readonly Need[] = needs,
+  binaries: readonly Need[] = needsOn(osRelease("VERSION_CODENAME")),
 ): Promise<void> {
   await installPackages(missingPackages(isInstalled, existsSync, binaries), progress);
 }

@@ -5,6 +5,7 @@ import {
   oneLineSourcesFor,
   sourcesFor,
   TESTING,
+  withMirrorListsResolved,
   withoutCompanions,
 } from "./recipe";
 import { run } from "./run";
@@ -13,6 +14,10 @@ const apt = "/etc/apt";
 
 const read = (path: string): string => (existsSync(path) ? readFileSync(path, "utf8") : "");
 
+/** A field of the workstation's os-release(5); "" if it has none. */
+export const osRelease = (field: "ID" | "VERSION_CODENAME"): string =>
+  new RegExp(`^${field}="?([\\w.-]*)`, "m").exec(read("/etc/os-release"))?.[1] ?? "";
+
 /**
  * Apt sources for a Debian release, from the mirror that this workstation uses. The workstation itself may run another
  * release: a mirror serves all current ones, and their suites differ only in the code name.
@@ -20,7 +25,7 @@ const read = (path: string): string => (existsSync(path) ? readFileSync(path, "u
  * @throws Error if apt's sources name no Debian mirror
  */
 export function debianSources(release: DebianRelease): string {
-  const own = /^VERSION_CODENAME=(.*)$/m.exec(read("/etc/os-release"))?.[1]?.trim() ?? "";
+  const own = osRelease("VERSION_CODENAME");
   const parts = join(apt, "sources.list.d");
   const names = existsSync(parts) ? readdirSync(parts).sort() : [];
   const texts = (suffix: string) =>
@@ -28,8 +33,13 @@ export function debianSources(release: DebianRelease): string {
   const lines = [read(join(apt, "sources.list")), ...texts(".list")].flatMap((t) => t.split("\n"));
   const found = sourcesFor(own, texts(".sources")) || oneLineSourcesFor(own, lines);
   if (own === "" || found === "")
-    throw new Error("the apt sources of this workstation name no Debian mirror");
-  const sources = found.replaceAll(new RegExp(`\\b${own}\\b`, "g"), release);
+    throw new Error(
+      `the apt sources of this workstation name no Debian mirror for "${own}"; add one with that code name to /etc/apt/sources.list`,
+    );
+  const sources = withMirrorListsResolved(found, read).replaceAll(
+    new RegExp(`\\b${own}\\b`, "g"),
+    release,
+  );
   // Testing gets its fixes in the suite itself, and a mirror need not have the others.
   return release === TESTING ? withoutCompanions(release, sources) : sources;
 }

@@ -1,17 +1,16 @@
 import { lookup } from "node:dns/promises";
-import { readFileSync } from "node:fs";
 import { isIPv4 } from "node:net";
 import { isInstalled } from "../toolchain/workstation";
 import { debianSources } from "./debian-sources";
 import { planFirewall, renderFirewall, renderNoFirewall } from "./firewall-plan";
 import type { TwinNetwork } from "./plan";
 import { hostRelease } from "./recipe";
-import { resolverText } from "./resolver";
+import { hostResolver } from "./resolver";
 import { run } from "./run";
 
 /** Keeps a twin's hosts away from the real site, until the workstation reboots. @param inventory as data */
 export async function ensureFirewall(network: TwinNetwork, inventory: unknown): Promise<void> {
-  const resolvers = resolverText(readFileSync("/etc/resolv.conf", "utf8"));
+  const resolvers = hostResolver();
   const plan = planFirewall(inventory, network, resolvers, debianSources(hostRelease(process.env)));
   const blocked = await Promise.all(plan.blocked.map(addressesOf));
   const allowed = await Promise.all(

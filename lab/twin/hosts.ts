@@ -1,4 +1,12 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync, chmodSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -12,7 +20,8 @@ import type { Docker } from "./docker";
 import { ensureHostKey, ensureWorkstationKey, writeKnownHosts } from "./keys";
 import { nasVolumeOf, type TwinHost, type TwinNetwork, type TwinPlan } from "./plan";
 import { TWIN_FOLDER } from "./recipe";
-import { resolverText } from "./resolver";
+import { hostDevices, kernelConfigPath } from "./requirements";
+import { hostResolver } from "./resolver";
 import { sshArguments } from "./ssh";
 import { run } from "./run";
 
@@ -89,11 +98,10 @@ export async function startHost(docker: Docker, host: TwinHost, paths: StackPath
       chmodSync(target, mode);
     };
     put(`${TWIN_FOLDER}/disks`, renderDiskTable(devices), 0o644);
-    put(
-      `${TWIN_FOLDER}/resolv.conf`,
-      resolverText(readFileSync("/etc/resolv.conf", "utf8")),
-      0o644,
-    );
+    put(`${TWIN_FOLDER}/resolv.conf`, hostResolver(), 0o644);
+    // The workstation may have booted another kernel since the last start.
+    const config = kernelConfigPath();
+    if (existsSync(config)) put(config, readFileSync(config), 0o644);
     if (isNew) {
       put(
         `${TWIN_FOLDER}/wireguard-go`,
@@ -146,9 +154,7 @@ export function createArguments(
     "--security-opt=systempaths=unconfined",
     // Without it, privileged pods inside the host fail on the devices cgroup.
     "--device-cgroup-rule=a *:* rwm",
-    "--device=/dev/net/tun",
-    "--device=/dev/fuse",
-    "--device=/dev/kmsg",
+    ...hostDevices.map((device) => `--device=${device}`),
     "--cgroupns=private",
     "--tmpfs=/run:exec,mode=755",
     "--tmpfs=/run/lock",

@@ -42,12 +42,14 @@ export const PRELOADED_PACKAGES = [
   "wireguard-tools",
 ] as const;
 
-/** Units that have no use in a container, or wait for hardware that it does not have. */
+/** Units that have no use in a container, wait for hardware that it does not have, or would change the workstation. */
 const MASKED_UNITS = [
   "systemd-udevd.service",
   "systemd-udev-trigger.service",
   "systemd-modules-load.service",
   "systemd-remount-fs.service",
+  // When it stops, it unregisters all binary formats of the kernel, which are the workstation's too.
+  "systemd-binfmt.service",
   "sys-kernel-config.mount",
   "sys-kernel-debug.mount",
   "sys-kernel-tracing.mount",
@@ -93,6 +95,12 @@ export const FILES = [
     target: "/usr/lib/systemd/system/chrony.service.d/twin.conf",
     mode: "644",
   },
+  {
+    source: "kubelet.conf",
+    target: "/usr/lib/systemd/system/kubelet.service.d/twin.conf",
+    mode: "644",
+  },
+  { source: "kubelet.yaml", target: `${TWIN_FOLDER}/kubelet.yaml`, mode: "644" },
   { source: "wireguard.conf", target: "/usr/lib/systemd/system.conf.d/twin.conf", mode: "644" },
 ] as const;
 
@@ -154,7 +162,7 @@ export function sourcesFor(release: string, deb822: readonly string[]): string {
   return kept.length === 0 ? "" : `${kept.join("\n\n")}\n`;
 }
 
-/** The same for one-line sources (`deb [options] URI suite component...`), which some workstations still use. */
+/** The same for one-line sources (`deb [options] URI suite component...`), which Debian's installer writes. Its DVD is left out. */
 export function oneLineSourcesFor(release: string, lines: readonly string[]): string {
   return lines
     .map((line) => line.trim())
@@ -162,10 +170,26 @@ export function oneLineSourcesFor(release: string, lines: readonly string[]): st
       const fields = line.replace(/\[[^\]]*\]/, "").split(/\s+/);
       const suite = fields[2] ?? "";
       const fits = suite === release || suite.startsWith(`${release}-`);
-      return fields[0] === "deb" && fits && !hasOwnKey(line);
+      return fields[0] === "deb" && fits && !hasOwnKey(line) && !fields[1]?.startsWith("cdrom:");
     })
     .map((line) => `${line}\n`)
     .join("");
+}
+
+/**
+ * Apt sources with the first mirror of a local list in place of that list, which the hosts do not have. Debian's cloud images
+ * have such sources.
+ * @param read the text of a file
+ * @throws Error if a list names no mirror
+ * @see apt-transport-mirror(1)
+ */
+export function withMirrorListsResolved(sources: string, read: (path: string) => string): string {
+  return sources.replaceAll(/mirror\+file:(?:\/\/)?(\/\S+)/g, (_, path: string) => {
+    const mirror = /^https?:\/\/\S+/m.exec(read(path))?.[0];
+    if (mirror === undefined)
+      throw new Error(`apt's mirror list ${path} has no HTTP URL; add that of a Debian mirror`);
+    return mirror;
+  });
 }
 
 /** Apt sources of either format without the release's companions (`-updates`, `-security`). */

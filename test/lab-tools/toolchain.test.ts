@@ -1,3 +1,4 @@
+// Needs Linux, for flock.
 import {
   mkdtempSync,
   readdirSync,
@@ -18,7 +19,7 @@ import { goBinary } from "../../lab/toolchain/go-binaries";
 import type { GoBinary } from "../../lab/toolchain/go-recipe";
 import { languageHostLauncher } from "../../lab/toolchain/language-host";
 import { tools } from "../../lab/toolchain/releases";
-import { missingPackages } from "../../lab/toolchain/workstation";
+import { missingPackages, needsOn } from "../../lab/toolchain/workstation";
 import { projectRoot } from "../../lab/paths";
 import { clusterImagesOf } from "../../artifacts/versions";
 import { defaults } from "../../components/kubernetes/schema";
@@ -233,6 +234,7 @@ describe("workstation packages", () => {
       missingPackages(
         () => true,
         () => true,
+        needsOn("bookworm"),
       ),
     ).toEqual([]));
   test("a package is listed once, however many of its binaries are missing", () =>
@@ -240,13 +242,23 @@ describe("workstation packages", () => {
       missingPackages(
         (name) => !name.startsWith("docker"),
         () => true,
+        needsOn("bookworm"),
       ),
     ).toEqual(["docker.io"]));
+  test("Debian 13 has Docker's client in a package of its own", () =>
+    expect(
+      missingPackages(
+        (name) => !name.startsWith("docker"),
+        () => true,
+        needsOn("trixie"),
+      ),
+    ).toEqual(["docker-cli", "docker.io"]));
   test("a missing file requires its package", () =>
     expect(
       missingPackages(
         () => true,
         (path) => !path.endsWith("stdlib.h"),
+        needsOn("bookworm"),
       ),
     ).toEqual(["libc6-dev"]));
 });

@@ -10,6 +10,7 @@ import {
   PACKAGES,
   recipeHash,
   sourcesFor,
+  withMirrorListsResolved,
   withoutCompanions,
 } from "../../lab/twin/recipe";
 import { resolverText } from "../../lab/twin/resolver";
@@ -81,6 +82,7 @@ test("one-line sources are selected by suite, with or without options", () => {
   const lines = [
     "deb http://m.example/debian bookworm main",
     "deb [arch=amd64 signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://m.example/debian bookworm-updates main",
+    "deb cdrom:[Debian GNU/Linux 12.7.0 _Bookworm_ - Official amd64 DVD Binary-1]/ bookworm main",
     "deb-src http://m.example/debian bookworm main",
     "# deb http://m.example/debian bookworm main",
     "deb https://vendor.example cloud-sdk-bookworm main",
@@ -89,10 +91,30 @@ test("one-line sources are selected by suite, with or without options", () => {
   expect(oneLineSourcesFor("bookworm", lines)).toBe(`${lines[0]}\n${lines[1]}\n`);
 });
 
-test("a host gets the workstation's resolvers, except those on loopback addresses", () => {
-  const text =
+test("a cloud image's list of mirrors is replaced by its first URL", () => {
+  const lists: Record<string, string> = {
+    "/etc/apt/mirrors/debian.list":
+      "# near\nhttps://a.example/debian\tpriority:1\nhttps://b.example/debian\n",
+  };
+  const resolved = (sources: string) =>
+    withMirrorListsResolved(sources, (path) => lists[path] ?? "");
+  expect(resolved("URIs: mirror+file:///etc/apt/mirrors/debian.list\nSuites: trixie\n")).toBe(
+    "URIs: https://a.example/debian\nSuites: trixie\n",
+  );
+  expect(resolved("deb mirror+file:/etc/apt/mirrors/debian.list trixie main\n")).toBe(
+    "deb https://a.example/debian trixie main\n",
+  );
+  expect(() => resolved("URIs: mirror+file:///gone.list")).toThrow("/gone.list has no HTTP URL");
+});
+
+test("a host gets the workstation's resolvers that it can reach, or else those behind its stub", () => {
+  const own =
     "search x\nnameserver 127.0.0.53\nnameserver 192.0.2.1\n# nameserver 192.0.2.2\nnameserver ::1\nnameserver 2001:db8::1\n";
-  expect(resolverText(text)).toBe("nameserver 192.0.2.1\nnameserver 2001:db8::1\n");
+  const [stub, behind] = ["nameserver 127.0.0.53\n", "nameserver 192.0.2.3\n"];
+  expect(resolverText([own, behind])).toBe("nameserver 192.0.2.1\n");
+  expect(resolverText([stub, behind])).toBe(behind);
+  expect(() => resolverText([stub])).toThrow('such as "nameserver 192.168.1.1"');
+  expect(resolverText([`${stub}nameserver 192.168.1.1`])).toBe("nameserver 192.168.1.1\n");
 });
 
 // Broken by: accepting expired lists on every workstation.
