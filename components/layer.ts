@@ -12,6 +12,10 @@ export interface Preparation {
   readonly packages?: readonly string[];
   /** Memory in MiB that the layer uses on an idle host. */
   readonly memoryMiB?: number;
+  /** The least number of CPUs. */
+  readonly cpus?: number;
+  /** Free disk space in GiB that the layer needs on a new host. */
+  readonly freeGiB?: number;
   /** Kernel modules. */
   readonly modules?: readonly string[];
   /** Kernel parameters, as sysctl names them. */

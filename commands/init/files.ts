@@ -77,7 +77,7 @@ export function siteFiles(
 }
 
 /** If no machine has a role, they all form a cluster, with one or three of them as control planes. */
-function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
+export function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
   if (machines.some(({ roles }) => roles.length > 0)) return machines;
   const controlPlanes = machines.length < 3 ? 1 : 3;
   return machines.map((machine, index) => ({

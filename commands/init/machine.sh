@@ -1,3 +1,4 @@
+. ../../components/host/capacity.sh
 . ../../components/host/memory-cgroup.sh
 
 # What any user can read, as lines of "@NAME VALUE". Start-up files of the login shell may print other lines.
@@ -6,6 +7,8 @@ inspect() {
   echo "@hostname $(uname -n)"
   echo "@architecture $(dpkg --print-architecture 2>/dev/null)"
   echo "@address $(ip -4 route get 192.0.2.1 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')"
+  echo "@capacity $(capacity)"
+  if is_cluster_node; then echo "@node yes"; fi
   if [ "$(id -un)" = root ]; then echo "@root already"
   elif ! command -v sudo >/dev/null; then echo "@root su"
   elif sudo -k -n sh -c true 2>/dev/null; then echo "@root free"

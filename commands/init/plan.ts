@@ -1,7 +1,9 @@
+import { capacityFaults, parseCapacity } from "../../components/host/capacity";
+import { nodeDemand } from "../../components/kubernetes/prepare";
 import { parseAddress } from "../../inventory/network";
 import { architectures } from "../../inventory/schema/host";
 import type { Machine } from "./arguments";
-import type { NewHost } from "./files";
+import { type NewHost, withRoles } from "./files";
 import { machineFiles } from "./script";
 
 /** What `inspect` of machine.sh prints. */
@@ -11,6 +13,10 @@ export interface Facts {
   readonly architecture: string;
   /** The source of its default route; may be empty. */
   readonly address: string;
+  /** For `parseCapacity`. */
+  readonly capacity: string;
+  /** Present on a node of a cluster. */
+  readonly node?: string;
   /** How the user becomes root. "free" is sudo without a password. */
   readonly root: "already" | "free" | "sudo" | "su";
   readonly withoutSudo?: string;
@@ -32,6 +38,16 @@ export function unfitness(given: Machine, { architecture }: Facts): string | und
   return (given.architecture ?? architecture) === architecture
     ? undefined
     : `is ${architecture}; leave out ${given.architecture}`;
+}
+
+/** Why machines cannot take the roles that they will get, a line each. */
+export function roleFaults(machines: readonly { host: NewHost; facts: Facts }[]): string[] {
+  return withRoles(machines.map(({ host }) => host)).flatMap(({ name, roles }, index) => {
+    const { capacity, node } = machines[index]!.facts;
+    return capacityFaults(parseCapacity(capacity), nodeDemand(roles), node !== undefined).map(
+      (fault) => `${name} ${fault}`,
+    );
+  });
 }
 
 /** Its alias, under which later commands find its keys in the SSH configuration, or else its hostname. Installers give all machines the same. */

@@ -6,6 +6,7 @@ import type { InitArgs } from "./arguments";
 import { chooseBackups } from "./backups";
 import type { BackupChoice } from "./files";
 import { inspect, type Inspected } from "./inspect";
+import { roleFaults } from "./plan";
 import { prepare } from "./prepare";
 import { survey } from "./survey";
 import { filesToWrite, type NewSite } from "./write";
@@ -35,6 +36,8 @@ export async function setUp(args: InitArgs, context: CommandContext): Promise<Ne
       ...args,
       machines: inspected.map(({ host }) => ({ ...host, roles: [], disks: [] })),
     });
+    const faults = roleFaults(inspected);
+    if (faults.length > 0) throw new UsageError(faults.join("\n"));
     if (!(await prepare(inspected, args.yes === true, before, context))) return undefined;
     const machines = await Promise.all(inspected.map((one) => survey(one, after, context)));
     const siteWith = (complete: BackupChoice) => ({ ...args, machines, complete });

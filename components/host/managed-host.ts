@@ -65,6 +65,7 @@ export class ManagedHost extends pulumi.ComponentResource {
         architecture: host.architecture,
         disks: host.disks,
         minimumMemoryMiB: plan.minimumMemoryMiB,
+        demand: plan.demand,
         power: host.state === "stopped" ? "off" : "on",
         switching: switchingOf(site, host, args.passwords ?? {}),
         run,

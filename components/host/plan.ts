@@ -1,6 +1,7 @@
 import { type Host, isNode, type Site } from "../../inventory/site";
 import { apiMeshAddresses, apiName } from "../api-endpoint";
 import type { Layer } from "../layer";
+import type { Demand } from "./capacity";
 import { type FirewallPlan, planFirewall } from "./firewall";
 
 export interface HostPlan {
@@ -12,6 +13,7 @@ export interface HostPlan {
   /** Files that must exist before the packages are installed, by path. */
   readonly files: Readonly<Record<string, string>>;
   readonly minimumMemoryMiB: number;
+  readonly demand: Demand;
   /** Whether pods run here, which requires routing between interfaces and no swap. */
   readonly clusterNode: boolean;
   /** Whether it keeps the record of the last run. Each such host costs every `up` a write of the state. */
@@ -38,6 +40,10 @@ export function planHost(layers: readonly Layer[], site: Site, host: Host): Host
     packages: sorted(shares.flatMap(({ packages = [] }) => packages)),
     files: Object.assign({}, ...shares.map(({ files }) => files)),
     minimumMemoryMiB: shares.reduce((sum, { memoryMiB = 0 }) => sum + memoryMiB, 0),
+    demand: {
+      cpus: Math.max(...shares.map(({ cpus = 1 }) => cpus)),
+      freeGiB: shares.reduce((sum, { freeGiB = 0 }) => sum + freeGiB, 0),
+    },
     clusterNode: isNode(host),
     recordsRuns: site.kubernetes === undefined || host.roles.includes("control-plane"),
     modules: sorted(shares.flatMap(({ modules = [] }) => modules)),

@@ -1,6 +1,8 @@
 import { isNode, type Site } from "../../inventory/site";
+import type { Demand } from "../host/capacity";
 import { forwardingOf, isIpv6 } from "../host/forwarding";
 import type { PreparationOf } from "../layer";
+import { leastFreeGibibytes } from "./render-kubeadm";
 
 /**
  * What containerd, the kubelet, kube-proxy and kubeadm's preflight checks need on a node. The kubelet reaches logind by
@@ -11,6 +13,15 @@ const packages = ["conntrack", "dbus", "ebtables", "ethtool", "iptables", "kmod"
 /** kubeadm's minimum, 1700 MB, is for the whole machine. A Raspberry Pi 4 with 2 GB reports 1845 MiB. */
 const controlPlaneMiB = 1700 - 256;
 const workerMiB = 512;
+
+/**
+ * What a host with these roles needs to become a node. kubeadm refuses a control plane with one CPU. The binaries and images
+ * must leave the space below which the kubelet evicts pods; docs/benchmarks.md has their size.
+ */
+export function nodeDemand(roles: readonly string[]): Demand {
+  if (roles.includes("control-plane")) return { cpus: 2, freeGiB: leastFreeGibibytes + 3 };
+  return { cpus: 1, freeGiB: roles.includes("worker") ? leastFreeGibibytes + 2 : 0 };
+}
 
 /** Many hosts have IPv6 disabled. kube-proxy would not start there, and pods would get no address. */
 const ipv6 = {
@@ -26,6 +37,7 @@ export const prepareKubernetes: PreparationOf = (site, host) =>
         memoryMiB:
           (host.roles.includes("control-plane") ? controlPlaneMiB : 0) +
           (host.roles.includes("worker") ? workerMiB : 0),
+        ...nodeDemand(host.roles),
         modules: ["br_netfilter", "overlay"],
         parameters: parametersOf(site),
       }

@@ -3,7 +3,7 @@ import { parse } from "yaml";
 import { parseMachine } from "../../../commands/init/arguments";
 import { suggestedDestination } from "../../../commands/init/backups";
 import { siteFiles } from "../../../commands/init/files";
-import { nameOf, parseFacts, unfitness } from "../../../commands/init/plan";
+import { nameOf, parseFacts, roleFaults, unfitness } from "../../../commands/init/plan";
 import { subjectsOf } from "../../../commands/trust/subjects";
 
 test.each([
@@ -28,6 +28,37 @@ test.each([
     advice,
   ),
 );
+
+/** Ubuntu Server with its default layout on a disk of 16 GB. */
+const ubuntu = "2 4508876 lvm /dev/mapper/ubuntu--vg-ubuntu--lv";
+const lvextend =
+  'give it the rest of its volume group with "sudo lvextend -r -l +100%FREE /dev/mapper/ubuntu--vg-ubuntu--lv", or else use a larger disk';
+const oneCpu = "1 12000000 other /dev/vda1";
+
+test.each([
+  [
+    { "a=a": ubuntu, "b=b": ubuntu },
+    [
+      `a has 4.2 GiB free in /var/lib, and its roles need 7: ${lvextend}`,
+      `b has 4.2 GiB free in /var/lib, and its roles need 6: ${lvextend}`,
+    ],
+  ],
+  [{ "a=a": `${ubuntu}\n@node yes` }, []],
+  [{ "a=a,monitoring": ubuntu }, []],
+  [
+    { "a=a": oneCpu, "b=b": oneCpu },
+    [
+      "a has 1 CPU, and kubeadm needs 2 on a control plane: give it another, or make another machine the control plane",
+    ],
+  ],
+  [{ "a=a,worker": oneCpu, "b=b,control-plane": "2 12000000 other /dev/sda2" }, []],
+])("machines are measured against the roles that they will get: %j", (capacities, faults) => {
+  const machines = Object.entries(capacities).map(([text, capacity]) => ({
+    host: parseMachine(text),
+    facts: parseFacts(`@capacity ${capacity}`),
+  }));
+  expect(roleFaults(machines)).toEqual(faults);
+});
 
 const ten = Array.from({ length: 10 }, (_, n) => `n${n}=192.168.1.${n + 10}`);
 

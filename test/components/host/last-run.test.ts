@@ -28,7 +28,7 @@ const { Machine } = compiled("components/host/kinds/machine/resource");
 const { ACCESS, DAY = "28", RELEASES = "wiki", FAILING } = process.env;
 const inputs = (name) => ({
   access: JSON.parse(ACCESS), hostname: name, architecture: "amd64", disks: [], power: "on", switching: {},
-  minimumMemoryMiB: FAILING === name ? 2 : 1,
+  minimumMemoryMiB: FAILING === name ? 2 : 1, demand: { cpus: 1, freeGiB: 0 },
 });
 const run = { startedAt: "2026-12-" + DAY + "T10:00:00.000Z", releases: RELEASES.split(" ") };
 const one = new Machine("one", { ...inputs("one"), run });

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
-import { hostname, tmpdir } from "node:os";
+import { mkdtempSync, readFileSync, rmSync, statfsSync, symlinkSync } from "node:fs";
+import { cpus, hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import {
@@ -40,6 +40,7 @@ const fit: MachineFacts = {
   architecture: "arm64",
   kernel: "6.1.0",
   memoryMiB: 2048,
+  capacity: { cpus: 2, freeGiB: 7 },
   disks: ["/dev/disk/by-id/a"],
   doubles: [],
   now: 1000,
@@ -59,6 +60,7 @@ const wanted: MachineInputs = {
   architecture: "arm64",
   disks: ["/dev/disk/by-id/a"],
   minimumMemoryMiB: 2048,
+  demand: { cpus: 2, freeGiB: 7 },
   sshAtBoot: "starts",
   hostsFileAtBoot: "kept",
   fileSystems: "writable",
@@ -91,6 +93,23 @@ test.each<[string, Partial<MachineFacts>, string[]]>([
   ["61 s fast", { now: 1061 }, ['has a clock that is 61 s fast: set it ("timedatectl")']],
   ["61 s slow", { now: 939 }, ['has a clock that is 61 s slow: set it ("timedatectl")']],
   ["too little memory", { memoryMiB: 2047 }, ["has 2047 MiB of memory; its roles need 2048"]],
+  [
+    "one CPU",
+    { capacity: { cpus: 1, freeGiB: 7 } },
+    [
+      "has 1 CPU, and kubeadm needs 2 on a control plane: give it another, or make another machine the control plane",
+    ],
+  ],
+  [
+    "a small disk",
+    { capacity: { cpus: 2, freeGiB: 6.99 } },
+    ["has 6.9 GiB free in /var/lib, and its roles need 7: free some space, or use a larger disk"],
+  ],
+  [
+    "a node that has used its space",
+    { capacity: { cpus: 2, freeGiB: 1 }, belongs: "a Kubernetes cluster" },
+    [],
+  ],
   [
     "a disk twice",
     { doubles: [["/dev/disk/by-id/wwn-a", "/dev/disk/by-id/a"]] },
@@ -237,6 +256,15 @@ describe.runIf(has("sshd"))("Machine on a real host", () => {
         expect(once.join("\n")).not.toContain("disk");
       }),
   );
+
+  test("the CPUs and the free space are the machine's", async () => {
+    const greedy = { ...declared, demand: { cpus: 1e6, freeGiB: 1e9 } };
+    const faults = (await kind.refuse!(session, greedy)).join("\n");
+    expect(faults).toContain(`twin has ${cpus().length} CPU`);
+    const { bavail, bsize } = statfsSync("/var/lib");
+    const free = Number(/twin has ([\d.]+) GiB free/.exec(faults)?.[1]);
+    expect(free).toBeCloseTo((bavail * bsize) / 2 ** 30, -1);
+  });
 
   test("an unfit host is refused with every reason, and keeps its name", async () => {
     const unfit = { ...declared, hostname: "other", minimumMemoryMiB: 1e9 };

@@ -45,6 +45,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     power: "a host that is off without being declared so stops the run",
     switching: "what it takes to switch the host, which is no part of what it is",
     minimumMemoryMiB: "memory is not taken out of a running machine",
+    demand: "is only checked before a change",
   },
   "croft:host:Packages": { access, set: identity },
   "croft:host:File": {

@@ -1,5 +1,6 @@
 import type { Answer } from "../../../../provider/kind";
 import { rows, wordAndRest } from "../../../../provider/text";
+import { type Capacity, capacityFaults, parseCapacity } from "../../capacity";
 import type { MachineInputs } from "./resource";
 import { type SshServer, sshServer } from "./ssh-server";
 
@@ -11,6 +12,7 @@ export interface MachineFacts {
   readonly architecture: string;
   readonly kernel: string;
   readonly memoryMiB: number;
+  readonly capacity: Capacity;
   /** Declared disks that exist as block devices. */
   readonly disks: readonly string[];
   /** Pairs of paths to the same disk: the later path and the first one. */
@@ -53,6 +55,7 @@ export function machineFacts({ facts, stdout }: Answer): MachineFacts {
         : `${kernelArchitecture} kernel with ${packagesArchitecture} packages`,
     kernel: facts["kernel"] ?? "",
     memoryMiB: Math.floor(Number(facts["memory"] ?? 0) / 1024),
+    capacity: parseCapacity(facts["capacity"]),
     disks: disks.map(([disk]) => disk),
     doubles: disks.filter(([, same]) => same !== ""),
     now: Number(facts["now"] ?? 0),
@@ -98,6 +101,9 @@ export function machineFaults(facts: MachineFacts, wanted: MachineInputs, now: n
   if (facts.memoryMiB < wanted.minimumMemoryMiB) {
     faults.push(`has ${facts.memoryMiB} MiB of memory; its roles need ${wanted.minimumMemoryMiB}`);
   }
+  faults.push(
+    ...capacityFaults(facts.capacity, wanted.demand, facts.belongs.includes("Kubernetes")),
+  );
   if (facts.init !== "systemd") {
     faults.push(`runs ${facts.init || "an unknown init"}, but services need systemd`);
   }

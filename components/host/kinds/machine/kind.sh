@@ -1,3 +1,4 @@
+. ../../capacity.sh
 . ../../memory-cgroup.sh
 . ../../../../provider/systemd.sh
 
@@ -62,6 +63,7 @@ read_machine() {
   fact packages "$(dpkg --print-architecture 2>/dev/null)"
   fact kernel "$(uname -r)"
   fact memory "$(sed -n 's/^MemTotal: *\([0-9]*\) kB$/\1/p' /proc/meminfo)"
+  fact capacity "$(capacity)"
   fact now "$(date +%s)"
   fact init "$(cat /proc/1/comm)"
   if has_memory_cgroup; then fact cgroups yes; fi
@@ -76,7 +78,7 @@ read_machine() {
   done
   fact read_only "$read_only"
   belongs=
-  if [ -s /var/lib/croft/kubernetes/member ]; then belongs="a Kubernetes cluster"; fi
+  if is_cluster_node; then belongs="a Kubernetes cluster"; fi
   for d in /var/lib/ceph/*-*-*-*-*; do
     if [ -d "$d" ]; then belongs="${belongs:+$belongs and }a Ceph cluster"; break; fi
   done

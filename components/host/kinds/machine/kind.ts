@@ -20,6 +20,7 @@ export const kind: Kind<MachineInputs> = {
     architecture: "update",
     disks: "update",
     minimumMemoryMiB: "update",
+    demand: "silent",
     sshAtBoot: "update",
     hostsFileAtBoot: "update",
     fileSystems: "update",

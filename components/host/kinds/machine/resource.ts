@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { HostAccess } from "../../../../provider/access";
 import { kindResource } from "../../../../provider/resource";
 import type { Power } from "../../../../inventory/site";
+import type { Demand } from "../../capacity";
 
 export interface MachineInputs {
   readonly access: HostAccess;
@@ -13,6 +14,8 @@ export interface MachineInputs {
   readonly disks: readonly string[];
   /** Memory the roles of this host need, in MiB. */
   readonly minimumMemoryMiB: number;
+  /** The CPUs and the disk space that they need. It is checked when the host is added or changed. */
+  readonly demand: Demand;
   /** Whether the SSH server that Croft connects to starts at the next boot: "starts", or why it does not. */
   readonly sshAtBoot: string;
   /** Whether the next boot leaves /etc/hosts as it is: "kept", or "rewritten by cloud-init". */
