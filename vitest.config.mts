@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
+import { needsLinux } from "./test/run/linux-only";
 import { SkippedReporter } from "./test/run/skipped-reporter.mjs";
 
 const files = readdirSync("test", { recursive: true, encoding: "utf8" })
@@ -11,8 +12,11 @@ const containing = (pattern: RegExp) =>
 
 /** An integration test is one that asks for a prerequisite with `has(...)` or `needs(...)`. */
 const integration = containing(/support\/prerequisites"/);
+const units = files.filter((file) => !integration.includes(file));
+const withoutLinux = process.platform === "linux" ? [] : units.filter(needsLinux);
+const runnable = units.filter((file) => !withoutLinux.includes(file));
 /** These replace modules, so they cannot share them with other files. */
-const mocking = containing(/\bvi\.mock\(/).filter((file) => !integration.includes(file));
+const mocking = containing(/\bvi\.mock\(/).filter((file) => runnable.includes(file));
 
 /** A worker for each core, where the default leaves one free. */
 const onWorkstation = {
@@ -24,12 +28,12 @@ const onWorkstation = {
 
 export default defineConfig({
   test: {
-    reporters: ["default", new SkippedReporter()],
+    reporters: ["default", new SkippedReporter(withoutLinux)],
     projects: [
       {
         test: {
           name: "unit",
-          include: files.filter((file) => ![...integration, ...mocking].includes(file)),
+          include: runnable.filter((file) => !mocking.includes(file)),
           setupFiles: ["test/run/each-file.ts"],
           ...onWorkstation,
           // Loading the modules anew for each file takes longer than the tests.
