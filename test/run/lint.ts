@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { isInstalled } from "../../lab/toolchain/workstation";
 import { quote } from "../../provider/shell-file";
-import { mypyFolder, ruff } from "./setup";
+import { actionlint, mypyFolder, ruff } from "./setup";
 
 export interface Linter {
   readonly name: string;
@@ -37,6 +37,7 @@ export const linters: readonly Linter[] = [
     command: `PYTHONPATH=${quote(mypyFolder)} python3 -m mypy --strict --no-error-summary --cache-dir dist/.mypycache ${packages}`,
     isInstalled: () => existsSync(mypyFolder),
   },
+  { name: "actionlint", command: quote(actionlint), isInstalled: () => existsSync(actionlint) },
   { name: "eslint", command: `npx eslint . --max-warnings 0 ${cached("eslint")}` },
   { name: "prettier", command: `npx prettier --check ${cached("prettier")} .` },
 ];

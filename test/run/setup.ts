@@ -1,7 +1,8 @@
-import { existsSync } from "node:fs";
+import { existsSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { cacheFolder } from "../../lab/paths";
 import type { Progress } from "../../lab/progress";
+import { type CondaPackage, unpackCondaPackage } from "../../lab/toolchain/conda-forge";
 import { servers as controlPlane } from "../../lab/toolchain/releases";
 import { ensureToolchain, ensureTools, ensureWireguardGo } from "../../lab/toolchain/toolchain";
 import { installPackages, isInstalled } from "../../lab/toolchain/workstation";
@@ -21,11 +22,21 @@ export const ruff = join(ruffFolder, "bin", "ruff");
 const MYPY = "2.5.0";
 export const mypyFolder = join(cacheFolder(), `mypy-${MYPY}`);
 
+/** Debian has no package. */
+const actionlintPackage: CondaPackage = {
+  name: "actionlint",
+  version: "1.7.12",
+  build: "h8bc977c_0",
+  sha256: "1fff5ee0d83045ef90104ca83f52b4c44feb4ab2036fc7903fe9733f50721209",
+};
+const actionlintFolder = join(cacheFolder(), `actionlint-${actionlintPackage.version}`);
+export const actionlint = join(actionlintFolder, "bin", "actionlint");
+
 /** Unpacked from Debian's package, whose installation would start a server. */
 export const promtool = join(cacheFolder(), "promtool");
 
 /** Debian's packages, by a binary of each. */
-const forLint = { git: "git", shellcheck: "shellcheck", pip3: "python3-pip" };
+const forLint = { git: "git", shellcheck: "shellcheck", pip3: "python3-pip", zstd: "zstd" };
 const forTests = {
   sshd: "openssh-server",
   ssh: "openssh-client",
@@ -87,6 +98,14 @@ async function ensureFromPypi(
   );
 }
 
+async function ensureActionlint(): Promise<void> {
+  if (process.platform !== "linux" || process.arch !== "x64")
+    throw new Error("the pinned build is for Linux on amd64");
+  if (existsSync(actionlint)) return;
+  await unpackCondaPackage(actionlintPackage, `${actionlintFolder}.new`);
+  renameSync(`${actionlintFolder}.new`, actionlintFolder);
+}
+
 async function ensurePromtool(progress: Progress): Promise<void> {
   if (existsSync(promtool)) return;
   progress("unpacking promtool");
@@ -99,6 +118,7 @@ export const lintSetup: readonly SetupStep[] = [
   ["the linters' packages", (progress) => ensurePackages(forLint, progress)],
   ["ruff", (progress) => ensureFromPypi("ruff", RUFF, ruffFolder, progress)],
   ["mypy", (progress) => ensureFromPypi("mypy", MYPY, mypyFolder, progress)],
+  ["actionlint", ensureActionlint],
 ];
 
 export const testSetup: readonly SetupStep[] = [
