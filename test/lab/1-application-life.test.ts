@@ -1,9 +1,10 @@
-/** A web app with MariaDB on one node, from its installation to its removal. Each test continues where the one before has ended. */
+/** A web app with MariaDB on the site that `init` writes, from its installation to its removal. Each test continues where the one before has ended. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
 import { labImage } from "./support/images";
-import { addressIn, inventoryOf, kubernetes } from "./support/own-site";
+import { declareInitSite } from "./support/init-site";
+import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 
 const stack = "life";
@@ -17,16 +18,8 @@ const extra = {
 };
 const upgraded = { ...book, programs: { ...book.programs, extra } };
 
-function declare(release: object | undefined): void {
-  const sections = {
-    kubernetes,
-    volumes: {},
-    web: { domain: "home.internal", certificates: "own" },
-    backups: { to: "one:/srv/backups", folders: ["/etc/ssh"], releases: release && { book: {} } },
-    releases: release && { book: release },
-  };
-  LabSite.declare(stack, inventoryOf(stack, { one: ["control-plane", "worker"] }, sections));
-}
+const declare = (release: object | undefined) =>
+  declareInitSite(stack, { edits: { "releases.book": release } });
 
 let site: LabSite;
 beforeAll(async () => {
@@ -43,7 +36,7 @@ test("it is installed, and served over HTTPS", async () => {
   const curl = `curl -sf --noproxy '*' --retry 20 --retry-delay 1 --retry-all-errors --cacert <(pulumi stack output webAuthority)`;
   const page = await site.on(
     "workstation",
-    `${curl} --connect-to ::${addressIn(stack, 11)}: https://book.home.internal/`,
+    `${curl} --connect-to ::${addressIn(stack, 11)}: https://book.life.internal/`,
   );
   expect(page).toContain("first");
   expect(await site.preview()).toEqual([]);

@@ -5,7 +5,6 @@
 import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { suiteTest } from "./support/gate";
 import { playRound } from "./support/round";
 import { LabSite } from "./support/site";
 import type { Step } from "./support/steps";
@@ -68,7 +67,7 @@ test("if the engine is killed halfway, the next run completes the site", async (
   expect(await site.preview()).toEqual([]);
 });
 
-suiteTest.each(workerTamperings)(
+test.each(workerTamperings)(
   "$title is shown, and repaired without other changes",
   async (tampering) => {
     await playRound(site, [tampering]);

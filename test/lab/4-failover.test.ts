@@ -124,7 +124,7 @@ test("a node that reaches Ceph but not the API is fenced, and rejoins by itself"
   await expectRejoin(failures.apiCut, node);
 });
 
-test("so is one that crashes", async () => {
+suiteTest("so is one that crashes", async () => {
   await expectRejoin(failures.crash, await failOver(failures.crash, "crash", 60));
 });
 
@@ -142,29 +142,32 @@ suiteTest("a reboot that takes longer than the delay fences nothing", async () =
   await expectIntact();
 });
 
-test("a running node that is declared offline stays fenced until it is declared present", async () => {
-  const node = await databaseNode(data);
-  data.edit((document) => document.setIn(["storage", "failover"], {}));
-  const undo = data.edit((document) => document.setIn(["hosts", node, "state"], "offline"));
-  await data.site.up();
-  await awaitFailover(data, node);
-  await expectIntact();
-  expect(await data.site.preview()).toEqual([]);
-  expect(await writesAfter(node, remount)).toBe("no\n");
-  expect(await stageOf(data, node)).toBe("held");
-  // The others can still mount.
-  expect(await writesAfter(otherThan(node), remount)).toBe("yes\n");
+suiteTest(
+  "a running node that is declared offline stays fenced until it is declared present",
+  async () => {
+    const node = await databaseNode(data);
+    data.edit((document) => document.setIn(["storage", "failover"], {}));
+    const undo = data.edit((document) => document.setIn(["hosts", node, "state"], "offline"));
+    await data.site.up();
+    await awaitFailover(data, node);
+    await expectIntact();
+    expect(await data.site.preview()).toEqual([]);
+    expect(await writesAfter(node, remount)).toBe("no\n");
+    expect(await stageOf(data, node)).toBe("held");
+    // The others can still mount.
+    expect(await writesAfter(otherThan(node), remount)).toBe("yes\n");
 
-  undo();
-  await data.site.up();
-  expect(await stageOf(data, node)).toBe("");
-  expect(await writesAfter(node, ":")).toBe("yes\n");
-  // The key must stay in the container, whose output goes to the journal.
-  const caps = "cephadm shell -- sh -c 'ceph auth get client.home | grep caps' 2>/dev/null";
-  expect(await data.site.on(node, caps)).not.toContain("network");
-  await expectIntact();
-  await data.site.quiet(120);
-});
+    undo();
+    await data.site.up();
+    expect(await stageOf(data, node)).toBe("");
+    expect(await writesAfter(node, ":")).toBe("yes\n");
+    // The key must stay in the container, whose output goes to the journal.
+    const caps = "cephadm shell -- sh -c 'ceph auth get client.home | grep caps' 2>/dev/null";
+    expect(await data.site.on(node, caps)).not.toContain("network");
+    await expectIntact();
+    await data.site.quiet(120);
+  },
+);
 
 suiteTest("the default delay fails a crash over too", async () => {
   await expectRejoin(failures.crash, await failOver(failures.crash, "crash", 180));

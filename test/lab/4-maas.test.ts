@@ -8,7 +8,6 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { MaasClient } from "../../devices/maas/client";
 import { MaasSimulator } from "../devices/maas/simulator";
 import { withMaas } from "./support/devices";
-import { suiteTest } from "./support/gate";
 import { Machines } from "./support/machines";
 import { eventually, LabSite } from "./support/site";
 
@@ -75,19 +74,15 @@ test("they become a cluster", { timeout: 2_400_000 }, async () => {
   await converged();
 });
 
-suiteTest(
-  "one is erased, reinstalled, and back in the cluster",
-  { timeout: 2_400_000 },
-  async () => {
-    const identity = () => site.on("opti3", "cat /etc/machine-id");
-    const former = await identity();
-    await maas("reset", "opti3", "--yes");
-    expect(await identity()).not.toBe(former);
-    await converged();
-  },
-);
+test("one is erased, reinstalled, and back in the cluster", { timeout: 2_400_000 }, async () => {
+  const identity = () => site.on("opti3", "cat /etc/machine-id");
+  const former = await identity();
+  await maas("reset", "opti3", "--yes");
+  expect(await identity()).not.toBe(former);
+  await converged();
+});
 
-suiteTest("a preview names the one that somebody has released by hand", async () => {
+test("a preview names the one that somebody has released by hand", async () => {
   await new MaasClient(url, simulator.key).release("id-opti3", "erase");
   await eventually("its end", 60, async () => {
     return simulator.machines.get("id-opti3")?.status_name === "Ready" || undefined;

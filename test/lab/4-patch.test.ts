@@ -9,7 +9,6 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { parseDocument } from "yaml";
 import { machine, reportFigures } from "../../bench/figures";
 import { MAKE_ARCHIVE } from "../commands/patch/archive";
-import { suiteTest } from "./support/gate";
 import { Machines } from "./support/machines";
 import { nodes, theWebApp } from "./support/served";
 import { eventually, LabSite } from "./support/site";
@@ -89,27 +88,24 @@ test("an offline host is left out with its quorum, and the outage of web apps is
   expect(await versionsOn("gate")).toBe("fixed 1 held 1 overtaken 1 plain 1");
 });
 
-suiteTest(
-  "a second run is refused; a killed one leaves no lock, and its security updates are completed",
-  async () => {
-    await site.on("gate", "touch /run/slow");
-    const first = start("gate", "--security", "--yes");
-    const awaitFile = (what: string, text: string) =>
-      eventually(what, 120, () => site.on("gate", text).catch(() => undefined));
-    await awaitFile("the installation", "cat /run/slow.seen");
-    expect(await patch(1, "--yes")).toContain("another patch is running on this site");
-    first.kill();
-    await first.ended;
-    const next = start("gate", "--security", "--yes", "--wait", "3");
-    // With its lock, it has stopped the work of the killed run.
-    await expect.poll(() => next.said, { timeout: 60_000 }).toContain("Reading the package lists");
-    await site.on("gate", "rm /run/slow");
-    expect(await next.ended, next.said).toBe(0);
-    expect(next.said).toContain("gate: the last run stopped here");
-    expect(next.said).not.toContain("gate: updating");
-    expect(await versionsOn("gate")).toBe("fixed 2 held 1 overtaken 3 plain 1");
-  },
-);
+test("a second run is refused; a killed one leaves no lock, and its security updates are completed", async () => {
+  await site.on("gate", "touch /run/slow");
+  const first = start("gate", "--security", "--yes");
+  const awaitFile = (what: string, text: string) =>
+    eventually(what, 120, () => site.on("gate", text).catch(() => undefined));
+  await awaitFile("the installation", "cat /run/slow.seen");
+  expect(await patch(1, "--yes")).toContain("another patch is running on this site");
+  first.kill();
+  await first.ended;
+  const next = start("gate", "--security", "--yes", "--wait", "3");
+  // With its lock, it has stopped the work of the killed run.
+  await expect.poll(() => next.said, { timeout: 60_000 }).toContain("Reading the package lists");
+  await site.on("gate", "rm /run/slow");
+  expect(await next.ended, next.said).toBe(0);
+  expect(next.said).toContain("gate: the last run stopped here");
+  expect(next.said).not.toContain("gate: updating");
+  expect(await versionsOn("gate")).toBe("fixed 2 held 1 overtaken 3 plain 1");
+});
 
 test("it stops at a host that does not come back, continues there, and the web app answers meanwhile", async () => {
   await onAll("touch /run/reboot-required");

@@ -8,7 +8,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { PowerStrip } from "./support/devices";
-import { suiteTest } from "./support/gate";
 import { Machines } from "./support/machines";
 import { theWebApp } from "./support/served";
 import { eventually, LabSite } from "./support/site";
@@ -95,7 +94,7 @@ test("on: the other way round, and the end is a web app that counts on", async (
   await site.quiet(300);
 });
 
-suiteTest("a host that hangs loses its power at once, and starts when it returns", async () => {
+test("a host that hangs loses its power at once, and starts when it returns", async () => {
   const host = names.at(-1)!;
   await site.on(host, "touch /run/before");
   await power("cycle", host);
@@ -106,25 +105,22 @@ suiteTest("a host that hangs loses its power at once, and starts when it returns
   await site.quiet(300);
 });
 
-suiteTest(
-  "with one node dead, `off` names the quorums that another would cost, before it asks",
-  async () => {
-    const [next, dead] = names.slice(-2) as [string, string];
-    const off = () =>
-      site.run("node", ["dist/program/croft.js", "power", "off", next, "--stack", stack]);
-    expect((await off()).stdout).not.toContain("should not go down");
-    await site.lab("fault", "crash", dead);
-    try {
-      await expect
-        .poll(async () => (await off()).stdout, { timeout: 240_000 })
-        .toMatch(
-          new RegExp(
-            `! ${next} should not go down now: etcd would lose its quorum.*${dead} down[^]*Ceph cannot spare[^]*Nothing was changed`,
-          ),
-        );
-    } finally {
-      await site.lab("fault", "start", dead);
-    }
-    await site.quiet(300);
-  },
-);
+test("with one node dead, `off` names the quorums that another would cost, before it asks", async () => {
+  const [next, dead] = names.slice(-2) as [string, string];
+  const off = () =>
+    site.run("node", ["dist/program/croft.js", "power", "off", next, "--stack", stack]);
+  expect((await off()).stdout).not.toContain("should not go down");
+  await site.lab("fault", "crash", dead);
+  try {
+    await expect
+      .poll(async () => (await off()).stdout, { timeout: 240_000 })
+      .toMatch(
+        new RegExp(
+          `! ${next} should not go down now: etcd would lose its quorum.*${dead} down[^]*Ceph cannot spare[^]*Nothing was changed`,
+        ),
+      );
+  } finally {
+    await site.lab("fault", "start", dead);
+  }
+  await site.quiet(300);
+});

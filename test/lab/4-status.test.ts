@@ -7,7 +7,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
-import { suiteTest } from "./support/gate";
 import { LabSite } from "./support/site";
 import { statusOf } from "./support/status";
 
@@ -62,29 +61,26 @@ test("a mount that hangs hides nothing else of its host", async () => {
   }
 });
 
-suiteTest(
-  "without a quorum it names the dead host first, and not the one that is offline",
-  async () => {
-    const before = readFileSync(inventory, "utf8");
-    try {
-      await site.lab("fault", "crash", "node2", "node3");
-      writeFileSync(inventory, before.replace("  node3:\n", "$&    state: offline\n"));
-      // A monitor answers until its lease ends.
-      await expect
-        .poll(async () => (await statusOf(site)).problems.join("\n"), { timeout: 180_000 })
-        .toMatch(/etcd is not healthy on node1[^]*Ceph does not answer/);
-      const began = performance.now();
-      const { problems, hosts, layers } = await statusOf(site);
-      console.log(`status of half a site: ${Math.round(performance.now() - began)} ms`);
-      expect(problems[0]).toMatch(/^node2: cannot be reached: connecting: /);
-      expect(problems.filter((one) => one.startsWith("node3"))).toEqual([]);
-      expect(hosts.map(({ state }) => state)).toEqual(["up", "up", "unreachable", "offline"]);
-      expect(layers["mesh"]?.summary).toBe("wireguard, 2 of 4 hosts connected");
-    } finally {
-      writeFileSync(inventory, before);
-      await site.lab("fault", "start", "node2", "node3");
-    }
-    await site.quiet(300);
-    await awaitHealthy(240);
-  },
-);
+test("without a quorum it names the dead host first, and not the one that is offline", async () => {
+  const before = readFileSync(inventory, "utf8");
+  try {
+    await site.lab("fault", "crash", "node2", "node3");
+    writeFileSync(inventory, before.replace("  node3:\n", "$&    state: offline\n"));
+    // A monitor answers until its lease ends.
+    await expect
+      .poll(async () => (await statusOf(site)).problems.join("\n"), { timeout: 180_000 })
+      .toMatch(/etcd is not healthy on node1[^]*Ceph does not answer/);
+    const began = performance.now();
+    const { problems, hosts, layers } = await statusOf(site);
+    console.log(`status of half a site: ${Math.round(performance.now() - began)} ms`);
+    expect(problems[0]).toMatch(/^node2: cannot be reached: connecting: /);
+    expect(problems.filter((one) => one.startsWith("node3"))).toEqual([]);
+    expect(hosts.map(({ state }) => state)).toEqual(["up", "up", "unreachable", "offline"]);
+    expect(layers["mesh"]?.summary).toBe("wireguard, 2 of 4 hosts connected");
+  } finally {
+    writeFileSync(inventory, before);
+    await site.lab("fault", "start", "node2", "node3");
+  }
+  await site.quiet(300);
+  await awaitHealthy(240);
+});

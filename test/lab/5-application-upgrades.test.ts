@@ -17,7 +17,6 @@ import { parseLock, renderLock } from "../../artifacts/lock";
 import { twinNetwork } from "../../lab/twin/plan";
 import { PrivateRegistry, type PushedImage } from "../support/private-registry";
 import { book } from "./support/data-site";
-import { suiteTest } from "./support/gate";
 import { addressIn } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
 
@@ -256,7 +255,7 @@ test(
   },
 );
 
-suiteTest("the state of an older Croft leads to no backup and no restart", long, async () => {
+test("the state of an older Croft leads to no backup and no restart", long, async () => {
   type Resource = {
     type: string;
     inputs: Record<string, unknown>;
@@ -346,7 +345,7 @@ test(
   },
 );
 
-suiteTest("a drill without room for its copy says how much it needs", long, async () => {
+test("a drill without room for its copy says how much it needs", long, async () => {
   const place = "/srv/croft/volumes/drill--book";
   await site.on("solo", `mkdir ${place} && mount -t tmpfs -o size=2m small ${place}`);
   const said = await croft("drill book", 1).finally(() =>

@@ -6,14 +6,13 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { stringify } from "yaml";
 import { stackPaths } from "../../lab/paths";
 import { twinNetwork } from "../../lab/twin/plan";
 import { ensureS3Server, S3Server } from "../support/s3-server";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
-import { suiteTest } from "./support/gate";
-import { addressIn } from "./support/own-site";
+import { inGate, suiteTest } from "./support/gate";
+import { declareInitSite } from "./support/init-site";
 import { LabSite } from "./support/site";
 import { lineOf } from "./support/steps";
 import { inTerminal } from "./support/terminal";
@@ -26,18 +25,15 @@ const passphrase = "correct horse battery staple";
 const long = { timeout: 2_400_000 };
 
 function declare(copyTo?: object): void {
-  const address = addressIn(stack, 11);
-  const inventory = {
-    site: stack,
-    classes: { box: { architecture: "amd64", roles: ["control-plane", "worker", "monitoring"] } },
-    hosts: { one: { class: "box", address, mesh: "10.66.0.11" } },
-    mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-    kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
-    monitoring: {},
-    backups: { to: "one:/srv/backups", folders: ["/srv/papers"], releases: { book: {} }, copyTo },
-    releases: { book: guestbook },
-  };
-  LabSite.declare(stack, stringify(inventory));
+  declareInitSite(stack, {
+    // Only a test of the suite needs Prometheus.
+    machines: [inGate ? "one" : "one,control-plane,worker,monitoring"],
+    edits: {
+      "backups.folders": ["/srv/papers"],
+      "backups.copyTo": copyTo,
+      "releases.book": guestbook,
+    },
+  });
 }
 
 let site: LabSite;
@@ -125,7 +121,7 @@ test(
     await site.lab("down");
     site = await LabSite.bare(stack);
     expect(await site.resources()).toEqual([]);
-    await site.on("one", "test ! -e /srv/backups && test ! -e /srv/croft");
+    await site.on("one", "test ! -e /srv/backups && test ! -e /srv/croft-local");
     await site.on("workstation", `pulumi stack rm --yes --preserve-config ${stack}`);
     rmSync(paths.config);
     writeFileSync(paths.passphrase, stackPassphrase);
@@ -151,15 +147,16 @@ test(
 
 test("the application comes back with its data, and a host's files too", long, async () => {
   await site.up();
-  await site.up();
-  expect(await rows()).toEqual([]);
+  // The database waits for its local volume, instead of starting empty.
+  const { code, output } = await site.tryUp();
+  expect(code, output).not.toBe(0);
+  await site.on("one", "test ! -e /srv/croft-local/book/db-var-lib-mysql/data");
   expect((await croft("restore", "--from-copy")).said).toContain(
     "--fetch-copy --stack burnt` first",
   );
   expect(await must("restore", "--fetch-copy", "--yes")).toMatch(/one: the copy of .* UTC/);
-  expect(await must("restore", "--from-copy", "--release", "book", "--yes")).toContain(
-    "book: restored",
-  );
+  await must("restore", "--from-copy", "--release", "book", "--yes");
+  await site.up();
   expect(await rows()).toEqual(["before the fire"]);
   await must("restore", "--from-copy", "one", "/srv/papers", "--yes");
   expect(await site.on("one", "cat /srv/papers/will")).toBe("my will\n");

@@ -9,7 +9,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { writeFiles } from "../support/contexts";
-import { suiteTest } from "./support/gate";
 import { installPackage } from "./support/package";
 import { LabSite } from "./support/site";
 import type { Step } from "./support/steps";
@@ -155,31 +154,28 @@ for method, path in ("GET", "tags/list"), ("POST", "blobs/uploads/"), ("PUT", "m
   expect(listening).toBe("10.66.0.11:5099\n");
 });
 
-suiteTest(
-  "a new worker gets the image, and keeps it through the kubelet's garbage collection",
-  async () => {
-    const current = await imagesOn("one");
-    declare({ withWorker: true });
-    await site.lab("hosts");
-    await site.up();
-    const pinned = current.filter((it) => !it.endsWith(firstTag));
-    expect(await imagesOn("two")).toEqual(pinned);
+test("a new worker gets the image, and keeps it through the kubelet's garbage collection", async () => {
+  const current = await imagesOn("one");
+  declare({ withWorker: true });
+  await site.lab("hosts");
+  await site.up();
+  const pinned = current.filter((it) => !it.endsWith(firstTag));
+  expect(await imagesOn("two")).toEqual(pinned);
 
-    // No pod uses either image there. That the earlier one goes shows that the collection has run.
-    await site.on(
-      "two",
-      `set -e; ${images} pull --hosts-dir /etc/containerd/certs.d ${repository}:${firstTag} >/dev/null
+  // No pod uses either image there. That the earlier one goes shows that the collection has run.
+  await site.on(
+    "two",
+    `set -e; ${images} pull --hosts-dir /etc/containerd/certs.d ${repository}:${firstTag} >/dev/null
     printf '%s\\n' 'apiVersion: kubelet.config.k8s.io/v1beta1' 'kind: KubeletConfiguration' \\
       'imageGCHighThresholdPercent: 1' 'imageGCLowThresholdPercent: 0' 'imageMinimumGCAge: 1s' >/etc/croft/kubelet.conf.d/90-test.conf
     systemctl restart kubelet`,
-    );
-    await expect.poll(() => imagesOn("two"), { timeout: 400_000, interval: 5000 }).toEqual(pinned);
-    await site.on("two", "rm /etc/croft/kubelet.conf.d/90-test.conf; systemctl restart kubelet");
-    expect(await imagesOn("two")).toEqual(pinned);
-  },
-);
+  );
+  await expect.poll(() => imagesOn("two"), { timeout: 400_000, interval: 5000 }).toEqual(pinned);
+  await site.on("two", "rm /etc/croft/kubelet.conf.d/90-test.conf; systemctl restart kubelet");
+  expect(await imagesOn("two")).toEqual(pinned);
+});
 
-suiteTest("that worker runs the image, also while the registry is down", async () => {
+test("that worker runs the image, also while the registry is down", async () => {
   declare({ withWorker: true, more: { host: "two" } });
   await site.up();
   await site.on("one", "systemctl stop croft-registry");
@@ -190,7 +186,7 @@ suiteTest("that worker runs the image, also while the registry is down", async (
   expect(await site.preview()).toEqual([]);
 });
 
-suiteTest("lost images show in the preview, and are built and pulled again", async () => {
+test("lost images show in the preview, and are built and pulled again", async () => {
   await site.on("one", "rm -r /var/lib/croft/builds");
   const repair = ["create KeptImages builds-one", "update BuiltImages releases-toy"];
   expect(named(await site.preview())).toEqual(repair);
@@ -205,7 +201,7 @@ suiteTest("lost images show in the preview, and are built and pulled again", asy
   expect(named(await site.up())).toEqual(["update BuiltImages releases-toy"]);
 });
 
-suiteTest("an edit is backed up first, and a rollback pins the earlier build", async () => {
+test("an edit is backed up first, and a rollback pins the earlier build", async () => {
   const volumes = { "/data": { size: "1Gi", local: true } };
   const page = { name: "notes", port: 3000 };
   writeFiles(notes, { Dockerfile: toyDockerfile, "app.py": toyApp("good") });
@@ -234,15 +230,12 @@ suiteTest("an edit is backed up first, and a rollback pins the earlier build", a
   expect(await site.preview()).toEqual([]);
 });
 
-suiteTest(
-  "a drill of an edit asks for its build, and following that leaves the release alone",
-  async () => {
-    const pinned = readFileSync(`stacks/${stack}.yaml`, "utf8");
-    LabSite.declare(stack, pinned.replace(/, pin: \S+/, ""));
-    writeFiles(notes, { "app.py": toyApp("better") });
-    const [, advice] = /build it first with `(.*?)`/.exec(await croft("drill notes", 1))!;
-    await expectExit(0, `${advice} --yes --skip-preview --non-interactive`);
-    await croft("drill notes");
-    expect(await answerOf(site, "notes")).toMatch(/^good /);
-  },
-);
+test("a drill of an edit asks for its build, and following that leaves the release alone", async () => {
+  const pinned = readFileSync(`stacks/${stack}.yaml`, "utf8");
+  LabSite.declare(stack, pinned.replace(/, pin: \S+/, ""));
+  writeFiles(notes, { "app.py": toyApp("better") });
+  const [, advice] = /build it first with `(.*?)`/.exec(await croft("drill notes", 1))!;
+  await expectExit(0, `${advice} --yes --skip-preview --non-interactive`);
+  await croft("drill notes");
+  expect(await answerOf(site, "notes")).toMatch(/^good /);
+});

@@ -11,7 +11,6 @@ import { stringify } from "yaml";
 import { machine, reportFigures } from "../../bench/figures";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { projectRoot, stackPaths } from "../../lab/paths";
-import { suiteTest } from "./support/gate";
 import { mirrorRegistry, nameOldMachine } from "./support/old-machine";
 import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
@@ -251,7 +250,7 @@ A web app with a MariaDB of ${figures.size}, on one host. Downloads come from th
   await sign(newPage, "moved");
 });
 
-suiteTest("it is damaged, and comes back from its own backup", long, async () => {
+test("it is damaged, and comes back from its own backup", long, async () => {
   await croft("done", "backup", "--release", "wiki");
   await on(`rm ${volume}/dump
     kubectl --kubeconfig /etc/kubernetes/admin.conf -n wiki exec deployment/db -- sh -c '${sql("DROP TABLE entries")}'`);

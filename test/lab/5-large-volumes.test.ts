@@ -9,7 +9,6 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { home, releaseSettingsPath } from "../../components/backups/live/places";
 import { bookOn } from "./support/book";
 import { shellRelease } from "./support/data-site";
-import { suiteTest } from "./support/gate";
 import { libraryBook, ownBorg, sumBytes, writeFiles } from "./support/library";
 import { inventoryOf, kubernetes } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
@@ -192,7 +191,7 @@ test("a release with only live volumes is not stopped at night, but is for an up
     .toBe("start\nstop\nstart\n");
 });
 
-suiteTest("a disk that fills up half-way loses nothing, and the next backup works", async () => {
+test("a disk that fills up half-way loses nothing, and the next backup works", async () => {
   const repository = "/srv/backups/two";
   await onTwo(`rm -rf ${library}/films; echo saved >${library}/note`);
   const saved = await rows("before the disk is full");
@@ -275,7 +274,7 @@ test("a first backup goes on when its command is killed", async () => {
   await expectAlbumBackup(25);
 });
 
-suiteTest("a first backup continues from its checkpoint after a reboot", async () => {
+test("a first backup continues from its checkpoint after a reboot", async () => {
   const files = 200;
   await abandonFirstBackup(files);
   const before = await stored("one");

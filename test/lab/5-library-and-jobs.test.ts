@@ -12,7 +12,6 @@ import { stringify } from "yaml";
 import { twinNetwork } from "../../lab/twin/plan";
 import { exampleOf } from "../support/library-examples";
 import { guestbook, mosquitto } from "./support/applications";
-import { suiteTest } from "./support/gate";
 import { addressIn } from "./support/own-site";
 import { installPackage } from "./support/package";
 import { LabSite } from "./support/site";
@@ -155,23 +154,20 @@ const stateOf = (release: string) =>
     `kubectl -n ${release} get cronjobs -o 'jsonpath={..containers[0].image} {..suspend} {..annotations.croft\\.internal/held}'`,
   ).then((text) => text.replace(/@\S+/, "").trim());
 
-suiteTest(
-  "the backup before an upgrade and a rollback suspend the job, and wait for its run",
-  async () => {
-    await ofReport("create job trial --from=cronjob/report");
-    await ofReport("wait --for=condition=Complete --timeout=240s job/trial");
-    LabSite.declare(stack, inventory({ jobs: newer }));
-    await duringRun(up);
-    expect(await stateOf("wiki")).toBe(`${newer.image} false`);
+test("the backup before an upgrade and a rollback suspend the job, and wait for its run", async () => {
+  await ofReport("create job trial --from=cronjob/report");
+  await ofReport("wait --for=condition=Complete --timeout=240s job/trial");
+  LabSite.declare(stack, inventory({ jobs: newer }));
+  await duringRun(up);
+  expect(await stateOf("wiki")).toBe(`${newer.image} false`);
 
-    await inVolume("touch upgraded");
-    expect(await duringRun(`npx croft rollback wiki --stack ${stack} --yes`)).toContain(
-      "wiki: rolled back",
-    );
-    expect(await stateOf("wiki")).toBe(`${mosquitto.image} false`);
-    expect(await inVolume("ls; grep -c waited runs")).toBe("runs\n2\n");
-  },
-);
+  await inVolume("touch upgraded");
+  expect(await duringRun(`npx croft rollback wiki --stack ${stack} --yes`)).toContain(
+    "wiki: rolled back",
+  );
+  expect(await stateOf("wiki")).toBe(`${mosquitto.image} false`);
+  expect(await inVolume("ls; grep -c waited runs")).toBe("runs\n2\n");
+});
 
 const jobProblems = async () =>
   (await statusOf(site)).problems.filter((problem) => /^(job |alert Job)/.test(problem)).sort();
@@ -183,33 +179,30 @@ const setLastRun = (time: string) =>
 const suspendReport = (suspend: boolean) =>
   ofReport(`patch cronjob report -p '{"spec":{"suspend":${suspend}}}'`);
 
-suiteTest(
-  "a failed and a missed run show in status and fire alerts, until the jobs have run",
-  async () => {
-    await inVolume("touch fail");
-    // As if it had been suspended since before its last time.
-    await suspendReport(true);
-    await setLastRun("2020-02-29T03:00:00Z");
-    await expect
-      .poll(jobProblems, { timeout: 600_000, interval: 30_000 })
-      .toEqual([
-        "alert JobFailed: The last run of the job wiki/tidy has failed",
-        expect.stringMatching(/^alert JobMissed: The job report\/report is .* late$/),
-        expect.stringMatching(/^job report\/report: a run that was due .* the job is suspended$/),
-        expect.stringMatching(/^job wiki\/tidy: its run of .* ago has failed: tidy exited with 7$/),
-      ]);
-    await inVolume("rm fail");
-    await suspendReport(false);
-    await expect
-      .poll(async () => (await statusOf(site)).layers["jobs"], { ...patiently, interval: 15_000 })
-      .toEqual({ state: "ok", summary: "2 of 2 scheduled jobs on time and without a failure" });
-    // The missed run is made up for.
-    await expect.poll(reports, patiently).toBe("run\nrun\n");
-  },
-);
+test("a failed and a missed run show in status and fire alerts, until the jobs have run", async () => {
+  await inVolume("touch fail");
+  // As if it had been suspended since before its last time.
+  await suspendReport(true);
+  await setLastRun("2020-02-29T03:00:00Z");
+  await expect
+    .poll(jobProblems, { timeout: 600_000, interval: 30_000 })
+    .toEqual([
+      "alert JobFailed: The last run of the job wiki/tidy has failed",
+      expect.stringMatching(/^alert JobMissed: The job report\/report is .* late$/),
+      expect.stringMatching(/^job report\/report: a run that was due .* the job is suspended$/),
+      expect.stringMatching(/^job wiki\/tidy: its run of .* ago has failed: tidy exited with 7$/),
+    ]);
+  await inVolume("rm fail");
+  await suspendReport(false);
+  await expect
+    .poll(async () => (await statusOf(site)).layers["jobs"], { ...patiently, interval: 15_000 })
+    .toEqual({ state: "ok", summary: "2 of 2 scheduled jobs on time and without a failure" });
+  // The missed run is made up for.
+  await expect.poll(reports, patiently).toBe("run\nrun\n");
+});
 
 // Broken by: looking only at Deployments for whether a rollback holds the release.
-suiteTest("a release that is only a job is rolled back too", async () => {
+test("a release that is only a job is rolled back too", async () => {
   expect([await stateOf("report"), await reports()]).toEqual([
     `${newer.image} false`,
     "run\nrun\n",

@@ -1,50 +1,35 @@
 /**
- * A MariaDB on a local volume, on two nodes without a shared filesystem. The test creates this twin, and removes it. Each test
+ * A MariaDB on a local volume, on the site that `init` writes. The test creates this twin, and removes it. Each test
  * continues where the one before has ended. 5-local-and-shared has local volumes beside shared ones.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { stringify } from "yaml";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
+import { declareInitSite } from "./support/init-site";
 import { ownBorg } from "./support/library";
-import { addressIn } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
 
 const stack = "pair";
-const addressOf = (last: number) => addressIn(stack, last);
 const claim = "book/db-var-lib-mysql";
 const folder = `/srv/croft-local/${claim}`;
 const long = { timeout: 2_400_000 };
 
-/** `one` makes the backups. @param two further fields of that host, or false for a site without it */
-function declare(host: string, two: object | false = {}, more: object = {}): void {
-  const volumes = { "/var/lib/mysql": { size: "1Gi", local: true } };
+/** `one` makes the backups and keeps them, since `two` will be lost. @param host of the database */
+function declare(host: string, edits: object = {}, machines = ["one", "two"]): void {
   const { guestbook: app, db } = guestbook.programs;
-  const hosts = {
-    one: {
-      class: "box",
-      roles: ["control-plane", "worker"],
-      address: addressOf(11),
-      mesh: "10.66.0.11",
-    },
-    ...(two && {
-      two: { class: "box", roles: ["worker"], address: addressOf(12), mesh: "10.66.0.12", ...two },
-    }),
+  const book = {
+    ...guestbook,
+    programs: { guestbook: { ...app, host: "one" }, db: { ...db, host } },
   };
-  const programs = { guestbook: { ...app, host: "one" }, db: { ...db, volumes, host } };
-  const inventory = {
-    site: stack,
-    classes: { box: { architecture: "amd64" } },
-    hosts,
-    mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-    kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
-    backups: { to: "one:/srv/backups", folders: ["/etc/ssh"], releases: { book: {} } },
-    releases: { book: { ...guestbook, programs } },
-  };
-  LabSite.declare(stack, stringify({ ...inventory, ...more }));
+  declareInitSite(stack, {
+    machines,
+    backups: "one:/srv/backups",
+    edits: { "releases.book": book, ...edits },
+  });
 }
+const withoutTwo = { "hosts.two.state": "offline" };
 
 let site: LabSite;
 beforeAll(async () => {
@@ -89,7 +74,7 @@ test("neither another host nor the removal of its host leaves the data behind", 
       "`npx croft move --stack pair`",
   );
   expect((await croft("restore", "--release", "book", "--yes")).said).toContain("is still on two");
-  declare("one", false);
+  declare("one", {}, ["one"]);
   expect(await refusal()).toContain("but its data are on two. Keep two as a worker.");
   declare("two");
 });
@@ -139,7 +124,7 @@ test("after the loss of its host, the last backup restores to another", long, as
   await eventually("the loss of two", 300, async () =>
     (await kubectl("get node two")).includes("NotReady") ? true : undefined,
   );
-  declare("one", { state: "offline" });
+  declare("one", withoutTwo);
   expect(await refusal()).toContain("run `npx croft restore --release book --stack pair` first");
   expect(await must("restore", "--release", "book", "--yes")).toContain("Run `pulumi up` now");
   await site.up();
@@ -148,8 +133,7 @@ test("after the loss of its host, the last backup restores to another", long, as
 });
 
 test("`erase` removes a local volume that is no longer declared", long, async () => {
-  const backups = { to: "one:/srv/backups", folders: ["/etc/ssh"] };
-  declare("one", { state: "offline" }, { releases: {}, backups, volumes: { erase: [claim] } });
+  declare("one", { ...withoutTwo, "releases.book": undefined, "volumes.erase": [claim] });
   await site.up();
   expect(await site.on("one", "ls -A /srv/croft-local/book")).toBe("");
 });

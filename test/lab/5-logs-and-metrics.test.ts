@@ -14,7 +14,6 @@ import { twinNetwork } from "../../lab/twin/plan";
 import { alertServices, botToken } from "../support/alert-services";
 import { freePorts } from "../support/free-ports";
 import { withBrowser } from "./support/browser";
-import { suiteTest } from "./support/gate";
 import { labImage } from "./support/images";
 import { addressesIn } from "./support/own-site";
 import { LabSite } from "./support/site";
@@ -142,7 +141,7 @@ test("a bad rule fails the preview, and a good one alerts on the metrics of both
   ]);
 });
 
-suiteTest("the heartbeat is repeated", async () => {
+test("the heartbeat is repeated", async () => {
   const beats = () => services.deliveries.filter(({ url }) => url === "/hook/beat").length;
   const before = beats();
   await expect.poll(beats, patiently).toBeGreaterThanOrEqual(before + 2);
@@ -204,7 +203,7 @@ test.each(["", " --direct"])(
   },
 );
 
-suiteTest("what a host logs while the server is away arrives afterwards", async () => {
+test("what a host logs while the server is away arrives afterwards", async () => {
   await site.on("watch", "systemctl stop victoria-logs-intake victoria-logs");
   await site.on("solo", "logger -t mine 'while it was away'");
   const away = await croft("logs solo");
@@ -261,7 +260,7 @@ the kernel can drop. The node's figure leaves out containerd's shim, which every
   );
 });
 
-suiteTest("without the section, its services stop and the logs stay on the disk", async () => {
+test("without the section, its services stop and the logs stay on the disk", async () => {
   declare({ logs: undefined });
   await site.up();
   expect(await site.preview()).toEqual([]);

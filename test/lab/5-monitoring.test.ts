@@ -11,7 +11,6 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { versions } from "../../artifacts/versions";
 import { dashboards } from "../../components/monitoring/dashboards";
-import { inGate, suiteTest } from "./support/gate";
 import { forgottenSilence } from "./support/hazards";
 import { eventually, LabSite } from "./support/site";
 import { lineOf } from "./support/steps";
@@ -102,7 +101,6 @@ beforeAll(async () => {
   expect(await site.preview()).toEqual([]);
   const { hostname, port } = new URL(webhook);
   await new Promise<void>((done) => receiver.listen(Number(port), hostname, done));
-  if (inGate) return;
   // Their alerts take up to ten minutes, in which the other tests run.
   await fillDisk();
   await kubectl(failingPod);
@@ -281,7 +279,7 @@ test("the reader of pods cannot stay stopped", async () => {
 });
 
 // Before the tests that read previews, which would show the missing pods.
-suiteTest("a web app that does not respond is reported", async () => {
+test("a web app that does not respond is reported", async () => {
   try {
     await expectAlert(480, "firing PageDown visits");
   } finally {
@@ -290,7 +288,7 @@ suiteTest("a web app that does not respond is reported", async () => {
   }
 });
 
-suiteTest("Ceph's metrics show in the preview while they are off, and come back", async () => {
+test("Ceph's metrics show in the preview while they are off, and come back", async () => {
   await site.on("node1", "cephadm shell -- ceph mgr module disable prometheus 2>/dev/null");
   // The managers start again with that. Until one has, the cluster shows that it has none.
   const row = "update croft:storage:CephMetrics storage: served";
@@ -307,25 +305,21 @@ test("the alerts say what their tests expect", async () => {
   expect(await site.on("gate", run)).toContain("SUCCESS");
 });
 
-suiteTest(
-  "a host that is down is reported within two minutes, and so is its return",
-  async () => {
-    await site.lab("fault", "crash", "node3");
-    try {
-      await eventually("the alert", 120, heard("firing HostAway node3"));
-    } finally {
-      await site.lab("fault", "start", "node3");
-    }
-    await eventually("the end of the alert", 600, heard("resolved HostAway node3"));
-    expect(
-      notifications.filter((one) => one.includes("HostAway") && !one.endsWith(" node3")),
-    ).toEqual([]);
-    await site.quiet(600);
-  },
-  1_800_000,
-);
+test("a host that is down is reported within two minutes, and so is its return", async () => {
+  await site.lab("fault", "crash", "node3");
+  try {
+    await eventually("the alert", 120, heard("firing HostAway node3"));
+  } finally {
+    await site.lab("fault", "start", "node3");
+  }
+  await eventually("the end of the alert", 600, heard("resolved HostAway node3"));
+  expect(
+    notifications.filter((one) => one.includes("HostAway") && !one.endsWith(" node3")),
+  ).toEqual([]);
+  await site.quiet(600);
+}, 1_800_000);
 
-suiteTest("a pod that keeps failing is reported, and no other", async () => {
+test("a pod that keeps failing is reported, and no other", async () => {
   await expectAlert(780, "firing PodFailing failing");
   await removePod();
   expect(
@@ -333,13 +327,13 @@ suiteTest("a pod that keeps failing is reported, and no other", async () => {
   ).toEqual([]);
 });
 
-suiteTest("a full disk is reported, with its mount point", async () => {
+test("a full disk is reported, with its mount point", async () => {
   await eventually("the alert", 900, heard(`firing DiskFull gate ${full}`));
   await removeDisk();
   await eventually("the end of the alert", 600, heard(`resolved DiskFull gate ${full}`));
 });
 
-suiteTest("the alerts for the web app and the pod are reported as resolved", async () => {
+test("the alerts for the web app and the pod are reported as resolved", async () => {
   await expectAlert(240, "resolved PageDown visits");
   await expectAlert(240, "resolved PodFailing failing");
 });

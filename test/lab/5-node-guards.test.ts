@@ -4,7 +4,6 @@
  */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { DataSite, shellRelease } from "./support/data-site";
-import { suiteTest } from "./support/gate";
 import { eventually } from "./support/site";
 import { statusOf } from "./support/status";
 
@@ -71,43 +70,43 @@ test("a host that Ceph has evicted mounts again by itself", async () => {
   await data.site.quiet(300);
 });
 
-suiteTest(
-  "pods resolve outside names as their node does, and keep search domains without a wildcard",
-  async () => {
-    const newPods = async () => {
-      await data.kubectl("-n kube-system delete pod -l k8s-app=kube-dns");
-      await data.kubectl("-n kube-system rollout status deployment/coredns --timeout=120s");
-      await data.kubectl("-n book delete pod -l app.kubernetes.io/name=app");
-      await data.kubectl("-n book rollout status deployment/app --timeout=120s");
-    };
-    const onNodes = (text: string) =>
-      Promise.all(["node1", "node2", "node3"].map((node) => data.site.on(node, text)));
-    onTestFinished(async () => {
-      await onNodes("cat /root/resolv.conf >/etc/resolv.conf; rm /root/resolv.conf");
-      await data.site.on("gate", "systemctl stop router; ip address del 10.77.0.53/32 dev eth0");
-      await newPods();
-    });
-    await onNodes("cp /etc/resolv.conf /root/resolv.conf");
-    await data.site.on(
-      "gate",
-      `apt-get -qy install dnsmasq-base >/dev/null; ip address add 10.77.0.53/32 dev eth0
+test("pods resolve outside names as their node does, and keep search domains without a wildcard", async () => {
+  const newPods = async () => {
+    await data.kubectl("-n kube-system delete pod -l k8s-app=kube-dns");
+    await data.kubectl("-n kube-system rollout status deployment/coredns --timeout=120s");
+    await data.kubectl("-n book delete pod -l app.kubernetes.io/name=app");
+    await data.kubectl("-n book rollout status deployment/app --timeout=120s");
+  };
+  const onNodes = (text: string) =>
+    Promise.all(["node1", "node2", "node3"].map((node) => data.site.on(node, text)));
+  onTestFinished(async () => {
+    await onNodes("cat /root/resolv.conf >/etc/resolv.conf; rm /root/resolv.conf");
+    await data.site.on("gate", "systemctl stop router; ip address del 10.77.0.53/32 dev eth0");
+    await newPods();
+  });
+  await onNodes("cp /etc/resolv.conf /root/resolv.conf");
+  await data.site.on(
+    "gate",
+    `apt-get -qy install dnsmasq-base >/dev/null; ip address add 10.77.0.53/32 dev eth0
     systemd-run -q --collect -u router dnsmasq -k -C /dev/null --pid-file= -R -h -z -a 10.77.0.53 -I lo \\
       -A /wild.example/192.0.2.1 --host-record=weather.example.org,192.0.2.2 --host-record=nas.plain.example,192.0.2.3 -A '/#/'`,
+  );
+  await onNodes(
+    "printf 'search plain.example wild.example\\nnameserver 10.77.0.53\\n' >/etc/resolv.conf",
+  );
+  await newPods();
+  const resolve = (name: string) =>
+    data.kubectl(
+      `-n book exec deployment/app -- python3 -c 'import socket; print(socket.gethostbyname("${name}"), end="")'`,
     );
-    await onNodes(
-      "printf 'search plain.example wild.example\\nnameserver 10.77.0.53\\n' >/etc/resolv.conf",
-    );
-    await newPods();
-    const resolve = (name: string) =>
-      data.kubectl(
-        `-n book exec deployment/app -- python3 -c 'import socket; print(socket.gethostbyname("${name}"), end="")'`,
-      );
-    const database = await data.kubectl("-n book get service db -o jsonpath={.spec.clusterIP}");
-    expect(await Promise.all(["weather.example.org", "nas", "db", "db.book"].map(resolve))).toEqual(
-      ["192.0.2.2", "192.0.2.3", database, database],
-    );
-  },
-);
+  const database = await data.kubectl("-n book get service db -o jsonpath={.spec.clusterIP}");
+  expect(await Promise.all(["weather.example.org", "nas", "db", "db.book"].map(resolve))).toEqual([
+    "192.0.2.2",
+    "192.0.2.3",
+    database,
+    database,
+  ]);
+});
 
 test("another device that answers ARP for a service address is reported", async () => {
   expect((await statusOf(data.site)).layers["addresses"]).toEqual({

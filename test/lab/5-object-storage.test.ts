@@ -6,7 +6,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { suiteTest } from "./support/gate";
 import { playRound } from "./support/round";
 import { eventually, LabSite } from "./support/site";
 import { gone, row } from "./support/tampering";
@@ -93,7 +92,7 @@ test("the home reaches it too", async () => {
 
 const user = "croft:storage:CephObjectUser";
 
-suiteTest("what somebody has changed by hand is shown, and repaired", () =>
+test("what somebody has changed by hand is shown, and repaired", () =>
   playRound(site, [
     {
       title: "a user removed",
@@ -126,10 +125,9 @@ suiteTest("what somebody has changed by hand is shown, and repaired", () =>
         ),
       ],
     },
-  ]),
-);
+  ]));
 
-suiteTest("a gateway that was stopped is shown, and started", () =>
+test("a gateway that was stopped is shown, and started", () =>
   playRound(site, [
     {
       title: "a gateway stopped",
@@ -139,8 +137,7 @@ suiteTest("a gateway that was stopped is shown, and started", () =>
       command: `${stopUnits("ceph-*@rgw.objects.*")}; sleep 75`,
       rows: [row("croft:storage:CephService", "storage-objects", "hosts[1]")],
     },
-  ]),
-);
+  ]));
 
 test("a user that leaves the inventory loses its keys, and finds its buckets when it is back", async () => {
   declare("backups");

@@ -1,5 +1,5 @@
 /**
- * Pairs of operations on a MariaDB with a local volume, on two nodes. The test creates this twin, and removes it. Each test continues
+ * Pairs of operations on a MariaDB with a local volume, on the site that `init` writes. The test creates this twin, and removes it. Each test continues
  * where the one before has ended. test/components/lifecycle/pairs.test.ts has many more pairs on a simulated cluster.
  */
 import { readFileSync } from "node:fs";
@@ -8,7 +8,8 @@ import { parseDocument } from "yaml";
 import { releaseSettingsPath, releasesScriptPath } from "../../components/backups/live/places";
 import { bookOn } from "./support/book";
 import { inGate, suiteTest } from "./support/gate";
-import { addressIn, inventoryOf, kubernetes } from "./support/own-site";
+import { declareInitSite } from "./support/init-site";
+import { addressIn } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
 import { newImage, oldImage, versionedBook } from "./support/versioned-book";
 
@@ -26,20 +27,11 @@ function declare({
   migration = "true",
 } = {}): void {
   const book = {
-    ...versionedBook(image, migration, { local: true }, { host }),
+    ...versionedBook(image, migration, {}, { host }),
     page: names.map((name) => ({ name, service: "guestbook", port: 8080 })),
     expose: { port, service: "guestbook", servicePort: 8080 },
   };
-  const sections = {
-    kubernetes,
-    web: { domain: "lab.internal", certificates: "own" },
-    backups: { to: "one:/srv/backups", folders: ["/etc/ssh"], releases: { book: {} } },
-    releases: { book },
-  };
-  LabSite.declare(
-    stack,
-    inventoryOf(stack, { one: ["control-plane", "worker"], two: ["worker"] }, sections),
-  );
+  declareInitSite(stack, { edits: { "releases.book": book } });
 }
 
 let site: LabSite;
@@ -145,15 +137,16 @@ test(
       "1",
       "--retry-all-errors",
       "--resolve",
-      `book.lab.internal:443:${address}`,
+      `book.operations.internal:443:${address}`,
     ];
-    for (const url of ["https://book.lab.internal/", `http://${address}:8088/`])
+    for (const url of ["https://book.operations.internal/", `http://${address}:8088/`])
       expect((await curl(...retrying, url)).stdout).toContain("before the upgrade");
     expect((await curl(`http://${address}:8089/`)).code).toBe(connectionRefused);
-    // A targeted run keeps what other resources have depended on.
-    expect((await site.up()).map(({ op, name }) => `${op} ${name}`).sort()).toEqual(
-      ["one", "two"].map((host) => `delete balancer-${host}.release-book.8089.${host}`),
-    );
+    // A targeted run keeps what other resources have depended on, and leaves the start page's list to the next run.
+    expect((await site.up()).map(({ op, name }) => `${op} ${name}`).sort()).toEqual([
+      ...["one", "two"].map((host) => `delete balancer-${host}.release-book.8089.${host}`),
+      "update web.start",
+    ]);
   },
 );
 
@@ -177,13 +170,14 @@ test("the release comes back by itself after Borg is frozen during its stop", lo
   const seconds = inGate ? 30 : 600;
   const backups = async () => /release book: .*/.exec(await must("restore"))![0];
   const before = await backups();
+  // Borg locks its cache after the repository, which is on the other host.
   const borg = "/usr/local/bin/borg";
   await site.on(
     "one",
     `sed -i.real '/stall_seconds/s/600/${seconds}/' ${releaseSettingsPath}
     cat >${borg} <<'END' && chmod +x ${borg}
 #!/bin/sh
-case $* in create*@still*) (until [ -d /srv/backups/one/lock.exclusive ]; do sleep 0.01; done; kill -STOP $$) & ;; esac
+case $* in create*@still*) (until [ -d /root/.cache/borg/*/lock.exclusive ]; do sleep 0.01; done; kill -STOP $$) & ;; esac
 exec /usr/bin/borg "$@"
 END`,
   );

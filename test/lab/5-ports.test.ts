@@ -3,7 +3,6 @@ import { Resolver } from "node:dns/promises";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { awaitBroker, broker, longestGap, withBroker } from "./support/broker";
-import { suiteTest } from "./support/gate";
 import { brokerAnswers } from "./support/mqtt";
 import { eventually, LabSite } from "./support/site";
 
@@ -52,7 +51,7 @@ test("any Service of type LoadBalancer gets a free address, also for UDP", async
   }
 });
 
-suiteTest("a deleted and an edited Service show in the preview, and are restored", async () => {
+test("a deleted and an edited Service show in the preview, and are restored", async () => {
   await kubectl("-n mqtt delete service croft-ports-mqtt");
   await kubectl("-n mqtt set selector service croft-address-mqtt app=other");
   expect(await site.preview()).toEqual([
@@ -63,7 +62,7 @@ suiteTest("a deleted and an edited Service show in the preview, and are restored
   await awaitBroker(gate);
 });
 
-suiteTest("the address leaves a node that is switched off", async () => {
+test("the address leaves a node that is switched off", async () => {
   const seconds = await longestGap(site);
   process.stderr.write(`the longest gap at the broker's address: ${seconds.toFixed(1)} s\n`);
   // Kubernetes itself takes 50 seconds to miss a node. With less than one, it was not the announcer.

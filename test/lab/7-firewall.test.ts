@@ -8,7 +8,6 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { suiteTest } from "./support/gate";
 import { LabSite } from "./support/site";
 
 const inventory = "stacks/small.yaml";
@@ -81,7 +80,7 @@ test("facing the internet: only SSH and the mesh are accepted, and inside the me
   expect(await site.preview()).toEqual([]);
 });
 
-suiteTest.each([
+test.each([
   ["the table deleted", "nft delete table inet croft", ["rules"]],
   ["an opened port", "nft insert rule inet croft outside tcp dport 6443 accept", ["rules"]],
   ["a firewall that is disabled at boot", "systemctl --quiet disable croft-firewall", ["atBoot"]],

@@ -3,7 +3,6 @@
  * next. Before that, somebody tampers with tinc. Not proved here: a kernel WireGuard, and routers between the hosts.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { suiteTest } from "./support/gate";
 import { MeshSite, type MeshConfig } from "./support/mesh-site";
 import { playRound } from "./support/round";
 import { eventually } from "./support/site";
@@ -37,7 +36,7 @@ test("tinc alone: the next preview is empty", async () => {
   expect(await interfaces()).toBe("tinc0");
 });
 
-suiteTest.each(
+test.each(
   rounds(tincTamperings).map((round) => ({ round, title: round.map((c) => c.title).join("; ") })),
 )("$title: shown, and repaired without other changes", ({ round }) => playRound(mesh.site, round));
 
@@ -81,7 +80,7 @@ test("WireGuard alone: nothing of tinc is left", async () => {
   expect(await mesh.on("node1", `{ ${rest}; } || true`)).toBe("");
 });
 
-suiteTest("and back: nothing of WireGuard is left", async () => {
+test("and back: nothing of WireGuard is left", async () => {
   await change({ kind: "both", prefer: "tinc" });
   await change({ kind: "tinc" });
   expect(await interfaces()).toBe("tinc0");

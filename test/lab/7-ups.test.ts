@@ -12,7 +12,6 @@ import type { Report } from "../../commands/status/report";
 import { upsDashboard } from "../../components/monitoring/ups";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
-import { suiteTest } from "./support/gate";
 import { Machines } from "./support/machines";
 import { addressesIn } from "./support/own-site";
 import { eventually, LabSite } from "./support/site";
@@ -127,7 +126,7 @@ test("charge and runtime are in `status`, the dashboard and the alerts", long, a
 });
 
 // Broken by: a timer that the return of mains power does not reset.
-suiteTest(
+test(
   "two flickers, which together last longer than `shutdownAfter`, change nothing",
   long,
   async () => {
@@ -226,7 +225,7 @@ exec /usr/local/lib/dummy-ups "$@"
   expect([Number(told) > one, running]).toEqual([true, "0"]);
 });
 
-suiteTest(
+test(
   "an ordinary shutdown of the UPS's host leaves the UPS and the other hosts on",
   long,
   async () => {
@@ -240,7 +239,7 @@ suiteTest(
   },
 );
 
-suiteTest("somebody else's NUT server shuts the site down at low battery", long, async () => {
+test("somebody else's NUT server shuts the site down at low battery", long, async () => {
   const server = `ups@${at(14).address}`;
   declare({ server, powers: ["one", "store", "watch"] });
   const password = 'a "b" #c=\\d';

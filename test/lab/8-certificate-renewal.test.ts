@@ -4,7 +4,6 @@
  * which needs another clock, and a kubelet that failed to renew its own.
  */
 import { beforeAll, describe, expect, test } from "vitest";
-import { inGate, suiteTest } from "./support/gate";
 import { LabSite } from "./support/site";
 
 let site: LabSite;
@@ -41,37 +40,34 @@ describe.each([
   ],
   ["node3", ["all"], ["admin.conf", "apiserver.crt", "etcd/server.crt", "front-proxy-client.crt"]],
 ])("%s: %s", (host, names, shown) => {
-  test.skipIf(inGate && !names.includes("all"))(
-    "are shown with the date, and renewed on this host only",
-    async () => {
-      const others = ["node1", "node2", "node3"].filter((name) => name !== host);
-      const untouched = await Promise.all(others.map(servers));
-      await site.on(host, shorten(names));
+  test("are shown with the date, and renewed on this host only", async () => {
+    const others = ["node1", "node2", "node3"].filter((name) => name !== host);
+    const untouched = await Promise.all(others.map(servers));
+    await site.on(host, shorten(names));
 
-      expect(await site.preview()).toEqual([
-        {
-          op: "update",
-          kind: "croft:kubernetes:ControlPlane",
-          name: `kubernetes-${host}`,
-          fields: ["certificates"],
-        },
-      ]);
-      const { stdout } = await site.run("pulumi", ["preview", "--diff", "--non-interactive"]);
-      expect(stdout).toMatch(/certificates: "expires in 399 days \(\d{4}-\d\d-\d\d\): /);
-      for (const name of shown) expect(stdout).toContain(name);
+    expect(await site.preview()).toEqual([
+      {
+        op: "update",
+        kind: "croft:kubernetes:ControlPlane",
+        name: `kubernetes-${host}`,
+        fields: ["certificates"],
+      },
+    ]);
+    const { stdout } = await site.run("pulumi", ["preview", "--diff", "--non-interactive"]);
+    expect(stdout).toMatch(/certificates: "expires in 399 days \(\d{4}-\d\d-\d\d\): /);
+    for (const name of shown) expect(stdout).toContain(name);
 
-      await site.up();
-      expect(await site.preview()).toEqual([]);
-      for (const port of [6443, 2379]) {
-        const days = (Date.parse(await served(host, port)) - Date.now()) / 86_400_000;
-        expect(days, `what port ${port} of ${host} shows`).toBeGreaterThan(818);
-      }
-      expect(await Promise.all(others.map(servers))).toEqual(untouched);
-    },
-  );
+    await site.up();
+    expect(await site.preview()).toEqual([]);
+    for (const port of [6443, 2379]) {
+      const days = (Date.parse(await served(host, port)) - Date.now()) / 86_400_000;
+      expect(days, `what port ${port} of ${host} shows`).toBeGreaterThan(818);
+    }
+    expect(await Promise.all(others.map(servers))).toEqual(untouched);
+  });
 });
 
-suiteTest("a control plane's kubelet that has lost its certificate gets a new one", async () => {
+test("a control plane's kubelet that has lost its certificate gets a new one", async () => {
   await site.on("node1", "rm /var/lib/kubelet/pki/kubelet-client-current.pem");
   const [step, ...more] = await site.preview();
   expect(more).toEqual([]);

@@ -1,5 +1,5 @@
 /**
- * docs/first-site.md, typed into the terminal of a new user, with the package of the last commit. The machines have password
+ * docs/first-site.md, typed into the terminal of a new user, with the package of this checkout. The machines have password
  * login and sudo with a password, and only their addresses differ from the page. Not proved here: upstream's release pages,
  * registries and plugins, which the lab's mirror replaces, and a router's DHCP, for which the user's resolv.conf is edited.
  */
@@ -160,7 +160,7 @@ test("a container with trustSiteCa verifies the site's certificates", async () =
   await expect(run("env -u SSL_CERT_FILE")).rejects.toThrow("CERTIFICATE_VERIFY_FAILED");
 });
 
-suiteTest("an upgrade is rolled back", async () => {
+test("an upgrade is rolled back", async () => {
   const [upgrade, rollback] = blocksOf("5.");
   expect(await user.type(upgrade!, unlock, confirmUpdate)).toContain("backed up first");
   expect(await api("GET", "version")).toContain("1.25.5");

@@ -1,7 +1,5 @@
-import { execFileSync } from "node:child_process";
 import {
   cpSync,
-  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -13,6 +11,7 @@ import { join, resolve } from "node:path";
 import { parseDocument } from "yaml";
 import { twinNasFolder } from "../../../inventory/twin/folders";
 import type { Fixture } from "./files";
+import { filesOf, git } from "./git";
 
 /** The checkout with its uncommitted changes and its build. Tests edit inventories there, and later edits do not reach them. */
 export class CheckoutCopy {
@@ -23,16 +22,26 @@ export class CheckoutCopy {
     checkout: string,
     readonly folder: string,
   ) {
-    const git = (...args: string[]) =>
-      execFileSync("git", args, { cwd: checkout, encoding: "utf8", stdio: "pipe" });
     mkdirSync(folder, { recursive: true });
     for (const name of readdirSync(folder).filter((name) => name !== ".lab"))
       rmSync(join(folder, name), { recursive: true });
-    // Some tests build released commits.
-    git("clone", "--shared", "--bare", ".", join(folder, ".git"));
-    const files = git("ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0");
-    for (const file of [...files, "dist"].filter((it) => it && existsSync(join(checkout, it))))
+    for (const file of [...filesOf(checkout), "dist"])
       cpSync(join(checkout, file), join(folder, file), { recursive: true });
+    // Some tests build released commits, and others install the last one, which has to be what is tested.
+    git(checkout, "clone", "--shared", "--bare", ".", join(folder, ".git"));
+    const author = ["-c", "user.name=Croft", "-c", "user.email=test@example.org"];
+    git(folder, "--work-tree=.", "add", "--all");
+    git(
+      folder,
+      "--work-tree=.",
+      ...author,
+      "commit",
+      "--allow-empty",
+      "--no-gpg-sign",
+      "--no-verify",
+      "-m",
+      "test",
+    );
     symlinkSync(resolve(checkout, "node_modules"), join(folder, "node_modules"));
     const read = (name: string) => readFileSync(join(folder, "stacks", name), "utf8");
     this.inventories = new Map(readdirSync(join(folder, "stacks")).map((it) => [it, read(it)]));

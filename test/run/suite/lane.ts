@@ -11,7 +11,7 @@ import { type Fixture, fixtureOf, type SuiteFile } from "./files";
 import { labsOnMachine } from "./labs";
 import {
   readResults,
-  type Result,
+  type Run,
   spentOf,
   verdictOf,
   type VitestReport,
@@ -47,7 +47,7 @@ export class CheckoutLane implements Lane {
 
   constructor(
     private readonly name: string,
-    private readonly run: Pick<Result, "commit" | "gate">,
+    private readonly run: Run,
     private readonly progress: Progress,
   ) {
     this.scratch = join(scratchFolder, name);
@@ -118,7 +118,9 @@ export class CheckoutLane implements Lane {
       ...verdictOf({ testResults, success }),
       seconds: Math.round((Date.now() - began) / 1000),
       spent: spentOf(textOf(timings)),
-      ...this.run,
+      commit: this.run.commit,
+      fingerprint: this.run.fingerprints[name]!,
+      gate: this.run.gate,
     };
     writeResults(resultsFile, { ...readResults(resultsFile), [name]: result });
     this.progress(`${name}: ${result.passed ? "passed" : "FAILED"} (${result.detail})`);

@@ -1,22 +1,26 @@
-import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { stderrProgress } from "../../../lab/progress";
 import { isLocked, withFileLock } from "../../../lab/toolchain/file-lock";
+import { changedPaths, filesConcerned } from "./changed";
 import { filesMatching, type SuiteFile, suiteFiles } from "./files";
+import { fingerprintsOf } from "./fingerprint";
+import { git } from "./git";
 import { labsOnMachine } from "./labs";
 import { CheckoutLane, resultsFile, scratchFolder, suiteFolder, suiteLock } from "./lane";
-import { counts, readResults, renderTable, type Result, writeResults } from "./results";
+import { readResults, renderTable, type Run, validResults, writeResults } from "./results";
 import { runFiles } from "./run";
 
 const flag = { type: "boolean" } as const;
 const options = {
   again: flag,
+  changed: flag,
   failed: flag,
   gate: flag,
   keep: flag,
   report: flag,
   project: { type: "string" },
+  since: { type: "string" },
 } as const;
 
 /** `npm run test:suite` and its relatives, which CONTRIBUTING.md describes. @returns whether all selected files have passed */
@@ -25,38 +29,45 @@ async function main(args: string[]): Promise<boolean> {
   const all = suiteFiles.filter(
     ({ name, inGate }) => name.startsWith(values.project ?? "") && (inGate || !values.gate),
   );
-  const files = positionals.length === 0 ? all : filesMatching(all, positionals);
+  const named = positionals.length === 0 ? all : filesMatching(all, positionals);
+  const files =
+    (values.changed ?? values.since)
+      ? filesConcerned(named, changedPaths(".", values.since))
+      : named;
   const names = files.map(({ name }) => name);
-  const commit = execFileSync("git", ["describe", "--always", "--dirty=+"], {
-    encoding: "utf8",
-  }).trim();
-  const run = { commit, gate: values.gate === true };
-  const isStale = (result: Result) =>
-    values.again || (values.failed && !result.passed) || !counts(result, run);
-  const printTable = () => console.log(renderTable(names, readResults(resultsFile)));
+  const run = {
+    commit: git(".", "describe", "--always", "--dirty=+").trim(),
+    gate: values.gate === true,
+    fingerprints: fingerprintsOf(".", files),
+  };
+  const valid = () => validResults(readResults(resultsFile), run);
+  const printTable = () => console.log(renderTable(names, valid()));
   if (!values.report) {
     mkdirSync(suiteFolder, { recursive: true });
     if (await isLocked(suiteLock))
       throw new Error("the suite is already running in this checkout; --report shows its results");
     await withFileLock(suiteLock, async () => {
+      const known = valid();
+      const open = files.filter(({ name }) => {
+        const result = known[name];
+        return result === undefined || values.again || (values.failed && !result.passed);
+      });
       const kept = Object.entries(readResults(resultsFile)).filter(
-        ([name, result]) => !(names.includes(name) && isStale(result)),
+        ([name]) => !open.some((file) => file.name === name),
       );
-      const results = Object.fromEntries(kept);
-      writeResults(resultsFile, results);
-      const open = files.filter(({ name }) => !(name in results));
+      writeResults(resultsFile, Object.fromEntries(kept));
       await runInterruptibly(open, run, values.keep === true, printTable);
     });
   }
   printTable();
-  const results = readResults(resultsFile);
+  const results = valid();
   return names.every((name) => results[name]?.passed);
 }
 
 /** @param keep whether the last fixture stays up for the next run */
 async function runInterruptibly(
   files: readonly SuiteFile[],
-  run: Pick<Result, "commit" | "gate">,
+  run: Run,
   keep: boolean,
   printTable: () => void,
 ): Promise<void> {

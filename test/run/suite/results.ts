@@ -23,13 +23,27 @@ export interface Result {
   readonly spent?: Readonly<Record<Activity, number>>;
   /** With a "+" if there were uncommitted changes. */
   readonly commit: string;
+  /** Of all that the file depends on; see fingerprint.ts. */
+  readonly fingerprint: string;
   /** Whether it ran in the gate, which leaves out some tests. */
   readonly gate?: boolean;
 }
 
-/** Whether an earlier result counts for this run. The gate takes only its commit's, and the suite only those of whole files. */
-export const counts = (result: Result, run: Pick<Result, "commit" | "gate">): boolean =>
-  run.gate ? result.commit === run.commit : !result.gate;
+/** What a run records with each result. */
+export interface Run {
+  readonly commit: string;
+  readonly gate: boolean;
+  /** By the file's name. */
+  readonly fingerprints: Readonly<Record<string, string>>;
+}
+
+/** The results that count for a run: those of files for which nothing has changed. The suite takes only those of whole files. */
+export const validResults = (results: Results, { gate, fingerprints }: Run): Results =>
+  Object.fromEntries(
+    Object.entries(results).filter(
+      ([name, result]) => result.fingerprint === fingerprints[name] && (gate || !result.gate),
+    ),
+  );
 
 /** By the file's name. */
 export type Results = Readonly<Record<string, Result>>;

@@ -7,9 +7,11 @@ import { has } from "../../support/prerequisites";
 import { documentOf, siteOf } from "../../support/stacks";
 import { CheckoutCopy } from "./checkout-copy";
 import { filesMatching, fixtureOf, type Needs, type SuiteFile, suiteFiles } from "./files";
-import { counts, renderTable, spentOf, verdictOf } from "./results";
+import { git } from "./git";
+import { renderTable, spentOf, validResults, verdictOf } from "./results";
 import { type Lane, runFiles } from "./run";
 
+const textOf = ({ name }: SuiteFile) => readFileSync(`test/${name}.test.ts`, "utf8");
 const namesOf = (files: readonly SuiteFile[]) => files.map(({ name }) => name);
 
 test("every lab and kernel file is listed once", () => {
@@ -24,9 +26,9 @@ test("every lab and kernel file is listed once", () => {
 test("no file on a fixture creates a site, and the one that destroys its fixture is the last", () => {
   const creating = suiteFiles
     .filter(fixtureOf)
-    .filter(({ name }) =>
+    .filter((file) =>
       /\b((LabSite|TestHost)\.(raise|bare)|raiseOwnSite|MeshSite\.make|workerTests)\(/.test(
-        readFileSync(`test/${name}.test.ts`, "utf8"),
+        textOf(file),
       ),
     );
   expect(creating).toEqual([]);
@@ -100,8 +102,15 @@ test("the table has every file, with its result and minutes", () => {
       seconds: 210,
       spent: spentOf("up\t60\tup\npreview\t12\tpreview\nup\t30\tup\nother\t9\tssh\n"),
       commit: "0a1b2c3d",
+      fingerprint: "",
     },
-    "lab/5-dns": { passed: false, detail: "a name resolves", seconds: 66, commit: "0a1b2c3d+" },
+    "lab/5-dns": {
+      passed: false,
+      detail: "a name resolves",
+      seconds: 66,
+      commit: "0a1b2c3d+",
+      fingerprint: "",
+    },
   };
   expect(renderTable(["lab/5-dns", "lab/5-web", "kernel/nas"], results).split("\n")).toEqual([
     "FILE        RESULT   MINUTES  LAB  UP   PREVIEW  CROFT  COMMIT",
@@ -121,6 +130,7 @@ test.runIf(has("git"))(
     const labIn = (root: string) => readFileSync(join(root, "stacks/lab.yaml"), "utf8");
     const original = labIn(".");
     const copy = new CheckoutCopy(".", folder);
+    expect(git(folder, "--work-tree=.", "status", "--porcelain")).toBe("");
     for (const name of ["lab", "added"])
       writeFileSync(join(folder, `stacks/${name}.yaml`), "edited");
     expect(labIn(".")).toBe(original);
@@ -132,14 +142,28 @@ test.runIf(has("git"))(
   },
 );
 
-test("the gate takes any result of its commit, and the suite any result of a whole file", () => {
-  const results = [
-    { commit: "old", gate: false },
-    { commit: "old", gate: true },
-    { commit: "new", gate: false },
-    { commit: "new", gate: true },
-  ].map((run) => ({ ...run, passed: true, detail: "", seconds: 1 }));
-  const counted = (gate: boolean) => results.map((it) => counts(it, { commit: "new", gate }));
-  expect(counted(true)).toEqual([false, false, true, true]);
-  expect(counted(false)).toEqual([true, false, true, false]);
+test("a result counts whatever its commit, until its fingerprint changes, and one of the gate only there", () => {
+  const result = { passed: true, detail: "", seconds: 1, commit: "old" };
+  const results = {
+    outdated: { ...result, fingerprint: "before", gate: false },
+    whole: { ...result, fingerprint: "now", gate: false },
+    part: { ...result, fingerprint: "now", gate: true },
+  };
+  const fingerprints = { outdated: "now", whole: "now", part: "now" };
+  const counted = (gate: boolean) =>
+    Object.keys(validResults(results, { commit: "new", gate, fingerprints }));
+  expect(counted(true)).toEqual(["whole", "part"]);
+  expect(counted(false)).toEqual(["whole"]);
 });
+
+test("the gate has at most eleven files, on the site that `init` writes or on the lab with Ceph", () => {
+  const gate = suiteFiles.filter(({ inGate }) => inGate);
+  expect(gate.length).toBeLessThanOrEqual(11);
+  const elsewhere = gate.filter(
+    (file) => file.needs !== "ceph" && !/\bdeclareInitSite\(|\bNewUser\b/.test(textOf(file)),
+  );
+  expect(elsewhere).toEqual([]);
+});
+
+test("only files of the gate leave tests to the suite", () =>
+  expect(suiteFiles.filter((file) => !file.inGate && /\/gate"/.test(textOf(file)))).toEqual([]));
