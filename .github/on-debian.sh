@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs its argument as root in a copy of the checkout, in a virtual machine with Debian 13's cloud image and swap. GitHub's
 # runners have Ubuntu, which the lab refuses. The machine gets the runner's Node.js and Go.
+# shellcheck shell=bash
 set -euo pipefail
 checkout=$PWD
 cd "$RUNNER_TEMP"
