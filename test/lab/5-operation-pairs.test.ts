@@ -142,10 +142,10 @@ test(
     for (const url of ["https://book.operations.internal/", `http://${address}:8088/`])
       expect((await curl(...retrying, url)).stdout).toContain("before the upgrade");
     expect((await curl(`http://${address}:8089/`)).code).toBe(connectionRefused);
-    // A targeted run keeps what other resources have depended on, and leaves the start page's list to the next run.
+    // A targeted run keeps what other resources have depended on, and leaves the DNS servers and their files to the next run.
     expect((await site.up()).map(({ op, name }) => `${op} ${name}`).sort()).toEqual([
       ...["one", "two"].map((host) => `delete balancer-${host}.release-book.8089.${host}`),
-      "update web.start",
+      ...["dns-one", "dns-two", "one", "two"].map((name) => `update ${name}`),
     ]);
   },
 );
@@ -177,7 +177,7 @@ test("the release comes back by itself after Borg is frozen during its stop", lo
     `sed -i.real '/stall_seconds/s/600/${seconds}/' ${releaseSettingsPath}
     cat >${borg} <<'END' && chmod +x ${borg}
 #!/bin/sh
-case $* in create*@still*) (until [ -d /root/.cache/borg/*/lock.exclusive ]; do sleep 0.01; done; kill -STOP $$) & ;; esac
+case $* in create*@still*) (until [ -d $HOME/.cache/borg/*/lock.exclusive ]; do sleep 0.01; done; kill -STOP $$) & ;; esac
 exec /usr/bin/borg "$@"
 END`,
   );

@@ -9,6 +9,8 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { machine, reportFigures } from "../../bench/figures";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
+import { stderrProgress } from "../../lab/progress";
+import { ensureWorkstation } from "../../lab/toolchain/workstation";
 import { withBrowser } from "./support/browser";
 import { suiteTest } from "./support/gate";
 import { type Answer, asInstalled, NewUser, password } from "./support/new-user";
@@ -48,6 +50,8 @@ const api = (method: string, path: string, more = "") =>
   );
 
 beforeAll(async () => {
+  // The advice for trusting the site's CA has it.
+  await ensureWorkstation(stderrProgress(), [["sudo", "sudo"]]);
   user = new NewUser();
   const { busybox, gitea, olderGitea, python } = applicationRecipes;
   // They only fill the mirror.
