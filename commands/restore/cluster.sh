@@ -1,6 +1,31 @@
 . ../../components/backups/live/borg.sh
 . ../../components/kubernetes/live/node/static-pods.sh
 
+# Prints the first of $archives that has a snapshot. One that was made while etcd was down has none.
+find_snapshot() {
+  use_borg
+  set -eu
+  for archive in $archives; do
+    found=$(borg list --lock-wait 600 --short "$repository::$archive" "pf:${BACKUP_HOME#/}/cluster/etcd.db")
+    [ -z "$found" ] || { echo "$archive"; return; }
+  done
+}
+
+# Into a folder of its own, so that no file of a later snapshot is among its files.
+fetch_snapshot() {
+  use_borg
+  set -eu
+  progress "fetching the snapshot"
+  rm -rf "$FETCHED"
+  mkdir -m 0700 "$FETCHED"
+  cd "$FETCHED"
+  borg extract --lock-wait 600 "$repository::$archive" "${BACKUP_HOME#/}/cluster"
+  snapshot=.$BACKUP_HOME/cluster/etcd.db
+  # The last 32 bytes are the SHA-256 of the others.
+  [ "$(head -c -32 "$snapshot" | sha256sum | cut -c1-64)" = "$(tail -c 32 "$snapshot" | od -An -v -tx1 | tr -d ' \n')" ] ||
+    { echo "the snapshot does not match its checksum" >&2; exit 1; }
+}
+
 stop_control_plane() {
   on_node
   progress "stopping the control plane"
@@ -20,18 +45,16 @@ start_cluster() {
   on_node
   use_borg
   cd /
-  progress "fetching the snapshot"
-  set -- "${BACKUP_HOME#/}/cluster"
   # Keep the files that the host still has: they are as new as its certificates.
-  [ -f "$etc/pki/ca.key" ] && [ -f "$etc/manifests/etcd.yaml" ] || set -- "$@" "${etc#/}" "${own#/}"
-  borg extract --lock-wait 600 "$repository::$archive" "$@"
-  data=/var/lib/etcd/member kept=$BACKUP_HOME/cluster
+  [ -f "$etc/pki/ca.key" ] && [ -f "$etc/manifests/etcd.yaml" ] ||
+    borg extract --lock-wait 600 "$repository::$archive" "${etc#/}" "${own#/}"
+  data=/var/lib/etcd/member kept=$FETCHED$BACKUP_HOME/cluster
   mkdir -p "$data/snap"
   chmod 0700 /var/lib/etcd "$data" "$data/snap"
   cp -r "$kept/wal" "$data/"
   for file in "$kept"/*.snap; do [ ! -f "$file" ] || cp "$file" "$data/snap/"; done
-  # The last 32 bytes are a checksum of the others.
   head -c -32 "$kept/etcd.db" >"$data/snap/db"
+  rm -r "$FETCHED"
 
   # Started with this flag, etcd forgets the other members. It would do so at every start, so the flag is used only once.
   flag=--force-new-cluster manifest=$etc/manifests/etcd.yaml

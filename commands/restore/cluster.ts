@@ -4,12 +4,24 @@ import { nodeConstants } from "../../components/kubernetes/live/shell";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
-import { archivesOf, chosen, TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
+import {
+  type Archive,
+  archivesOf,
+  chosen,
+  lastOf,
+  TIMEOUT_SECONDS,
+} from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 
-const script = shellScripts(__dirname, "cluster.sh", { ...nodeConstants, ...backupConstants });
+const script = shellScripts(__dirname, "cluster.sh", {
+  ...nodeConstants,
+  ...backupConstants,
+  FETCHED: `${backupConstants.BACKUP_HOME}/restoring-cluster`,
+});
+const FIND = script("find_snapshot");
+const FETCH = script("fetch_snapshot");
 const STOP = script("stop_control_plane");
 const START = script("start_cluster");
 const RESTART = script("restart_watchers");
@@ -24,23 +36,53 @@ export async function restoreCluster(
   const plan = plans.find(({ cluster }) => cluster);
   if (plan === undefined) throw new UsageError(`${stack} has no cluster`);
   const { host, repository } = plan;
-  const archive = chosen(host.name, await archivesOf(plan, context), at);
+  const archive = await newestSnapshot(plan, at, context);
   const members = withRole(site, "control-plane").filter(({ state }) => state === "present");
   say(`The cluster goes back to ${archive.time}: what was changed in it since then is lost.`);
   say(`  It stops on ${members.map(({ name }) => name).join(", ")}, and starts on ${host.name}.`);
   say("  On every node, the kubelet and all containers with a token for the API restart.");
   say("  What etcd has now is kept in /var/lib/etcd.before-restore.");
   if (!yes && !(await agreed(context, "restore it"))) return false;
+  const vars = { repository, archive: archive.name };
+  const options = { timeoutSeconds: TIMEOUT_SECONDS };
+  await session.run(accessOf(host), { text: FETCH, vars }, options).catch(({ message }: Error) => {
+    throw new Error(
+      `${message.trim()}\nNothing was stopped. If the backup of ${archive.time} is damaged, --at takes an earlier one.`,
+    );
+  });
   // Stop all of them first: the members with the newer data would have quorum.
   await Promise.all(members.map((member) => session.run(accessOf(member), { text: STOP })));
-  await session.run(
-    accessOf(host),
-    { text: START, vars: { repository, archive: archive.name } },
-    { timeoutSeconds: TIMEOUT_SECONDS },
-  );
+  await session.run(accessOf(host), { text: START, vars }, options);
   const restarted = await restartWatchers(context);
   say(`The cluster is back on ${host.name}. Run \`pulumi up\` now: the others join it again.`);
   return restarted;
+}
+
+/** @param at as for `chosen` @throws UsageError if no such backup has a snapshot */
+async function newestSnapshot(
+  plan: HostBackupPlan,
+  at: string | undefined,
+  context: SiteContext,
+): Promise<Archive> {
+  const { host, repository } = plan;
+  const all = await archivesOf(plan, context);
+  const newest = chosen(host.name, all, at);
+  const candidates = all.filter((one) => lastOf([one], at)).reverse();
+  const { stdout } = await context.session.run(
+    accessOf(host),
+    { text: FIND, vars: { repository, archives: candidates.map(({ name }) => name).join(" ") } },
+    { timeoutSeconds: TIMEOUT_SECONDS },
+  );
+  const found = candidates.find(({ name }) => name === stdout.trim());
+  if (found === undefined)
+    throw new UsageError(
+      at === undefined
+        ? `no backup of ${host.name} has a snapshot of the cluster`
+        : `no backup of ${at} has a snapshot of the cluster; leave out --at for the newest that has one`,
+    );
+  if (found !== newest)
+    context.say(`The backups after ${found.time} have no snapshot of the cluster.`);
+  return found;
 }
 
 /** A failure on one node does not stop the others. @returns whether all succeeded */
