@@ -23,6 +23,7 @@ import {
   parseSizes,
   releaseBackupFacts,
 } from "../volume-list";
+import { diskProblems, diskQuestions } from "./backup-disk";
 import { copyOf, copyQuestions } from "./backup-copy";
 import { longStops } from "./backup-downtime";
 import { drillsOf } from "./drills";
@@ -41,14 +42,15 @@ const runningAdvice = "A backup is running now.";
 export const backups: Topic = {
   questions(site, host) {
     const plan = planBackups(site).find((one) => one.host === host);
-    if (plan === undefined) return copyQuestions(site, host);
+    const asServer = { ...diskQuestions(site, host), ...copyQuestions(site, host) };
+    if (plan === undefined) return asServer;
     const ofReleases = planReleaseBackups(site);
     const releases = ofReleases?.by.host === host ? ofReleases.releases : [];
     const vars = {
       folders: plan.folders.join("\n"),
       releases: releases.map(({ name }) => name).join(" "),
     };
-    return { backup: { text, vars }, ...copyQuestions(site, host) };
+    return { backup: { text, vars }, ...asServer };
   },
 
   judge(survey) {
@@ -74,6 +76,7 @@ export const backups: Topic = {
       summary: summary + copy.summary + drills.summary,
       notes: [...longStops(survey), ...drills.notes],
       problems: [
+        ...diskProblems(survey),
         ...asked.flatMap(({ host, facts }) => backupProblems(host.name, facts, survey)),
         ...releaseProblems(survey),
         ...copy.problems,

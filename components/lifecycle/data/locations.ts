@@ -10,6 +10,7 @@ import {
   type Location,
   sharedStorage,
 } from "../../volumes/live/folders";
+import { localFolder } from "../../volumes/live/local-disk";
 import { unmountedFaults } from "../../volumes/live/mount-check";
 import { localVolumes } from "../../volumes/local";
 import { claimFolder, planVolumes, volumeHosts, volumesDirectory } from "../../volumes/plan";
@@ -93,7 +94,7 @@ export async function requireWritable(
     throw new UsageError(
       `${claim} is to be on ${host.name}, which is declared ${host.state}; write another \`host\` for its container first`,
     );
-  const [fault] = await unmountedFaults(session, accessOf(host), [claim]);
+  const [fault] = await unmountedFaults(session, accessOf(host), [localFolder(claim)]);
   if (fault !== undefined) throw new UsageError(fault);
 }
 

@@ -1,6 +1,5 @@
 import type { Script } from "../../../provider/kind";
-import { rows } from "../../../provider/text";
-import { mountCheck } from "../../volumes/live/mount-check";
+import { mountCheck, parseUnmounted } from "../../volumes/live/mount-check";
 import { allowAdvice } from "../schema/allowances";
 import type { AwaitedFolder } from "../data/host-folders";
 
@@ -11,8 +10,7 @@ export function unmountedProbe(awaited: readonly AwaitedFolder[]): Script {
 
 /** @param stdout of that probe */
 export function unmountedProblems(awaited: readonly AwaitedFolder[], stdout = "") {
-  return rows(stdout).flatMap((row) => {
-    const [mountPoint, folder] = row.split("\t");
+  return parseUnmounted(stdout).flatMap(({ mountPoint, folder }) => {
     const users = awaited.filter((one) => one.folder === folder);
     return [...new Map(users.map((one) => [one.release, one])).values()].map(
       ({ release, host }) => ({

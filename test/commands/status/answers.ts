@@ -113,6 +113,7 @@ export const healthy: Answers = {
   "/srv/home": answer({ space: df(10, "100%", "/srv/home") }),
   "web apps": answer({ ...page(80).facts, "http://10.77.0.10/": response({}) }),
   certificates: kubelet(300),
+  backupDisk: answer({}),
   backup: answer({ since: ago(30 * DAY), newest: ago(8 * 3600) }),
   "dead mounts": answer({ lost: "" }),
   claims: answer({ claims: "", sizes: "" }),

@@ -152,6 +152,13 @@ test("a disk that a pod waits for is named with its host", () => {
   ]);
 });
 
+test("a backup disk that is not mounted is named, however new the last backup is", () => {
+  const gate = { backupDisk: answer({}, { stdout: "/srv/backups\t/srv/backups\n" }) };
+  expect(problems(report({ all: healthy, gate }, siteWith()))).toEqual([
+    "gate: no backup can be made or restored, since /srv/backups holds /srv/backups and is in /etc/fstab, but is not mounted",
+  ]);
+});
+
 describe("volumes that may be intended as they are", () => {
   const uncovered = "volume wiki/wiki-data: no backup covers it (30 MiB)";
 

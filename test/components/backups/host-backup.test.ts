@@ -52,6 +52,27 @@ test("a repository is created once, and found again", async () => {
   expect(passphraseOf()).toBe("first");
 });
 
+// Broken by: taking the repository for deleted. A new one on the system disk would hide the backups.
+test("no repository is created while the disk of the backups is not mounted", async () => {
+  const disk = join(folder, "..");
+  const findmnt = `case $* in *--fstab*) echo ${disk} ;; *) cat "$host/mounted" ;; esac`;
+  const host = new StandInHost({ ...healthy, findmnt }, { mounted: "ext4" });
+  await kind.create(host, declared);
+  rmSync(folder, { recursive: true });
+  host.write("mounted", "");
+  const fault = `${disk} belongs on ${disk}, which ${access.host} has not mounted; run \`mount ${disk}\` there`;
+  expect(await kind.read(host, declared)).toEqual({
+    inputs: declared,
+    warnings: [`no backup can be made or restored: ${fault}`],
+  });
+  expect(await kind.refuse!(host, declared)).toEqual([fault]);
+  host.write("mounted", "ext4");
+  expect([await kind.read(host, declared), await kind.refuse!(host, declared)]).toEqual([
+    undefined,
+    [],
+  ]);
+});
+
 // Broken by: writing the new passphrase alone. No backup would open the repository any more.
 test("the repository follows a changed passphrase", async () => {
   const host = new StandInHost(healthy);

@@ -1,7 +1,9 @@
+import { posix } from "node:path";
 import { command } from "../../../../inventory/suggest";
-import type { Answer, Kind, Session } from "../../../../provider/kind";
+import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256 } from "../../../../provider/text";
+import { unmountedFaults } from "../../../volumes/live/mount-check";
 import {
   backupConstants,
   folderAt,
@@ -76,13 +78,18 @@ export const kind: Kind<HostBackupInputs> = {
         : undefined,
     ]);
     const { repository, hash, rights } = own.facts;
-    if (repository === undefined || onServer?.facts["gone"] !== undefined) return undefined;
+    if (repository === undefined) return undefined;
+    const isAbsent = onServer?.facts["gone"] !== undefined;
+    // A repository whose disk is not mounted still exists, and a new one would hide its backups.
+    const unmounted = isAbsent ? await diskFaults(reader, declared) : [];
+    if (isAbsent && unmounted.length === 0) return undefined;
     const cacheVersion = Number(own.facts["cache_version"] ?? 0);
     const same = hash?.trim() === sha256(declared.passphrase) && rights === "";
     const live = same ? declared.passphrase : "[differs, is missing, or can be read by others]";
     return {
       inputs: { ...declared, repository, passphrase: live, cacheVersion },
       warnings: [
+        ...unmounted.map((fault) => `no backup can be made or restored: ${fault}`),
         ...warningsOf(access.host, own.facts),
         ...(declared.lastUp && declared.lastUp !== own.facts["state"]
           ? [withoutState(access.host)]
@@ -90,6 +97,8 @@ export const kind: Kind<HostBackupInputs> = {
       ],
     };
   },
+
+  refuse: diskFaults,
 
   async create(session, inputs) {
     await apply(session, inputs);
@@ -106,6 +115,15 @@ export const kind: Kind<HostBackupInputs> = {
     await session.run(access, { text: REMOVE });
   },
 };
+
+/** Whether the backup server lacks the disk with the repositories. The text names no client, so that it is printed once. */
+async function diskFaults(
+  reader: Reader,
+  { keeper, repository }: HostBackupInputs,
+): Promise<string[]> {
+  if (!keeper || keeper.offline) return [];
+  return unmountedFaults(reader, keeper, [posix.dirname(folderAt(repository))]);
+}
 
 async function apply(
   session: Session,

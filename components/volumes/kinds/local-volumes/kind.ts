@@ -1,7 +1,7 @@
 import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { findFolders, folderConstants, hasData } from "../../live/folders";
-import { describeMissing } from "../../live/local-disk";
+import { describeMissing, localFolder } from "../../live/local-disk";
 import { unmountedFaults } from "../../live/mount-check";
 import type { LocalVolumesInputs } from "./resource";
 
@@ -57,7 +57,7 @@ export const kind: Kind<LocalVolumesInputs> = {
     const faults = additions(declared, live).map(({ access, claims }) =>
       access.offline === true
         ? [`${access.host} is not on, and cannot get ${claims.join(", ")}; write another \`host\``]
-        : unmountedFaults(reader, access, claims),
+        : unmountedFaults(reader, access, claims.map(localFolder)),
     );
     return (await Promise.all(faults)).flat();
   },
