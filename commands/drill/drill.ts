@@ -25,6 +25,7 @@ import { mentionsIn, pullSecretOf } from "../../components/releases/secrets/secr
 import { describeVersions, imagesOf } from "../../components/releases/upgrade/versions";
 import { sharedStorage } from "../../components/volumes/live/folders";
 import { volumesDirectory } from "../../components/volumes/plan";
+import { shown } from "../../inventory/one-line";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
@@ -124,9 +125,15 @@ async function drillBackup(
       throw new UsageError(
         `${name} has none of the volumes of that backup (${kept.join(", ")}); make a new one`,
       );
-    await unpack(restored, context);
-    isUnpacked = true;
-    failure = await tryCopy(cluster, release, restored, { ...original, sources }, context);
+    const unpacked = await unpack(restored, context);
+    const damaged = unpacked.flatMap((one) => (one.damaged ?? []).map((path) => one.name + path));
+    const incomplete = unpacked.find(({ unreadable }) => unreadable !== undefined);
+    isUnpacked = damaged.length === 0 && incomplete === undefined;
+    failure = isUnpacked
+      ? await tryCopy(cluster, release, restored, { ...original, sources }, context)
+      : incomplete
+        ? `the backup of ${incomplete.name} is incomplete`
+        : `the backup cannot be unpacked: the repository has damaged data in ${shown(damaged[0]!)}`;
   } catch (error) {
     if (isUnpacked || hasStalled(error) || !(error instanceof RemoteError)) throw error;
     // Borg reports damaged data with a stack trace.

@@ -6,6 +6,7 @@ import { backupsOfRelease } from "../../components/lifecycle/data/repositories";
 import { unpackElsewhere } from "../../components/lifecycle/data/restore";
 import { size } from "../../components/units";
 import type { SiteContext } from "../site";
+import { describeGaps, listDamaged } from "./gaps";
 import type { ReleaseArgs } from "./release";
 
 async function open(args: ReleaseArgs, context: SiteContext) {
@@ -38,7 +39,14 @@ export async function restoreElsewhere(
   const selection = await select(backup, args.path, context);
   const target = `${args.to}/${posix.basename(args.path)}`;
   for (const line of backup.description) say(line);
-  await unpackElsewhere(selection, target, context);
-  say(`${args.path} of ${backup.time} is restored to ${selection.by.host.name}:${target}.`);
-  return true;
+  const copied = { ...selection, ...(await unpackElsewhere(selection, target, context)) };
+  listDamaged(copied, context);
+  if (copied.damaged?.includes(copied.selected)) {
+    say(`${args.path} is not restored; --at takes an earlier backup.`);
+    return false;
+  }
+  const gaps = describeGaps([copied]);
+  const but = gaps === undefined ? "" : `, but ${gaps}`;
+  say(`${args.path} of ${backup.time} is restored to ${selection.by.host.name}:${target}${but}.`);
+  return gaps === undefined;
 }

@@ -26,21 +26,28 @@ import type { Release } from "../../components/releases/schema";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
+import { refusePartOfDatabase } from "./databases";
+import { acceptsDamage, describeGaps, refuseIncomplete } from "./gaps";
 
 /** What is restored. `swap` puts it in place once it is unpacked. */
 export interface RestorePlan {
   readonly all: readonly Restored[];
-  swap(): Promise<void>;
+  swap(unpacked: readonly Restored[]): Promise<void>;
 }
 
-/** Finds out where the volumes of a backup go, and prints that. @throws UsageError */
+/**
+ * Finds out where the volumes of a backup go, and prints that.
+ * @param paths for a rollback, which may restore nothing: the `path` volumes that go back too
+ * @throws UsageError
+ */
 export async function planRestore(
   release: Release,
   backup: OpenBackup,
   stack: string,
   context: SiteContext,
-  mayBeEmpty = false,
+  paths?: readonly string[],
 ): Promise<RestorePlan> {
+  const mayBeEmpty = paths !== undefined;
   const { by, volumes } = backup;
   const kept = volumes.filter((one) => !isHostPath(one)).map(({ name }) => name);
   if (kept.length === 0 && volumes.length > 0 && !mayBeEmpty)
@@ -56,8 +63,11 @@ export async function planRestore(
   const all = await announce(
     release,
     backup,
-    kept.filter((one) => !(one in owners)),
-    present.filter(({ name }) => !(name in owners)),
+    [...kept.filter((one) => !(one in owners)), ...(paths ?? [])],
+    [
+      ...present.filter(({ name }) => !(name in owners)),
+      ...(await pathDestinations(release, backup, paths ?? [], context)),
+    ],
     context,
   );
   for (const [claim, owner] of Object.entries(owners))
@@ -67,11 +77,25 @@ export async function planRestore(
   const secrets = await secretsIn(backup, release, context);
   for (const name of Object.keys(secrets))
     context.say(`  The Secret ${name} gets the generated values of that time.`);
-  const swap = async () => {
-    await exchange(all, context);
+  const swap = async (unpacked: readonly Restored[]) => {
+    await exchange(unpacked, context);
     await restoreSecrets(release, secrets, context);
   };
   return { all, swap };
+}
+
+async function pathDestinations(
+  release: Release,
+  backup: OpenBackup,
+  paths: readonly string[],
+  context: SiteContext,
+): Promise<Destination[]> {
+  const all = [];
+  for (const path of paths) {
+    const { by } = await select(backup, path, context);
+    all.push(destinationOfPath(context.site, release, path, by.host)!);
+  }
+  return all;
 }
 
 /** The same for one volume, folder or file. @throws UsageError */
@@ -97,18 +121,22 @@ async function planPart(
     throw new UsageError(
       `${name} belongs to ${owner}; write --release ${owner}, or add --to FOLDER`,
     );
+  await refusePartOfDatabase(release, backup, selection, context);
+  refuseIncomplete(release.name, [selection]);
   const restored = { ...selection, ...destination, namespace: release.namespace };
   say(
     `${path} goes back to ${backup.time}, and ${release.name} stops for a moment. Its other data stay as they are.`,
   );
   say(describe(restored));
-  return { all: [restored], swap: () => exchange([restored], context) };
+  return { all: [restored], swap: (unpacked) => exchange(unpacked, context) };
 }
 
 function describe(one: Restored): string {
   const path = one.name + one.selected;
   if (one.isNew) return `  ${path} is restored to ${one.location}.`;
-  if (keepsAdded(one) && !one.isFile)
+  if (one.isFile)
+    return `  ${path} is replaced, together with any SQLite journal of it; what it has now is kept beside it.`;
+  if (keepsAdded(one))
     return `  ${path} gets the files of the backup, and keeps its others; what they replace is kept.`;
   return isIncremental(one)
     ? `  ${path} gets the files that differ; what they replace, and all newer files, are moved beside it.`
@@ -145,18 +173,23 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
       for (const line of backup.description) say(`  ${line}`);
       if (!args.yes && !(await agreed(context, "restore it"))) return false;
 
-      await unpack(all, context);
+      let restored = await unpack(all, context);
+      if (!(await acceptsDamage(name, restored, args.yes, context))) return false;
       const volumes = all.map((one) => one.name);
       await leased.whileStopped(volumes, async () => {
-        await catchUp(all, context);
+        restored = await catchUp(restored, context);
         leased.beginChange();
-        return swap();
+        return swap(restored);
       });
+      const gaps = describeGaps(restored);
       if (all.some(({ isNew }) => isNew)) {
-        say(`${name}: its data are restored. Run \`pulumi up\` now, which starts it on them.`);
-        return true;
+        const but = gaps === undefined ? "" : `, but ${gaps}`;
+        say(
+          `${name}: its data are restored${but}. Run \`pulumi up\` now, which starts it on them.`,
+        );
+        return gaps === undefined;
       }
-      const problem = await leased.awaitReady();
+      const problem = (await leased.awaitReady()) ?? gaps;
       say(
         problem
           ? `${name}: its data are restored, but ${problem}; \`--at\` takes an earlier backup.`
@@ -192,6 +225,7 @@ async function announce(
   const restored: Restored[] = [];
   for (const one of destinations.filter((one) => claims.includes(one.name)))
     restored.push({ ...(await select(backup, one.name, context)), ...one, namespace });
+  refuseIncomplete(name, restored);
   say(`${name} goes back to ${time}, and stops for a moment. Other releases keep running.`);
   for (const one of restored) say(describe(one));
   for (const one of others([...present, ...paths]))

@@ -36,19 +36,20 @@ import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
+import { acceptsDamage, describeGaps } from "../restore/gaps";
 import type { RestorePlan } from "../restore/release";
 import { planRestore } from "../restore/release";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
+import { type PathChoice, pathsToRestore } from "./paths";
 import { planVersions } from "./plan";
 import type { Project } from "./project";
 
-export interface RollbackArgs extends RepositoryChoice {
+export interface RollbackArgs extends RepositoryChoice, PathChoice {
   readonly stack: string;
   readonly release: string;
   /** Prefix of the backup's time, as listed. @default absent: the backup before the last upgrade */
   readonly at?: string;
-  readonly yes: boolean;
 }
 
 /**
@@ -113,7 +114,8 @@ async function rollBack(
   let restore: RestorePlan | undefined;
   if (isRestored) say(`An interrupted rollback has restored the data of ${backup.time}.`);
   else {
-    restore = await planRestore(release, backup, args.stack, context, true);
+    const paths = await pathsToRestore(release, backup, args, context);
+    restore = await planRestore(release, backup, args.stack, context, paths);
     for (const line of description) say(`  ${line}`);
     const since = timeOf(backup);
     const { files, bytes } = await newerFiles(restore.all, since, context);
@@ -130,27 +132,31 @@ async function rollBack(
     const upcoming = { values: newest.config ?? {}, versions, known: versions };
     await pullImages(session, upcoming, imageNodes(site), say);
   }
-  await unpack(restore?.all ?? [], context);
+  let restored = await unpack(restore?.all ?? [], context);
+  if (!(await acceptsDamage(name, restored, args.yes, context))) return false;
   await project.requireUnlocked();
   // By this, `pulumi up` knows whether the data are already those of the versions that it is given.
   const note = (restored: string) =>
     writeRecord(cluster, named, { from: versions, images, answered: [], restored });
-  await leased.whileStopped(restore?.all.map((one) => one.name) ?? [], async () => {
-    await catchUp(restore?.all ?? [], context);
-    leased.beginChange();
-    if (restore !== undefined) {
-      await note(halfRestored);
-      await restore.swap();
-    }
-    await note(backup.name);
-    const written = write();
-    if (written.length > 0) say(`Wrote ${written.join(" and ")}.`);
-    say(`Running \`pulumi up\` for ${name}.`);
-    await project.apply(release);
-  });
+  await leased.whileStopped(
+    restored.map((one) => one.name),
+    async () => {
+      restored = await catchUp(restored, context);
+      leased.beginChange();
+      if (restore !== undefined) {
+        await note(halfRestored);
+        await restore.swap(restored);
+      }
+      await note(backup.name);
+      const written = write();
+      if (written.length > 0) say(`Wrote ${written.join(" and ")}.`);
+      say(`Running \`pulumi up\` for ${name}.`);
+      await project.apply(release);
+    },
+  );
   await project.applyRoutes(release);
   await removeRecord(cluster, named);
-  const problem = await leased.awaitReady();
+  const problem = (await leased.awaitReady()) ?? describeGaps(restored);
   if (problem !== undefined)
     throw new Error(`${name}: its versions and data are back, but ${problem}`);
   return reportWebApps(release, cluster, context);

@@ -20,6 +20,7 @@ export interface Steps {
   free: [{ operation: string; outcome: "succeeded" | "failed" | "stalled" }, null];
   volumes: [object, Record<string, string | null>];
   other_owners: [object, Record<string, string>];
+  claim_mounts: [object, [claim: string, mountPath: string][]];
   stopped_for: [object, StopReason[]];
   stop: [{ volumes: readonly string[] }, boolean];
   start: [{ reasons: readonly StopReason[] }, null];

@@ -20,7 +20,24 @@ export interface ArchivedVolume {
   readonly archive: string;
   /** The volume's path in the archive. */
   readonly root: string;
+  /** Borg's first warning about a file that it could not read. @default absent: the archive is complete */
+  readonly unreadable?: string;
 }
+
+/** How the name begins of the empty archive that marks a backup as incomplete. @param backup "release@wiki@TIME" */
+export function incompleteMarkOf(backup: string): string {
+  const [series, release, time] = backup.split("@");
+  return `${series}@${release}__incomplete@${time}@`;
+}
+
+/** The warnings by volume. @param comment of such a mark, with a line "VOLUME WARNING" for each */
+export const parseIncompleteMark = (comment: string) =>
+  new Map(
+    [...comment.matchAll(/^(\S+) (.*)$/gm)].map(([, name, warning]) => [
+      decodeURIComponent(name!),
+      warning!,
+    ]),
+  );
 
 /** Values are encoded, since Borg takes braces in a comment for placeholders. The same encoding leaves an image as it is. */
 export function versionLines(versions: Readonly<Record<string, string>>): string {

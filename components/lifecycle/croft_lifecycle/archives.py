@@ -1,10 +1,11 @@
 """The Borg archives of one release.
 
-release@wiki@TIME             a backup, whose comment names its other parts
-release@wiki@TIME@upgrade     the newest of these is what a rollback restores, and is not pruned
-release@wiki@TIME@kept        the last one with a volume that the release has lost, which is never pruned
-release@wiki_VOLUME@TIME@ID   a part of the backup of that time in the repository with that ID
-release@_wiki@NAME            a draft, which no restore takes. The next attempt need not store its data again.
+release@wiki@TIME                  a backup, whose comment names its other parts
+release@wiki@TIME@upgrade          the newest of these is what a rollback restores, and is not pruned
+release@wiki@TIME@kept             the last one with a volume that the release has lost, which is never pruned
+release@wiki_VOLUME@TIME@ID        a part of the backup of that time in the repository with that ID
+release@wiki__incomplete@TIME@ID   an empty part, whose comment names the volumes that could not be read whole
+release@_wiki@NAME                 a draft, which no restore takes. The next attempt need not store its data again.
 """
 
 from __future__ import annotations
@@ -12,8 +13,10 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Collection, Mapping
-from urllib.parse import quote
+from contextlib import suppress
+from urllib.parse import quote, unquote
 
+from .errors import Failure
 from .repositories import Repositories
 from .settings import read_note
 
@@ -48,11 +51,27 @@ class Archives:
         if not any(self.settings.files["home"].glob(f".cache/borg/*/files.{self.release}")):
             self.sizes.touch()
         previous = next(reversed(self.backups()), "")
-        self.expected = read_note(self.sizes) or (self.size_lines(self.measure(previous)) if previous else "")
+        self.expected = read_note(self.sizes) or (self.size_lines(self.measure_whole(previous)) if previous else "")
         lost = sorted(set(self.expected.split()[::3]) - set(map(self.size_key, volumes)))
         if lost and previous.endswith(("Z", UPGRADE_SUFFIX)):
             self.rename(previous, f"{previous}@kept")
             print(f"{previous} is the last backup of {lost[0]}, and is kept until you delete it.")
+
+    def mark_incomplete(self, time: str, warnings: Mapping[str, str]) -> None:
+        """The main archive's comment is older than these. For components/backups/live/archive-comment.ts."""
+        comment = "\n".join(f"{quote(volume)} {warning}" for volume, warning in warnings.items())
+        self.main.copier.create(self.part_name("_incomplete", time), "/", [], [], "", comment, in_stop=False)
+
+    def measure_whole(self, backup: str) -> dict[str, int]:
+        """The bytes of each volume of a backup. A part that cannot be read any more counts as empty."""
+        sizes = dict(self.measure(backup))
+        repositories = {one.host: one for one in self.repositories.all()}
+        _, comment = self.main.copier.info(backup)
+        for volume, owner, archive in re.findall(r"^part (\S+) \w+ (\S+) (\S+) ", comment, re.MULTILINE):
+            sizes[unquote(volume)] = 0
+            with suppress(Failure, KeyError):
+                sizes[unquote(volume)], _ = repositories[owner].copier.info(archive)
+        return sizes
 
     def measure(self, archive: str) -> dict[str, int]:
         """The bytes of each volume in a main archive."""

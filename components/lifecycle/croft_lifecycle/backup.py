@@ -243,7 +243,7 @@ class Backup:
 
     def publish(self, passes: Passes) -> None:
         if passes.unreadable and not self.problem:
-            self.problem = Problem(f"a file could not be read: {passes.unreadable}", "Check its disk.")
+            self.problem = Problem(f"a file could not be read: {min(passes.unreadable.values())}", "Check its disk.")
         if not self.upgrade:
             self.lease.renew()
         passes.publish()

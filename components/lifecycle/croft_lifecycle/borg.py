@@ -9,10 +9,13 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from .errors import Failure, RepositoryLocked
+from .errors import DiskFull, Failure, RepositoryDamaged, RepositoryLocked
 from .process import Runner
 
 WARNING = 1
+
+# A bad checksum, or a chunk that the repository has lost.
+DAMAGE = re.compile(r"IntegrityError|Data integrity error|Object with key \w+ not found")
 
 
 @dataclass(frozen=True)
@@ -37,6 +40,7 @@ class Borg:
         """`cache` names the files cache. A warning is a failure, unless `accepts` says otherwise."""
         messages: deque[str] = deque(maxlen=40)
         refused: deque[str] = deque(maxlen=3)
+        accepted: deque[str] = deque(maxlen=1)
 
         def take(line: str) -> None:
             try:
@@ -48,13 +52,13 @@ class Borg:
                 return on_event(event)
             messages.append(event["message"])
             # What SSH prints, such as a banner, does not change the exit code.
-            if accepts and not event["message"].startswith("Remote: ") and not accepts(event["message"]):
-                refused.append(event["message"])
+            if accepts and not event["message"].startswith("Remote: "):
+                (accepted if accepts(event["message"]) else refused).append(event["message"])
 
         command = ["env", "-C", folder, "borg", action, "--lock-wait", str(self.lock_wait), "--log-json", *arguments]
         env = {"BORG_FILES_CACHE_SUFFIX": cache or "none", "PYTHONUTF8": "1"}
         result = self.runner.run(f"`borg {action}`", command, env, on_line, take)
-        if result.code == 0 or (result.code == WARNING and accepts and messages and not refused):
+        if result.code == 0 or (result.code == WARNING and accepted and not refused):
             return result.lines
         raise self.failure(action, result.code, "\n".join(refused if result.code == WARNING and refused else messages))
 
@@ -65,10 +69,13 @@ class Borg:
             )
         if full := re.search("No space left on device|Insufficient free space|quota.*exceeded", output):
             where = "that it writes to" if action == "extract" else f"of {self.repository}, or that of Borg's cache,"
-            return Failure(
+            return (DiskFull if action == "extract" else Failure)(
                 f"`borg {action}` has failed: {full[0]}. The disk {where} is full; make room, and run this again"
             )
         # A stack trace follows the message.
         message = re.split(r"^(?:Traceback|Platform:)", output, flags=re.MULTILINE)[0].splitlines()[-3:]
         cause = re.findall(r"^[\w.]*Error: .*", output, re.MULTILINE)[-1:]
-        return Failure(f"`borg {action}` has failed: {' '.join(cause or message) or f'exit code {code}'}")
+        text = f"`borg {action}` has failed: {' '.join(cause or message) or f'exit code {code}'}"
+        if DAMAGE.search(output):
+            return RepositoryDamaged(f"{text}. {self.repository} is damaged; see docs/backups.md#a-damaged-repository")
+        return Failure(text)

@@ -9,13 +9,17 @@ from dataclasses import replace
 from typing import Any, TypedDict
 
 from .borg import Borg
+from .errors import Failure
 from .process import Runner
 
-# What a restore keeps inside a `path`. See components/lifecycle/data/restore.ts.
+# What a restore keeps inside a volume that it cannot exchange as a whole. See components/lifecycle/data/restore.ts.
 RESTORE_FOLDER = ".croft-restore"
 
-# Borg's warnings about a file that is written, replaced or deleted while it is read. 116 is ESTALE.
-CONCURRENT_CHANGE = re.compile(r"file changed while we backed it up|\(race condition\)|\[Errno (2|20|116)\]")
+# Borg's warnings about a file that is written, replaced or deleted while it is read.
+CONCURRENT_CHANGE = re.compile(r"file changed while we backed it up|\(race condition\)|\[Errno (2|20)\]")
+
+# On NFS, the file has been deleted, or the export has gone away. Borg then skips all that is below the path.
+STALE = re.compile(r"(.*?): (?:\w+: )?\[Errno 116\]", re.DOTALL)
 
 
 class Created(TypedDict):
@@ -53,6 +57,16 @@ class Copier:
     def is_empty(self, folder: str) -> bool:
         return not self.runner.run(f"reading {folder}", ["find", folder, "!", "-type", "d", "-print", "-quit"]).lines
 
+    def has_vanished(self, folder: str, path: str, volumes: list[str]) -> bool:
+        """Whether a path is gone, while the volumes can be read."""
+        script = 'cd "$1" && [ ! -e "$2" ] && shift 2 && ls -- "$@" >/dev/null'
+        return self.runner.run(f"reading {path}", ["sh", "-c", script, "croft", folder, path, *volumes]).code == 0
+
+    def info(self, archive: str) -> tuple[int, str]:
+        """The bytes of an archive's files, and its comment."""
+        (found,) = json.loads("".join(self.borg.run("info", "--json", self.borg.location(archive))))["archives"]
+        return found["stats"]["original_size"], found["comment"]
+
     def mark_recent(self, folders: list[str], since: int) -> None:
         """A second write to a mapped page changes no time of its file, so Borg has to read all recent files again."""
         recent = ["-type", "f", "-newerct", f"@{since - 600}", "-exec", "touch", "-ac", "{}", "+"]
@@ -63,11 +77,15 @@ class Copier:
     ) -> Created:
         """`changing` are those of the paths that may be written to meanwhile."""
         created = Created(files=0, bytes=0, unreadable="")
+        stale: dict[str, str] = {}
 
         def accepts(warning: str) -> bool:
             if not changing or (changing != paths and not warning.startswith(tuple(changing))):
                 return False
             if CONCURRENT_CHANGE.search(warning):
+                return True
+            if match := STALE.match(warning):
+                stale[match[1]] = " ".join(warning.split())
                 return True
             if warning.startswith(tuple(changing)):
                 created["unreadable"] = created["unreadable"] or " ".join(warning.split())
@@ -85,11 +103,15 @@ class Copier:
             *["--checkpoint-interval", str(0 if in_stop else self.checkpoint_seconds)],
             *([] if in_stop else ["--json"]),
             *([] if paths else ["--paths-from-stdin"]),
-            *[f"--exclude=pf:{path}/{RESTORE_FOLDER}" for path in paths if folder == "/"],
+            *[f"--exclude=pf:{path}/{RESTORE_FOLDER}" for path in paths],
         ]
         borg = replace(self.borg, lock_wait=1) if in_stop else self.borg
         arguments = [*options, borg.location(archive), *paths]
         lines = borg.run("create", *arguments, folder=folder, cache=cache, accepts=accepts, on_event=on_event)
+        if lost := next((text for path, text in stale.items() if not self.has_vanished(folder, path, paths)), ""):
+            if in_stop:
+                raise Failure(f"a file could not be read: {lost}")
+            created["unreadable"] = created["unreadable"] or lost
         if not in_stop:
             stats = json.loads("".join(lines))["archive"]["stats"]
             created["files"], created["bytes"] = stats["nfiles"], stats["original_size"]

@@ -16,10 +16,12 @@ from .progress import Meter
 class Differences:
     # Missing or different.
     changed: list[Entry] = field(default_factory=list)
-    # Files of the same size and modification time whose inode has changed, as after a chown or a move. By the present ctime.
+    # Files whose content has to tell, such as those whose inode has changed by a chown or a move. With the present ctime.
     doubtful: list[tuple[Entry, int]] = field(default_factory=list)
     # What the archive lacks.
     added: list[str] = field(default_factory=list)
+    # Further hard links. They are not compared, but linked to their source once that is restored.
+    links: list[Entry] = field(default_factory=list)
 
 
 def is_folder(path: str) -> bool:
@@ -51,7 +53,7 @@ def status_of(path: str, is_nfs: bool) -> os.stat_result | None:
         return None
 
 
-def compare(entries: Iterable[Entry], data: str, is_nfs: bool, meter: Meter) -> Differences:
+def compare(entries: Iterable[Entry], data: str, is_nfs: bool, by_content: bool, meter: Meter) -> Differences:
     result = Differences()
     # The folders around the entry, each with the names that it has and the archive has not had so far.
     around: list[tuple[str, set[str]]] = []
@@ -77,7 +79,11 @@ def compare(entries: Iterable[Entry], data: str, is_nfs: bool, meter: Meter) -> 
             around.append((entry.path, children(data + entry.path) if found else set()))
         else:
             meter.update(meter.files + 1, meter.bytes + entry.size)
-        if not found or not same_time(entry.mtime, found.st_mtime) or (kind == "-" and entry.size != found.st_size):
+        if entry.source is not None:
+            result.links.append(entry)
+        elif by_content and found and kind == "-" and entry.size == found.st_size:
+            result.doubtful.append((entry, found.st_ctime_ns))
+        elif not found or not same_time(entry.mtime, found.st_mtime) or (kind == "-" and entry.size != found.st_size):
             result.changed.append(entry)
         elif not same_rights(entry, found) or (kind != "d" and not same_time(entry.ctime, found.st_ctime)):
             if kind == "-":

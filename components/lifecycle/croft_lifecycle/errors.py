@@ -12,3 +12,11 @@ class LeaseLost(Failure):
 
 class RepositoryLocked(Failure):
     """Another process has Borg's lock."""
+
+
+class RepositoryDamaged(Failure):
+    """Borg has met data in the repository that it cannot read."""
+
+
+class DiskFull(Failure):
+    """The disk of a volume has no room for what is restored."""

@@ -15,7 +15,10 @@ from typing import NamedTuple
 from .borg import Borg
 
 # Borg prints local times, so its environment has TZ=UTC. Only a Python literal keeps a name that is not UTF-8.
-FORMAT = "{mode} {size} {uid} {gid} {isomtime} {isoctime} {bpath!a}{NL}"
+FORMAT = "{mode}\t{size}\t{uid}\t{gid}\t{isomtime}\t{isoctime}\t{bpath!a}\t{source!a}\t{health}{NL}"
+
+# The files beside an SQLite database that are a part of it. See "Temporary Files Used By SQLite" in its documentation.
+SQLITE_SUFFIXES = ("-wal", "-shm", "-journal")
 
 
 class Entry(NamedTuple):
@@ -28,6 +31,10 @@ class Entry(NamedTuple):
     ctime: float
     # Below the volume, with a leading slash. Empty for the volume itself.
     path: str
+    # The path of the first hard link, if this is a further one and that is in the selection too.
+    source: str | None
+    # Whether `borg check --repair` has replaced some of its data by zeros.
+    is_broken: bool
 
 
 def seconds(text: str) -> float:
@@ -36,6 +43,11 @@ def seconds(text: str) -> float:
 
 def ancestors(path: str) -> list[str]:
     return [path[:at] for at, character in enumerate(path) if character == "/"]
+
+
+def database_of(path: str) -> str | None:
+    """The SQLite database whose journal a file of this name would be."""
+    return next((path[: -len(suffix)] for suffix in SQLITE_SUFFIXES if path.endswith(suffix)), None)
 
 
 def read_entries(file: Path) -> Iterator[Entry]:
@@ -50,6 +62,8 @@ class ArchivedVolume:
     archive: str
     # Its path in the archive.
     root: str
+    # The paths of the files that go with a selected file, if the archive has them.
+    companions: tuple[str, ...]
 
     def path_in(self, literal: str) -> str:
         return str(ast.literal_eval(literal) if "\\" in literal else literal[1:-1])[len(self.root) :]
@@ -61,10 +75,17 @@ class ArchivedVolume:
         """Depth first, as Borg has read them."""
 
         def parse(line: str) -> None:
-            mode, size, uid, gid, mtime, ctime, path = line.split(" ", 6)
-            take(Entry(mode, int(size), int(uid), int(gid), seconds(mtime), seconds(ctime), self.path_in(path)))
+            mode, size, uid, gid, mtime, ctime, path, link, health = line.split("\t")
+            path, source = self.path_in(path), ast.literal_eval(link) if mode[0] == "h" else ""
+            # Borg prints a question mark for each byte of a source that is not UTF-8.
+            is_near = source.startswith(f"{self.root}{selected}/") and "?" not in source
+            source = source[len(self.root) :] if is_near else None
+            if mode[0] != "d" or path not in self.companions:
+                numbers = (int(size), int(uid), int(gid), seconds(mtime), seconds(ctime))
+                take(Entry(mode, *numbers, path, source, health == "broken"))
 
-        self.each([f"pp:{self.root}{selected}", "--format", FORMAT], parse)
+        patterns = [f"pp:{self.root}{selected}", *(f"pf:{self.root}{path}" for path in self.companions)]
+        self.each([*patterns, "--format", FORMAT], parse)
 
     def write_entries(self, selected: str, file: Path, on_entry: Callable[[Entry], None]) -> None:
         with gzip.open(file, "wt", compresslevel=1) as lines:

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import errno
 import json
 import os
+import re
 import shutil
 import stat
-from dataclasses import dataclass
+from collections.abc import Collection
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from .differences import children, is_folder
-from .listing import Entry
+from .listing import Entry, ancestors, database_of
+from .process import Runner
 from .settings import read_note
 
 
@@ -20,7 +24,23 @@ def permissions(mode: str) -> int:
     return plain + sum(0o4000 >> at for at, letter in enumerate(mode[3::3]) if letter in "sStT")
 
 
-@dataclass(frozen=True)
+def mount_points_in(data: str) -> list[str]:
+    """Like the path of an Entry, so "" is the folder itself. See proc_pid_mountinfo(5)."""
+    lines = Path("/proc/self/mountinfo").read_bytes().split(b"\n")[:-1]
+    points = (re.sub(rb"\\(\d{3})", lambda one: bytes([int(one[1], 8)]), line.split(b" ")[4]) for line in lines)
+    return [point[len(data) :] for point in map(os.fsdecode, points) if f"{point}/".startswith(f"{data}/")]
+
+
+def is_file(path: str) -> bool:
+    return os.path.isfile(path) and not os.path.islink(path)
+
+
+def copy_rights(source: os.stat_result, target: str) -> None:
+    os.chown(target, source.st_uid, source.st_gid)
+    os.chmod(target, stat.S_IMODE(source.st_mode))
+
+
+@dataclass
 class Merge:
     staging: Path
     data: str
@@ -28,41 +48,92 @@ class Merge:
     selected: str
     # Whether the files stay that the backup lacks.
     keeps_added: bool
+    runner: Runner
+    # What has been put into the volume.
+    written: list[str] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        # A mount point cannot be renamed, and would move with a folder above it.
+        self.pinned = {path for point in mount_points_in(self.data) for path in [*ancestors(point), point]}
 
     def run(self) -> None:
         changes = json.loads(read_note(self.staging / "changes") or "{}")
         # After an interruption, the rest must not pass for all of it.
-        for mark in ("complete", "archive"):
-            (self.staging / mark).unlink(missing_ok=True)
-        for path in [] if self.keeps_added else changes.get("added", []):
+        (self.staging / "archive").unlink()
+        added = set(changes.get("added", []))
+        for path in [path for path in added if not self.keeps_added or self.is_stale_journal(path, added)]:
             self.set_aside(path)
         if (self.staging / "data").exists():
             self.move_in("", is_complete=not changes)
+        for path, source in changes.get("links", []):
+            self.link(path, source)
         for entry in (Entry(*one) for one in changes.get("rights", [])):
             path = self.data + entry.path
             os.chown(path, entry.uid, entry.gid)
             os.chmod(path, permissions(entry.mode))
-            if entry.mode[0] == "d":
-                os.utime(path, (entry.mtime, entry.mtime))
+            os.utime(path, (entry.mtime, entry.mtime))
         shutil.rmtree(self.staging)
 
+    def is_stale_journal(self, path: str, added: Collection[str]) -> bool:
+        """SQLite would replay today's journal over the restored database, and corrupt it."""
+        database = database_of(path)
+        if database is None or database in added or not is_file(self.data + path):
+            return False
+        return is_file(self.data + database) or is_file(f"{self.staging}/data{database}")
+
+    def move(self, source: str, target: str) -> None:
+        try:
+            os.rename(source, target)
+        except OSError as error:
+            if error.errno != errno.EXDEV:
+                raise
+            self.runner.output(f"moving {source} to another filesystem", "mv", "-T", "--", source, target)
+
     def set_aside(self, path: str) -> None:
-        os.makedirs(os.path.dirname(self.former + path), exist_ok=True)
-        os.rename(self.data + path, self.former + path)
+        if path in self.pinned:
+            for name in children(self.data + path):
+                self.set_aside(f"{path}/{name}")
+            return
+        # With the owners of the originals, since `cp -a` gives them these when somebody copies the files back.
+        for folder in ancestors(path):
+            if not os.path.lexists(self.former + folder):
+                os.mkdir(self.former + folder)
+                copy_rights(os.lstat(self.data + folder), self.former + folder)
+        self.move(self.data + path, self.former + path)
 
     def move_in(self, path: str, is_complete: bool) -> None:
         source, target = f"{self.staging}/data{path}", self.data + path
         if not (is_folder(source) and is_folder(target)):
             if os.path.lexists(target):
                 self.set_aside(path)
-            return os.rename(source, target)
-        archived = os.lstat(source)
-        if path == self.selected and is_complete and not self.keeps_added:
+            self.written.append(path)
+            return self.move(source, target)
+        archived, names = os.lstat(source), set(os.listdir(source))
+        if is_complete:
+            is_replaced = path == self.selected and not self.keeps_added
             for name in children(target):
-                self.set_aside(f"{path}/{name}")
-        for name in os.listdir(source):
+                is_journal = name not in names and database_of(name) in names and is_file(f"{target}/{name}")
+                if is_replaced or is_journal:
+                    self.set_aside(f"{path}/{name}")
+        for name in names:
             self.move_in(f"{path}/{name}", is_complete)
         if len(path) >= len(self.selected):
-            os.chown(target, archived.st_uid, archived.st_gid)
-            os.chmod(target, stat.S_IMODE(archived.st_mode))
+            copy_rights(archived, target)
             os.utime(target, ns=(archived.st_atime_ns, archived.st_mtime_ns))
+
+    def link(self, path: str, source: str) -> None:
+        """Makes a further hard link, unless it is one already."""
+        target, first = self.data + path, self.data + source
+        if os.path.lexists(target) and os.path.samestat(os.lstat(target), os.lstat(first)):
+            return
+        folder = os.lstat(os.path.dirname(target))
+        if os.path.lexists(target):
+            self.set_aside(path)
+        self.written.append(path)
+        try:
+            os.link(first, target, follow_symlinks=False)
+        except OSError as error:
+            if error.errno != errno.EXDEV:
+                raise
+            self.runner.output(f"copying {first} to another filesystem", "cp", "-aT", "--", first, target)
+        os.utime(os.path.dirname(target), ns=(folder.st_atime_ns, folder.st_mtime_ns))

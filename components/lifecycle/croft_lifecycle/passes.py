@@ -24,8 +24,8 @@ class Passes:
         self.sizes: dict[str, int] = {}
         self.began: dict[str, int] = {}
         self.time = self.main_name = ""
-        # A warning about a file that the backup lacks.
-        self.unreadable = ""
+        # For each volume of which the backup lacks a file, the first warning.
+        self.unreadable: dict[str, str] = {}
 
     def new_parts(self) -> list[Part]:
         """Those that no backup has yet."""
@@ -54,7 +54,8 @@ class Passes:
             if in_stop and part.still:
                 part.repository.copier.mark_recent([f"{part.folder}/{one}" for one in part.still], self.began[part.key])
             text = "" if part.key else "\n".join([*comment, *map(self.describe, self.parts[:-1])])
-            self.unreadable = self.create(part, self.name_of(part), text, in_stop) or self.unreadable
+            if warning := self.create(part, self.name_of(part), text, in_stop):
+                self.unreadable.update(dict.fromkeys(part.volumes, warning))
 
     def name_of(self, part: Part) -> str:
         return self.archives.part_name(part.key, self.time) if part.key else self.main_name
@@ -85,6 +86,8 @@ class Passes:
         return created["unreadable"]
 
     def publish(self) -> None:
+        if self.unreadable:
+            self.archives.mark_incomplete(self.time, self.unreadable)
         if self.main_name.startswith(self.archives.drafts):
             self.archives.rename(self.main_name, self.archives.series + self.time)
         self.archives.note_sizes(self.sizes)

@@ -1,7 +1,7 @@
 """What a backup reads, divided into one part for each archive.
 
 The main part has the `stopped` volumes of the main repository, as VOLUME/data. With local volumes, it is read from a staging
-folder of links. Every other volume is a part of its own.
+folder of links. Every other volume is a part of its own, and so is one whose `data` is a symbolic link.
 """
 
 from __future__ import annotations
@@ -88,7 +88,9 @@ class Sources:
             if not repository.copier.test(folder, "-d", f"{folder}/data", "-a", "!", "-e", f"{folder}/released"):
                 unmounted = f"the claim {name} has no folder in {self.shared}: that is not mounted, or the claim is of another class"
                 raise Failure(f"{node} has no folder {folder}/data" if node else unmounted)
-            if needs_stop and repository is self.repositories.main:
+            if repository.copier.test(folder, "-L", f"{folder}/data"):
+                parts.append(self.resolved_part(name, name, f"{folder}/data", repository, needs_stop))
+            elif needs_stop and repository is self.repositories.main:
                 together.append(name)
             else:
                 still = paths if needs_stop else []
@@ -102,10 +104,13 @@ class Sources:
         repository, needs_stop = self.repositories.of(node), self.declared.modes[path] == "stopped"
         if not repository.copier.test(path, "-d", path):
             raise Failure(f"{node or self.settings.node} has no folder {path}")
-        # Borg would store a symbolic link as a link.
-        paths = [repository.copier.resolve(path)[1:]]
         key = f"path_{hashlib.sha256(path.encode()).hexdigest()[:8]}"
-        return Part(key, [path], repository, "/", paths, paths if needs_stop else [], needs_stop)
+        return self.resolved_part(key, path, path, repository, needs_stop)
+
+    def resolved_part(self, key: str, volume: str, folder: str, repository: Repository, needs_stop: bool) -> Part:
+        """A container sees what a symbolic link leads to, where Borg would store the link."""
+        paths = [repository.copier.resolve(folder)[1:]]
+        return Part(key, [volume], repository, "/", paths, paths if needs_stop else [], needs_stop)
 
     def main_part(self, volumes: list[str]) -> Part:
         main, folder = self.repositories.main, self.shared
@@ -125,6 +130,6 @@ class Sources:
 
     def has_empty_volume(self) -> bool:
         return any(
-            self.repositories.of(node).copier.is_empty(f"{self.folder_of(name)}/{name}/data")
+            self.repositories.of(node).copier.is_empty(f"{self.folder_of(name)}/{name}/data/")
             for name, node in self.volumes.items()
         )

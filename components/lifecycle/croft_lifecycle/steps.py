@@ -42,6 +42,9 @@ class Steps:
     def other_owners(self) -> dict[str, str]:
         return {name: one.owner for name, one in self.release.claims().items() if one.owner != self.release.name}
 
+    def claim_mounts(self) -> list[tuple[str, str]]:
+        return self.release.claim_mounts()
+
     def stopped_for(self) -> list[str]:
         return sorted(scaling.stopped_for(self.release))
 

@@ -1,33 +1,35 @@
-"""Extracts a volume, a part of it, or what differs in it, into PARENT/restoring/data. The file `archive` there marks it complete."""
+"""Prepares a restore in PARENT/restoring, while the release runs. merge.py puts it in place.
+
+data      all of the selection, or what differs in it
+entries   the archive's list of the selection
+source    what is being unpacked, so that a later run can continue
+changes   only if `data` has just what differs: what else has to change
+archive   marks the folder as complete
+"""
 
 from __future__ import annotations
 
+import errno
 import hashlib
 import json
 import os
 import shutil
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from typing import Any
 
-from .differences import compare, is_folder, same_rights
-from .errors import Failure
-from .listing import ArchivedVolume, Entry, ancestors, read_entries
+from .differences import compare, is_folder, same_rights, same_time
+from .errors import DiskFull, Failure, RepositoryDamaged
+from .extraction import Extraction, Tally
+from .listing import ArchivedVolume, Entry, ancestors
 from .progress import Meter
 from .settings import read_note
 
-BLOCK = 4096
-
-
-class Tally(Meter):
-    on_disk = 0
-
-    def add(self, entry: Entry) -> None:
-        self.on_disk += -(-entry.size // BLOCK) * BLOCK
-        self.update(self.files + (entry.mode[0] != "d"), self.bytes + entry.size)
+# A second write to a mapped page changes no time of its file, so the ctime says nothing about a file that is this new.
+RECENT_SECONDS = 600
 
 
 def sha256_of(path: str) -> str:
@@ -47,125 +49,134 @@ class Unpacker:
     staging: Path
     # Shell text that prints the free MiB of its argument.
     free_mebibytes: str
+    extraction: Extraction
 
     @contextmanager
-    def removed_on_failure(self) -> Iterator[None]:
-        """The release must not be left with a full disk."""
+    def removed_if_full(self) -> Iterator[None]:
+        """The release must not be left with a full disk. After any other failure, the next run continues."""
         try:
             yield
-        except BaseException:
-            shutil.rmtree(self.staging, ignore_errors=True)
+        except (DiskFull, OSError) as error:
+            if isinstance(error, DiskFull) or error.errno in (errno.ENOSPC, errno.EDQUOT):
+                shutil.rmtree(self.staging, ignore_errors=True)
             raise
 
     @contextmanager
-    def filling(self) -> Iterator[None]:
-        if self.staging.exists():
-            shutil.rmtree(self.staging)
-        with self.removed_on_failure():
-            self.staging.mkdir(0o700)
-            yield
+    def filling(self) -> Iterator[bool]:
+        """Yields whether `data` has files of an earlier run."""
+        note, source = self.staging / "source", f"{self.volume.archive}{self.selected!a}"
+        is_continued = read_note(note) == source
+        with self.removed_if_full():
+            if is_continued:
+                for name in ("archive", "changes"):
+                    (self.staging / name).unlink(missing_ok=True)
+                self.extraction.extract(self.extraction.recover())
+            else:
+                self.begin()
+                note.write_text(source)
+            yield is_continued
             (self.staging / "archive").write_text(f"{self.volume.archive}\n")
 
+    def begin(self) -> None:
+        if self.staging.exists():
+            shutil.rmtree(self.staging)
+        self.staging.mkdir(0o700)
+        self.volume.write_entries(self.selected, self.staging / "entries", Tally(f"listing {self.label}").add)
+        first = next(self.extraction.entries(), None)
+        if first and first.path == "" and first.mode[0] != "d":
+            shutil.rmtree(self.staging)
+            raise Failure(
+                f"this backup has none of the files of {self.label}, since an earlier version of Croft has stored only the "
+                "symbolic link to them. Nothing was changed; restore the other volumes one by one, by their names"
+            )
+
     def unpack_all(self) -> int:
-        """Returns the MiB that it needs. What an interrupted command has unpacked whole is used again."""
-        note, data = self.staging / "complete", self.staging / "data"
-        mebibytes, _, what = read_note(note).partition(" ")
-        if what == self.volume.archive + self.selected and data.is_dir():
-            return int(mebibytes)
-        tally = Tally(f"listing {self.label}")
-        with self.filling():
-            self.volume.each_entry(self.selected, tally.add)
-            needed = self.require_space(tally)
-            self.extract(self.volume.select(self.staging / "patterns", ancestors(self.selected), self.selected), tally)
-        note.write_text(f"{needed} {self.volume.archive}{self.selected}")
-        return needed
+        """Returns the MiB that all of it needs."""
+        extraction = self.extraction
+        with self.filling() as is_continued:
+            whole = Tally.of(extraction.entries())
+            if is_continued or self.volume.companions or any(one.is_broken for one in extraction.entries()):
+                self.extract(list(filter(extraction.lacks, extraction.entries())))
+            else:
+                self.require_space(whole)
+                extraction.extract_tree(self.selected, whole)
+        return mebibytes(whole)
 
-    def unpack_differences(self, data: str, is_nfs: bool) -> None:
+    def unpack_differences(self, data: str, is_nfs: bool, by_content: bool) -> None:
         with self.filling():
-            self.volume.write_entries(self.selected, self.staging / "entries", Tally(f"listing {self.label}").add)
-            self.catch_up(data, is_nfs)
+            self.catch_up(data, is_nfs, by_content)
 
-    def catch_up(self, data: str, is_nfs: bool) -> None:
-        """Needs Borg only for what has changed since the last time. Writes the file `changes` for merge.py."""
-        data, meter = os.path.realpath(data), Meter(f"comparing {self.label}")
-        differences = compare(read_entries(self.staging / "entries"), data, is_nfs, meter)
+    def catch_up(self, data: str, is_nfs: bool, by_content: bool) -> None:
+        """Needs Borg only for what has changed since the last time. `by_content` trusts no time of a file."""
+        data, meter, lacks = os.path.realpath(data), Meter(f"comparing {self.label}"), self.extraction.lacks
+        differences = compare(self.extraction.entries(), data, is_nfs, by_content, meter)
         meter.show()
-        staged, verified = f"{self.staging}/data", self.staging / "verified"
-        # The ctime at which each of these files had the archive's content.
-        same: dict[str, int] = json.loads(read_note(verified) or "{}")
-        doubtful = [(one, ctime) for one, ctime in differences.doubtful if not os.path.lexists(staged + one.path)]
-        if unknown := {one.path: ctime for one, ctime in doubtful if same.get(one.path) != ctime}:
-            same.update(self.with_same_content(unknown, data))
-            verified.write_text(json.dumps(same))
-        wanted = [one for one in differences.changed if not os.path.lexists(staged + one.path)]
-        rights = []
-        for one, ctime in doubtful:
-            if same.get(one.path) != ctime:
-                wanted.append(one)
-            elif os.path.lexists(data + one.path) and not same_rights(one, os.lstat(data + one.path)):
-                rights.append(one)
+        doubtful = {one.path: ctime for one, ctime in differences.doubtful if lacks(one)}
+        same = self.with_same_content(doubtful, data, by_content)
+        rights = [one for one, _ in differences.doubtful if one.path in same and differs_in_rights(one, data)]
+        paths = {one.path for one in differences.changed} | (doubtful.keys() - same)
+        wanted = [one for one in self.extraction.entries() if one.path in paths and lacks(one)] if paths else []
         # So a new upload, which changes the time of its folder, needs no extraction during the stop.
-        folders = {one.path: one for one in wanted if one.mode[0] == "d" and is_folder(data + one.path)}
-        linked = {path for path in folders if not all(is_folder(data + one) for one in ancestors(path))}
-        rights += [one for path, one in folders.items() if path not in linked]
-        if wanted := [one for one in wanted if one.path not in folders or one.path in linked]:
-            tally = Tally(self.label)
-            for one in wanted:
-                tally.add(one)
-            self.require_space(tally)
-            paths = {path for one in wanted for path in [*ancestors(one.path), one.path]}
-            self.extract(self.volume.select(self.staging / "patterns", paths), tally)
-            # Borg does not report a pattern that matches nothing.
-            for one in wanted:
-                if not os.path.lexists(staged + one.path):
-                    raise Failure(f"Borg has not extracted {one.path!a}; restore {self.label} with --to instead")
-        (self.staging / "changes").write_text(json.dumps({"added": differences.added, "rights": rights}))
+        folders = {
+            one.path: one
+            for one in wanted
+            if one.mode[0] == "d" and all(is_folder(data + path) for path in [*ancestors(one.path), one.path])
+        }
+        self.extract([one for one in wanted if one.path not in folders])
+        spared, damaged = self.extraction.spare_damaged(), self.extraction.damaged
+        damaged |= {one.path for one in differences.links if one.source in damaged}
+        changes = {
+            "added": [path for path in differences.added if path not in spared],
+            "rights": [*rights, *folders.values()],
+            "links": [[one.path, one.source] for one in differences.links if one.path not in damaged],
+        }
+        (self.staging / "changes").write_text(json.dumps(changes))
 
-    def with_same_content(self, ctimes: dict[str, int], data: str) -> dict[str, int]:
-        same, meter = {}, Meter(f"verifying {self.label}")
+    def with_same_content(self, ctimes: dict[str, int], data: str, by_content: bool) -> set[str]:
+        """Which of these files have the archive's content."""
+        note, meter = self.staging / "verified", Meter(f"verifying {self.label}")
+        # The ctime at which each of these files had it.
+        known: dict[str, int] = json.loads(read_note(note) or "{}")
+        same = {path for path, ctime in ctimes.items() if known.get(path) == ctime}
+        trusted_until = time.time_ns() - (RECENT_SECONDS * 10**9 if by_content else 0)
 
         def verify(line: str) -> None:
             digest, size, path = line.split(" ", 2)
             path = self.volume.path_in(path)
             with suppress(OSError):
                 if digest == sha256_of(data + path):
-                    same[path] = ctimes[path]
+                    same.add(path)
             meter.update(meter.files + 1, meter.bytes + int(size))
 
-        options = self.volume.select(self.staging / "patterns", ctimes)
-        self.volume.each([*options, "--format", "{sha256} {size} {bpath!a}{NL}"], verify)
+        if unknown := ctimes.keys() - same:
+            options = self.volume.select(self.staging / "patterns", unknown)
+            # The rest counts as different, and its extraction finds the damaged file.
+            with suppress(RepositoryDamaged):
+                self.volume.each([*options, "--format", "{sha256} {size} {bpath!a}{NL}"], verify)
+            note.write_text(json.dumps({path: ctimes[path] for path in same if ctimes[path] < trusted_until}))
         return same
 
-    def require_space(self, tally: Tally) -> int:
-        needed, folder = tally.on_disk // 2**20 + 1, str(self.staging.parent)
+    def extract(self, wanted: list[Entry]) -> None:
+        if wanted:
+            self.require_space(Tally.of(wanted))
+            self.extraction.extract(wanted)
+
+    def require_space(self, tally: Tally) -> None:
+        needed, folder = mebibytes(tally), str(self.staging.parent)
         free = int(self.volume.borg.runner.script("measuring the free space", self.free_mebibytes, folder))
         if needed > free:
-            raise Failure(
+            raise DiskFull(
                 f"the backup needs {needed} MiB beside the present data, and {folder} has {free} MiB free; make room, and run this again"
             )
-        return needed
 
-    def extract(self, selection: list[str], tally: Tally) -> None:
-        borg, root, meter = self.volume.borg, self.volume.root, Meter(self.label)
 
-        def on_event(event: dict[str, Any]) -> None:
-            if event.get("name") == "borg.output.list":
-                meter.update(min(meter.files + 1, tally.files), meter.bytes)
-            elif event.get("msgid") == "extract" and "current" in event:
-                meter.update(meter.files, event["current"])
+def mebibytes(tally: Tally) -> int:
+    return tally.on_disk // 2**20 + 1
 
-        # Borg cannot extract the folder of a `path` under another name.
-        folder, data = self.staging / "extracted", self.staging / "data"
-        extracted = folder / os.path.basename(root)
-        folder.mkdir(exist_ok=True)
-        if data.exists():
-            data.rename(extracted)
-        # Numeric IDs, since the users are those of containers.
-        options = ["--numeric-ids", "--sparse", "--list", "--progress", f"--strip-components={root.count('/')}"]
-        borg.run(
-            "extract", *options, *selection, borg.location(self.volume.archive), folder=str(folder), on_event=on_event
-        )
-        extracted.rename(data)
-        borg.runner.output("flushing the files", "sync", "-f", str(self.staging))
-        meter.files, meter.bytes = tally.files, tally.bytes
-        meter.show()
+
+def differs_in_rights(entry: Entry, data: str) -> bool:
+    """Or in its time. False for a file that has vanished meanwhile, which the next comparison finds."""
+    with suppress(FileNotFoundError):
+        found = os.lstat(data + entry.path)
+        return not (same_rights(entry, found) and same_time(entry.mtime, found.st_mtime))
+    return False

@@ -62,18 +62,24 @@ export async function describeArchive(
   return (await inspectArchive(plan, archive, context)).description;
 }
 
+export async function archiveInfo(
+  { host, repository }: Reader,
+  archive: string,
+  context: DataContext,
+): Promise<ArchiveInfo["archives"][0]> {
+  const script = { text: archiveScript("describe_archive"), vars: { repository, archive } };
+  const { stdout } = await runWatched(context, accessOf(host), "reading the backup", script);
+  return (JSON.parse(stdout) as ArchiveInfo).archives[0];
+}
+
 /** That description, the volumes in other archives, and the versions that a release ran, if the backup records them. */
 export async function inspectArchive(
-  { host, repository }: Reader,
+  reader: Reader,
   archive: Archive,
   context: DataContext,
 ): Promise<{ description: string[]; versions: Versions; parts: ArchivedVolume[] }> {
-  const script = {
-    text: archiveScript("describe_archive"),
-    vars: { repository, archive: archive.name },
-  };
-  const { stdout } = await runWatched(context, accessOf(host), "reading the backup", script);
-  const { stats, comment } = (JSON.parse(stdout) as ArchiveInfo).archives[0];
+  const { host } = reader;
+  const { stats, comment } = await archiveInfo(reader, archive.name, context);
   const { problem, versions, cacheVersion, parts } = parseComment(comment);
   const mayBeStale =
     context.site.storage !== undefined &&

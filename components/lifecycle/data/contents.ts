@@ -3,10 +3,14 @@ import { UsageError } from "../../../inventory/usage-error";
 import { isWithin } from "../../../inventory/validate/mounts";
 import { accessOf } from "../../../provider/access";
 import { rows } from "../../../provider/text";
-import { type ArchivedVolume, mainRepository } from "../../backups/live/archive-comment";
+import {
+  type ArchivedVolume,
+  mainRepository,
+  parseIncompleteMark,
+} from "../../backups/live/archive-comment";
 import type { DataContext } from "../context";
 import { runWatched } from "../watchdog";
-import { archiveScript, inspectArchive, type Reader } from "./archives";
+import { archiveInfo, archiveScript, inspectArchive, type Reader } from "./archives";
 import { type Kept, readerOfPart } from "./repositories";
 
 /** A volume of a backup, or a folder or file in it, and the host that reads it. */
@@ -45,8 +49,21 @@ export async function openBackup(backup: Kept, context: DataContext) {
       root,
     }),
   );
-  const volumes = [...own, ...parts].sort((a, b) => (a.name < b.name ? -1 : 1));
-  return { ...backup, ...facts, volumes };
+  const mark = backup.incompleteMark && (await archiveInfo(by, backup.incompleteMark, context));
+  const warnings = parseIncompleteMark((mark && mark.comment) ?? "");
+  const volumes = [...own, ...parts]
+    .map((one): ArchivedVolume => {
+      const unreadable = warnings.get(one.name);
+      return { ...one, ...(unreadable !== undefined && { unreadable }) };
+    })
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  const description = [
+    ...facts.description,
+    ...[...warnings].map(
+      ([name, warning]) => `It is incomplete, since not all of ${name} could be read: ${warning}`,
+    ),
+  ];
+  return { ...backup, ...facts, description, volumes };
 }
 
 /** @param path "VOLUME", "VOLUME/FILE", or the same for a `path` @throws UsageError if the backup lacks it */

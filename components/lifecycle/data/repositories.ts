@@ -4,7 +4,7 @@ import { UsageError } from "../../../inventory/usage-error";
 import { accessOf } from "../../../provider/access";
 import { OfflineError, UnreachableError } from "../../../provider/ssh/errors";
 import { rows } from "../../../provider/text";
-import type { ArchivedVolume } from "../../backups/live/archive-comment";
+import { type ArchivedVolume, incompleteMarkOf } from "../../backups/live/archive-comment";
 import { releaseSeries } from "../../backups/live/places";
 import { backupServers, type HostBackupPlan, planBackups } from "../../backups/plan";
 import { planReleaseBackups } from "../../backups/plan-releases";
@@ -15,7 +15,11 @@ import { runWatched } from "../watchdog";
 import { allArchivesOf, type Archive, archiveScript, type Reader } from "./archives";
 
 /** A backup, and the host that reads it. */
-export type Kept = Archive & { readonly by: Reader };
+export type Kept = Archive & {
+  readonly by: Reader;
+  /** The name of the archive that marks it as incomplete. @default absent: it is complete */
+  readonly incompleteMark?: string | undefined;
+};
 
 /** The option of the commands that choose a backup of a release. */
 export interface RepositoryChoice {
@@ -130,7 +134,12 @@ export async function releaseArchives(
   // Their names end with the time in UTC.
   const all = (await Promise.all(lists)).flat().sort((a, b) => (a.name < b.name ? -1 : 1));
   const of = (release: string) =>
-    all.filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`));
+    all
+      .filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`))
+      .map((one): Kept => {
+        const mark = incompleteMarkOf(one.name);
+        return { ...one, incompleteMark: all.find(({ name }) => name.startsWith(mark))?.name };
+      });
   return { of, unreadable };
 }
 

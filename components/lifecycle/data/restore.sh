@@ -12,7 +12,7 @@ run_restore() {
 
 # Prints the number of the files that have changed since $since, and their bytes.
 measure_newer() {
-  find "$data" -type f -newermt "@$since" -printf '%s\n' 2>/dev/null |
+  find "$data/" -name .croft-restore -prune -o -type f -newermt "@$since" -printf '%s\n' 2>/dev/null |
     awk '{ sum += $1 } END { printf "%d %.0f\n", NR, sum }'
 }
 
@@ -29,8 +29,14 @@ make_claim() {
   rm -f "$parent/released"
 }
 
+# Prints something if $data is a symbolic link, or is or contains a mount point.
+print_attached() {
+  [ ! -L "$data" ] || echo link
+  findmnt --list --noheadings --output TARGET | folder=$(readlink -m "$data")/ awk 'index($0 "/", ENVIRON["folder"]) == 1'
+}
+
 prepare_path() {
-  [ -d "$data" ] || give_up "there is no folder $data; mount its disk or create it, and run this again"
+  [ -d "$data" ] || give_up "there is no folder $(readlink -m "$data"); mount its disk or create it, and run this again"
   [ ! -L "$parent" ] || give_up "$parent is a symbolic link; remove it, and run this again"
   make_folder "$parent"
 }
@@ -64,7 +70,8 @@ exchange_claim() {
   fi
   mv -T "$parent/restoring/data" "$data"
   rm -r "$parent/restoring"
-  # For the next `pulumi up`, which cannot tell these data from a stale copy.
-  [ -z "$is_new" ] || : >"$parent/restored"
   sync -f "$parent"
 }
+
+# For the next `pulumi up`, which cannot tell the data of a new claim from a stale copy.
+mark_restored() { : >"${data%/*}/restored" && sync -f "${data%/*}"; }

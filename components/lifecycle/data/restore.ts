@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { Host } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
-import { shellScripts } from "../../../provider/shell-file";
+import { quote, shellScripts } from "../../../provider/shell-file";
 import { Pool } from "../../../provider/ssh/pool";
 import { rows, words } from "../../../provider/text";
 import { backupConstants } from "../../backups/live/places";
@@ -20,19 +20,38 @@ import { mirror, routeBetween } from "./rsync";
 const script = shellScripts(__dirname, "restore.sh", { ...backupConstants, ...folderConstants });
 
 /** What is restored, and where. */
-export type Restored = Selection & Destination & { readonly namespace: string };
+export type Restored = Selection & Destination & { readonly namespace: string } & Findings;
+
+/** What the steps of a restore learn about one volume. Each is absent unless it applies. */
+interface Findings {
+  /** Its `data` is a symbolic link, or is or contains a mount point, and so cannot be exchanged as a whole. */
+  readonly isAttached?: boolean;
+  /** The disk has no room for all of it twice, so only the files whose content differs are unpacked. */
+  readonly byContent?: boolean;
+  /** The files that the repository cannot give, as paths like `selected`. */
+  readonly damaged?: readonly string[];
+}
+
+/** What a step of croft_lifecycle/restore.py returns. */
+interface Outcome extends Findings {
+  readonly mebibytes?: number;
+  /** The folder with what was replaced. */
+  readonly former?: string;
+}
 
 /** The functions of restore.sh, and what the error of a stall calls them. */
 const steps = {
   measure_newer: "counting the newer files",
   make_claim: "creating the folder of a volume",
   require_claim: "reading the folder of a volume",
+  print_attached: "reading the folder of a volume",
   prepare_path: "reading the folder of a volume",
   begin_sending: "preparing the copy",
   begin_receiving: "preparing the copy",
   end_receiving: "flushing the copy",
   remove_unpacked: "removing the unpacked backup",
   exchange_claim: "exchanging the data",
+  mark_restored: "exchanging the data",
 };
 
 /** The same for croft_lifecycle/restore.py. */
@@ -47,20 +66,26 @@ const pythonSteps = {
 /** A stopped release does not wait long for a lock. */
 const stoppedLockSeconds = 5;
 
-/** `parent` gets the unpacked backup and what it replaces. That of a `path` is inside it, since it may be a mount point. */
+/** Whether the backup is unpacked inside the volume, since the folder above may be on another filesystem. */
+const unpacksInside = (one: Restored) => isHostPath(one) || one.isAttached === true;
+
+/** `parent` gets the unpacked backup and what it replaces. */
 function foldersOf(one: Restored) {
-  const parent = isHostPath(one)
-    ? `${one.directory}/.croft-restore`
-    : `${one.directory}/${one.namespace}/${one.name}`;
-  return { parent, data: isHostPath(one) ? one.directory : `${parent}/data` };
+  const claim = `${one.directory}/${one.namespace}/${one.name}`;
+  const data = isHostPath(one) ? one.directory : `${claim}/data`;
+  return { parent: unpacksInside(one) ? `${data}/.croft-restore` : claim, data };
 }
 
 /** Whether only the files that differ are written. A file that is named always is, since damage need not change its times. */
-export const isIncremental = ({ isLive, isFile, isNew, by, host }: Restored) =>
-  isLive && !isFile && !isNew && by.host === host;
+export const isIncremental = ({ isLive, isFile, isNew, by, host, byContent }: Restored) =>
+  byContent === true || (isLive && !isFile && !isNew && by.host === host);
+
+const hasGaps = ({ unreadable, damaged = [] }: Restored) =>
+  unreadable !== undefined || damaged.length > 0;
 
 /** Whether the files stay that the backup lacks. Beside the files of a database, they would corrupt it. */
-export const keepsAdded = (one: Restored) => one.isLive && (isHostPath(one) || one.selected !== "");
+export const keepsAdded = (one: Restored) =>
+  one.isLive && (isHostPath(one) || one.selected !== "" || hasGaps(one));
 
 async function run(
   step: keyof typeof steps,
@@ -75,22 +100,23 @@ async function run(
 
 async function runPython(
   step: keyof typeof pythonSteps,
-  { host, by, archive, root, name, selected }: Selection & { readonly host: Host },
+  { host, by, archive, root, name, selected, isFile }: Selection & { readonly host: Host },
   context: DataContext,
   more: object,
-): Promise<string> {
+): Promise<Outcome> {
   const mayWait = step.startsWith("unpack");
   const request = JSON.stringify({
     ...{ repository: by.repository, archive, root, selected, label: name + selected, ...more },
+    is_file: isFile,
     lock_wait: mayWait ? lockWaitSeconds : stoppedLockSeconds,
     free_mebibytes: foldersScript('free_mebibytes "$1"'),
   });
   const text =
     sendPackage("restore") +
     script(`${mayWait ? "acquire_releases_lock" : "use_borg"}; run_restore`);
-  return (
-    await runWatched(context, accessOf(host), pythonSteps[step], { text, vars: { step, request } })
-  ).stdout;
+  const vars = { step, request };
+  const { stdout } = await runWatched(context, accessOf(host), pythonSteps[step], { text, vars });
+  return JSON.parse(rows(stdout).at(-1)!) as Outcome;
 }
 
 const runInPlace = (step: keyof typeof pythonSteps, one: Restored, context: DataContext) =>
@@ -98,6 +124,7 @@ const runInPlace = (step: keyof typeof pythonSteps, one: Restored, context: Data
     ...foldersOf(one),
     is_nfs: one.location === sharedStorage && context.site.nfs !== undefined,
     keeps_added: keepsAdded(one),
+    by_content: one.byContent === true,
   });
 
 /** How many files of these volumes have changed since a time, in seconds since 1970, and their whole size. */
@@ -117,49 +144,67 @@ export async function newerFiles(
   return sum;
 }
 
-/** Puts what is needed of the backup beside the present data. */
-export async function unpack(all: readonly Restored[], context: DataContext): Promise<void> {
+/** Creates the folder that gets the unpacked backup. */
+async function prepare(given: Restored, context: DataContext): Promise<Restored> {
+  if (!isHostPath(given)) {
+    const { location, namespace, name, isNew } = given;
+    const { mountPoint = "" } = placeAt(context.site, location, `${namespace}/${name}`);
+    if (location === sharedStorage && !isNew) await run("require_claim", given, context);
+    else await run("make_claim", given, context, { mount_point: mountPoint });
+  }
+  const isAttached = !isHostPath(given) && (await run("print_attached", given, context)) !== "";
+  const one = { ...given, isAttached };
+  if (unpacksInside(one)) await run("prepare_path", one, context);
+  return one;
+}
+
+/** Puts what is needed of the backup beside the present data. @returns the volumes with what it has found */
+export async function unpack(all: readonly Restored[], context: DataContext): Promise<Restored[]> {
   const readers = new Set(all.map(({ by }) => by.host.name));
   if (readers.size > 0) context.say(`Unpacking the backup on ${[...readers].join(" and ")}.`);
-  for (const one of all) {
-    if (isHostPath(one)) await run("prepare_path", one, context);
-    else if (one.location === sharedStorage && !one.isNew) await run("require_claim", one, context);
-    else {
-      const { mountPoint = "" } = placeAt(
-        context.site,
-        one.location,
-        `${one.namespace}/${one.name}`,
+  const prepared = [];
+  for (const one of all) prepared.push(await prepare(one, context));
+  const unpacked = [];
+  for (const one of prepared) {
+    const found = await (one.host === one.by.host
+      ? runInPlace(isIncremental(one) ? "unpack_differences" : "unpack_all", one, context)
+      : deliver(one, context));
+    if (found.byContent)
+      context.say(
+        `  The disk has no room for all of ${one.name + one.selected} twice, so only the files whose content differs are replaced.`,
       );
-      await run("make_claim", one, context, { mount_point: mountPoint });
-    }
+    unpacked.push({ ...one, ...found });
   }
-  for (const one of all) {
-    if (one.host !== one.by.host) await deliver(one, context);
-    else await runInPlace(isIncremental(one) ? "unpack_differences" : "unpack_all", one, context);
-  }
+  return unpacked;
+}
+
+/** Removes what `unpack` has put beside the data. */
+export async function discard(all: readonly Restored[], context: DataContext): Promise<void> {
+  for (const one of all)
+    await run("remove_unpacked", one, context, { parent: `${foldersOf(one).parent}/restoring` });
 }
 
 /** Creates `path` on the host that reads the backup. */
-export async function unpackElsewhere(
+export function unpackElsewhere(
   one: Selection,
   path: string,
   context: DataContext,
-): Promise<void> {
+): Promise<Findings> {
   const folders = { parent: posix.dirname(path), data: path };
-  await runPython("unpack_elsewhere", { ...one, host: one.by.host }, context, folders);
+  return runPython("unpack_elsewhere", { ...one, host: one.by.host }, context, folders);
 }
 
 /** Unpacks a volume for a host that cannot read its repository, and copies it there. */
-async function deliver(one: Restored, context: DataContext): Promise<void> {
+async function deliver(one: Restored, context: DataContext): Promise<Findings> {
   const { name, namespace, host, by } = one;
   const parent = `${localDirectory}/.restore-${namespace}-${posix.basename(name)}`;
   const atReader = { ...one, host: by.host };
   const pool = new Pool();
   try {
     await run("begin_sending", atReader, context, { parent });
-    const needed = (await runPython("unpack_all", atReader, context, { parent })).trim();
+    const { mebibytes, ...found } = await runPython("unpack_all", atReader, context, { parent });
     context.say(`Copying ${name} to ${host.name}.`);
-    await run("begin_receiving", one, context, { needed });
+    await run("begin_receiving", one, context, { needed: String(mebibytes) });
     const from = { host: by.host, folder: `${parent}/restoring/data` };
     const route = routeBetween(
       from,
@@ -169,6 +214,7 @@ async function deliver(one: Restored, context: DataContext): Promise<void> {
     if (!(await mirror(route, context, name)).complete)
       throw new Error(`the unpacked backup of ${name} has changed meanwhile; run this again`);
     await run("end_receiving", one, context);
+    return found;
   } finally {
     await pool.close();
     await run("remove_unpacked", atReader, context, { parent });
@@ -176,21 +222,38 @@ async function deliver(one: Restored, context: DataContext): Promise<void> {
 }
 
 /** Unpacks what the release has changed between `unpack` and its stop. Its data stay as they are. */
-export async function catchUp(all: readonly Restored[], context: DataContext): Promise<void> {
-  for (const one of all.filter(isIncremental)) await runInPlace("catch_up", one, context);
+export async function catchUp(all: readonly Restored[], context: DataContext): Promise<Restored[]> {
+  const caughtUp = [];
+  for (const one of all) {
+    const now = { ...one, ...(isIncremental(one) && (await runInPlace("catch_up", one, context))) };
+    if (!now.isLive && hasGaps(now))
+      throw new Error(`the repository has damaged data in ${now.name}; run this again for a list`);
+    caughtUp.push(now);
+  }
+  return caughtUp;
+}
+
+/** @returns the folder with what was replaced, if anything was */
+async function replace(one: Restored, context: DataContext): Promise<string | undefined> {
+  if (unpacksInside(one) || one.selected !== "" || isIncremental(one) || keepsAdded(one))
+    return (await runInPlace("merge", one, context)).former;
+  return rows(await run("exchange_claim", one, context))[0];
 }
 
 /** Swaps the unpacked data with the present ones. The release must be stopped. */
 export async function exchange(all: readonly Restored[], context: DataContext): Promise<void> {
   for (const one of all) {
     const { name, namespace, selected, host, location, isNew } = one;
-    const former =
-      isHostPath(one) || selected !== "" || isIncremental(one)
-        ? await runInPlace("merge", one, context)
-        : await run("exchange_claim", one, context, { is_new: isNew ? "yes" : "" });
+    const former = await replace(one, context);
+    if (isNew) await run("mark_restored", one, context);
     const where = location === sharedStorage && host === one.by.host ? "" : `${host.name}:`;
-    for (const folder of rows(former))
-      context.say(`  The former data stay in ${where}${folder} until you remove them.`);
+    if (former !== undefined)
+      context.say(`  The former data stay in ${where}${former} until you remove them.`);
+    if (former !== undefined && one.byContent)
+      context.say(
+        `  That has only the replaced files. To undo the restore, stop the release, and run as root on ${host.name}: ` +
+          `cd ${quote(foldersOf(one).data)} && xargs -0r rm -rf <${quote(`${former}.written`)} && cp -a ${quote(`${former}/.`)} .`,
+      );
     if (location === sharedStorage)
       await refreshFolder(
         (isHostPath(one) ? name : claimFolder(context.site, `${namespace}/${name}`)) + selected,

@@ -48,7 +48,9 @@ export class SimulatedBorg {
         archives: [{ comment: archive.comment, stats: { nfiles: files.length, original_size: 0 } }],
       });
     if (action === "list" && option("--format").includes("{bpath"))
-      return printing("-rw------- 1 0 0 2026-01-01T00:00:00 2026-01-01T00:00:00 'file'");
+      return printing(
+        "drwx------\t1\t0\t0\t2026-01-01T00:00:00\t2026-01-01T00:00:00\t'd'\t''\thealthy",
+      );
     if (action === "list") {
       const lines = files.map(([path, text]) =>
         args.includes("--short") ? dirname(path) : `${text.length} ${path}`,

@@ -96,9 +96,9 @@ export class SimulatedSite extends SimulatedHost {
     );
   }
 
-  rollBack(actor = this.actor("rollback")) {
+  rollBack(actor = this.actor("rollback"), more: object = {}) {
     let declared = this.installed;
-    return rollback({ stack, release: "page", yes: true }, this.context(actor), {
+    return rollback({ stack, release: "page", yes: true, ...more }, this.context(actor), {
       declared: () => declared.images,
       prepare: async (_, images) => () => (
         (declared = { ...declared, images: images as Images }),

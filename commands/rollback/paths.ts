@@ -1,0 +1,48 @@
+import type { OpenBackup } from "../../components/lifecycle/data/contents";
+import { isHostPath } from "../../components/lifecycle/data/contents";
+import type { Release } from "../../components/releases/schema";
+import { UsageError } from "../command-line";
+import { type Dialogue, isYes } from "../run";
+
+export interface PathChoice {
+  /** Whether the `stopped` paths go back too. @default absent: the user is asked */
+  readonly withPaths?: boolean;
+  readonly yes: boolean;
+}
+
+/**
+ * The `stopped` paths that a rollback restores. They may have a database that the new version has converted, but other
+ * software may write there too, so only the user can decide.
+ * @throws UsageError if nobody has decided, and nobody is asked
+ */
+export async function pathsToRestore(
+  { name: release, programs = [] }: Release,
+  backup: OpenBackup,
+  { withPaths, yes }: PathChoice,
+  { ask, say }: Dialogue,
+): Promise<string[]> {
+  const mounted = programs.flatMap(({ volumes }) =>
+    volumes.flatMap((one) => ("path" in one ? one.path : [])),
+  );
+  const paths = backup.volumes
+    .filter((one) => isHostPath(one) && !one.isLive && mounted.includes(one.name))
+    .map(({ name }) => name);
+  if (paths.length === 0 || withPaths !== undefined) return withPaths ? paths : [];
+  const named = paths.join(" and ");
+  const situation = `The backup also has ${named}, where the new version of ${release} may have converted data.`;
+  if (yes || ask === undefined)
+    throw new UsageError(
+      `${situation} Add --with-paths to restore that too, which also takes back what others have written there, ` +
+        "or --without-paths to start the old version on the present data.",
+    );
+  say(`${situation} A restore also takes back what others have written there.`);
+  const chosen = [];
+  for (const path of paths) {
+    let answer = "";
+    // Neither answer is harmless, so there is no default.
+    while (!/^(y(es)?|no?)$/i.test(answer))
+      answer = (await ask(`Restore ${path} too? [yes, no] `)).trim();
+    if (isYes(answer)) chosen.push(path);
+  }
+  return chosen;
+}
