@@ -1,7 +1,8 @@
 import { command } from "../../inventory/suggest";
-import { parseStackLine, UsageError } from "../command-line";
+import { parseStackLine, UsageError, yesOption } from "../command-line";
 import type { Command } from "../run";
 import { onSite } from "../site";
+import { pruneBackups } from "./prune";
 import { backUpRelease } from "./release";
 import { acceptSizes } from "./sizes";
 import { readStack } from "./stack";
@@ -23,6 +24,13 @@ ${command("backup", "accept-sizes [--stack STACK]")}
 Accepts the current size of every backup that has shrunk to less than half. The status then stops reporting it, and older
 backups of a release are pruned again.
 
+${command("backup", "prune [--stack STACK] [--yes]")}
+
+Frees space on the backup disk. It lists the unfinished backups and those that \`backups.keep\` does not keep, asks, and deletes
+them. It spares the last clean backup, all backups of a series that has shrunk, \`@kept\` and the backup for a rollback.
+
+  --yes  do not ask for confirmation; for scripts
+
 Hosts back themselves up every night. To back up a host now, run this on it as root: systemctl start croft-backup`;
 
 interface BackupArgs {
@@ -31,13 +39,20 @@ interface BackupArgs {
   readonly release?: string;
   /** Nothing is backed up. @default absent */
   readonly acceptSizes?: true;
+  /** Likewise. @default absent */
+  readonly prune?: { readonly yes: boolean };
 }
 
 /** @throws UsageError */
 export function parseBackup(line: readonly string[]): BackupArgs {
-  const { stack, values, positionals } = parseStackLine(line, { release: { type: "string" } });
+  const { stack, values, positionals } = parseStackLine(line, {
+    release: { type: "string" },
+    ...yesOption,
+  });
   const { release } = values;
   const target = positionals.join(" ");
+  if (release === undefined && target === "prune")
+    return { stack, prune: { yes: values.yes ?? false } };
   if (release === undefined && target === "accept-sizes") return { stack, acceptSizes: true };
   if (target !== (release === undefined ? "state" : ""))
     throw new UsageError("write what to back up, `state` or `--release RELEASE`");
@@ -48,6 +63,7 @@ export const backupCommand: Command<BackupArgs> = {
   usage,
   parse: parseBackup,
   work: onSite(async (args, context) => {
+    if (args.prune) return pruneBackups(args.prune.yes, context);
     if (args.acceptSizes) return acceptSizes(context);
     return args.release === undefined
       ? backUpState(await readStack(args.stack, context), context)

@@ -1,15 +1,5 @@
-. ../../components/backups/live/borg.sh
+. ../../components/backups/live/failures.sh
 . ../../components/kubernetes/live/node/static-pods.sh
-
-# Prints the first of $archives that has a snapshot. One that was made while etcd was down has none.
-find_snapshot() {
-  use_borg
-  set -eu
-  for archive in $archives; do
-    found=$(borg list --lock-wait 600 --short "$repository::$archive" "pf:${BACKUP_HOME#/}/cluster/etcd.db")
-    [ -z "$found" ] || { echo "$archive"; return; }
-  done
-}
 
 # Into a folder of its own, so that no file of a later snapshot is among its files.
 fetch_snapshot() {
@@ -19,7 +9,7 @@ fetch_snapshot() {
   rm -rf "$FETCHED"
   mkdir -m 0700 "$FETCHED"
   cd "$FETCHED"
-  borg extract --lock-wait 600 "$repository::$archive" "${BACKUP_HOME#/}/cluster"
+  read_borg extract "$repository::$archive" "${BACKUP_HOME#/}/cluster"
   snapshot=.$BACKUP_HOME/cluster/etcd.db
   # The last 32 bytes are the SHA-256 of the others.
   [ "$(head -c -32 "$snapshot" | sha256sum | cut -c1-64)" = "$(tail -c 32 "$snapshot" | od -An -v -tx1 | tr -d ' \n')" ] ||
@@ -47,7 +37,7 @@ start_cluster() {
   cd /
   # Keep the files that the host still has: they are as new as its certificates.
   [ -f "$etc/pki/ca.key" ] && [ -f "$etc/manifests/etcd.yaml" ] ||
-    borg extract --lock-wait 600 "$repository::$archive" "${etc#/}" "${own#/}"
+    read_borg extract "$repository::$archive" "${etc#/}" "${own#/}"
   data=/var/lib/etcd/member kept=$FETCHED$BACKUP_HOME/cluster
   mkdir -p "$data/snap"
   chmod 0700 /var/lib/etcd "$data" "$data/snap"

@@ -5,12 +5,14 @@ import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import {
-  type Archive,
   archivesOf,
   chosen,
   lastOf,
+  lastWithSnapshot,
+  type ReadableArchive,
   TIMEOUT_SECONDS,
 } from "../../components/lifecycle/data/archives";
+import { readerVars } from "../../components/lifecycle/data/readers";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
@@ -20,7 +22,6 @@ const script = shellScripts(__dirname, "cluster.sh", {
   ...backupConstants,
   FETCHED: `${backupConstants.BACKUP_HOME}/restoring-cluster`,
 });
-const FIND = script("find_snapshot");
 const FETCH = script("fetch_snapshot");
 const STOP = script("stop_control_plane");
 const START = script("start_cluster");
@@ -35,7 +36,7 @@ export async function restoreCluster(
   const { site, session, say } = context;
   const plan = plans.find(({ cluster }) => cluster);
   if (plan === undefined) throw new UsageError(`${stack} has no cluster`);
-  const { host, repository } = plan;
+  const { host } = plan;
   const archive = await newestSnapshot(plan, at, context);
   const members = withRole(site, "control-plane").filter(({ state }) => state === "present");
   say(`The cluster goes back to ${archive.time}: what was changed in it since then is lost.`);
@@ -43,7 +44,7 @@ export async function restoreCluster(
   say("  On every node, the kubelet and all containers with a token for the API restart.");
   say("  What etcd has now is kept in /var/lib/etcd.before-restore.");
   if (!yes && !(await agreed(context, "restore it"))) return false;
-  const vars = { repository, archive: archive.name };
+  const vars = { ...readerVars(archive.by), archive: archive.name };
   const options = { timeoutSeconds: TIMEOUT_SECONDS };
   await session.run(accessOf(host), { text: FETCH, vars }, options).catch(({ message }: Error) => {
     throw new Error(
@@ -63,17 +64,13 @@ async function newestSnapshot(
   plan: HostBackupPlan,
   at: string | undefined,
   context: SiteContext,
-): Promise<Archive> {
-  const { host, repository } = plan;
+): Promise<ReadableArchive> {
+  const { host } = plan;
   const all = await archivesOf(plan, context);
   const newest = chosen(host.name, all, at);
-  const candidates = all.filter((one) => lastOf([one], at)).reverse();
-  const { stdout } = await context.session.run(
-    accessOf(host),
-    { text: FIND, vars: { repository, archives: candidates.map(({ name }) => name).join(" ") } },
-    { timeoutSeconds: TIMEOUT_SECONDS },
-  );
-  const found = candidates.find(({ name }) => name === stdout.trim());
+  const candidates = all.filter((one) => lastOf([one], at));
+  const last = await lastWithSnapshot(newest.by, candidates, context);
+  const found = candidates.find(({ name }) => name === last);
   if (found === undefined)
     throw new UsageError(
       at === undefined

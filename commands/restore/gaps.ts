@@ -9,7 +9,7 @@ import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 
-type Checked = Selection & Pick<Restored, "damaged">;
+type Checked = Pick<Restored, "name" | "unreadable" | "damaged">;
 
 const maxListed = 50;
 

@@ -3,7 +3,7 @@ import { chosen } from "../../components/lifecycle/data/archives";
 import { filesOf, openBackup, select } from "../../components/lifecycle/data/contents";
 import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import { backupsOfRelease } from "../../components/lifecycle/data/repositories";
-import { unpackElsewhere } from "../../components/lifecycle/data/restore";
+import { unpackElsewhere } from "../../components/lifecycle/data/restore-steps";
 import { size } from "../../components/units";
 import type { SiteContext } from "../site";
 import { describeGaps, listDamaged } from "./gaps";

@@ -4,22 +4,25 @@ import {
   archiveScript,
   archivesOf,
   chosen,
-  describeArchive,
+  inspectArchive,
+  type ReadableArchive,
   stalePathWarnings,
   TIMEOUT_SECONDS,
 } from "../../components/lifecycle/data/archives";
+import { readerVars } from "../../components/lifecycle/data/readers";
 import {
   releaseArchives,
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
+import { restoreHostFiles } from "../../components/lifecycle/data/restore-steps";
 import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { shellFile } from "../../provider/shell-file";
-import { rows } from "../../provider/text";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 import { restoreCluster } from "./cluster";
+import { describeGaps, listDamaged } from "./gaps";
 import { restoreRelease } from "./release";
 import { listFiles, restoreElsewhere } from "./release-files";
 
@@ -51,7 +54,6 @@ export interface RestoreArgs extends RepositoryChoice {
 const SURVEY = archiveScript(`cat >"$work/survey.py" <<'END' || exit
 ${shellFile(__dirname, "survey.py")}END
 survey_path`);
-const EXTRACT = archiveScript("extract_path");
 
 /**
  * Lists backups, or restores a file or folder.
@@ -121,15 +123,13 @@ interface Survey {
 async function restorePath(
   { path, at, to, yes }: RestoreArgs & { readonly path: string },
   plan: HostBackupPlan,
-  archives: readonly Archive[],
+  archives: readonly ReadableArchive[],
   context: SiteContext,
 ): Promise<boolean> {
   const { session, say } = context;
-  const { host, repository } = plan;
+  const { host } = plan;
   const archive = chosen(host.name, archives, at);
-  // With `--to`, the path's parent directories are not recreated in the target folder.
-  const above = path.split("/").length - 2;
-  const vars = { repository, archive: archive.name, path };
+  const vars = { ...readerVars(archive.by), archive: archive.name, path };
   const options = { timeoutSeconds: TIMEOUT_SECONDS };
   const surveyed = await session.run(
     accessOf(host),
@@ -152,20 +152,18 @@ async function restorePath(
   for (const name of first) say(`  ${name}`);
   if (changed > first.length) say(`  and ${changed - first.length} more`);
   say("  Files that the backup does not have stay.");
-  for (const line of await describeArchive(plan, archive, context)) say(`  ${line}`);
+  for (const line of (await inspectArchive(archive, context)).description) say(`  ${line}`);
   for (const line of await stalePathWarnings(plan, archive, path, context)) say(`  ${line}`);
   if (!yes && !(await agreed(context, "restore it"))) return false;
-  const { stderr } = await session.run(
-    accessOf(host),
-    {
-      text: EXTRACT,
-      vars: { ...vars, into: to ?? "/", strip: String(to === undefined ? 0 : above) },
-    },
-    options,
+  const restored = { name: path, ...(await restoreHostFiles(archive, path, to, context)) };
+  listDamaged(restored, context);
+  const gaps = describeGaps([restored]);
+  say(
+    gaps
+      ? `${host.name}: ${gaps}; --at takes an earlier backup. Any other files are restored.`
+      : `${host.name}: restored`,
   );
-  for (const row of rows(stderr)) say(`  ${row}`);
-  say(`${host.name}: restored`);
-  return true;
+  return gaps === undefined;
 }
 
 function count(files: number): string {

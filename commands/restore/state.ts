@@ -9,6 +9,7 @@ import {
   parseArchives,
   TIMEOUT_SECONDS,
 } from "../../components/lifecycle/data/archives";
+import { openRepository, readerVars } from "../../components/lifecycle/data/readers";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import { readCopiedState } from "./copy";
@@ -46,15 +47,12 @@ export async function restoreState(
   return true;
 }
 
-async function readState(
-  stack: string,
-  at: string | undefined,
-  { site, session, askSecretly }: SiteContext,
-) {
+async function readState(stack: string, at: string | undefined, context: SiteContext) {
+  const { site, session, askSecretly } = context;
   const plan = stateBackupPlan(planBackups(site));
   if (plan === undefined)
     throw new UsageError(`${stack} has no backups: its inventory has no \`backups\` section`);
-  const { host, repository } = plan;
+  const { host } = plan;
   const run = (text: string, vars = {}) =>
     session.run(accessOf(host), { text, vars }, { timeoutSeconds: TIMEOUT_SECONDS });
 
@@ -62,9 +60,11 @@ async function readState(
   if (facts["reinstalled"] !== undefined && askSecretly === undefined)
     throw new UsageError(`${host.name} has no passphrase for its backups; run this in a terminal`);
   const passphrase = facts["reinstalled"] && (await askSecretly!("Passphrase of the backups: "));
-  const vars = { repository, stack, passphrase: passphrase ?? "" };
-  const archives = parseArchives((await run(LIST, vars)).stdout);
-  const archive = chosen("the state", archives, at);
-  const files = (await run(FETCH, { ...vars, archive: archive.name })).facts;
+  const vars = { stack, passphrase: passphrase ?? "" };
+  const [listed, by] = await openRepository(plan, context, (more) =>
+    run(LIST, { ...vars, ...more }),
+  );
+  const archive = chosen("the state", parseArchives(listed.stdout), at);
+  const files = (await run(FETCH, { ...vars, ...readerVars(by), archive: archive.name })).facts;
   return { archive, files };
 }

@@ -1,9 +1,9 @@
 # What hosts report about the data of applications, and about their backups.
 
 . ../../components/backups/live/bucket.sh
+. ../../components/backups/live/failures.sh
 . ../../components/releases/live/misplaced.sh
 . ../../components/volumes/sizes/sizes.sh
-. ../../provider/systemd.sh
 . ../../provider/waiting.sh
 
 # Fact `claims`: "NAMESPACE/NAME used" or "NAMESPACE/NAME released" for each folder in $directory. Fact `leftovers`: what restores
@@ -15,7 +15,7 @@ report_claims() {
     [ -d "$data" ] || continue
     if [ -e "$claim/released" ]; then echo "${claim#"$directory"/} released"; else echo "${claim#"$directory"/} used"; fi
   done)
-  leftovers=$(leftovers_in "$directory"/*/*)
+  leftovers=$(leftovers_in "$directory"/*/* "$directory"/*/*/data/.croft-restore)
   fact claims "$claims"
   fact leftovers "$leftovers"
   printf '%s\n' "$directory"/*/*/data "$leftovers" | folder_sizes | factf sizes
@@ -33,12 +33,12 @@ report_paths() { printf '%s\n' "$folders" | folder_sizes | factf sizes; }
 
 report_misplaced() { find_misplaced 2>/dev/null | factf misplaced; }
 
-# Facts `sizes:NAME`, `downtime:RELEASE` and `problem:RELEASE` are the notes of the backups. A release of $releases whose backups are older than such
-# notes has the fact `cached:RELEASE`. Before the first backup, `sizes` has those of $folders. The others are the notes of drills.
+# Facts `sizes:NAME`, `downtime:RELEASE` and `problem:RELEASE` are the notes of the backups. Before the first backup,
+# `sizes` has those of $folders. The others are the notes of drills.
 report_backups() {
   [ ! -f "$BACKUP_HOME/repository" ] || fact since "$(stat -c %Y "$BACKUP_HOME/repository")"
   if [ -f "$BACKUP_HOME/done" ]; then fact newest "$(stat -c %Y "$BACKUP_HOME/done")"; else report_paths; fi
-  if systemctl -q is-failed "$BACKUP_UNIT"; then fact failed "$(last_log_lines "$BACKUP_UNIT")"; fi
+  report_failure
   if [ "$(systemctl is-active "$BACKUP_UNIT")" = activating ]; then fact running yes; fi
   for note in "$SIZES_FOLDER"/*; do [ ! -f "$note" ] || factf "sizes:${note##*/}" <"$note"; done
   for release in $releases; do
@@ -48,6 +48,5 @@ report_backups() {
     [ ! -f "$drill" ] || fact "drilled:$release" "$(stat -c %Y "$drill")"
     [ ! -f "$drill.failed" ] || factf "drill_failed:$release" <"$drill.failed"
     [ ! -f "$drill.copy" ] || fact "drill_copy:$release" yes
-    for cache in "$BACKUP_HOME"/.cache/borg/*/"files.$release"; do [ ! -f "$cache" ] || fact "cached:$release" yes; done
   done
 }

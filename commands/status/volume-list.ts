@@ -1,5 +1,5 @@
-import { unescape } from "node:querystring";
 import { releaseSeries } from "../../components/backups/live/places";
+import { parseSizeNote } from "../../components/backups/live/sizes";
 import { planReleaseBackups } from "../../components/backups/plan-releases";
 import type { BackupMode } from "../../components/backups/schema";
 import { declaredMode } from "../../components/backups/volume-modes";
@@ -50,18 +50,6 @@ export function describeSize(...all: readonly (number | undefined)[]): string {
   return all.includes(undefined)
     ? "size unknown"
     : size(all.reduce<number>((sum, one) => sum + one!, 0));
-}
-
-/** The lines of a note on the sizes of a backup, as components/backups/live/sizes.sh writes them. */
-export function parseSizeNote(note: string | undefined) {
-  return rows(note)
-    .map(words)
-    .map(([part = "", bytes, expected]) => ({
-      // A path is URL-encoded.
-      part: unescape(part),
-      bytes: Number(bytes),
-      expected: Number(expected),
-    }));
 }
 
 /** The facts of the host that backs up releases; undefined if there is none, or if it has not answered. */

@@ -27,12 +27,18 @@ files() {
   esac
 }
 sizes() { sh "$SIZES_PROGRAM" || echo "the size of this backup was not recorded" >&2; }
+heal() { sh "$HEAL_PROGRAM" "$(cat "$HOME/repository")"; }
+# Once a month, and after a failure, which may have led to a repair.
+check_archives() {
+  [ -n "$(find "$HOME/archives-checked" -mtime -30 2>/dev/null)" ] || { sh "$CHECK_PROGRAM" --archives-only && touch "$HOME/archives-checked"; }
+}
 saved=yes
 if [ "${cluster-}" = yes ]; then snapshot || saved=no; fi
 # The backup of a release may have the repository for days.
 [ ! -e "$HOME/releases.lock" ] || flock "$HOME/releases.lock" true
-files && sizes
+{ files || { heal && files; }; } && sizes && check_archives
 code=$?
+[ "$code" = 0 ] || rm -f "$HOME/archives-checked"
 # One host backs up the releases too. In this run, they do not compete for the repository, and a failure is reported like any other.
 [ ! -f "$RELEASES_PROGRAM" ] || sh "$RELEASES_PROGRAM" || exit
 [ "$code" = 0 ] || exit "$code"

@@ -16,8 +16,10 @@ import { restoredFolder } from "./live/bucket";
 import {
   backupScriptPath,
   cephfsCacheVersion,
+  checkScriptPath,
   configuration,
   folderAt,
+  healScriptPath,
   knownHosts,
   sizesScriptPath,
   sshConfiguration,
@@ -29,6 +31,8 @@ import { type CopyPlan, planCopy } from "./plan-copy";
 import { planReleaseBackups } from "./plan-releases";
 import {
   backupScript,
+  checkScript,
+  healScript,
   renderBorgmatic,
   renderKeyOptions,
   renderKnownHosts,
@@ -91,6 +95,8 @@ export class Backups extends pulumi.ComponentResource {
           files: {
             [configuration]: renderBorgmatic(plan, keep),
             [backupScriptPath]: backupScript,
+            [checkScriptPath]: checkScript,
+            [healScriptPath]: healScript,
             [sizesScriptPath]: sizesScript,
             [`/etc/systemd/system/${unit}`]: service,
             ...(releases && renderReleaseFiles(releases, keep)),
@@ -116,6 +122,8 @@ export class Backups extends pulumi.ComponentResource {
           access,
           repository,
           keeper: server !== undefined && hosts[server.name]!.access,
+          ...("folder" in to && to.host !== undefined && { server: to.host }),
+          ...(server && { reserve: true }),
           passphrase: pulumi.secret(args.passphrase),
           lastUp: plan === stateBackupPlan(plans) ? args.startedAt : "",
           cacheVersion: plan.readsCephfs ? cephfsCacheVersion : 0,

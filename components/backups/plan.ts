@@ -76,6 +76,18 @@ export function backupServers({ hosts }: Site, { host }: OwnFolder): readonly Ho
   return host === undefined ? mountingHosts(hosts) : hosts.filter(({ name }) => name === host);
 }
 
+/** Those of them that are declared present; none with an external server. */
+export function presentServers(site: Site): Host[] {
+  const to = site.backups?.to;
+  return to && "folder" in to
+    ? backupServers(site, to).filter(({ state }) => state === "present")
+    : [];
+}
+
+/** Only a host that backs something up gets it. */
+export const hasPassphrase = (site: Site, host: Host) =>
+  planBackups(site).some((plan) => plan.host === host);
+
 /** How a host reaches a repository, by default its own. */
 export function placeOf(site: Site, host: Host, to: Target, owner = host) {
   if ("url" in to) return { repository: `${to.url}/${owner.name}`, hostKey: to.hostKey };

@@ -6,7 +6,9 @@ import {
   backupConstants,
   backupScriptPath,
   cacheVersionNote,
+  checkScriptPath,
   configuration,
+  healScriptPath,
   home,
   knownHosts,
   passphrase,
@@ -91,6 +93,8 @@ export function renderKeyOptions({ meshAddress }: Host, ...folders: readonly str
 
 /** The script that the unit runs. */
 export const backupScript = shellFile(__dirname, "backup.sh", {
+  CHECK_PROGRAM: checkScriptPath,
+  HEAL_PROGRAM: healScriptPath,
   RELEASES_PROGRAM: releasesScriptPath,
   SIZES_PROGRAM: sizesScriptPath,
 });
@@ -101,6 +105,10 @@ export const sizesScript = shellScripts(
   "live/sizes.sh",
   backupConstants,
 )("note_host_size");
+
+const borgScript = shellScripts(__dirname, "live/borg.sh", backupConstants);
+export const healScript = borgScript('heal_cache "$1"');
+export const checkScript = borgScript('check_all_archives "$@"');
 
 export function renderUnit({ cluster }: Pick<HostBackupPlan, "cluster">): string {
   return `[Unit]

@@ -44,8 +44,16 @@ report_api() {
 report_etcd() {
   on_node
   etcd_timeout=$seconds
-  health=$(ask_etcd "$local_etcd/health")
+  health=$(ask_etcd "$local_etcd/health") || { code=$?; report_etcd_damage; return "$code"; }
   fact health "$health"
+}
+
+# Fact `damaged`, if etcd's last start has ended at its database or its write-ahead log.
+report_etcd_damage() {
+  log=$(ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log 2>/dev/null | head -n 1)
+  if tail -n 100 "$log" 2>/dev/null | grep -qE '(panic|fatal).*(invalid database|checksum error|crc mismatch|freepages|invalid freelist|failed to recover|failed to read WAL)'; then
+    fact damaged yes
+  fi
 }
 
 report_dead_mounts() { lost_pods | factf lost; }

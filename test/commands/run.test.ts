@@ -23,7 +23,7 @@ async function run(command: Command<unknown>, ...line: string[]) {
 }
 
 describe.each<[string, Command<unknown>, string]>([
-  ["backup", backupCommand, "write one of --release, --stack"],
+  ["backup", backupCommand, "write one of --release, --stack, --yes"],
   ["init", initCommand, "write one of --backups, --typescript, --yes"],
   ["maas", maasCommand, "write one of --stack, --yes"],
   ["picture", pictureCommand, "write one of --stack, --to"],

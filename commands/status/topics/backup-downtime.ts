@@ -1,9 +1,10 @@
 import { releaseSeries } from "../../../components/backups/live/places";
+import { parseSizeNote } from "../../../components/backups/live/sizes";
 import { databaseAt, declaredMode } from "../../../components/backups/volume-modes";
 import type { Problem, Survey } from "../../../components/health/topic";
 import { duration } from "../../../components/units";
 import { shown } from "../../../inventory/one-line";
-import { parseSizeNote, releaseBackupFacts } from "../volume-list";
+import { releaseBackupFacts } from "../volume-list";
 
 const LONG_SECONDS = 60;
 

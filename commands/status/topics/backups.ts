@@ -1,8 +1,14 @@
-import { releaseSeries } from "../../../components/backups/live/places";
+import { findMark } from "../../../components/backups/live/archive-comment";
+import { isOfHost, releaseSeries } from "../../../components/backups/live/places";
+import { parseSizeNote } from "../../../components/backups/live/sizes";
 import { planBackups } from "../../../components/backups/plan";
-import { planReleaseBackups } from "../../../components/backups/plan-releases";
+import {
+  planReleaseBackups,
+  type ReleaseBackupPlan,
+} from "../../../components/backups/plan-releases";
 import {
   askedFor,
+  namesOf,
   type Problem,
   repairAdvice,
   type Survey,
@@ -16,16 +22,16 @@ import { command } from "../../../inventory/suggest";
 import type { Answer } from "../../../provider/kind";
 import { rows } from "../../../provider/text";
 import { statusScript } from "../script";
-import {
-  describeSize,
-  listVolumes,
-  parseSizeNote,
-  parseSizes,
-  releaseBackupFacts,
-} from "../volume-list";
-import { diskProblems, diskQuestions } from "./backup-disk";
+import { describeSize, listVolumes, parseSizes, releaseBackupFacts } from "../volume-list";
 import { copyOf, copyQuestions } from "./backup-copy";
 import { longStops } from "./backup-downtime";
+import {
+  type Catalogs,
+  catalogsOf,
+  newestOfRelease,
+  repositoryProblems,
+  repositoryQuestions,
+} from "./backup-repositories";
 import { drillsOf } from "./drills";
 import { runningOperations } from "./operations";
 
@@ -38,11 +44,11 @@ const advice =
 
 const runningAdvice = "A backup is running now.";
 
-/** By each host's own notes: opening a repository takes seconds, and its lock. */
+/** The repositories decide which backups exist. A host's notes can only add problems and their details. */
 export const backups: Topic = {
   questions(site, host) {
     const plan = planBackups(site).find((one) => one.host === host);
-    const asServer = { ...diskQuestions(site, host), ...copyQuestions(site, host) };
+    const asServer = { ...repositoryQuestions(site, host), ...copyQuestions(site, host) };
     if (plan === undefined) return asServer;
     const ofReleases = planReleaseBackups(site);
     const releases = ofReleases?.by.host === host ? ofReleases.releases : [];
@@ -56,14 +62,16 @@ export const backups: Topic = {
   judge(survey) {
     const asked = askedFor(survey, "backup").filter(({ answer }) => answer);
     if (asked.length === 0) return unknown;
+    const catalogs = catalogsOf(survey);
     const ages = asked
-      .flatMap(({ facts }) => facts["newest"] ?? [])
+      .flatMap(({ host, facts }) => newestOfHost(host.name, facts, catalogs) ?? [])
       .map((time) => ageOf(time, survey));
+    const unread = asked.filter(({ host }) => !catalogs.has(host.name));
     const hosts = counted(planBackups(survey.site).length, "host");
     const drills = drillsOf(survey);
     const copy = copyOf(survey);
     const releases = planReleaseBackups(survey.site)?.releases ?? [];
-    const saved = releases.filter(({ name }) => hasBackup(name, releaseBackupFacts(survey))).length;
+    const saved = releases.filter(({ name }) => newestOfRelease(name, catalogs)).length;
     const withoutHosts =
       saved === 0
         ? "none yet"
@@ -72,13 +80,18 @@ export const backups: Topic = {
       ages.length === 0
         ? withoutHosts
         : `${ages.length} of ${hosts} backed up, at most ${duration(Math.max(...ages))} ago`;
+    const parts = [
+      ...(unread.length < asked.length ? [summary] : []),
+      ...(unread.length > 0 ? [`the backups of ${namesOf(unread)} could not be listed`] : []),
+    ];
     return {
-      summary: summary + copy.summary + drills.summary,
+      summary: parts.join("; ") + copy.summary + drills.summary,
+      incomplete: unread.length > 0,
       notes: [...longStops(survey), ...drills.notes],
       problems: [
-        ...diskProblems(survey),
-        ...asked.flatMap(({ host, facts }) => backupProblems(host.name, facts, survey)),
-        ...releaseProblems(survey),
+        ...repositoryProblems(survey),
+        ...asked.flatMap(({ host, facts }) => backupProblems(host.name, facts, catalogs, survey)),
+        ...releases.flatMap((release) => releaseProblems(release, catalogs, survey)),
         ...copy.problems,
         ...drills.problems,
       ],
@@ -86,13 +99,23 @@ export const backups: Topic = {
   },
 };
 
-const ageOf = (time: string, { now }: Survey) => now.getTime() / 1000 - Number(time);
+const ageOf = (time: string | number, { now }: Survey) => now.getTime() / 1000 - Number(time);
 
-const hasBackup = (release: string, facts: Answer["facts"] = {}) =>
-  Boolean(facts[`sizes:${releaseSeries}${release}`] ?? facts[`cached:${release}`]);
+/** An archive is made before the rest of the night can fail, so an older note of the last success counts. */
+function newestOfHost(host: string, facts: Answer["facts"], catalogs: Catalogs) {
+  const archive = catalogs.get(host)?.findLast(({ name }) => isOfHost(name));
+  return archive && Math.min(archive.time, Number(facts["newest"] ?? Infinity));
+}
 
-function backupProblems(subject: string, facts: Answer["facts"], survey: Survey): Problem[] {
-  const { since, newest, failed } = facts;
+function backupProblems(
+  subject: string,
+  facts: Answer["facts"],
+  catalogs: Catalogs,
+  survey: Survey,
+): Problem[] {
+  const { since, failed } = facts;
+  const isListed = catalogs.has(subject);
+  const newest = isListed ? newestOfHost(subject, facts, catalogs) : facts["newest"];
   if (since === undefined)
     return [{ subject, problem: "backups are not set up", advice: repairAdvice(survey) }];
   const age = ageOf(newest ?? since, survey);
@@ -103,7 +126,7 @@ function backupProblems(subject: string, facts: Answer["facts"], survey: Survey)
   const running = facts["running"] && runningAdvice;
   if (problems.length > 0)
     return [{ subject, problem: problems.join("; "), advice: running ?? advice }];
-  if (newest !== undefined) return shrunk(subject, facts["sizes:host"], survey);
+  if (newest !== undefined || !isListed) return shrunk(subject, facts["sizes:host"], survey);
   // A folder that was too large to measure is not among them.
   const measured = describeSize(0, ...parseSizes(facts["sizes"]).values());
   const problem = `has no backup yet (at least ${measured})`;
@@ -116,51 +139,62 @@ function backupProblems(subject: string, facts: Answer["facts"], survey: Survey)
   ];
 }
 
-function releaseProblems(survey: Survey): Problem[] {
+function releaseProblems(
+  release: ReleaseBackupPlan,
+  catalogs: Catalogs,
+  survey: Survey,
+): Problem[] {
   const { site, stack } = survey;
   const facts = releaseBackupFacts(survey);
   if (facts?.["since"] === undefined) return [];
-  return planReleaseBackups(site)!.releases.flatMap((release): Problem[] => {
-    const { name } = release;
-    const subject = `release ${name}`;
-    const note = facts[`sizes:${releaseSeries}${name}`];
-    if (!hasBackup(name, facts)) {
-      const own = listVolumes(survey).filter(
-        (one) => one.release?.name === name && (one.mode ? one.mode !== "none" : one.isClaim),
-      );
-      if (own.length === 0 && release.mayBeStateless) return [];
-      const sizes = own.length === 0 ? [undefined] : own.map(({ bytes }) => bytes);
-      const lease = runningOperations(survey).get(name);
-      const advice =
-        lease && operationOf(lease) === "backup"
-          ? runningAdvice
-          : `Run \`${command("backup", `--release ${name} --stack ${stack}`)}\`.`;
-      return [{ subject, problem: `has no backup yet (${describeSize(...sizes)})`, advice }];
-    }
-    const [problem, advice = ""] = rows(facts[`problem:${name}`]);
-    const always = ` ${allowAdvice(name, "shrinking-backups").replace("is intended", "is usual")}.`;
-    return [
-      ...(problem
-        ? [{ subject, problem: `its last backup is not clean: ${problem}`, advice }]
-        : []),
-      ...(allows(release, "shrinking-backups") ? [] : shrunk(subject, note, survey, always)),
-    ];
-  });
+  const { name } = release;
+  const subject = `release ${name}`;
+  const note = facts[`sizes:${releaseSeries}${name}`];
+  const own = listVolumes(survey).filter(
+    (one) => one.release?.name === name && (one.mode ? one.mode !== "none" : one.isClaim),
+  );
+  const by = planReleaseBackups(site)!.by.host.name;
+  const isDue = catalogs.has(by) && !(own.length === 0 && release.mayBeStateless);
+  const lease = runningOperations(survey).get(name);
+  const running = lease && operationOf(lease) === "backup" ? runningAdvice : undefined;
+  const [backUp, restore] = [
+    command("backup", `--release ${name} --stack ${stack}`),
+    command("restore", `--release ${name} --stack ${stack}`),
+  ];
+  const newest = newestOfRelease(name, catalogs);
+  if (isDue && newest === undefined) {
+    const sizes = own.length === 0 ? [undefined] : own.map(({ bytes }) => bytes);
+    const problem = `has no backup yet (${describeSize(...sizes)})`;
+    return [{ subject, problem, advice: running ?? `Run \`${backUp}\`.` }];
+  }
+  const problems: Problem[] = [];
+  const either =
+    running ?? `If it has lost its data, run \`${restore}\`. If not, run \`${backUp}\`.`;
+  const add = (problem: string, advice = either) => problems.push({ subject, problem, advice });
+  const isMarked = (mark: Parameters<typeof findMark>[0]) =>
+    newest && findMark(mark, newest.name, [...catalogs.values()].flat());
+  const age = newest ? ageOf(newest.time, survey) : 0;
+  if (isDue && age > OLD_SECONDS) add(`no backup for ${duration(age)}`);
+  const [cause, remedy = ""] = rows(facts[`problem:${name}`]);
+  if (cause) add(`its last backup is not clean: ${cause}`, remedy);
+  else if (isMarked("unclean") ?? isMarked("incomplete")) add("its last backup is not clean");
+  if (allows(release, "shrinking-backups")) return problems;
+  const always = ` ${allowAdvice(name, "shrinking-backups").replace("is intended", "is usual")}.`;
+  const noted = shrunk(subject, note, survey, always);
+  if (noted.length === 0 && isMarked("shrunk"))
+    add("its last backup has shrunk to less than half", shrunkAdvice(survey) + always);
+  return [...problems, ...noted];
 }
 
-function shrunk(
-  subject: string,
-  note: string | undefined,
-  { stack }: Survey,
-  more = "",
-): Problem[] {
+const shrunkAdvice = ({ stack }: Survey) =>
+  `If data are missing, restore an earlier backup. If not, run \`${command("backup", `accept-sizes --stack ${stack}`)}\`.`;
+
+function shrunk(subject: string, note: string | undefined, survey: Survey, more = ""): Problem[] {
   return parseSizeNote(note)
     .filter(({ bytes, expected }) => bytes < expected)
     .map(({ part, bytes, expected }) => ({
       subject,
       problem: `the backup${part === "host" ? "" : ` of ${part}`} has shrunk from ${size(expected)} to ${size(bytes)}`,
-      advice:
-        `If data are missing, restore an earlier backup. If not, run \`${command("backup", `accept-sizes --stack ${stack}`)}\`.` +
-        more,
+      advice: shrunkAdvice(survey) + more,
     }));
 }

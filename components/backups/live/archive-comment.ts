@@ -24,13 +24,21 @@ export interface ArchivedVolume {
   readonly unreadable?: string;
 }
 
-/** How the name begins of the empty archive that marks a backup as incomplete. @param backup "release@wiki@TIME" */
-export function incompleteMarkOf(backup: string): string {
+/** What an empty archive beside a backup says about it. croft_lifecycle/archives.py describes them. */
+type Mark = "incomplete" | "unclean" | "shrunk";
+
+/** The name of that archive, if it exists. @param backup "release@wiki@TIME" */
+export function findMark(
+  mark: Mark,
+  backup: string,
+  archives: readonly { readonly name: string }[],
+): string | undefined {
   const [series, release, time] = backup.split("@");
-  return `${series}@${release}__incomplete@${time}@`;
+  return archives.find(({ name }) => name.startsWith(`${series}@${release}__${mark}@${time}@`))
+    ?.name;
 }
 
-/** The warnings by volume. @param comment of such a mark, with a line "VOLUME WARNING" for each */
+/** The warnings by volume. @param comment of the mark `incomplete`, with a line "VOLUME WARNING" for each */
 export const parseIncompleteMark = (comment: string) =>
   new Map(
     [...comment.matchAll(/^(\S+) (.*)$/gm)].map(([, name, warning]) => [

@@ -4,6 +4,36 @@ use_borg() {
   export BORG_RELOCATED_REPO_ACCESS_IS_OK=yes
 }
 
+# A read needs nothing that Borg has kept on this host, which may be damaged, locked, or newer than the repository.
+without_cache() { export BORG_BASE_DIR="$work/.borg"; }
+
+# After a failure: discards Borg's cache of the repository $1 if that opens only without it. Fails if it has not.
+heal_cache() {
+  use_borg
+  output=$(borg info --lock-wait 1 "$1" 2>&1) && return 1
+  # These may pass by themselves, and without its cache, Borg reads every file again.
+  case $output in
+    *"/.cache/borg/"*"(timeout)"*) ;;
+    *"(timeout)"* | *"Connection closed"* | *"No space left"* | *"is newer than repository"*) return 1 ;;
+  esac
+  work=$(mktemp -d) || return
+  trap 'rm -rf "$work"' EXIT
+  without_cache
+  # For the comments, Borg opens each archive. With a damaged one, it could not build a new cache.
+  id=$(borg list --lock-wait 1 --json --consider-checkpoints --format '{comment}' "$1" 2>/dev/null |
+    python3 -c 'import json, sys; print(json.load(sys.stdin)["repository"]["id"])' 2>/dev/null) &&
+    # Whatever uses the cache has a lock on the repository too.
+    borg with-lock --lock-wait 1 "$1" rm -r "$HOME/.cache/borg/$id" 2>/dev/null &&
+    echo "Borg's cache was damaged, and is rebuilt."
+}
+
+# borgmatic checks and repairs only the archives that it has made. Those of releases would still refer to lost chunks, which
+# Borg then never stores again.
+check_all_archives() {
+  use_borg
+  exec borg check --lock-wait 600 "$@" "$(cat "$HOME/repository")"
+}
+
 # Waits for whatever backs up or restores a release on this host. A backup then finds Borg's lock free while its release is stopped.
 acquire_releases_lock() {
   use_borg

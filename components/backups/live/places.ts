@@ -14,6 +14,9 @@ export const stateSeries = "state@";
 /** Archive name prefix of the releases' backups: "release@wiki@TIME". */
 export const releaseSeries = "release@";
 
+/** Whether an archive is a backup of the host's own files. */
+export const isOfHost = (archive: string) => !archive.includes("@");
+
 /** Follows the time in the name of the backup before a release's last upgrade, which is not pruned. */
 export const upgradeSuffix = "@upgrade";
 
@@ -43,6 +46,12 @@ export const releaseSettingsPath = "/usr/local/lib/croft/backup-releases.json";
 
 /** Records the size of a backup; on every host. */
 export const sizesScriptPath = "/usr/local/lib/croft/backup-sizes.sh";
+
+/** Discards a damaged cache of Borg; on every host. croft_lifecycle/copier.py has this path too. */
+export const healScriptPath = "/usr/local/lib/croft/backup-heal.sh";
+
+/** Runs `borg check` with its arguments on the host's repository; on every host. The docs name it for a repair. */
+export const checkScriptPath = "/usr/local/lib/croft/backup-check.sh";
 
 /** Restarts the releases that a backup left stopped because it failed, was killed or lost power. */
 export const resumeUnit = "croft-backup-resume.service";

@@ -1,4 +1,5 @@
 import { isNode, withRole } from "../../../inventory/site";
+import { command } from "../../../inventory/suggest";
 import { words } from "../../../provider/text";
 import {
   type ClusterObject,
@@ -65,6 +66,7 @@ export const cluster: Topic = {
         ? []
         : [{ ...ofPlatform(`${what} on ${namesOf(some)}`), timeouts: probes.filter(hasTimedOut) }];
     const problems = [
+      ...lostEtcd(survey),
       // It covers the next problem, and so rests on that probe too.
       ...failing("its API does not answer", silent, [...silent, ...readiness]),
       ...failing("its API server is not ready", unready),
@@ -89,6 +91,21 @@ export const cluster: Topic = {
     };
   },
 };
+
+/** If another member is intact, no backup is needed. */
+function lostEtcd(survey: Survey): Problem[] {
+  const { site, stack } = survey;
+  const damaged = askedFor(survey, "etcd").filter(({ facts }) => facts["damaged"]);
+  if (damaged.length < withRole(site, "control-plane").length || !site.backups) return [];
+  return [
+    {
+      subject: "cluster",
+      problem: `the database of etcd is damaged on ${namesOf(damaged)}`,
+      advice: `Run \`${command("restore", `--cluster --stack ${stack}`)}\`, which takes its last snapshot from the backups.`,
+      severity: "blocking",
+    },
+  ];
+}
 
 /** A host that has not answered may have the virtual IP. */
 function virtualIpProblems(survey: Survey): string[] {

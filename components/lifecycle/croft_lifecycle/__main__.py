@@ -9,7 +9,7 @@ import signal
 import sys
 
 from . import nightly
-from .errors import Failure, LeaseLost
+from .errors import LeaseLost, describe
 from .kubectl import Kubectl
 from .lease import Lease
 from .progress import report
@@ -44,6 +44,6 @@ def main(server: str, mode: str, release: str = "") -> None:
 signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
 try:
     main(*sys.argv[1:])
-except (Failure, Stalled, OSError) as error:
-    print(error, file=sys.stderr)
+except Exception as error:
+    print(describe(error), file=sys.stderr)
     sys.exit(EXIT_CODE if isinstance(error, Stalled) else LEASE_LOST if isinstance(error, LeaseLost) else 1)

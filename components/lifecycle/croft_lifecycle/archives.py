@@ -5,6 +5,8 @@ release@wiki@TIME@upgrade          the newest of these is what a rollback restor
 release@wiki@TIME@kept             the last one with a volume that the release has lost, which is never pruned
 release@wiki_VOLUME@TIME@ID        a part of the backup of that time in the repository with that ID
 release@wiki__incomplete@TIME@ID   an empty part, whose comment names the volumes that could not be read whole
+release@wiki__unclean@TIME@ID      an empty part, if the backup is not clean for another reason
+release@wiki__shrunk@TIME@ID       an empty part, whose comment has the sizes, until somebody accepts them
 release@_wiki@NAME                 a draft, which no restore takes. The next attempt need not store its data again.
 """
 
@@ -46,21 +48,31 @@ class Archives:
         self.main.archives[self.main.archives.index(archive)] = name
 
     def begin(self, volumes: Collection[str]) -> None:
-        # Without a note, `croft status` takes Borg's cache for the sign of a backup. An empty note says that there is none yet.
-        self.sizes.parent.mkdir(exist_ok=True)
-        if not any(self.settings.files["home"].glob(f".cache/borg/*/files.{self.release}")):
-            self.sizes.touch()
         previous = next(reversed(self.backups()), "")
-        self.expected = read_note(self.sizes) or (self.size_lines(self.measure_whole(previous)) if previous else "")
+        self.expected = self.expected_after(previous) if previous else self.noted_sizes()
         lost = sorted(set(self.expected.split()[::3]) - set(map(self.size_key, volumes)))
         if lost and previous.endswith(("Z", UPGRADE_SUFFIX)):
             self.rename(previous, f"{previous}@kept")
             print(f"{previous} is the last backup of {lost[0]}, and is kept until you delete it.")
 
-    def mark_incomplete(self, time: str, warnings: Mapping[str, str]) -> None:
-        """The main archive's comment is older than these. For components/backups/live/archive-comment.ts."""
-        comment = "\n".join(f"{quote(volume)} {warning}" for volume, warning in warnings.items())
-        self.main.copier.create(self.part_name("_incomplete", time), "/", [], [], "", comment, in_stop=False)
+    def noted_sizes(self) -> str:
+        """Empty if a power cut has damaged the note."""
+        note = read_note(self.sizes)
+        return note if re.fullmatch(r"(\S+ \d+ \d+\n)*", f"{note}\n") else ""
+
+    def expected_after(self, previous: str) -> str:
+        """The note only saves the measuring."""
+        mark = self.part_name("_shrunk", previous.split("@")[2])
+        if mark in self.main.archives:
+            return self.main.copier.info(mark)[1]
+        return self.noted_sizes() or self.size_lines(self.measure_whole(previous))
+
+    def has_shrunk(self) -> bool:
+        return any(int(size) < int(expected) for _, size, expected in map(str.split, self.noted_sizes().splitlines()))
+
+    def mark(self, kind: str, time: str, comment: str) -> None:
+        """The main archive's comment is older than this, and slow to list. For components/backups/live/archive-comment.ts."""
+        self.main.copier.create(self.part_name(f"_{kind}", time), "/", [], [], "", comment, in_stop=False)
 
     def measure_whole(self, backup: str) -> dict[str, int]:
         """The bytes of each volume of a backup. A part that cannot be read any more counts as empty."""
@@ -110,7 +122,7 @@ class Archives:
             repository.copier.delete(list(filter(is_unused, repository.archives)))
 
     def prune(self) -> None:
-        if any(int(size) < int(expected) for _, size, expected in map(str.split, read_note(self.sizes).splitlines())):
+        if self.has_shrunk():
             print(f"A volume of {self.release} has less than half of its former size, so no older backup is removed.")
             return
         keep = [f"--keep-{period}={count}" for period, count in self.settings.keep.items()]

@@ -127,7 +127,7 @@ class Backup:
             passes.final([part for part in parts if part.needs_stop], self.comment(), in_stop=False)
         if not self.upgrade:
             passes.final([part for part in parts if not part.needs_stop], self.comment(), in_stop=False)
-        self.publish(passes)
+        self.publish(passes, failed_dump)
         # Good backups do not make way for a doubtful one.
         if self.problem:
             raise Failure(f"its backup is not clean: {self.problem.text}. {self.problem.advice}")
@@ -241,12 +241,12 @@ class Backup:
             f"cache-version {read_note(self.settings.files['cache_version']) or 0}",
         ]
 
-    def publish(self, passes: Passes) -> None:
+    def publish(self, passes: Passes, failed_dump: str | None) -> None:
         if passes.unreadable and not self.problem:
             self.problem = Problem(f"a file could not be read: {min(passes.unreadable.values())}", "Check its disk.")
         if not self.upgrade:
             self.lease.renew()
-        passes.publish()
+        passes.publish(self.problem.text if self.problem else failed_dump)
         self.write_note("problems", "\n".join(self.problem or []))
         if not self.upgrade:
             self.write_note("downtime", f"{self.downtime:.0f}")

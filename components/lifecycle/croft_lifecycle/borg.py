@@ -6,7 +6,7 @@ import json
 import re
 from collections import deque
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from .errors import DiskFull, Failure, RepositoryDamaged, RepositoryLocked
@@ -23,6 +23,9 @@ class Borg:
     repository: str
     runner: Runner
     lock_wait: int
+    bypasses_lock: bool = False
+    # Called after a failure. Returns whether it has removed a cause, so that the command runs again.
+    heal: Callable[[], bool] = field(default=lambda: False)
 
     def location(self, archive: str) -> str:
         return f"{self.repository}::{archive}"
@@ -55,22 +58,32 @@ class Borg:
             if accepts and not event["message"].startswith("Remote: "):
                 (accepted if accepts(event["message"]) else refused).append(event["message"])
 
-        command = ["env", "-C", folder, "borg", action, "--lock-wait", str(self.lock_wait), "--log-json", *arguments]
+        lock = ["--bypass-lock"] if self.bypasses_lock else ["--lock-wait", str(self.lock_wait)]
+        command = ["env", "-C", folder, "borg", action, *lock, "--log-json", *arguments]
         env = {"BORG_FILES_CACHE_SUFFIX": cache or "none", "PYTHONUTF8": "1"}
         result = self.runner.run(f"`borg {action}`", command, env, on_line, take)
         if result.code == 0 or (result.code == WARNING and accepted and not refused):
             return result.lines
+        if result.code != WARNING and self.heal():
+            again = replace(self, heal=lambda: False).run
+            return again(
+                action, *arguments, folder=folder, cache=cache, accepts=accepts, on_line=on_line, on_event=on_event
+            )
         raise self.failure(action, result.code, "\n".join(refused if result.code == WARNING and refused else messages))
 
     def failure(self, action: str, code: int, output: str) -> Failure:
         if re.search(r"acquire the lock.*\(timeout\)", output):
             return RepositoryLocked(
-                f"{self.repository} is locked by another backup, check or copy; try again when it has ended"
+                f"{self.repository} is locked by another backup, check or copy; try again when it has ended. "
+                "If none is running, see docs/backups.md#a-stale-lock"
             )
         if full := re.search("No space left on device|Insufficient free space|quota.*exceeded", output):
-            where = "that it writes to" if action == "extract" else f"of {self.repository}, or that of Borg's cache,"
-            return (DiskFull if action == "extract" else Failure)(
-                f"`borg {action}` has failed: {full[0]}. The disk {where} is full; make room, and run this again"
+            failed = f"`borg {action}` has failed: {full[0]}. The disk"
+            if action == "extract" and "lock.exclusive" not in output and "locking.py" not in output:
+                return DiskFull(f"{failed} that it writes to is full; make room, and run this again")
+            return Failure(
+                f"{failed} of {self.repository}, or that of Borg's cache, is full; "
+                "make room with `npx croft backup prune`, and run this again"
             )
         # A stack trace follows the message.
         message = re.split(r"^(?:Traceback|Platform:)", output, flags=re.MULTILINE)[0].splitlines()[-3:]

@@ -15,6 +15,9 @@ from .process import Runner
 # What a restore keeps inside a volume that it cannot exchange as a whole. See components/lifecycle/data/restore.ts.
 RESTORE_FOLDER = ".croft-restore"
 
+# See components/backups/live/places.ts.
+HEAL_SCRIPT = "/usr/local/lib/croft/backup-heal.sh"
+
 # Borg's warnings about a file that is written, replaced or deleted while it is read.
 CONCURRENT_CHANGE = re.compile(r"file changed while we backed it up|\(race condition\)|\[Errno (2|20)\]")
 
@@ -36,7 +39,10 @@ class Copier:
     ) -> None:
         self.runner, self.checkpoint_seconds, self.on_progress = runner, checkpoint_seconds, on_progress
         # Less than the watchdog's timeout, so that the error names the lock.
-        self.borg = Borg(repository, runner, max(1, int(runner.stall_seconds * 0.9)))
+        self.borg = Borg(repository, runner, max(1, int(runner.stall_seconds * 0.9)), heal=self.heal)
+
+    def heal(self) -> bool:
+        return self.runner.run("checking Borg's cache", ["sh", HEAL_SCRIPT, self.borg.repository]).code == 0
 
     def contents(self) -> tuple[str, list[str]]:
         """The repository's ID, and the names of its archives, oldest first."""
@@ -105,7 +111,7 @@ class Copier:
             *([] if paths else ["--paths-from-stdin"]),
             *[f"--exclude=pf:{path}/{RESTORE_FOLDER}" for path in paths],
         ]
-        borg = replace(self.borg, lock_wait=1) if in_stop else self.borg
+        borg = replace(self.borg, lock_wait=1, heal=lambda: False) if in_stop else self.borg
         arguments = [*options, borg.location(archive), *paths]
         lines = borg.run("create", *arguments, folder=folder, cache=cache, accepts=accepts, on_event=on_event)
         if lost := next((text for path, text in stale.items() if not self.has_vanished(folder, path, paths)), ""):

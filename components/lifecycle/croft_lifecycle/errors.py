@@ -1,3 +1,9 @@
+def describe(error: Exception) -> str:
+    """One message in place of a traceback."""
+    is_expected = isinstance(error, OSError) or type(error).__module__.startswith("croft_lifecycle")
+    return str(error) if is_expected else f"unexpected {type(error).__name__}: {error}"
+
+
 class Failure(Exception):
     """An expected failure. Its message is for the user."""
 

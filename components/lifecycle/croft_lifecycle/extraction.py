@@ -14,6 +14,7 @@ from .differences import same_time, status_of
 from .errors import Failure, RepositoryDamaged
 from .listing import SQLITE_SUFFIXES, ArchivedVolume, Entry, ancestors, database_of, read_entries
 from .progress import Meter
+from .staging import Staging
 
 BLOCK = 4096
 
@@ -40,15 +41,15 @@ class Tally(Meter):
 class Extraction:
     volume: ArchivedVolume
     label: str
-    staging: Path
+    staging: Staging
     # The paths of the files that were needed, and that the repository cannot give. Nothing of them is in `data`.
     damaged: set[str] = field(default_factory=set)
 
     def entries(self) -> Iterator[Entry]:
-        return read_entries(self.staging / "entries")
+        return read_entries(self.staging.notes / "entries")
 
     def staged(self, path: str) -> str:
-        return f"{self.staging}/data{path}"
+        return f"{self.staging.folder}/data{path}"
 
     def lacks(self, entry: Entry) -> bool:
         return entry.path not in self.damaged and not os.path.lexists(self.staged(entry.path))
@@ -62,7 +63,7 @@ class Extraction:
 
     def recover(self) -> list[Entry]:
         """After Borg has ended early. Returns the folders that it has created, whose owners and times it sets last."""
-        if self.workplace().exists():
+        if status_of(str(self.workplace()), is_nfs=False):
             self.workplace().rename(self.staged(""))
         folders = []
         for entry in self.entries():
@@ -75,7 +76,7 @@ class Extraction:
     def extract_tree(self, selected: str, tally: Tally) -> None:
         """All entries at once, which needs no list of them. None may be known to be damaged."""
         try:
-            self.run_borg(self.volume.select(self.staging / "patterns", ancestors(selected), selected), tally)
+            self.run_borg(self.volume.select(self.staging.notes / "patterns", ancestors(selected), selected), tally)
         except RepositoryDamaged:
             self.extract([*self.recover(), *filter(self.lacks, self.entries())])
 
@@ -84,7 +85,7 @@ class Extraction:
         while wanted := self.without_damaged(wanted):
             paths = {path for one in self.with_links(wanted) for path in [*ancestors(one.path), one.path]}
             try:
-                self.run_borg(self.volume.select(self.staging / "patterns", paths), Tally.of(wanted))
+                self.run_borg(self.volume.select(self.staging.notes / "patterns", paths), Tally.of(wanted))
             except RepositoryDamaged:
                 # Borg ends at the first file that it cannot read.
                 folders = self.recover()
@@ -123,7 +124,7 @@ class Extraction:
 
     def workplace(self) -> Path:
         """Borg cannot extract the folder of a `path` under another name."""
-        return self.staging / "extracted" / os.path.basename(self.volume.root)
+        return self.staging.folder / "extracted" / os.path.basename(self.volume.root)
 
     def run_borg(self, selection: list[str], tally: Tally) -> None:
         borg, meter = self.volume.borg, Meter(self.label)
@@ -150,6 +151,6 @@ class Extraction:
             on_event=on_event,
         )
         workplace.rename(data)
-        borg.runner.output("flushing the files", "sync", "-f", str(self.staging))
+        borg.runner.output("flushing the files", "sync", "-f", str(self.staging.folder))
         meter.files, meter.bytes = tally.files, tally.bytes
         meter.show()

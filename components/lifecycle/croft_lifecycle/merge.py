@@ -6,7 +6,7 @@ import errno
 import json
 import os
 import re
-import shutil
+import shlex
 import stat
 from collections.abc import Collection
 from dataclasses import dataclass, field
@@ -16,6 +16,7 @@ from .differences import children, is_folder
 from .listing import Entry, ancestors, database_of
 from .process import Runner
 from .settings import read_note
+from .staging import Staging
 
 
 def permissions(mode: str) -> int:
@@ -42,7 +43,7 @@ def copy_rights(source: os.stat_result, target: str) -> None:
 
 @dataclass
 class Merge:
-    staging: Path
+    staging: Staging
     data: str
     former: str
     selected: str
@@ -57,13 +58,13 @@ class Merge:
         self.pinned = {path for point in mount_points_in(self.data) for path in [*ancestors(point), point]}
 
     def run(self) -> None:
-        changes = json.loads(read_note(self.staging / "changes") or "{}")
+        changes = json.loads(read_note(self.staging.notes / "changes") or "{}")
         # After an interruption, the rest must not pass for all of it.
-        (self.staging / "archive").unlink()
+        (self.staging.notes / "archive").unlink()
         added = set(changes.get("added", []))
         for path in [path for path in added if not self.keeps_added or self.is_stale_journal(path, added)]:
             self.set_aside(path)
-        if (self.staging / "data").exists():
+        if (self.staging.folder / "data").exists():
             self.move_in("", is_complete=not changes)
         for path, source in changes.get("links", []):
             self.link(path, source)
@@ -72,14 +73,23 @@ class Merge:
             os.chown(path, entry.uid, entry.gid)
             os.chmod(path, permissions(entry.mode))
             os.utime(path, (entry.mtime, entry.mtime))
-        shutil.rmtree(self.staging)
+        self.staging.remove()
+
+    def write_undo(self, confined_to: str) -> str:
+        """Returns a script that puts back what was replaced. It is beside the notes, where no application can change it."""
+        script = self.staging.notes.parent / f"{os.path.basename(self.former)}.undo"
+        Path(f"{script}-files").write_bytes(b"".join(os.fsencode(f".{path}\0") for path in self.written))
+        steps = 'cd "$1" && ls "$2/" >/dev/null && xargs -0r rm -rf <"$0" && cp -a "$2/." .'
+        confine = ["python3", "-ISc", Path(__file__).with_name("confine.py").read_text(), confined_to]
+        script.write_text(shlex.join([*confine, "sh", "-c", steps, f"{script}-files", self.data, self.former]) + "\n")
+        return str(script)
 
     def is_stale_journal(self, path: str, added: Collection[str]) -> bool:
         """SQLite would replay today's journal over the restored database, and corrupt it."""
         database = database_of(path)
         if database is None or database in added or not is_file(self.data + path):
             return False
-        return is_file(self.data + database) or is_file(f"{self.staging}/data{database}")
+        return is_file(self.data + database) or is_file(f"{self.staging.folder}/data{database}")
 
     def move(self, source: str, target: str) -> None:
         try:
@@ -102,7 +112,7 @@ class Merge:
         self.move(self.data + path, self.former + path)
 
     def move_in(self, path: str, is_complete: bool) -> None:
-        source, target = f"{self.staging}/data{path}", self.data + path
+        source, target = f"{self.staging.folder}/data{path}", self.data + path
         if not (is_folder(source) and is_folder(target)):
             if os.path.lexists(target):
                 self.set_aside(path)

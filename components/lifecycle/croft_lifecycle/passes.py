@@ -85,12 +85,18 @@ class Passes:
             self.sizes.update({part.volumes[0]: created["bytes"]} if is_alone else self.archives.measure(name))
         return created["unreadable"]
 
-    def publish(self) -> None:
+    def publish(self, problem: str | None) -> None:
+        archives = self.archives
         if self.unreadable:
-            self.archives.mark_incomplete(self.time, self.unreadable)
-        if self.main_name.startswith(self.archives.drafts):
-            self.archives.rename(self.main_name, self.archives.series + self.time)
-        self.archives.note_sizes(self.sizes)
+            lines = (f"{quote(volume)} {warning}" for volume, warning in self.unreadable.items())
+            archives.mark("incomplete", self.time, "\n".join(lines))
+        elif problem:
+            archives.mark("unclean", self.time, problem)
+        archives.note_sizes(self.sizes)
+        if archives.has_shrunk():
+            archives.mark("shrunk", self.time, archives.noted_sizes())
+        if self.main_name.startswith(archives.drafts):
+            archives.rename(self.main_name, archives.series + self.time)
 
     def withdraw(self) -> None:
         """Deletes a main archive that has its final name, and has turned out to be inconsistent. It need not exist."""

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from .copier import Copier
-from .errors import Failure, RepositoryLocked
+from .errors import Failure, RepositoryLocked, describe
 from .kubectl import wait_until
 from .locks import host_lock
 from .pods import NodeReaders
@@ -159,5 +159,5 @@ def serve(home: str, lock: str, unit: str, stall_seconds: float, checkpoint_seco
             method, arguments = requests.get()
             try:
                 send(result=getattr(copier, method)(*arguments))
-            except (Failure, Stalled, OSError) as error:
-                send(error=type(error).__name__, text=str(error))
+            except Exception as error:
+                send(error=type(error).__name__, text=describe(error))

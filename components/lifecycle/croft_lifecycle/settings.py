@@ -51,6 +51,6 @@ class Settings:
 def read_note(path: Path) -> str:
     """Empty if there is none."""
     try:
-        return path.read_text().strip()
+        return path.read_text(errors="replace").strip()
     except FileNotFoundError:
         return ""

@@ -1,11 +1,4 @@
-"""Prepares a restore in PARENT/restoring, while the release runs. merge.py puts it in place.
-
-data      all of the selection, or what differs in it
-entries   the archive's list of the selection
-source    what is being unpacked, so that a later run can continue
-changes   only if `data` has just what differs: what else has to change
-archive   marks the folder as complete
-"""
+"""Prepares a restore in a staging folder, while the release runs. merge.py puts it in place."""
 
 from __future__ import annotations
 
@@ -13,13 +6,11 @@ import errno
 import hashlib
 import json
 import os
-import shutil
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
-from pathlib import Path
 
 from .differences import compare, is_folder, same_rights, same_time
 from .errors import DiskFull, Failure, RepositoryDamaged
@@ -27,6 +18,7 @@ from .extraction import Extraction, Tally
 from .listing import ArchivedVolume, Entry, ancestors
 from .progress import Meter
 from .settings import read_note
+from .staging import Staging
 
 # A second write to a mapped page changes no time of its file, so the ctime says nothing about a file that is this new.
 RECENT_SECONDS = 600
@@ -46,7 +38,7 @@ class Unpacker:
     label: str
     # Like the path of an Entry.
     selected: str
-    staging: Path
+    staging: Staging
     # Shell text that prints the free MiB of its argument.
     free_mebibytes: str
     extraction: Extraction
@@ -58,33 +50,32 @@ class Unpacker:
             yield
         except (DiskFull, OSError) as error:
             if isinstance(error, DiskFull) or error.errno in (errno.ENOSPC, errno.EDQUOT):
-                shutil.rmtree(self.staging, ignore_errors=True)
+                self.staging.remove()
             raise
 
     @contextmanager
     def filling(self) -> Iterator[bool]:
         """Yields whether `data` has files of an earlier run."""
-        note, source = self.staging / "source", f"{self.volume.archive}{self.selected!a}"
-        is_continued = read_note(note) == source
+        source = f"{self.volume.archive}{self.selected!a}"
+        folders = None
+        # What an application has made of it may be no tree of folders any more.
+        with suppress(OSError):
+            folders = self.extraction.recover() if self.staging.reopen(source) else None
         with self.removed_if_full():
-            if is_continued:
-                for name in ("archive", "changes"):
-                    (self.staging / name).unlink(missing_ok=True)
-                self.extraction.extract(self.extraction.recover())
+            if folders is not None:
+                self.extraction.extract(folders)
             else:
                 self.begin()
-                note.write_text(source)
-            yield is_continued
-            (self.staging / "archive").write_text(f"{self.volume.archive}\n")
+                self.staging.note_source(source)
+            yield folders is not None
+            self.staging.complete(self.volume.archive)
 
     def begin(self) -> None:
-        if self.staging.exists():
-            shutil.rmtree(self.staging)
-        self.staging.mkdir(0o700)
-        self.volume.write_entries(self.selected, self.staging / "entries", Tally(f"listing {self.label}").add)
+        self.staging.create()
+        self.volume.write_entries(self.selected, self.staging.notes / "entries", Tally(f"listing {self.label}").add)
         first = next(self.extraction.entries(), None)
         if first and first.path == "" and first.mode[0] != "d":
-            shutil.rmtree(self.staging)
+            self.staging.remove()
             raise Failure(
                 f"this backup has none of the files of {self.label}, since an earlier version of Croft has stored only the "
                 "symbolic link to them. Nothing was changed; restore the other volumes one by one, by their names"
@@ -98,7 +89,7 @@ class Unpacker:
             if is_continued or self.volume.companions or any(one.is_broken for one in extraction.entries()):
                 self.extract(list(filter(extraction.lacks, extraction.entries())))
             else:
-                self.require_space(whole)
+                self.require_space(mebibytes(whole))
                 extraction.extract_tree(self.selected, whole)
         return mebibytes(whole)
 
@@ -108,7 +99,7 @@ class Unpacker:
 
     def catch_up(self, data: str, is_nfs: bool, by_content: bool) -> None:
         """Needs Borg only for what has changed since the last time. `by_content` trusts no time of a file."""
-        data, meter, lacks = os.path.realpath(data), Meter(f"comparing {self.label}"), self.extraction.lacks
+        meter, lacks = Meter(f"comparing {self.label}"), self.extraction.lacks
         differences = compare(self.extraction.entries(), data, is_nfs, by_content, meter)
         meter.show()
         doubtful = {one.path: ctime for one, ctime in differences.doubtful if lacks(one)}
@@ -130,11 +121,19 @@ class Unpacker:
             "rights": [*rights, *folders.values()],
             "links": [[one.path, one.source] for one in differences.links if one.path not in damaged],
         }
-        (self.staging / "changes").write_text(json.dumps(changes))
+        (self.staging.notes / "changes").write_text(json.dumps(changes))
+
+    def seal(self, is_whole: bool) -> None:
+        """Unless the application has changed or removed a file while Borg wrote the others."""
+        extraction = self.extraction
+        if self.staging.is_exposed and not any(
+            extraction.is_unfinished(one) or (is_whole and extraction.lacks(one)) for one in extraction.entries()
+        ):
+            self.staging.seal()
 
     def with_same_content(self, ctimes: dict[str, int], data: str, by_content: bool) -> set[str]:
         """Which of these files have the archive's content."""
-        note, meter = self.staging / "verified", Meter(f"verifying {self.label}")
+        note, meter = self.staging.notes / "verified", Meter(f"verifying {self.label}")
         # The ctime at which each of these files had it.
         known: dict[str, int] = json.loads(read_note(note) or "{}")
         same = {path for path, ctime in ctimes.items() if known.get(path) == ctime}
@@ -149,7 +148,7 @@ class Unpacker:
             meter.update(meter.files + 1, meter.bytes + int(size))
 
         if unknown := ctimes.keys() - same:
-            options = self.volume.select(self.staging / "patterns", unknown)
+            options = self.volume.select(self.staging.notes / "patterns", unknown)
             # The rest counts as different, and its extraction finds the damaged file.
             with suppress(RepositoryDamaged):
                 self.volume.each([*options, "--format", "{sha256} {size} {bpath!a}{NL}"], verify)
@@ -158,11 +157,12 @@ class Unpacker:
 
     def extract(self, wanted: list[Entry]) -> None:
         if wanted:
-            self.require_space(Tally.of(wanted))
+            self.require_space(mebibytes(Tally.of(wanted)))
             self.extraction.extract(wanted)
 
-    def require_space(self, tally: Tally) -> None:
-        needed, folder = mebibytes(tally), str(self.staging.parent)
+    def require_space(self, needed: int) -> None:
+        """In MiB."""
+        folder = str(self.staging.folder.parent)
         free = int(self.volume.borg.runner.script("measuring the free space", self.free_mebibytes, folder))
         if needed > free:
             raise DiskFull(

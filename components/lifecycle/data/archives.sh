@@ -1,76 +1,79 @@
 # Operations on the Borg repository $repository. A running backup locks it, so each of them waits for the lock.
 
-. ../../backups/live/borg.sh
+. ../../backups/live/server.sh
 
-# Prints the names of the repositories in $folder. The name of an unfinished download begins with "_".
 list_repositories() {
-  for config in "$folder"/[a-z0-9]*/config; do
-    [ ! -d "${config%/*}/data" ] || basename "${config%/*}"
-  done | grep . || { echo "$folder has no Borg repository; mount its disk, or run \`pulumi up\` first" >&2; exit 1; }
+  repository_names | grep . || { echo "$folder has no Borg repository; mount its disk, or run \`pulumi up\` first" >&2; exit 1; }
 }
 
 list_archives() {
   acquire_releases_lock
-  borg list --lock-wait "$LOCK_WAIT" --json "$repository"
+  read_borg list --json "$repository"
 }
 
 # A host that has no trace of a release's backup is not worth waiting for, since its own backup may take hours.
-list_archives_if_free() {
+list_archives_if_traced() {
   use_borg
   for trace in "$SIZES_FOLDER/$RELEASE_SERIES"* "$HOME"/.cache/borg/*/files.*; do
     if [ -e "$trace" ]; then list_archives; return; fi
   done
-  borg list --lock-wait 5 --json "$repository" || echo '{"archives": []}'
+  echo '{"archives": []}'
 }
 
-describe_archive() {
+print_comment() {
   acquire_releases_lock
-  borg info --lock-wait "$LOCK_WAIT" --json "$repository::$archive"
+  read_borg list --format '{comment}' --glob-archives "$archive" "$repository"
 }
 
-claims_in_archive() {
+# Prints "VOLUME/data" for each volume of the archive, and then "FILES BYTES". `borg info` would need a cache of all archives.
+summarise_archive() {
   acquire_releases_lock
-  borg list --lock-wait "$LOCK_WAIT" --short "$repository::$archive" 're:^[^/]+/data$'
+  { read_borg list --format '{type} {size} {path!a}{NL}' "$repository::$archive" && echo complete; } | awk '
+    $1 == "-" { files += 1; bytes += $2 }
+    NF == 3 && $3 ~ "^.[^/]+/data.$" { print substr($3, 2, length($3) - 2) }
+    { last = $0 }
+    END { if (last != "complete") exit 1; printf "%d %.0f\n", files, bytes }'
 }
 
 # Prints a file of the archive. Exit code 1 means that it has none of this name.
 print_file() {
   acquire_releases_lock
-  borg extract --lock-wait "$LOCK_WAIT" --stdout "$repository::$archive" "$file" || [ $? = 1 ]
+  read_borg extract --stdout "$repository::$archive" "$file" || [ $? = 1 ]
 }
 
 # Prints "d" if $path is a folder, and nothing if the archive lacks it.
 print_type() {
   acquire_releases_lock
-  borg list --lock-wait "$LOCK_WAIT" --format '{type}' "$repository::$archive" "pf:$path"
+  read_borg list --format '{type}' "$repository::$archive" "pf:$path"
 }
 
 list_entries() {
   acquire_releases_lock
-  borg list --lock-wait "$LOCK_WAIT" --format '{type} {size} {isomtime} {path}{NUL}' "$repository::$archive" "pp:$path"
+  read_borg list --format '{type} {size} {isomtime} {path}{NUL}' "$repository::$archive" "pp:$path"
 }
 
 # Prints the version of the files cache that a host's backup was made with. Exit code 1 means that it has no such note.
 print_cache_version() {
   use_borg
-  borg extract --lock-wait "$LOCK_WAIT" --stdout "$repository::$archive" "${CACHE_VERSION_NOTE#/}" || [ $? = 1 ]
+  read_borg extract --stdout "$repository::$archive" "${CACHE_VERSION_NOTE#/}" || [ $? = 1 ]
 }
 
 # Prints, as JSON, what restoring $path from $archive would change.
 survey_path() {
   use_borg
   set -e
-  borg list --lock-wait "$LOCK_WAIT" --json-lines --format '{size}{mtime}{source}' "$repository::$archive" "${path#/}" >"$work/files"
+  read_borg list --json-lines --format '{size}{mtime}{source}' "$repository::$archive" "${path#/}" >"$work/files"
   python3 "$work/survey.py" "$cut" "$into" <"$work/files"
 }
 
-extract_path() {
+# Prints the first of $archives that has a snapshot of the cluster. One that was made while etcd was down has none.
+find_snapshot() {
   use_borg
-  set -e
-  mkdir -p "$into"
-  cd "$into"
-  # Borg's exit code 1 is a warning about individual files, such as one whose owner no longer exists.
-  borg extract --lock-wait "$LOCK_WAIT" --strip-components "$strip" "$repository::$archive" "${path#/}" || [ $? = 1 ]
+  set -eu
+  for archive in $archives; do
+    found=$(read_borg list --short "$repository::$archive" "pf:${BACKUP_HOME#/}/cluster/etcd.db")
+    [ -z "$found" ] || { echo "$archive"; return; }
+  done
 }
 
 # The state is on stdin.
@@ -83,9 +86,10 @@ keep_state() {
   cat >state.json
   printf '%s' "$settings" >"Pulumi.$stack.yaml"
   printf '%s' "$inventory" >inventory.yaml
-  borg create --lock-wait "$LOCK_WAIT" "$repository::$SERIES{now:%Y-%m-%dT%H:%M:%S}" state.json "Pulumi.$stack.yaml" inventory.yaml
+  set -- create --lock-wait "$LOCK_WAIT" "$repository::$SERIES{now:%Y-%m-%dT%H:%M:%S}" state.json "Pulumi.$stack.yaml" inventory.yaml
+  run_borg "$@" || { (heal_cache "$repository") && run_borg "$@"; } || exit
   # borgmatic prunes only the host's own backups.
-  borg prune --lock-wait "$LOCK_WAIT" --glob-archives "$SERIES*" \
+  run_borg prune --lock-wait "$LOCK_WAIT" --glob-archives "$SERIES*" \
     --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly" "$repository"
   printf '%s' "$last_up" | put 0600 "$NOTE"
 }
@@ -106,11 +110,11 @@ open_on_fresh_host() {
 
 list_states() {
   open_on_fresh_host
-  borg list --lock-wait "$LOCK_WAIT" --json --glob-archives "$SERIES*" "$repository"
+  read_borg list --json --glob-archives "$SERIES*" "$repository"
 }
 
 fetch_state() {
   open_on_fresh_host
-  borg extract --lock-wait "$LOCK_WAIT" "$repository::$archive"
+  read_borg extract "$repository::$archive"
   for file in state.json "Pulumi.$stack.yaml" inventory.yaml; do factf "$file" <"$file"; done
 }

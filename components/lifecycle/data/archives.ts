@@ -2,27 +2,22 @@ import { UsageError } from "../../../inventory/usage-error";
 import { isWithin } from "../../../inventory/validate/mounts";
 import { accessOf } from "../../../provider/access";
 import { shellScripts } from "../../../provider/shell-file";
-import type { ArchivedVolume } from "../../backups/live/archive-comment";
+import { rows, words } from "../../../provider/text";
 import { parseComment } from "../../backups/live/archive-comment";
 import {
   backupConstants,
   cephfsCacheVersion,
+  isOfHost,
   longestBackupSeconds,
   releaseSeries,
   stateNote,
   stateSeries,
 } from "../../backups/live/places";
 import type { HostBackupPlan } from "../../backups/plan";
-import type { Versions } from "../../releases/upgrade/versions";
 import { counted, size } from "../../units";
 import type { DataContext } from "../context";
-import { runWatched, stallSeconds } from "../watchdog";
-
-/** How long Borg waits for its lock. This is less than the watchdog's timeout, so that the error names the lock. */
-export const lockWaitSeconds = stallSeconds - 60;
-
-/** A repository, and a host that can open it. */
-export type Reader = Pick<HostBackupPlan, "host" | "repository">;
+import { runWatched } from "../watchdog";
+import { lockWaitSeconds, openRepository, type Reader, readerVars } from "./readers";
 
 /** The functions of archives.sh. */
 export const archiveScript = shellScripts(__dirname, "archives.sh", {
@@ -40,6 +35,9 @@ export interface Archive {
   readonly time: string;
 }
 
+/** With the host that reads it. */
+export type ReadableArchive = Archive & { readonly by: Reader };
+
 /** @param json output of `borg list --json`, oldest first */
 export function parseArchives(json: string): Archive[] {
   const { archives } = JSON.parse(json) as { archives: { name: string; start: string }[] };
@@ -53,33 +51,27 @@ export function lastOf<One extends Archive>(archives: readonly One[], at = ""): 
 
 export const TIMEOUT_SECONDS = longestBackupSeconds;
 
-/** Describes a backup in one or two lines, for the user who is about to restore it. */
-export async function describeArchive(
-  plan: Reader,
-  archive: Archive,
+/** Runs a function of archives.sh. @returns its output */
+export async function read(
+  by: Reader,
+  step: string,
+  vars: Readonly<Record<string, string>>,
   context: DataContext,
-): Promise<string[]> {
-  return (await inspectArchive(plan, archive, context)).description;
+): Promise<string> {
+  const script = { text: archiveScript(step), vars: { ...readerVars(by), ...vars } };
+  return (await runWatched(context, accessOf(by.host), "reading the backups", script)).stdout;
 }
 
-export async function archiveInfo(
-  { host, repository }: Reader,
-  archive: string,
-  context: DataContext,
-): Promise<ArchiveInfo["archives"][0]> {
-  const script = { text: archiveScript("describe_archive"), vars: { repository, archive } };
-  const { stdout } = await runWatched(context, accessOf(host), "reading the backup", script);
-  return (JSON.parse(stdout) as ArchiveInfo).archives[0];
-}
-
-/** That description, the volumes in other archives, and the versions that a release ran, if the backup records them. */
-export async function inspectArchive(
-  reader: Reader,
-  archive: Archive,
-  context: DataContext,
-): Promise<{ description: string[]; versions: Versions; parts: ArchivedVolume[] }> {
-  const { host } = reader;
-  const { stats, comment } = await archiveInfo(reader, archive.name, context);
+/**
+ * A description for the user who is about to restore a backup, the paths of its own volumes, the volumes in other archives, and the
+ * versions that a release ran, if the backup records them.
+ */
+export async function inspectArchive(archive: ReadableArchive, context: DataContext) {
+  const { by } = archive;
+  const vars = { archive: archive.name };
+  const roots = rows(await read(by, "summarise_archive", vars, context));
+  const [count = 0, bytes = 0] = words(roots.pop()).map(Number);
+  const comment = await read(by, "print_comment", vars, context);
   const { problem, versions, cacheVersion, parts } = parseComment(comment);
   const mayBeStale =
     context.site.storage !== undefined &&
@@ -88,18 +80,18 @@ export async function inspectArchive(
   // Croft 0.1.0 recorded no versions. It read through ceph-fuse's object cache, which misses what was written with O_DIRECT.
   const warning =
     Object.keys(versions).length === 0
-      ? `Croft 0.1.0 has made it, so it may be corrupt if it has a database that ran on ${host.name}.`
+      ? `Croft 0.1.0 has made it, so it may be corrupt if it has a database that ran on ${by.host.name}.`
       : staleWarning;
-  const files = `${counted(stats.nfiles, "file")} with ${size(stats.original_size)}`;
+  const files = `${counted(count, "file")} with ${size(bytes)}`;
   const apart = parts.map(({ name }) => name).join(", ");
   const description = [
     apart === ""
       ? `The backup has ${files}.`
-      : `The backup has ${apart}${stats.nfiles > 0 ? `, and ${files} in its other volumes` : ""}.`,
+      : `The backup has ${apart}${count > 0 ? `, and ${files} in its other volumes` : ""}.`,
     ...(problem ? [`It is not clean: ${problem}.`] : []),
     ...(mayBeStale ? [warning] : []),
   ];
-  return { description, versions, parts };
+  return { description, versions, roots, parts };
 }
 
 const staleWarning =
@@ -108,47 +100,56 @@ const staleWarning =
 
 /** That warning for a path in a host's backup, if it applies. */
 export async function stalePathWarnings(
-  { host, repository, readsCephfs }: HostBackupPlan,
-  archive: Archive,
+  { readsCephfs }: HostBackupPlan,
+  { by, name }: ReadableArchive,
   path: string,
-  { session, site }: DataContext,
+  context: DataContext,
 ): Promise<string[]> {
   if (!readsCephfs) return [];
-  const { mountPoint } = site.storage!.filesystem;
+  const { mountPoint } = context.site.storage!.filesystem;
   if (!isWithin(path, mountPoint) && !isWithin(mountPoint, path)) return [];
-  const { stdout } = await session.run(
-    accessOf(host),
-    { text: archiveScript("print_cache_version"), vars: { repository, archive: archive.name } },
-    { timeoutSeconds: TIMEOUT_SECONDS },
-  );
-  return Number(stdout) < cephfsCacheVersion ? [staleWarning] : [];
-}
-
-/** Output of `borg info --json`. */
-interface ArchiveInfo {
-  readonly archives: readonly [
-    {
-      readonly comment?: string;
-      readonly stats: { readonly nfiles: number; readonly original_size: number };
-    },
-  ];
+  const version = await read(by, "print_cache_version", { archive: name }, context);
+  return Number(version) < cephfsCacheVersion ? [staleWarning] : [];
 }
 
 /** A host's backups, oldest first. */
-export async function archivesOf(plan: HostBackupPlan, context: DataContext): Promise<Archive[]> {
+export async function archivesOf(
+  plan: HostBackupPlan,
+  context: DataContext,
+): Promise<ReadableArchive[]> {
   const all = await allArchivesOf(plan, context);
-  return all.filter(({ name }) => !name.startsWith(stateSeries) && !name.startsWith(releaseSeries));
+  return all.filter(({ name }) => isOfHost(name));
 }
 
-/** All archives in a host's repository, including those of the Pulumi state and of releases. */
+/**
+ * All archives in a host's repository, including those of the Pulumi state and of releases.
+ * @param isUnlikely whether it is waited for only if its host has traces of a release's backup
+ */
 export async function allArchivesOf(
-  { host, repository }: Reader,
+  reader: Reader,
   context: DataContext,
-  step: "list_archives" | "list_archives_if_free" = "list_archives",
-): Promise<Archive[]> {
-  const script = { text: archiveScript(step), vars: { repository } };
-  const { stdout } = await runWatched(context, accessOf(host), "listing the backups", script);
-  return parseArchives(stdout);
+  isUnlikely = false,
+): Promise<ReadableArchive[]> {
+  const [json, by] = await openRepository(
+    reader,
+    context,
+    (vars) => read(reader, "list_archives", vars, context),
+    isUnlikely ? (vars) => read(reader, "list_archives_if_traced", vars, context) : undefined,
+  );
+  return parseArchives(json).map((one) => ({ ...one, by }));
+}
+
+/** The name of the newest of a host's backups that has a snapshot of the cluster; empty if none has. @param all oldest first */
+export async function lastWithSnapshot(
+  by: Reader,
+  all: readonly Pick<Archive, "name">[],
+  context: DataContext,
+): Promise<string> {
+  const archives = all
+    .map(({ name }) => name)
+    .reverse()
+    .join(" ");
+  return (await read(by, "find_snapshot", { archives }, context)).trim();
 }
 
 /** The newest archive whose time starts with `at`. @throws UsageError if there is none */

@@ -1,16 +1,14 @@
 import { shown } from "../../../inventory/one-line";
 import { UsageError } from "../../../inventory/usage-error";
 import { isWithin } from "../../../inventory/validate/mounts";
-import { accessOf } from "../../../provider/access";
-import { rows } from "../../../provider/text";
 import {
   type ArchivedVolume,
   mainRepository,
   parseIncompleteMark,
 } from "../../backups/live/archive-comment";
 import type { DataContext } from "../context";
-import { runWatched } from "../watchdog";
-import { archiveInfo, archiveScript, inspectArchive, type Reader } from "./archives";
+import { inspectArchive, read } from "./archives";
+import type { Reader } from "./readers";
 import { type Kept, readerOfPart } from "./repositories";
 
 /** A volume of a backup, or a folder or file in it, and the host that reads it. */
@@ -24,33 +22,23 @@ export interface Selection extends ArchivedVolume {
 /** Whether a volume is a `path`. */
 export const isHostPath = ({ name }: { readonly name: string }) => name.startsWith("/");
 
-async function read(
-  { host, repository }: Reader,
-  step: string,
-  vars: Readonly<Record<string, string>>,
-  context: DataContext,
-): Promise<string> {
-  const script = { text: archiveScript(step), vars: { repository, ...vars } };
-  return (await runWatched(context, accessOf(host), "reading the backup", script)).stdout;
-}
-
 /** A backup of a release, with its volumes in name order. */
 export type OpenBackup = Awaited<ReturnType<typeof openBackup>>;
 
 export async function openBackup(backup: Kept, context: DataContext) {
   const { by, name: archive } = backup;
-  const { parts, ...facts } = await inspectArchive(by, backup, context);
-  const own = rows(await read(by, "claims_in_archive", { archive }, context)).map(
-    (root): ArchivedVolume => ({
-      name: root.split("/")[0]!,
-      isLive: false,
-      owner: mainRepository,
-      archive,
-      root,
-    }),
+  const { parts, roots, ...facts } = await inspectArchive(backup, context);
+  const own = roots.map((root): ArchivedVolume => ({
+    name: root.split("/")[0]!,
+    isLive: false,
+    owner: mainRepository,
+    archive,
+    root,
+  }));
+  const mark = backup.incompleteMark;
+  const warnings = parseIncompleteMark(
+    mark ? await read(by, "print_comment", { archive: mark }, context) : "",
   );
-  const mark = backup.incompleteMark && (await archiveInfo(by, backup.incompleteMark, context));
-  const warnings = parseIncompleteMark((mark && mark.comment) ?? "");
   const volumes = [...own, ...parts]
     .map((one): ArchivedVolume => {
       const unreadable = warnings.get(one.name);

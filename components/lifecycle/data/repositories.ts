@@ -1,22 +1,21 @@
-import type { Host, Site } from "../../../inventory/site";
 import { didYouMean } from "../../../inventory/suggest";
 import { UsageError } from "../../../inventory/usage-error";
 import { accessOf } from "../../../provider/access";
 import { OfflineError, UnreachableError } from "../../../provider/ssh/errors";
 import { rows } from "../../../provider/text";
-import { type ArchivedVolume, incompleteMarkOf } from "../../backups/live/archive-comment";
+import { type ArchivedVolume, findMark } from "../../backups/live/archive-comment";
 import { releaseSeries } from "../../backups/live/places";
-import { backupServers, type HostBackupPlan, planBackups } from "../../backups/plan";
+import { backupServers, hasPassphrase, type HostBackupPlan, planBackups } from "../../backups/plan";
 import { planReleaseBackups } from "../../backups/plan-releases";
 import type { Release } from "../../releases/schema";
 import { hasVolumes } from "../../volumes/plan";
 import type { DataContext } from "../context";
 import { runWatched } from "../watchdog";
-import { allArchivesOf, type Archive, archiveScript, type Reader } from "./archives";
+import { allArchivesOf, archiveScript, type ReadableArchive } from "./archives";
+import type { Reader } from "./readers";
 
-/** A backup, and the host that reads it. */
-export type Kept = Archive & {
-  readonly by: Reader;
+/** A backup of a release. */
+export type Kept = ReadableArchive & {
   /** The name of the archive that marks it as incomplete. @default absent: it is complete */
   readonly incompleteMark?: string | undefined;
 };
@@ -35,10 +34,6 @@ interface Repository {
   /** Its host, if that is no control plane now. Only its own notes say whether it has ever backed up a release. */
   readonly unlikely?: Reader | undefined;
 }
-
-/** Only a host that backs something up gets it. */
-const hasPassphrase = (site: Site, host: Host) =>
-  planBackups(site).some((plan) => plan.host === host);
 
 /** @param needed a host whose repository has a part of a backup */
 async function findRepositories(context: DataContext, needed?: string): Promise<Repository[]> {
@@ -127,8 +122,7 @@ export async function releaseArchives(
           throw new Error(
             `only ${by.host.name} can reach it, and has no passphrase, since it backs nothing up; add /etc to \`backups.folders\`, and run \`pulumi up\``,
           );
-        const step = by === unlikely ? "list_archives_if_free" : "list_archives";
-        return (await allArchivesOf(by, context, step)).map((one): Kept => ({ ...one, by }));
+        return allArchivesOf(by, context, by === unlikely);
       }).catch(({ message }: Error) => (unreadable.set(name, message.trim()), [])),
     );
   // Their names end with the time in UTC.
@@ -136,10 +130,7 @@ export async function releaseArchives(
   const of = (release: string) =>
     all
       .filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`))
-      .map((one): Kept => {
-        const mark = incompleteMarkOf(one.name);
-        return { ...one, incompleteMark: all.find(({ name }) => name.startsWith(mark))?.name };
-      });
+      .map((one): Kept => ({ ...one, incompleteMark: findMark("incomplete", one.name, all) }));
   return { of, unreadable };
 }
 
@@ -179,15 +170,15 @@ export async function readerOfPart(
     throw new UsageError(
       `${place}, which is not found. Put it back, with ${owner} in the inventory as \`offline\`, ${others}`,
     );
-  const [by, archives] = await firstReachable(
-    repository.readers,
-    async (by) => [by, await allArchivesOf(by, context)] as const,
+  const archives = await firstReachable(repository.readers, (by) =>
+    allArchivesOf(by, context),
   ).catch(({ message }: Error) => {
     throw new UsageError(
       `${place}, which cannot be read: ${message.trim()}\nSee docs/volumes.md#after-the-loss-of-its-host, ${others}`,
     );
   });
-  if (archives.some((one) => one.name === archive)) return by;
+  const found = archives.find((one) => one.name === archive);
+  if (found !== undefined) return found.by;
   throw new UsageError(
     `${place}, which lacks ${archive}. Take another backup with --at, ${others}`,
   );

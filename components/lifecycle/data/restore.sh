@@ -5,9 +5,12 @@
 
 give_up() { echo "$1" >&2; exit 1; }
 
+# `run_restore NOTES_FOLDER`
 run_restore() {
+  command -v python3 >/dev/null || give_up "Python is missing; run \`apt install python3\` there, and run this again"
+  without_cache
   cd "$work/.python" || exit
-  exec python3 -BEsu -X utf8 -m croft_lifecycle.restore "$step" "$request"
+  exec python3 -BEsu -X utf8 -m croft_lifecycle.restore "$step" "$1" "$request"
 }
 
 # Prints the number of the files that have changed since $since, and their bytes.
@@ -35,27 +38,14 @@ print_attached() {
   findmnt --list --noheadings --output TARGET | folder=$(readlink -m "$data")/ awk 'index($0 "/", ENVIRON["folder"]) == 1'
 }
 
-prepare_path() {
+require_path() {
   [ -d "$data" ] || give_up "there is no folder $(readlink -m "$data"); mount its disk or create it, and run this again"
-  [ ! -L "$parent" ] || give_up "$parent is a symbolic link; remove it, and run this again"
-  make_folder "$parent"
 }
 
 # For a volume of another host, the backup is unpacked in a $parent of its own first.
-begin_sending() { remove_unpacked && make_folder "$parent"; }
+begin_sending() { make_folder "$parent"; }
 
 remove_unpacked() { rm -rf --one-file-system "${parent:?}"; }
-
-# On that other host, before and after the copy.
-begin_receiving() {
-  set -eu
-  rm -rf "$parent/restoring"
-  free=$(free_mebibytes "$parent")
-  [ "$needed" -le "$free" ] ||
-    give_up "the backup needs $needed MiB beside the present data, and $parent has $free MiB free; make room, and run this again"
-}
-
-end_receiving() { sync -f "$parent/restoring" && echo "$archive" >"$parent/restoring/archive"; }
 
 # Prints where the previous data is kept. After an interruption, a claim that was already swapped is unpacked and swapped
 # again: the release may have run on it since.

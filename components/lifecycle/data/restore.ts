@@ -1,43 +1,29 @@
 import { posix } from "node:path";
-import type { Host } from "../../../inventory/site";
+import { isWithin } from "../../../inventory/validate/mounts";
 import { accessOf } from "../../../provider/access";
-import { quote, shellScripts } from "../../../provider/shell-file";
+import { quote } from "../../../provider/shell-file";
 import { Pool } from "../../../provider/ssh/pool";
 import { rows, words } from "../../../provider/text";
-import { backupConstants } from "../../backups/live/places";
-import { folderConstants, foldersScript, sharedStorage } from "../../volumes/live/folders";
+import { sharedStorage } from "../../volumes/live/folders";
 import { localDirectory } from "../../volumes/live/local-disk";
 import { claimFolder } from "../../volumes/plan";
 import type { DataContext } from "../context";
-import { sendPackage } from "../package";
 import { runWatched } from "../watchdog";
-import { lockWaitSeconds } from "./archives";
 import { isHostPath, type Selection } from "./contents";
+import { pathVolumes } from "./coverage";
 import type { Destination } from "./destinations";
 import { placeAt, refreshFolder } from "./locations";
+import {
+  type Findings,
+  type Outcome,
+  restoreScript,
+  type RestoreStep,
+  runRestoreStep,
+} from "./restore-steps";
 import { mirror, routeBetween } from "./rsync";
-
-const script = shellScripts(__dirname, "restore.sh", { ...backupConstants, ...folderConstants });
 
 /** What is restored, and where. */
 export type Restored = Selection & Destination & { readonly namespace: string } & Findings;
-
-/** What the steps of a restore learn about one volume. Each is absent unless it applies. */
-interface Findings {
-  /** Its `data` is a symbolic link, or is or contains a mount point, and so cannot be exchanged as a whole. */
-  readonly isAttached?: boolean;
-  /** The disk has no room for all of it twice, so only the files whose content differs are unpacked. */
-  readonly byContent?: boolean;
-  /** The files that the repository cannot give, as paths like `selected`. */
-  readonly damaged?: readonly string[];
-}
-
-/** What a step of croft_lifecycle/restore.py returns. */
-interface Outcome extends Findings {
-  readonly mebibytes?: number;
-  /** The folder with what was replaced. */
-  readonly former?: string;
-}
 
 /** The functions of restore.sh, and what the error of a stall calls them. */
 const steps = {
@@ -45,26 +31,12 @@ const steps = {
   make_claim: "creating the folder of a volume",
   require_claim: "reading the folder of a volume",
   print_attached: "reading the folder of a volume",
-  prepare_path: "reading the folder of a volume",
+  require_path: "reading the folder of a volume",
   begin_sending: "preparing the copy",
-  begin_receiving: "preparing the copy",
-  end_receiving: "flushing the copy",
   remove_unpacked: "removing the unpacked backup",
   exchange_claim: "exchanging the data",
   mark_restored: "exchanging the data",
 };
-
-/** The same for croft_lifecycle/restore.py. */
-const pythonSteps = {
-  unpack_all: "unpacking the backup",
-  unpack_differences: "unpacking the backup",
-  unpack_elsewhere: "unpacking the backup",
-  catch_up: "comparing the files",
-  merge: "exchanging the data",
-};
-
-/** A stopped release does not wait long for a lock. */
-const stoppedLockSeconds = 5;
 
 /** Whether the backup is unpacked inside the volume, since the folder above may be on another filesystem. */
 const unpacksInside = (one: Restored) => isHostPath(one) || one.isAttached === true;
@@ -94,34 +66,27 @@ async function run(
   more = {},
 ): Promise<string> {
   const vars = { ...foldersOf(one), archive: one.archive, ...more };
-  return (await runWatched(context, accessOf(one.host), steps[step], { text: script(step), vars }))
-    .stdout;
+  return (
+    await runWatched(context, accessOf(one.host), steps[step], { text: restoreScript(step), vars })
+  ).stdout;
 }
 
-async function runPython(
-  step: keyof typeof pythonSteps,
-  { host, by, archive, root, name, selected, isFile }: Selection & { readonly host: Host },
-  context: DataContext,
-  more: object,
-): Promise<Outcome> {
-  const mayWait = step.startsWith("unpack");
-  const request = JSON.stringify({
-    ...{ repository: by.repository, archive, root, selected, label: name + selected, ...more },
-    is_file: isFile,
-    lock_wait: mayWait ? lockWaitSeconds : stoppedLockSeconds,
-    free_mebibytes: foldersScript('free_mebibytes "$1"'),
-  });
-  const text =
-    sendPackage("restore") +
-    script(`${mayWait ? "acquire_releases_lock" : "use_borg"}; run_restore`);
-  const vars = { step, request };
-  const { stdout } = await runWatched(context, accessOf(host), pythonSteps[step], { text, vars });
-  return JSON.parse(rows(stdout).at(-1)!) as Outcome;
-}
+/** The outermost writable `path` around a `path`. Its application could redirect the inner one. */
+const enclosingPath = (one: Restored, { site }: DataContext) =>
+  pathVolumes(site)
+    .flatMap(({ host, folder, path }) =>
+      one.location === sharedStorage || host === one.host ? [folder, path] : [],
+    )
+    .filter(
+      (folder) => isHostPath(one) && folder !== one.directory && isWithin(one.directory, folder),
+    )
+    .sort()[0];
 
-const runInPlace = (step: keyof typeof pythonSteps, one: Restored, context: DataContext) =>
-  runPython(step, one, context, {
+const runInPlace = (step: RestoreStep, one: Restored, context: DataContext, more = {}) =>
+  runRestoreStep(step, one.host, one, context, {
     ...foldersOf(one),
+    ...more,
+    enclosing: enclosingPath(one, context),
     is_nfs: one.location === sharedStorage && context.site.nfs !== undefined,
     keeps_added: keepsAdded(one),
     by_content: one.byContent === true,
@@ -154,7 +119,7 @@ async function prepare(given: Restored, context: DataContext): Promise<Restored>
   }
   const isAttached = !isHostPath(given) && (await run("print_attached", given, context)) !== "";
   const one = { ...given, isAttached };
-  if (unpacksInside(one)) await run("prepare_path", one, context);
+  if (unpacksInside(one)) await run("require_path", one, context);
   return one;
 }
 
@@ -165,66 +130,68 @@ export async function unpack(all: readonly Restored[], context: DataContext): Pr
   const prepared = [];
   for (const one of all) prepared.push(await prepare(one, context));
   const unpacked = [];
-  for (const one of prepared) {
-    const found = await (one.host === one.by.host
-      ? runInPlace(isIncremental(one) ? "unpack_differences" : "unpack_all", one, context)
-      : deliver(one, context));
-    if (found.byContent)
-      context.say(
-        `  The disk has no room for all of ${one.name + one.selected} twice, so only the files whose content differs are replaced.`,
-      );
-    unpacked.push({ ...one, ...found });
-  }
+  for (const one of prepared) unpacked.push(await unpackOne(one, context));
   return unpacked;
+}
+
+async function unpackOne(one: Restored, context: DataContext): Promise<Restored> {
+  const found = await (one.host === one.by.host
+    ? runInPlace(isIncremental(one) ? "unpack_differences" : "unpack_all", one, context)
+    : deliver(one, context));
+  if (found.byContent)
+    context.say(
+      `  The disk has no room for all of ${one.name + one.selected} twice, so only the files whose content differs are replaced.`,
+    );
+  return { ...one, ...found };
 }
 
 /** Removes what `unpack` has put beside the data. */
 export async function discard(all: readonly Restored[], context: DataContext): Promise<void> {
-  for (const one of all)
-    await run("remove_unpacked", one, context, { parent: `${foldersOf(one).parent}/restoring` });
+  for (const one of all) await runInPlace("discard", one, context);
 }
 
-/** Creates `path` on the host that reads the backup. */
-export function unpackElsewhere(
-  one: Selection,
-  path: string,
-  context: DataContext,
-): Promise<Findings> {
-  const folders = { parent: posix.dirname(path), data: path };
-  return runPython("unpack_elsewhere", { ...one, host: one.by.host }, context, folders);
-}
-
-/** Unpacks a volume for a host that cannot read its repository, and copies it there. */
+/** Unpacks a volume for a host that cannot read its repository, and copies it there. Both continue after an interruption. */
 async function deliver(one: Restored, context: DataContext): Promise<Findings> {
   const { name, namespace, host, by } = one;
   const parent = `${localDirectory}/.restore-${namespace}-${posix.basename(name)}`;
   const atReader = { ...one, host: by.host };
   const pool = new Pool();
+  await run("begin_sending", atReader, context, { parent });
   try {
-    await run("begin_sending", atReader, context, { parent });
-    const { mebibytes, ...found } = await runPython("unpack_all", atReader, context, { parent });
+    const { mebibytes, ...found } = await runRestoreStep("unpack_all", by.host, one, context, {
+      parent,
+    });
     context.say(`Copying ${name} to ${host.name}.`);
-    await run("begin_receiving", one, context, { needed: String(mebibytes) });
+    const { target } = await runInPlace("begin_receiving", one, context, {
+      needed_mebibytes: mebibytes,
+    });
     const from = { host: by.host, folder: `${parent}/restoring/data` };
-    const route = routeBetween(
-      from,
-      { host, folder: `${foldersOf(one).parent}/restoring/data` },
-      pool,
-    );
-    if (!(await mirror(route, context, name)).complete)
+    if (!(await mirror(routeBetween(from, { host, ...target! }, pool), context, name)).complete)
       throw new Error(`the unpacked backup of ${name} has changed meanwhile; run this again`);
-    await run("end_receiving", one, context);
+    await runInPlace("end_receiving", one, context);
+    await run("remove_unpacked", atReader, context, { parent });
     return found;
+  } catch (error) {
+    context.say(`What is unpacked stays in ${by.host.name}:${parent} for the next attempt.`);
+    throw error;
   } finally {
     await pool.close();
-    await run("remove_unpacked", atReader, context, { parent });
   }
+}
+
+/** An entry point's `chown -R`, for example, reaches a backup that is unpacked inside the volume. */
+async function unpackAgainIfChanged(one: Restored, context: DataContext): Promise<Restored> {
+  if (!unpacksInside(one) || (await runInPlace("check_seal", one, context)).isSealed) return one;
+  context.say(`Something has changed the unpacked backup of ${one.name}, so it is unpacked again.`);
+  await discard([one], context);
+  return unpackOne(one, context);
 }
 
 /** Unpacks what the release has changed between `unpack` and its stop. Its data stay as they are. */
 export async function catchUp(all: readonly Restored[], context: DataContext): Promise<Restored[]> {
   const caughtUp = [];
-  for (const one of all) {
+  for (const given of all) {
+    const one = await unpackAgainIfChanged(given, context);
     const now = { ...one, ...(isIncremental(one) && (await runInPlace("catch_up", one, context))) };
     if (!now.isLive && hasGaps(now))
       throw new Error(`the repository has damaged data in ${now.name}; run this again for a list`);
@@ -233,26 +200,24 @@ export async function catchUp(all: readonly Restored[], context: DataContext): P
   return caughtUp;
 }
 
-/** @returns the folder with what was replaced, if anything was */
-async function replace(one: Restored, context: DataContext): Promise<string | undefined> {
+async function replace(one: Restored, context: DataContext): Promise<Outcome> {
   if (unpacksInside(one) || one.selected !== "" || isIncremental(one) || keepsAdded(one))
-    return (await runInPlace("merge", one, context)).former;
-  return rows(await run("exchange_claim", one, context))[0];
+    return runInPlace("merge", one, context);
+  return { former: rows(await run("exchange_claim", one, context))[0] };
 }
 
 /** Swaps the unpacked data with the present ones. The release must be stopped. */
 export async function exchange(all: readonly Restored[], context: DataContext): Promise<void> {
   for (const one of all) {
     const { name, namespace, selected, host, location, isNew } = one;
-    const former = await replace(one, context);
+    const { former, undo } = await replace(one, context);
     if (isNew) await run("mark_restored", one, context);
     const where = location === sharedStorage && host === one.by.host ? "" : `${host.name}:`;
     if (former !== undefined)
       context.say(`  The former data stay in ${where}${former} until you remove them.`);
-    if (former !== undefined && one.byContent)
+    if (undo !== undefined)
       context.say(
-        `  That has only the replaced files. To undo the restore, stop the release, and run as root on ${host.name}: ` +
-          `cd ${quote(foldersOf(one).data)} && xargs -0r rm -rf <${quote(`${former}.written`)} && cp -a ${quote(`${former}/.`)} .`,
+        `  That has only the replaced files. To undo the restore, stop the release, and run as root on ${host.name}: sh ${quote(undo)}`,
       );
     if (location === sharedStorage)
       await refreshFolder(

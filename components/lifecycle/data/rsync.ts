@@ -3,7 +3,7 @@ import type { Readable, Writable } from "node:stream";
 import type { ClientChannel } from "ssh2";
 import type { Host } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
-import { quote, shellScripts } from "../../../provider/shell-file";
+import { quote, shellFile, shellScripts } from "../../../provider/shell-file";
 import type { Pool } from "../../../provider/ssh/pool";
 import { rows } from "../../../provider/text";
 import { counted, size } from "../../units";
@@ -12,7 +12,10 @@ import type { DataContext } from "../context";
 import { stalledCode, watched } from "../watchdog";
 
 /** The functions of rsync.sh. */
-export const rsyncScript = shellScripts(__dirname, "rsync.sh", folderConstants);
+export const rsyncScript = shellScripts(__dirname, "rsync.sh", {
+  ...folderConstants,
+  CONFINE: shellFile(__dirname, "../croft_lifecycle/confine.py"),
+});
 
 /** Stdin carries the files, so the script and its paths are on the command line. */
 export function commandLine(text: string, vars: Readonly<Record<string, string>>): string {
@@ -37,8 +40,8 @@ export interface HostFolder {
 export interface Route {
   /** A folder of the receiving host, or what starts the sender on another machine with rsync's flags. */
   readonly from: string | ((flags: string) => Sender | Promise<Sender>);
-  /** With `claim`, the folder is the `data` of a volume with a size. */
-  readonly to: HostFolder & { readonly claim?: string };
+  /** With `claim`, the folder is the `data` of a volume with a size. No symbolic link in `confinedTo` is followed. */
+  readonly to: HostFolder & { readonly claim?: string; readonly confinedTo?: string };
   readonly pool: Pool;
 }
 
@@ -61,7 +64,7 @@ async function start(pool: Pool, host: Host, line: string) {
 }
 
 /** From one of the site's hosts to the same or another. */
-export function routeBetween(from: HostFolder, to: HostFolder, pool: Pool): Route {
+export function routeBetween(from: HostFolder, to: Route["to"], pool: Pool): Route {
   const send = async (flags: string): Promise<Sender> => {
     const line = commandLine(rsyncScript("send_files"), { folder: from.folder, flags });
     const { channel } = await start(pool, from.host, line);
@@ -80,12 +83,17 @@ export function routeBetween(from: HostFolder, to: HostFolder, pool: Pool): Rout
  * @returns whether no file has vanished meanwhile
  */
 export async function rsync(
-  { from, to: { host, folder, claim = "" }, pool }: Route,
+  { from, to: { host, folder, claim = "", confinedTo = "" }, pool }: Route,
   step: "list_changes" | "copy_changes",
   take: (line: string) => boolean,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const vars = { folder, claim, source: typeof from === "string" ? from : "" };
+  const vars = {
+    folder,
+    claim,
+    confined_to: confinedTo,
+    source: typeof from === "string" ? from : "",
+  };
   signal.throwIfAborted();
   const text = watched(`the copy to ${folder}`, rsyncScript(step));
   const { channel, exit } = await start(pool, host, commandLine(text, vars));

@@ -66,7 +66,7 @@ test("the cluster starts from its snapshot, first as its only member", async () 
   expect(host.text("etc/manifests/etcd.yaml")).toBe(manifest);
   const log = host.text("log")!.split("\n");
   expect(log[0]).toBe(
-    "borg extract --lock-wait 600 ssh://backups/srv/kept/node1::backup0 backups/cluster",
+    "borg extract --lock-wait 540 ssh://backups/srv/kept/node1::backup0 backups/cluster",
   );
   expect(log.slice(log.findIndex((line) => line.startsWith("systemctl start")))).toEqual([
     "systemctl start kubelet.service force-new-cluster",

@@ -68,7 +68,10 @@ describe.runIf(has("sshd") && has("borg") && has("rsync"))("a backup", { timeout
   }
 
   beforeAll(async () => {
-    const options = { owns: "/srv", config: ["SetEnv HOME=/srv"] };
+    const options = {
+      owns: "/srv",
+      config: ["SetEnv HOME=/srv BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes"],
+    };
     const a = await Sshd.start(options);
     servers = { a, b: await Sshd.start({ ...options, userOf: a }) };
     for (const [name, value] of Object.entries(a.environment)) vi.stubEnv(name, value);

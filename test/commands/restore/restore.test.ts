@@ -32,7 +32,7 @@ beforeEach(() => {
   ].map((file) => JSON.stringify({ ...file, path: file.path.slice(1) }));
   // As Borg 1.2.4 answers.
   const borg = `case $* in
-  info*) echo '{"archives":[{"comment":"","stats":{"nfiles":12,"original_size":3145728}}]}' ;;
+  *{type}*) for n in $(seq 12); do echo "- 262144 '$n'"; done ;;
   *--json-lines*nothing*) ;;
   *--json-lines*) printf '%s\\n' '${kept.join("' '")}' ;;
   *--json*) echo '${JSON.stringify({ archives })}' ;;
@@ -88,7 +88,7 @@ test("files go back to where they were, from the backup that was asked for", asy
     "true",
   );
   expect(host.text("extracted")).toBe(
-    `/ extract --lock-wait 540 --strip-components 0 ssh://backups/srv/kept/gate1::backup0 ${folder.slice(1)}\n`,
+    `/ extract --lock-wait 540 --log-json --strip-components 0 ssh://backups/srv/kept/gate1::backup0 ${folder.slice(1)}\n`,
   );
 });
 
@@ -99,7 +99,7 @@ test("another folder gets them without what stood above", async () => {
   expect(all[1]).toBe("  3 files will be created, and 0 files overwritten.");
   const above = folder.split("/").length - 2;
   expect(host.text("extracted")).toMatch(
-    `${into} extract --lock-wait 540 --strip-components ${above} `,
+    `${into} extract --lock-wait 540 --log-json --strip-components ${above} `,
   );
 });
 

@@ -25,6 +25,17 @@ export const fullSite = siteOf({
   web: { domain: "home.internal", certificates: "own", pages: { files: "http://192.0.2.5:5000" } },
 });
 
+/** Each repository has a backup of its host. @param others further archives in that of node1 */
+export function repositories(others: readonly string[] = [], facts = {}): Answer {
+  const names = lab.hosts.map(({ name }) => name);
+  const catalogOf = (host: string) =>
+    [`${host}-1`, ...(host === "node1" ? others : [])]
+      .map((name) => `${new Date((now - 8 * 3600) * 1000).toISOString()} ${name}\n`)
+      .join("");
+  const catalogs = Object.fromEntries(names.map((host) => [`archives:${host}`, catalogOf(host)]));
+  return answer({ names: names.join("\n"), ...catalogs, ...facts });
+}
+
 export const answer = (facts: Answer["facts"], rest: Partial<Answer> = {}): Answer => ({
   code: 0,
   stdout: "",
@@ -114,6 +125,7 @@ export const healthy: Answers = {
   "web apps": answer({ ...page(80).facts, "http://10.77.0.10/": response({}) }),
   certificates: kubelet(300),
   backupDisk: answer({}),
+  repositories: repositories(),
   backup: answer({ since: ago(30 * DAY), newest: ago(8 * 3600) }),
   "dead mounts": answer({ lost: "" }),
   claims: answer({ claims: "", sizes: "" }),

@@ -12,6 +12,7 @@ import {
   podOf,
   problems,
   report,
+  repositories,
 } from "./answers";
 
 const MIB = 2 ** 20;
@@ -28,7 +29,9 @@ function siteWith(wiki: object = {}, backups: object = { releases: { wiki: {} } 
 
 const claim = (name: string) => `PersistentVolumeClaim|${name.replace("/", "|")}|||||||{}`;
 const notes = (facts = {}) => answer({ since: ago(9000), newest: ago(60), ...facts });
+const saved = "release@wiki@1Z";
 const healthy: Answers = {
+  repositories: repositories([saved, "release@shop@1Z"]),
   cluster: objects(node("node3"), podOf("wiki", "wiki"), claim("wiki/wiki-data")),
   claims: answer({
     claims: "wiki/wiki-data used",
@@ -36,7 +39,11 @@ const healthy: Answers = {
   }),
   backup: notes({ "sizes:release@wiki": `wiki/wiki-data ${30 * MIB} ${30 * MIB}\n` }),
 };
-const look = (node1: Answers = {}, site = siteWith()) => report({ all: healthy, node1 }, site);
+const look = (node1: Answers = {}, site = siteWith()) =>
+  report(
+    { all: { ...healthy, repositories: node1["repositories"] ?? healthy["repositories"] }, node1 },
+    site,
+  );
 const noted = (...words: Parameters<typeof look>) =>
   look(...words).notes.map(({ subject, problem }) => `${subject}: ${problem}`);
 
@@ -95,18 +102,42 @@ describe.each<[string, Answers, string]>([
 });
 
 test.each<[string, Answers]>([
-  ["release wiki: has no backup yet (30 MiB)", { backup: notes() }],
+  // Its host has notes of backups in a former destination.
+  ["release wiki: has no backup yet (30 MiB)", { repositories: repositories() }],
   [
     "release wiki: has no backup yet (30 MiB)",
-    { backup: notes({ "sizes:release@wiki": "", "cached:wiki": "yes" }) },
+    { repositories: repositories(["release@_wiki@still@1Z", "release@wiki_data@1Z@0123abcd"]) },
+  ],
+  [
+    "release wiki: no backup for 3 days",
+    {
+      repositories: repositories([], {
+        "archives:former": `${new Date(inDays(-3)).toISOString()} ${saved}`,
+      }),
+    },
+  ],
+  [
+    "release wiki: its last backup has shrunk to less than half",
+    { backup: notes(), repositories: repositories([saved, "release@wiki__shrunk@1Z@0123abcd"]) },
+  ],
+  [
+    "release wiki: its last backup is not clean",
+    {
+      backup: notes(),
+      repositories: repositories([saved, "release@wiki__incomplete@1Z@0123abcd"]),
+    },
+  ],
+  [
+    "node3: has no repository in gate:/srv/backups",
+    { repositories: repositories([saved], { names: "gate\nnode1\nnode2" }) },
   ],
   [
     "release wiki: its last backup is not clean: db was killed",
-    { backup: notes({ "cached:wiki": "yes", "problem:wiki": "db was killed\nRaise it.\n" }) },
+    { backup: notes({ "problem:wiki": "db was killed\nRaise it.\n" }) },
   ],
   [
     "node1: the backup has shrunk from 9.0 MiB to 2.0 MiB",
-    { backup: notes({ "cached:wiki": "yes", "sizes:host": `host ${2 * MIB} ${9 * MIB}\n` }) },
+    { backup: notes({ "sizes:host": `host ${2 * MIB} ${9 * MIB}\n` }) },
   ],
   [
     "pod wiki/wiki-1: has a dead mount of the CephFS on node1",
@@ -114,13 +145,22 @@ test.each<[string, Answers]>([
   ],
 ])("%s", (problem, answers) => expect(problems(look(answers))).toEqual([problem]));
 
+test("a reinstalled host without any note has the backups of its repository", () =>
+  expect(problems(look({ backup: answer({ since: ago(60) }) }))).toEqual([]));
+
+test("repositories that were not listed in time are neither fine nor empty", () =>
+  expect(look({ repositories: answer({}) }).layers["backups"]).toEqual({
+    state: "unknown",
+    summary: "the backups of gate, node1, node2, node3 could not be listed",
+  }));
+
 test("the status says when a drill last passed, and that a later one has failed or left its copy", () => {
   const facts = {
     "drilled:wiki": ago(7200),
     "drill_failed:wiki": "no rows",
     "drill_copy:wiki": "yes",
   };
-  const drilled = { backup: notes({ "cached:wiki": "yes", ...facts }) };
+  const drilled = { backup: notes({ ...facts }) };
   expect(look(drilled).layers["backups"]?.summary).toMatch(
     /; last drill passed: wiki 2 hours ago$/,
   );
@@ -131,10 +171,14 @@ test("the status says when a drill last passed, and that a later one has failed 
 });
 
 test.each([
-  [{}, "none yet"],
-  [{ "sizes:release@wiki": "wiki/wiki-data 1 1" }, "1 of 1 release and 0 of 4 hosts backed up"],
-])("before any host's first backup, with the notes %o: %s", (facts, summary) => {
-  const all = { ...healthy, backup: answer({ since: ago(60), ...facts }) };
+  ["", "none yet"],
+  [`${new Date().toISOString()} ${saved}`, "1 of 1 release and 0 of 4 hosts backed up"],
+])("before any host's first backup: %#", (catalog, summary) => {
+  const empty = { "archives:gate": "", "archives:node2": "", "archives:node3": "" };
+  const all = {
+    ...healthy,
+    repositories: repositories([], { ...empty, "archives:node1": catalog }),
+  };
   expect(report({ all }, siteWith()).layers["backups"]?.summary).toBe(summary);
 });
 
@@ -304,7 +348,7 @@ test("a running backup is shown with its age, and nobody is told to start one", 
   const renewed = (days: number) => {
     const spec = { acquireTime: inDays(-3), renewTime: inDays(days), leaseDurationSeconds: 90 };
     return {
-      backup: notes(),
+      repositories: repositories(),
       leases: answer({ leases: JSON.stringify({ items: [{ metadata, spec }] }) }),
     };
   };

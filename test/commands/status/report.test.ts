@@ -23,6 +23,7 @@ import {
   pod,
   problems,
   report,
+  repositories,
   services,
   answer,
   fullSite,
@@ -143,11 +144,10 @@ test.each<[string, string, Answers]>([
   ["node1: the certificate kubelet has expired", "node1", { certificates: kubelet(-1) }],
   ["gate: backups are not set up", "gate", { backup: answer({}) }],
   [
-    "gate: has no backup yet (at least 3.0 MiB)",
+    "gate: no backup for 3 days",
     "gate",
-    { backup: answer({ since: ago(60), sizes: "1048576\t/etc\n2097152\t/home\n" }) },
+    { backup: answer({ since: ago(0), newest: ago(3 * DAY) }) },
   ],
-  ["gate: no backup for 3 days", "gate", { backup: answer({ since: ago(3 * DAY) }) }],
   [
     "gate: the last backup has failed: full",
     "gate",
@@ -158,6 +158,23 @@ test.each<[string, string, Answers]>([
 ])("%s", (problem, host, answers) =>
   expect(problems(report({ [host]: answers }))).toEqual([problem]),
 );
+
+test.each([
+  ["gate: has no backup yet (at least 3.0 MiB)", 60],
+  ["gate: no backup for 3 days", 3 * DAY],
+])("with an empty repository, %s", (problem, age) => {
+  const all = { repositories: repositories([], { "archives:gate": "" }) };
+  const gate = { backup: answer({ since: ago(age), sizes: "1048576\t/etc\n2097152\t/home\n" }) };
+  expect(problems(report({ all, gate }))).toEqual([problem]);
+});
+
+test("a lock on the shared filesystem is stale only if no host runs its holder", () => {
+  const all = { repositories: repositories([], { "holders:node1": "node1@7 99\n" }) };
+  expect(problems(report({ all, node1: { repositories: repositories() } }))).toEqual([]);
+  expect(problems(report({ all }))).toEqual([
+    "node1: no backup can be made, since process 99 of node1 has left a lock in its repository",
+  ]);
+});
 
 test.each<[string, Answers]>([
   ["a slow answer", { machine: machine({ now: ago(-14) }) }],

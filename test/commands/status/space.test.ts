@@ -2,7 +2,17 @@
 import { expect, test } from "vitest";
 import { uncoveredWarnings } from "../../../components/lifecycle/data/coverage";
 import { siteOf, stackDocument } from "../../support/stacks";
-import { ago, answer, type Answers, node, objects, podOf, problems, report } from "./answers";
+import {
+  ago,
+  answer,
+  type Answers,
+  node,
+  objects,
+  podOf,
+  problems,
+  report,
+  repositories,
+} from "./answers";
 
 const GIB = 2 ** 30;
 const volumes = {
@@ -37,7 +47,19 @@ const cluster = objects(
   ...names.map((one) => `PersistentVolumeClaim|${one.replace("/", "|")}|||||||{}`),
 );
 const look = (all: Answers = {}, site = siteWith(), node2: Answers = { local: local() }) =>
-  report({ all: { cluster, claims: claims(), backup: backup(), ...all }, node2 }, site);
+  report(
+    {
+      all: {
+        cluster,
+        claims: claims(),
+        backup: backup(),
+        repositories: repositories(["release@app@1Z"]),
+        ...all,
+      },
+      node2,
+    },
+    site,
+  );
 
 test.each([
   [{}, 4],

@@ -1,5 +1,5 @@
 /** A host's repository and passphrase. What Borg itself makes of it is shown in test/lab/5-backups.test.ts. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
@@ -71,6 +71,26 @@ test("no repository is created while the disk of the backups is not mounted", as
     undefined,
     [],
   ]);
+});
+
+test("a new destination is announced with the place of the history, until that is copied there", async () => {
+  const host = new StandInHost(healthy);
+  await kind.create(host, declared);
+  const [was, moved] = [join(folder, ".."), join(folder, "../new/a")];
+  const news = { ...declared, repository: moved };
+  expect(await kind.warn!(host, news, declared)).toEqual([
+    expect.stringMatching(`so far stay in a:${was}, .* to a:${was}/new before`),
+  ]);
+  cpSync(folder, moved, { recursive: true });
+  expect(await kind.warn!(host, news, declared)).toEqual([]);
+});
+
+// Broken by: comparing the repositories' names alone, which do not have the server's.
+test("another server with the same folder gets a repository, and the notes of the old one go", async () => {
+  const host = new StandInHost(healthy, { "backups/done": "" });
+  const news = { ...declared, server: "b", keeper: { ...access, host: "b" } };
+  await kind.update(host, declared, news, ["server"]);
+  expect([passphraseOf(), host.text("backups/done")]).toEqual(["first", undefined]);
 });
 
 // Broken by: writing the new passphrase alone. No backup would open the repository any more.

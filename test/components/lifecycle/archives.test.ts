@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { SiteContext } from "../../../commands/site";
 import { planBackups } from "../../../components/backups/plan";
-import { describeArchive, stalePathWarnings } from "../../../components/lifecycle/data/archives";
+import { inspectArchive, stalePathWarnings } from "../../../components/lifecycle/data/archives";
 import { FakeSession } from "../../components/kubernetes/fake-session";
 import { siteOf, stackDocument } from "../../support/stacks";
 
@@ -20,14 +20,11 @@ test.each([
 ])(
   "on a site with Ceph, the backup %s with the comment %j has the warnings %j",
   async (name, comment, warnings) => {
-    const stdout = JSON.stringify({
-      archives: [{ comment, stats: { nfiles: 1, original_size: 1024 } }],
-    });
     const context = {
       site,
-      session: new FakeSession({ node1: { stdout } }),
+      session: new FakeSession({ node1: { stdout: comment } }),
     } as unknown as SiteContext;
-    const [, ...rest] = await describeArchive(plan, { name, time: "" }, context);
+    const [, ...rest] = (await inspectArchive({ name, time: "", by: plan }, context)).description;
     expect(rest).toEqual(warnings);
   },
 );
@@ -44,8 +41,8 @@ test.each([
       site,
       session: new FakeSession({ node1: { stdout } }),
     } as unknown as SiteContext;
-    expect(await stalePathWarnings(plan, { name: "node1-1", time: "" }, path, context)).toEqual(
-      warnings,
-    );
+    expect(
+      await stalePathWarnings(plan, { name: "node1-1", time: "", by: plan }, path, context),
+    ).toEqual(warnings);
   },
 );

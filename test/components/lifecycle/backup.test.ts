@@ -128,9 +128,10 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     await beforeUpgrade({ recorded: versionLines(recorded) });
     const resumed = site.resume();
     const [backup] = (await releaseArchives(context)).of("page");
-    expect(await inspectArchive(backup!.by, backup!, context)).toEqual({
+    expect(await inspectArchive(backup!, context)).toEqual({
       description: ["The backup has 2 files with 0.0 KiB."],
       versions: { ...cluster.images, ...recorded },
+      roots: ["db/data", "files/data"],
       parts: [],
     });
     expect(cluster.state).toBe("0 2 upgrade");
@@ -181,7 +182,10 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     const { site, cluster, archives } = await borgSite();
     cluster.exitCode = 137;
     await expect(site.upgrade(second)).rejects.toThrow("its backup is not clean");
-    expect([cluster.state, await archives()]).toEqual(["2", "release@page\n"]);
+    expect([cluster.state, await archives()]).toEqual([
+      "2",
+      "release@page\nrelease@page__unclean\n",
+    ]);
   });
 
   test("a backup that records no versions still restores, and says why it is not clean", async () => {
@@ -231,6 +235,8 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     await backUp();
     await sh(`rm volumes/web/files/data/film; ${oldOnes}`);
     await backUp();
+    // As after a reinstallation.
+    await sh("rm -r backups/sizes");
     await backUp();
     expect([host.text("backups/sizes/release@page"), await sh(countOld)]).toEqual([
       expect.stringContaining("web/files 5 2097157\n"),

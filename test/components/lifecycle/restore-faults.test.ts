@@ -5,40 +5,10 @@
 import { execFileSync } from "node:child_process";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { has } from "../../support/prerequisites";
-import { borgSite } from "./support/borg-site";
 import { failing, printing } from "./support/simulated-cluster";
+import { threeKinds } from "./support/three-kinds";
 
 const realBorg = `PATH='${process.env["PATH"]}' borg`;
-
-/** A release with a `stopped` volume, a `live` one and a `stopped` path. @param fill runs in each, before the backup */
-async function threeKinds(fill: string, before = ":") {
-  const all = await borgSite({}, (root) => ({ files: "live", [`${root}/films`]: "stopped" }));
-  const { site, sh, cluster } = all;
-  cluster.onStop = () => void (all.stops.count += 1);
-  const kinds = [
-    { name: "db", folder: "volumes/web/db/data", isLive: false },
-    { name: "files", folder: "volumes/web/files/data", isLive: true },
-    { name: `${site.root}/films`, folder: "films", isLive: false },
-  ].map((kind) => ({
-    ...kind,
-    sh: (text: string) => sh(`set -e; cd ${kind.folder}; ${text}`),
-    /** The type, mode, owner, link count and content of each entry, and the time of each file. */
-    tree: () =>
-      sh(`cd ${kind.folder}; find . -name .croft-restore -prune -o -printf '%p %y %m %U:%G %l\\n' \\
-        -type f -printf '%p %n %Ts\\n' -exec md5sum {} + | sort`),
-  }));
-  await sh(`mkdir films; ${before}`);
-  for (const kind of kinds) await kind.sh(fill);
-  await all.backUp();
-  const actor = site.actor("restore");
-  return {
-    ...all,
-    kinds,
-    trees: () => Promise.all(kinds.map(({ tree }) => tree())),
-    output: () => actor.lines.splice(0).join("\n"),
-    restore: (path?: string, more = {}) => site.restore(actor, { path, ...more }),
-  };
-}
 
 /** Writes rows, and exits without closing the database, so that the last ones are only in its WAL. */
 const writeRows = `python3 -c 'import os, sqlite3
@@ -154,6 +124,34 @@ describe.runIf(has("borg", "python", "root"))("a restore", { timeout: 600_000 },
       await kind.sh("rm film");
       await expect(restore(kind.name)).rejects.toThrow(/needs 6 MiB .* has 2 MiB free/);
     }
+  });
+
+  test("trusts nothing that the application can replace in its volume", async () => {
+    const { site, sh, on, kinds, restore, output } = await threeKinds("mkdir d; echo old >d/a");
+    const { name, tree, sh: inPath } = kinds[2]!;
+    const was = await tree();
+    const outside = `${site.root}/outside`;
+    for (const change of [
+      `mv .croft-restore ${outside}; ln -s ${outside} .croft-restore`,
+      `cd .croft-restore/restoring; echo '{"added": ["/../inspected"]}' >changes; chown -R 999 data`,
+    ]) {
+      await inPath("echo new >d/a");
+      on(/^kubectl patch.*"replicas": 0/, async () => void (await inPath(change)));
+      expect([await restore(name), await tree()]).toEqual([true, was]);
+      expect(output()).toContain("so it is unpacked again");
+    }
+    expect(await sh("ls outside; ls inspected")).toBe("restoring\ninspected\n");
+
+    // Between Croft's last look and Borg's first write.
+    on(
+      /^borg extract/,
+      () =>
+        `cd ..; mv extracted moved; ln -s ${outside} extracted; cd extracted && ${realBorg} "$@"`,
+    );
+    await expect(restore(name)).rejects.toThrow("`borg extract` has failed");
+    expect([await sh("ls outside"), await tree()]).toEqual(["restoring\n", was]);
+    on(/^/);
+    expect([await restore(name), await tree()]).toEqual([true, was]);
   });
 
   test("that is killed keeps what it has unpacked, and nothing that is half written", async () => {

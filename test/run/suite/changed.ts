@@ -5,7 +5,7 @@ import { git } from "./git";
 
 const upgrades = "1-application-life 5-application-upgrades 5-chart-life 5-operation-pairs";
 const backups =
-  "5-backup-copy 5-backups 5-database-restore 5-large-volumes 5-local-volumes 5-release-backups";
+  "5-backup-copy 5-backups 5-bad-days 5-database-restore 5-large-volumes 5-local-volumes 5-release-backups";
 const migrations = "5-compose-migration 5-docker-migration";
 const takeovers = "9-moving-databases 9-released-builds 9-released-rollback 9-released-versions";
 const power = "4-power-off-on 4-stopped-host";

@@ -40,7 +40,7 @@ const table: Record<Needs, { preloaded?: string; bare: string }> = {
   },
   small: { preloaded: "7-firewall", bare: "6-32-bit-userland 6-interruptions 6-killed-engine" },
   own: {
-    preloaded: `0-twin-isolation 1-application-life 5-application-upgrades 5-builder 5-builds 5-chart-life
+    preloaded: `0-twin-isolation 1-application-life 5-application-upgrades 5-bad-days 5-builder 5-builds 5-chart-life
       5-container-fields 5-data-guards 5-dockerfiles 5-hung-applications 5-large-volumes 5-library-and-jobs
       5-local-volumes 5-logs-and-metrics 5-memory-and-old-state 5-operation-pairs 5-release-backups 5-scripts 7-access
       7-foreign-ingress 7-mesh-migration 8-hardening`,

@@ -1,6 +1,4 @@
-. ../../../../provider/systemd.sh
-. ../../../../provider/waiting.sh
-. ../../live/borg.sh
+. ../../live/server.sh
 
 read_backup() {
   use_borg
@@ -15,18 +13,17 @@ read_backup() {
     if [ -f "$CACHE_VERSION_NOTE" ]; then factf cache_version <"$CACHE_VERSION_NOTE"; fi
     fact since "$(stat -c %Y "$HOME/repository")"
     fact now "$(date +%s)"
-    if systemctl -q is-failed "$BACKUP_UNIT"; then
-      fact failed "$(last_log_lines "$BACKUP_UNIT")"
-      attempt=$(systemctl show -P InvocationID "$BACKUP_UNIT")
-      if journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$attempt" | grep -q 'is newer than repository'; then fact older yes; fi
-    fi
+    report_failure
   fi
 }
 
 # A timeout on a shared filesystem does not mean that the repository is gone.
 check_repository() {
   within 5 test -f "$folder/config"
-  if [ $? = 1 ]; then fact gone yes; fi
+  case $? in
+    0) reserve_of "$folder" >/dev/null || fact no_reserve yes ;;
+    1) fact gone yes ;;
+  esac
 }
 
 # The host keeps its passphrase until the declared one opens the repository: no other copy of the old one may exist.
@@ -37,7 +34,10 @@ apply_backup() {
   chmod 0700 "$HOME"
   printf '%s' "$passphrase" | put 0600 "$work/.passphrase"
   export BORG_PASSCOMMAND="cat $work/.passphrase"
-  if ! output=$(borg init --encryption repokey-blake2 --make-parent-dirs "$repository" 2>&1); then
+  if output=$(borg init --encryption repokey-blake2 --make-parent-dirs "$repository" 2>&1); then
+    # These notes are about another repository.
+    rm -rf "$HOME/done" "$STATE_NOTE" "$PROBLEMS_FOLDER"
+  else
     case $output in
       *"already exists"*) ;;
       *"Permission denied"*)
@@ -47,12 +47,21 @@ apply_backup() {
     esac
   fi
   progress "opening the repository; a running backup gets $LOCK_WAIT_SECONDS s to finish"
-  if ! output=$(borg list --lock-wait "$LOCK_WAIT_SECONDS" --last 1 "$repository" 2>&1 >/dev/null); then
+  if ! try_passphrase; then
     case $output in *"is incorrect"*) [ -f "$PASSPHRASE_FILE" ] ;; *) false ;; esac || fail_with_output
     output=$(change_passphrase 2>&1) || fail_with_output
   fi
   put 0600 "$PASSPHRASE_FILE" <"$work/.passphrase"
   printf '%s' "$repository" | put 0600 "$HOME/repository"
+}
+
+# Sets `$output`. A reinstalled host must get its passphrase even if the disk takes no lock any more.
+try_passphrase() {
+  output=$(borg list --lock-wait "$LOCK_WAIT_SECONDS" --last 1 "$repository" 2>&1 >/dev/null) && return
+  case $output in
+    *"No space left on device"* | *"Read-only file system"*) output=$(borg list --bypass-lock --last 1 "$repository" 2>&1 >/dev/null) ;;
+    *) false ;;
+  esac
 }
 
 # Borg asks for the old passphrase and twice for the new one, if its environment has none.
@@ -68,9 +77,8 @@ fail_with_output() {
     *"is incorrect"* | *"maximum password retries"*)
       echo "$repository was encrypted with another passphrase; set backupPassphrase to that one" ;;
     *"acquire the lock"*"(timeout)"*)
-      echo "$repository is locked by a backup, check or copy, and keeps its passphrase; run \`pulumi up\` again when that has ended" ;;
-    *"is newer than repository"*) printf '%s\n' "$OLDER" ;;
-    *) printf '%s\n' "$output" ;;
+      echo "$repository is locked by a backup, check or copy, and keeps its passphrase; run \`pulumi up\` again when that has ended. If none is running, see docs/backups.md#a-stale-lock" ;;
+    *) explain_borg "$output" ;;
   esac >&2
   exit 1
 }

@@ -12,15 +12,8 @@ import {
   passphrase,
   sshKey,
   stateNote,
-  unit,
 } from "../../live/places";
 import type { HostBackupInputs } from "./resource";
-
-/**
- * Only the owner can know that the older copy is not a replay attack. Borg's other security files stay: one of them prevents
- * nonce reuse.
- */
-const OLDER = `its repository is older than the one that it knows; if you have put an older copy there, accept it as root on that host with \`rm -rf ${home}/.cache/borg ${home}/.config/borg/security/*/manifest-timestamp && systemctl start ${unit}\``;
 
 /** Enough for a nightly backup with few changes. A first one may hold Borg's lock for days, which no run should wait for. */
 const LOCK_WAIT_SECONDS = 120;
@@ -31,12 +24,12 @@ const script = shellScripts(__dirname, "kind.sh", {
   SSH_KEY: sshKey,
   LONGEST_BACKUP: longestBackupSeconds,
   LOCK_WAIT_SECONDS,
-  OLDER,
 });
 const READ = script("read_backup");
 const APPLY = script("apply_backup");
 const DISCARD = script("discard_files_cache");
 const CHECK_REPOSITORY = script("check_repository");
+const RESERVE = script("ensure_reserve");
 
 /** Also removes the metric, which would go stale and fire an alert. */
 const REMOVE = `rm -rf ${home} ${passphrase} /var/lib/prometheus/node-exporter/croft-backup.prom`;
@@ -50,10 +43,13 @@ export const kind: Kind<HostBackupInputs> = {
     access: "silent",
     repository: "update",
     keeper: "silent",
+    server: "update",
+    reserve: "update",
     passphrase: "update",
     lastUp: "silent",
     cacheVersion: "update",
   },
+  optional: ["server", "reserve"],
 
   check: ({ passphrase }) =>
     passphrase === "" || passphrase.includes("\n")
@@ -86,8 +82,9 @@ export const kind: Kind<HostBackupInputs> = {
     const cacheVersion = Number(own.facts["cache_version"] ?? 0);
     const same = hash?.trim() === sha256(declared.passphrase) && rights === "";
     const live = same ? declared.passphrase : "[differs, is missing, or can be read by others]";
+    const reserve = "reserve" in declared && onServer && { reserve: !onServer.facts["no_reserve"] };
     return {
-      inputs: { ...declared, repository, passphrase: live, cacheVersion },
+      inputs: { ...declared, ...reserve, repository, passphrase: live, cacheVersion },
       warnings: [
         ...unmounted.map((fault) => `no backup can be made or restored: ${fault}`),
         ...warningsOf(access.host, own.facts),
@@ -100,15 +97,24 @@ export const kind: Kind<HostBackupInputs> = {
 
   refuse: diskFaults,
 
+  warn: historyWarnings,
+
   async create(session, inputs) {
     await apply(session, inputs);
     await discardCache(session, inputs);
+    await keepReserve(session, inputs);
   },
 
-  async update(session, _olds, news, changed) {
-    // Opening the repository fails while a backup runs, and the cache alone does not need that.
-    if (changed.join() !== "cacheVersion") await apply(session, news);
+  async update(session, olds, news, changed) {
+    // Opening the repository fails while a backup runs, so it is done only if needed. A state may be older than `server`.
+    const needsOpening =
+      changed.length === 0 ||
+      changed.includes("passphrase") ||
+      changed.includes("repository") ||
+      (changed.includes("server") && placeOf(olds) !== placeOf(news));
+    if (needsOpening) await apply(session, news);
     await discardCache(session, news);
+    await keepReserve(session, news);
   },
 
   async delete(session, { access }) {
@@ -123,6 +129,40 @@ async function diskFaults(
 ): Promise<string[]> {
   if (!keeper || keeper.offline) return [];
   return unmountedFaults(reader, keeper, [posix.dirname(folderAt(repository))]);
+}
+
+/** Where the repositories are: "nas:/srv/backups". */
+const placeOf = ({ keeper, repository }: HostBackupInputs) =>
+  keeper ? `${keeper.host}:${posix.dirname(folderAt(repository))}` : repository;
+
+/** What becomes of the existing backups if the destination changes. The text names no client of the site's own servers. */
+async function historyWarnings(
+  reader: Reader,
+  declared: HostBackupInputs,
+  live?: HostBackupInputs,
+): Promise<string[]> {
+  if (live === undefined || placeOf(live) === placeOf(declared)) return [];
+  const [from, to, { keeper }] = [placeOf(live), placeOf(declared), declared];
+  const check = { text: CHECK_REPOSITORY, vars: { folder: folderAt(declared.repository) } };
+  const there = keeper && (await reader.probe(keeper, check).catch(() => undefined));
+  if (there && !there.facts["gone"]) return [];
+  return [
+    `the backups made so far stay in ${from}, where \`restore\`, \`rollback\` and \`status\` will no longer look. To take them along, ` +
+      `copy the contents of that directory to ${to} before \`pulumi up\`; see docs/backups.md#moving-the-backups`,
+  ];
+}
+
+/** A repository that is busy or full must not keep the releases from being applied. The next preview shows this step again. */
+async function keepReserve(
+  session: Session,
+  { keeper, repository, reserve }: HostBackupInputs,
+): Promise<void> {
+  if (!reserve || !keeper || keeper.offline) return;
+  await session
+    .run(keeper, { text: RESERVE, vars: { repository: folderAt(repository) } })
+    .catch(({ message }: Error) =>
+      session.progress(`the repository has no reserve yet: ${message.trim()}`, "warning"),
+    );
 }
 
 async function apply(
@@ -149,8 +189,7 @@ const withoutState = (host: string) =>
 
 /** Warnings about failed, outdated or missing backups. */
 function warningsOf(host: string, facts: Answer["facts"]): string[] {
-  const { newest, since, now, older } = facts;
-  const failed = older === undefined ? facts["failed"] : OLDER;
+  const { newest, since, now, failed } = facts;
   const age = Number(now) - Number(newest ?? since);
   const why = failed === undefined ? "" : `, and the last attempt has failed: ${failed}`;
   if (age > OLD_SECONDS) {

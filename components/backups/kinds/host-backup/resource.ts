@@ -7,6 +7,10 @@ export interface HostBackupInputs {
   readonly repository: string;
   /** The backup server, if it is a managed host; false for an external server. */
   readonly keeper: HostAccess | false;
+  /** The host in `backups.to`. The repository's name does not change with it. @default absent: `to` names none */
+  readonly server?: string;
+  /** Whether Borg leaves some of the disk free, which it needs to delete backups. @default absent: the server is external */
+  readonly reserve?: boolean;
   /** Encrypts the backups. Wrap it in `pulumi.secret`. */
   readonly passphrase: string;
   /** When the last `up` began, for the one host that also has the backups of the state; "" for the others. */

@@ -24,6 +24,7 @@ export async function borgSite(
     appendFileSync(`${site.root}/volumes/web/db/data/table`, "closed\n");
   };
   host.write("night.sh", host.moved(backupScript));
+  host.write("croft/backup-check.sh", "");
   await sh("borg init --encryption none node1");
   const context = site.context(user);
   const { lines } = user;

@@ -22,6 +22,8 @@ export class SimulatedBorg {
       this.archives = this.archives.filter((one) => ![name, ...rest].includes(one.name));
       return "";
     }
+    if (option("--format") === "{comment}")
+      return printing(this.archives.find((one) => one.name === option("--glob-archives"))!.comment);
     if (name === undefined) {
       const archives = this.archives.map((one) => ({
         name: one.name,
@@ -52,8 +54,10 @@ export class SimulatedBorg {
         "drwx------\t1\t0\t0\t2026-01-01T00:00:00\t2026-01-01T00:00:00\t'd'\t''\thealthy",
       );
     if (action === "list") {
-      const lines = files.map(([path, text]) =>
-        args.includes("--short") ? dirname(path) : `${text.length} ${path}`,
+      const lines = files.flatMap(([path, text]) =>
+        option("--format").startsWith("{type}")
+          ? [`d 0 '${dirname(path)}'`, `- ${text.length} '${path}'`]
+          : `${text.length} ${path}`,
       );
       return printing([...new Set(lines)].join("\n"));
     }

@@ -5,10 +5,12 @@ import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
 import { onTestFinished } from "vitest";
 import {
+  healScriptPath,
   releaseSettingsPath,
   releasesScriptPath,
 } from "../../../../components/backups/live/places";
 import { planReleaseBackups } from "../../../../components/backups/plan-releases";
+import { healScript } from "../../../../components/backups/render";
 import { renderReleaseFiles } from "../../../../components/backups/render-releases";
 import type { Site } from "../../../../inventory/site";
 import type { HostAccess } from "../../../../provider/access";
@@ -90,6 +92,7 @@ export class SimulatedHost {
   /** Writes the files that `pulumi up` would, and a variant of them for impatient actors. */
   install(site: Site): void {
     const rendered = renderReleaseFiles(planReleaseBackups(site)!, site.backups!.keep);
+    rendered[healScriptPath] = healScript;
     for (const path of [releasesScriptPath, releaseSettingsPath])
       rendered[impatient(path)] = impatient(rendered[path]!);
     for (const [path, content] of Object.entries(rendered))
@@ -187,6 +190,8 @@ export class Actor implements Session {
       ...process.env,
       PATH: `${this.files.folder}/bin:${process.env["PATH"]}`,
       LC_ALL: "C",
+      // The tests' repositories are not encrypted, which saves time.
+      BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK: "yes",
       ACTOR: String(this.id),
     };
     const child = spawn("sh", [this.scriptFile(adapted(renderRun(script)))], {
