@@ -212,7 +212,7 @@ test("a disk that fills up half-way loses nothing, and the next backup works", a
   });
   expect(await rows()).toEqual(later);
 
-  await onTwo(`mount -o remount,size=2g ${repository}; rm ${library}/note`);
+  await onTwo(`mount -o remount,size=3g ${repository}; rm ${library}/note`);
   // The failed backup has copied the database, which must not pass for a backup without the library.
   await restore();
   expect([await rows(), await onTwo(`cat ${library}/note`)]).toEqual([saved, "saved\n"]);
