@@ -9,7 +9,7 @@ import { sha256OfTexts } from "../toolchain/hash";
 import { debianSources } from "../twin/debian-sources";
 import { run } from "../twin/run";
 import { makeForeignImage } from "./foreign-image";
-import { rootArguments, unpackedArguments } from "./recipe";
+import { type MachineRelease, rootArguments, unpackedArguments } from "./recipe";
 
 /** Enough for the operating system alone. A machine grows it to the size of its own disk. */
 const SIZE = "1500M";
@@ -20,26 +20,27 @@ const SIZE = "1500M";
  */
 export async function ensureMachineImage(
   architecture: Architecture,
+  release: MachineRelease,
   progress: Progress,
 ): Promise<string> {
-  const sources = debianSources("bookworm");
-  const recipe = architecture === "amd64" ? nativeRecipe() : foreignRecipe(architecture);
+  const sources = debianSources(release);
+  const recipe = architecture === "amd64" ? nativeRecipe(release) : foreignRecipe(architecture);
   const key = sha256OfTexts(sources, ...recipe);
   // A lock of its own: other labs need not wait for this.
   const { folder } = await withFileLock(join(cacheFolder(), "machine.lock"), () =>
-    cacheEntry(`machine-${architecture}`, key, async (fresh) => {
+    cacheEntry(`machine-${release}-${architecture}`, key, async (fresh) => {
       const minutes = architecture === "amd64" ? "a few" : "about twenty";
       progress(
-        `machine: building a disk image with Debian 12 for ${architecture} (${minutes} minutes)`,
+        `machine: building a disk image with Debian ${release} for ${architecture} (${minutes} minutes)`,
       );
-      if (architecture === "amd64") await makeImage(fresh, sources);
+      if (architecture === "amd64") await makeImage(fresh, release, sources);
       else await makeForeignImage(fresh, architecture, sources);
     }),
   );
   return folder;
 }
 
-const nativeRecipe = () => [SIZE, ...rootArguments("root")];
+const nativeRecipe = (release: MachineRelease) => [SIZE, ...rootArguments("root", release)];
 
 const foreignRecipe = (architecture: Architecture) => [
   ...unpackedArguments("root", architecture),
@@ -48,10 +49,10 @@ const foreignRecipe = (architecture: Architecture) => [
   ),
 ];
 
-async function makeImage(folder: string, sources: string): Promise<void> {
+async function makeImage(folder: string, release: MachineRelease, sources: string): Promise<void> {
   const root = join(folder, "root");
   mkdirSync(root);
-  await run("mmdebstrap", rootArguments(root), { input: sources, timeoutSeconds: 1800 });
+  await run("mmdebstrap", rootArguments(root, release), { input: sources, timeoutSeconds: 1800 });
   // Debian's links to the newest kernel.
   copyFileSync(join(root, "vmlinuz"), join(folder, "vmlinuz"));
   copyFileSync(join(root, "initrd.img"), join(folder, "initrd"));

@@ -13,11 +13,18 @@ import { sshArguments } from "../twin/ssh";
 import { ensureMachineImage } from "./image";
 import { type Hardware, processors, supportsKvm } from "./qemu";
 import { QemuProcess } from "./qemu-process";
+import type { MachineRelease } from "./recipe";
 
 /** A machine to start on a lab's network. */
-export interface MachineFacts {
+export interface MachineFacts extends Pick<Hardware, "memoryMiB" | "slowdown"> {
   readonly name: string;
   readonly architecture: Architecture;
+  /** @default "bookworm" */
+  readonly release?: MachineRelease;
+  /** The size of the system disk. @default 16, which the README asks for */
+  readonly diskGiB?: number;
+  /** Files and folders of the workstation by their paths on the machine. Copying them after the boot would take far longer. */
+  readonly copies?: Readonly<Record<string, string>>;
   readonly network: TwinNetwork;
   /** An unused address in this network. */
   readonly address: string;
@@ -29,7 +36,7 @@ export interface MachineFacts {
 const BOOT_SECONDS = 1800;
 const COMMAND_SECONDS = 1800;
 
-/** A virtual machine with Debian 12 and a kernel of its own, beside the containers of a lab. */
+/** A virtual machine with Debian and a kernel of its own, beside the containers of a lab. */
 export class VirtualMachine {
   private constructor(
     readonly facts: MachineFacts,
@@ -49,27 +56,43 @@ export class VirtualMachine {
     stack: StackPaths,
     progress: Progress,
   ): Promise<VirtualMachine> {
-    const { name, architecture, address, network, disks } = facts;
-    await ensureWorkstation(progress, [processors[architecture].binary, ["cpio", "cpio"]]);
-    const image = await ensureMachineImage(architecture, progress);
+    const {
+      name,
+      architecture,
+      address,
+      network,
+      disks,
+      release = "bookworm",
+      diskGiB = 16,
+    } = facts;
+    await ensureWorkstation(progress, [
+      processors[architecture].binary,
+      ["cpio", "cpio"],
+      ["faketime", "faketime"],
+    ]);
+    const image = await ensureMachineImage(architecture, release, progress);
     const folder = join(stack.folder, name);
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
     await run("cp", ["--recursive", "--sparse=always", `${image}/.`, folder]);
     const drives = ["disk", ...disks].map((drive) => join(folder, `${drive}.img`));
     await run("truncate", ["--size=8G", ...drives]);
-    // The system disk has the size that the README asks for.
-    await run("truncate", ["--size=16G", drives[0]!]);
+    await run("resize2fs", ["-f", drives[0]!, `${diskGiB}G`]);
     // Separate files: the lab rewrites its known_hosts, which lists only its containers.
     const paths = { ...stack, hostKeys: folder, knownHosts: join(folder, "known_hosts") };
     const { publicKey } = await ensureHostKey(paths, facts);
     writeKnownHosts(paths, [facts]);
     await identify(facts, paths, folder);
     progress(`machine: starting ${name} (${address})`);
-    const qemu = await startQemu({ folder, architecture, disks }, network.bridge, progress);
+    const qemu = await startQemu({ ...facts, folder }, network.bridge, progress);
     const machine = new VirtualMachine(facts, publicKey, paths, qemu);
     await machine.up("");
     return machine;
+  }
+
+  /** The moment from which its `slowdown` counts. */
+  get startedAt(): number {
+    return this.qemu.startedAt;
   }
 
   /** The arguments of ssh. Of several values of an option, it takes the first. */
@@ -78,8 +101,8 @@ export class VirtualMachine {
   }
 
   /** Runs a shell script as root. @returns its output @throws Error if it fails */
-  async sh(text: string): Promise<string> {
-    return (await this.ssh(text, false, COMMAND_SECONDS)).stdout.trim();
+  async sh(text: string, timeoutSeconds = COMMAND_SECONDS): Promise<string> {
+    return (await this.ssh(text, false, timeoutSeconds)).stdout.trim();
   }
 
   /** Restarts the operating system, and waits until it has started. */
@@ -132,7 +155,7 @@ const BOOT_ID = "/proc/sys/kernel/random/boot_id";
 
 /** Writes to a new machine's disk what distinguishes it from others. */
 async function identify(facts: MachineFacts, paths: StackPaths, folder: string): Promise<void> {
-  const { name, address, network } = facts;
+  const { name, address, network, copies = {} } = facts;
   const files = join(folder, "identity");
   const put = (path: string, content: string, mode = 0o644) => {
     mkdirSync(dirname(join(files, path)), { recursive: true });
@@ -146,6 +169,9 @@ async function identify(facts: MachineFacts, paths: StackPaths, folder: string):
   put("/etc/ssh/ssh_host_ed25519_key", readFileSync(join(paths.hostKeys, name), "utf8"), 0o600);
   put("/root/.ssh/authorized_keys", `${(await ensureWorkstationKey(paths)).publicKey}\n`);
   // The mount disappears with its namespace, even if this is interrupted.
-  const copy = 'mount -o loop "$1" /mnt && cp -r "$2/." /mnt && umount /mnt';
-  await run("unshare", ["--mount", "sh", "-c", copy, "sh", join(folder, "disk.img"), files]);
+  const copy = `set -e; mount -o loop "$1" /mnt; cp -r "$2/." /mnt; shift 2
+    while [ $# -gt 0 ]; do mkdir -p "$(dirname "/mnt$1")"; cp -aHT "$2" "/mnt$1"; shift 2; done
+    umount /mnt`;
+  const args = [join(folder, "disk.img"), files, ...Object.entries(copies).flat()];
+  await run("unshare", ["--mount", "sh", "-c", copy, "sh", ...args], { timeoutSeconds: 900 });
 }

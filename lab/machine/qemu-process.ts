@@ -5,9 +5,19 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { packageRoot } from "../paths";
 import { type Hardware, processors, qemuArguments } from "./qemu";
 
+/** The variables that slow down QEMU's clocks, against which the machine's kernel calibrates its own. @see faketime(1) */
+const slowClock = (slowdown: number | undefined) =>
+  slowdown && {
+    LD_PRELOAD: "/usr/$LIB/faketime/libfaketimeMT.so.1",
+    FAKETIME: `+0 x${1 / slowdown}`,
+    FAKETIME_DONT_FAKE_MONOTONIC: "0",
+  };
+
 /** A running virtual machine. It is killed when this process exits, however that happens. */
 export class QemuProcess {
   running = true;
+  /** The moment at which the machine's clock agrees with the workstation's. */
+  readonly startedAt = Date.now();
   private readonly ended: Promise<void>;
   private readonly child: ChildProcess;
 
@@ -22,7 +32,7 @@ export class QemuProcess {
     const log = openSync(join(hardware.folder, "qemu.log"), "w");
     this.child = spawn("setpriv", ["--pdeathsig", "KILL", binary, ...args], {
       stdio: ["ignore", log, log],
-      env: { ...process.env, CROFT_BRIDGE: bridge },
+      env: { ...process.env, CROFT_BRIDGE: bridge, ...slowClock(hardware.slowdown) },
     });
     closeSync(log);
     this.ended = new Promise((resolve) => {

@@ -9,6 +9,13 @@ export interface Hardware {
   readonly folder: string;
   /** Serial numbers of more disks: the machine has each as /dev/disk/by-id/virtio-SERIAL. */
   readonly disks: readonly string[];
+  /** @default 2048 */
+  readonly memoryMiB?: number;
+  /**
+   * How many times slower all its clocks run, which lengthens every timeout on it, and makes periodic work rarer. Such a
+   * machine is always emulated.
+   */
+  readonly slowdown?: number;
   /** Additional kernel parameters. */
   readonly kernelArgs?: readonly string[];
   /** Emulate the processor even if KVM is available. */
@@ -28,9 +35,10 @@ interface Processor {
 }
 
 export const processors: Readonly<Record<Architecture, Processor>> = {
+  // Later processors have AVX and fast string instructions, which programs prefer and QEMU emulates slowly.
   amd64: {
     binary: ["qemu-system-x86_64", "qemu-system-x86"],
-    options: ["-machine", "q35", "-cpu", "max", "-smp", "2"],
+    options: ["-machine", "q35", "-cpu", "Westmere", "-smp", "2"],
     console: "ttyS0",
   },
   // A Raspberry Pi 4's processor, which is emulated faster than later ones. One core, since QEMU stops all of them for each
@@ -53,6 +61,10 @@ const KERNEL_ARGS = [
   "mitigations=off",
   // At a random address, an arm64 kernel changes its page tables with every system call, even without mitigations.
   "nokaslr",
+  // The kernel distrusts an emulated time stamp counter, and each reading of another clock is a system call and an I/O access.
+  "tsc=reliable",
+  // QEMU reuses more of the code that it has translated if programs are always at the same address.
+  "norandmaps",
   "init_on_alloc=0",
   "cryptomgr.notests",
   "systemd.default_timeout_start_sec=900",
@@ -75,13 +87,15 @@ function macOf(folder: string): string {
   return `52:54:00:${digits.match(/../g)!.join(":")}`;
 }
 
-/** QEMU's arguments for a machine with 2 GiB of memory. @see qemu-system(1) */
+/** QEMU's arguments for a machine. @see qemu-system(1) */
 export function qemuArguments({
   architecture,
   folder,
   disks,
+  memoryMiB = 2048,
   kernelArgs = [],
-  emulated = !supportsKvm(architecture),
+  slowdown,
+  emulated = slowdown !== undefined || !supportsKvm(architecture),
   onNetwork,
 }: Hardware): string[] {
   const { options, console } = processors[architecture];
@@ -95,7 +109,7 @@ export function qemuArguments({
   return [
     ...options,
     ...["-accel", emulated ? "tcg,thread=multi,tb-size=512" : "kvm"],
-    ...["-m", "2048", "-display", "none", "-monitor", "none"],
+    ...["-m", String(memoryMiB), "-display", "none", "-monitor", "none"],
     ...["-serial", `file:${folder}/console.log`],
     ...["-kernel", `${folder}/vmlinuz`, "-initrd", `${folder}/initrd`],
     ...["-append", [`console=${console}`, ...KERNEL_ARGS, ...kernelArgs].join(" ")],

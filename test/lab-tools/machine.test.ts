@@ -34,7 +34,7 @@ test("QEMU connects the machine with a script of valid syntax", () => {
 });
 
 test("the image has Debian's kernel, and no host key of its own", () => {
-  const args = rootArguments("/root-folder").join("\n");
+  const args = rootArguments("/root-folder", "bookworm").join("\n");
   expect(args).toMatch(/^--include=.*,linux-image-amd64,/m);
   expect(args).toContain(`rm -f "$1"/etc/ssh/ssh_host_*`);
 });

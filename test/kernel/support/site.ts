@@ -1,6 +1,6 @@
 /** The sites that virtual machines join. They are smaller than the lab, since an emulated processor needs the rest of the machine. */
 import type { Architecture } from "../../../inventory/site";
-import { VirtualMachine } from "../../../lab/machine/machine";
+import { type MachineFacts, VirtualMachine } from "../../../lab/machine/machine";
 import { projectRoot, stackPaths } from "../../../lab/paths";
 import { stderrProgress } from "../../../lab/progress";
 import { twinNetwork } from "../../../lab/twin/plan";
@@ -17,8 +17,10 @@ export const storageOf = (stack: string) => ({
   filesystem: { name: "home", mountPoint: "/srv/home", directories: { visits: { owner: 65532 } } },
 });
 
-interface MachineArgs {
-  readonly name: string;
+export interface MachineArgs extends Omit<
+  MachineFacts,
+  "address" | "network" | "architecture" | "disks"
+> {
   /** The last number of its address. */
   readonly number: number;
   /** @default "amd64" */
@@ -29,8 +31,8 @@ interface MachineArgs {
 
 /** Starts a virtual machine in the network of a twin whose hosts exist. */
 export function startMachine(stack: string, args: MachineArgs): Promise<VirtualMachine> {
-  const { name, number, architecture = "amd64", disks = [] } = args;
+  const { number, architecture = "amd64", disks = [] } = args;
   const [address, network] = [addressIn(stack, number), twinNetwork(stack)];
-  const facts = { name, address, network, architecture, disks };
+  const facts = { ...args, address, network, architecture, disks };
   return VirtualMachine.start(facts, stackPaths(projectRoot(), stack), stderrProgress());
 }
