@@ -21,8 +21,9 @@ export type Answer = readonly [question: string, answer: string];
 export const password = "tulip and 7 herons";
 
 /** Makes a bare host what an installer leaves: a user `me` with a password, who may use sudo with that password. */
-export const asInstalled = (site: LabSite, host: string) =>
-  site.on(host, `useradd -m -s /bin/bash -G sudo me && echo 'me:${password}' | chpasswd`);
+export const addUser = `useradd -m -s /bin/bash -G sudo me && echo 'me:${password}' | chpasswd`;
+
+export const asInstalled = (site: LabSite, host: string) => site.on(host, addUser);
 
 /** The workstation's files that the user changes, and therefore has copies of. OpenSSH takes the home from /etc/passwd. */
 const ownFiles = [

@@ -43,7 +43,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/dns": "5-dns",
   "components/health": "4-patch 4-status",
   "components/host": `2-host-kinds 2-tampering-core 5-memory-and-old-state 6-32-bit-userland 6-lockout 7-firewall
-    9-ubuntu-userland kernel/worker`,
+    9-ubuntu-userland kernel/only-host kernel/worker`,
   "components/kubernetes": `2-tampering-cluster 3-worker-join-leave 4-bulk-deletion 4-cluster-outage 4-dead-host
     4-lost-cluster-state 5-node-guards 8-certificate-renewal 8-cluster-options 8-expired-certificates 8-hardening
     9-kubernetes-upgrade kernel/arm64`,
@@ -72,7 +72,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   devices: `4-maas ${power}`,
   inventory: "0-twin-isolation 1-first-up 9-first-site",
   lab: "0-twin 0-twin-isolation 1-first-up",
-  "lab/machine": "kernel/arm64 kernel/worker",
+  "lab/machine": "kernel/arm64 kernel/only-host kernel/worker kernel/workstation",
   "lab/plugins": "2-preview-matches-up 5-chart-life",
   program: "1-installed-package 5-library-and-jobs 9-first-site",
   provider: `2-host-kinds 2-preview-matches-up 2-tampering-core 5-secret-leaks 6-interruptions 6-killed-engine
