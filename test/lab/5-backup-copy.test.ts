@@ -24,14 +24,15 @@ const { keyId, secretKey } = S3Server.keys;
 const passphrase = "correct horse battery staple";
 const long = { timeout: 2_400_000 };
 
-function declare(copyTo?: object): void {
+function declare(timeout?: string): void {
   declareInitSite(stack, {
     // Only a test of the suite needs Prometheus.
     machines: [inGate ? "one" : "one,control-plane,worker,monitoring"],
     edits: {
       "backups.folders": ["/srv/papers"],
-      "backups.copyTo": copyTo,
+      "backups.copyTo": server && { endpoint: server.endpoint, bucket: S3Server.bucket },
       "releases.book": guestbook,
+      "releases.book.timeout": timeout,
     },
   });
 }
@@ -43,7 +44,7 @@ beforeAll(async () => {
   declare();
   site = await LabSite.bare(stack);
   server = await S3Server.start(gateway);
-  declare({ endpoint: server.endpoint, bucket: S3Server.bucket });
+  declare();
 });
 afterAll(async () => {
   await server?.stop();
@@ -148,7 +149,9 @@ test(
 test("the application comes back with its data, and a host's files too", long, async () => {
   await site.up();
   // The database waits for its local volume, instead of starting empty.
+  declare("60s");
   const { code, output } = await site.tryUp();
+  declare();
   expect(code, output).not.toBe(0);
   await site.on("one", "test ! -e /srv/croft-local/book/db-var-lib-mysql/data");
   expect((await croft("restore", "--from-copy")).said).toContain(

@@ -21,7 +21,7 @@ export interface SuiteFile {
 /** The gate's journeys. They fill its 100 minutes, so whoever adds one moves another out. */
 const gate = [
   // On the site that `init` writes.
-  "9-first-site 1-application-life 5-operation-pairs 5-local-volumes 5-backup-copy",
+  "9-first-site 1-application-life 5-operation-pairs 5-backup-copy",
   // On the lab with Ceph.
   "1-first-up 2-tampering-core 4-failover 5-cephfs-consistency 5-database-restore 9-destroy",
 ].join(" ");
