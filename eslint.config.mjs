@@ -21,6 +21,9 @@ const allowed = {
   "commands/rollback": [...site, "commands/*$", "commands/restore", "commands/update"],
   // It backs up the state.
   "commands/up": [...site, "commands/*$", "commands/backup"],
+  // These two are built from the steps of other commands.
+  "commands/host": [...site, "commands/*$", "commands/(init|trust|up|restore)"],
+  "commands/recover": [...site, "commands/*$", "commands/(init|trust|up|restore)"],
   "commands/*": [...site, "commands/*$"],
   "program/croft": ["program", "commands/run"],
   "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],

@@ -37,18 +37,28 @@ export function onSite<Args extends { readonly stack: string }>(
 ) {
   return async (args: Args, context: CommandContext): Promise<boolean> => {
     const site = siteOfStack(args.stack, context);
-    const pool = new Pool(context.env);
-    const session = new HostSession(pool, new Probes(pool), {
-      waitForHost: true,
-      signal: new AbortController().signal,
-      progress: () => undefined,
-    });
-    try {
-      return await work(args, { ...context, ...limitedQuestions(context), site, session });
-    } finally {
-      await pool.close();
-    }
+    return withSession(context.env, (session) =>
+      work(args, { ...context, ...limitedQuestions(context), site, session }),
+    );
   };
+}
+
+/** Gives some work connections that end with it. */
+export async function withSession<T>(
+  env: NodeJS.ProcessEnv,
+  work: (session: Session, pool: Pool) => Promise<T>,
+): Promise<T> {
+  const pool = new Pool(env);
+  const session = new HostSession(pool, new Probes(pool), {
+    waitForHost: true,
+    signal: new AbortController().signal,
+    progress: () => undefined,
+  });
+  try {
+    return await work(session, pool);
+  } finally {
+    await pool.close();
+  }
 }
 
 /** A question that nobody answers must not keep a release's Lease, and with it the nightly backup, for ever. */

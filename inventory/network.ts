@@ -53,6 +53,13 @@ function first({ address, prefix }: Network): Address {
   return ipaddr.fromByteArray(bytes);
 }
 
+/** The address after this one. */
+export function nextAddress(address: Address): Address {
+  const bytes = address.toByteArray();
+  const last = bytes.findLastIndex((byte) => byte < 0xff);
+  return ipaddr.fromByteArray(bytes.map((byte, at) => (at < last ? byte : (byte + 1) & 0xff)));
+}
+
 /** The address whose host bits are all ones: IPv4's broadcast address. */
 export function lastAddress({ address, prefix }: Network): Address {
   const bytes = address.toByteArray().map((byte, index) => {

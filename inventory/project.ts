@@ -21,6 +21,13 @@ export function settingsOf(project: string): ProjectSettings {
   return ((existsSync(file) && parse(readFileSync(file, "utf8"))) || {}) as ProjectSettings;
 }
 
+/** Where npm gets the project's dependencies from, by name; none without a package.json. */
+export function dependenciesOf(project: string): Readonly<Record<string, string>> {
+  const file = join(project, "package.json");
+  const text = existsSync(file) ? readFileSync(file, "utf8") : "{}";
+  return (JSON.parse(text) as { dependencies?: Record<string, string> }).dependencies ?? {};
+}
+
 /** Whether Pulumi compiles the project's program, as it does unless Pulumi.yaml says otherwise. */
 export function runsTypeScript(project: string): boolean {
   const { runtime } = settingsOf(project);

@@ -71,3 +71,7 @@ function distance(one: string, other: string): number {
 export function command(name: string, args = ""): string {
   return `npx croft ${name} ${args}`.trimEnd();
 }
+
+/** The command that leads out of the loss of a host, in backticks. */
+export const replaceCommand = (host: string): string =>
+  `\`${command("host", `replace ${host} USER@ADDRESS`)}\``;

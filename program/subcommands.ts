@@ -37,6 +37,14 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     start: () => import("../lab/main.js"),
     args: ["rehearse"],
   },
+  host: {
+    summary: "add a machine, or replace a dead, reinstalled or old one and bring back its data",
+    load: async () => (await import("../commands/host/command.js")).hostCommand,
+  },
+  recover: {
+    summary: "bring back the project and its state from the backups, on a new workstation",
+    load: async () => (await import("../commands/recover/command.js")).recoverCommand,
+  },
   trust: {
     summary: "verify the machines' SSH host keys, and write them into the inventory",
     load: async () => (await import("../commands/trust/command.js")).trustCommand,

@@ -7,6 +7,7 @@ import { layers } from "../components/layers";
 import { withRenderedCharts } from "../components/releases/charts/prerender";
 import { loadSite } from "../inventory/load";
 import { projectFolder } from "../inventory/project";
+import { replacingVariable, unfinishedReplacement } from "../inventory/replacement";
 import type { Site } from "../inventory/site";
 import { dropDebugMessages } from "../program/debug-log";
 import { refuseEarlyEnd } from "../program/early-end";
@@ -15,6 +16,9 @@ import { refuseEarlyEnd } from "../program/early-end";
 export function declareStack(): { site: Site; component: Datacentre } {
   dropDebugMessages();
   refuseEarlyEnd();
+
+  const unfinished = unfinishedReplacement(projectFolder(process.cwd()), pulumi.getStack());
+  if (unfinished && !process.env[replacingVariable]) throw new pulumi.RunError(unfinished);
 
   const config = new pulumi.Config("croft");
   const overlay = process.env["CROFT_OVERLAY"];

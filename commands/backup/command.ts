@@ -10,8 +10,8 @@ import { backUpState } from "./state";
 
 const usage = `${command("backup", "state [--stack STACK]")}
 
-Saves the stack's Pulumi state, configuration file and inventory to the site's backups. The stack's secrets stay
-encrypted with its own passphrase. \`${command("restore", "state")}\` restores them.
+Saves the stack's Pulumi state, and the files of the project that it needs, to the site's backups. The stack's secrets stay
+encrypted with its own passphrase. \`${command("recover")}\` brings back all of them, and \`${command("restore", "state")}\` the state.
 
 ${command("backup", "--release RELEASE [--stack STACK]")}
 

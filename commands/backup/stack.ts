@@ -1,5 +1,10 @@
 import { readInventory } from "../../inventory/project";
-import { configTextOf, pulumiOutput, type Workspace } from "../../inventory/pulumi-cli";
+import { configTextOf, type Workspace } from "../../inventory/pulumi-cli";
+import { accessOf } from "../../provider/access";
+import { publicKeysFor } from "../../provider/ssh/credentials";
+import type { SiteContext } from "../site";
+import { exportState } from "../stack-state";
+import { findProjectFiles, packProject } from "./project";
 
 /** The parts of a stack that exist only on the workstation. */
 export interface Stack {
@@ -9,14 +14,24 @@ export interface Stack {
   /** Contents of Pulumi.STACK.yaml. It holds the salt, which is needed with the passphrase to decrypt the secrets. */
   readonly settings: string;
   readonly inventory: string;
+  /** A tar archive of the other files that it needs. */
+  readonly project: Buffer;
+  /** The workstation's public SSH keys, which `recover` offers to remove from the hosts. */
+  readonly keys: readonly string[];
 }
 
-/** @throws Error with Pulumi's error message if there is no such stack */
-export async function readStack(name: string, workspace: Workspace): Promise<Stack> {
+/** Prints what it leaves out. @throws Error with Pulumi's error message if there is no such stack */
+export async function readStack(name: string, context: Workspace & SiteContext): Promise<Stack> {
+  const { project, site, env, say } = context;
+  const { paths, omissions } = findProjectFiles(project, name, site);
+  for (const omission of omissions)
+    say(`warning: ${omission}. It is not backed up with the state, so keep a copy elsewhere.`);
   return {
     name,
-    state: await pulumiOutput(name, ["stack", "export"], workspace, { withoutSecrets: true }),
-    settings: configTextOf(name, workspace),
-    inventory: readInventory(workspace.project, name),
+    state: await exportState(name, context),
+    settings: configTextOf(name, context),
+    inventory: readInventory(project, name),
+    project: await packProject(project, paths),
+    keys: await publicKeysFor(site.hosts.map(accessOf), env),
   };
 }

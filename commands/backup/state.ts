@@ -3,14 +3,20 @@ import { accessOf } from "../../provider/access";
 import { archiveScript, TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
+import { lastUpOf } from "../stack-state";
 import type { Stack } from "./stack";
 
 const KEEP = archiveScript("keep_state");
 
-/** Saves a stack's state to the backup repository of one host. @throws UsageError */
+/**
+ * Saves a stack's state to the backup repository of one host.
+ * @param failedAfter for a run that has failed: the `lastUpOf` the state that it began with
+ * @throws UsageError
+ */
 export async function backUpState(
-  { name, state, settings, inventory }: Stack,
+  { name, state, settings, inventory, project, keys }: Stack,
   { site, session, say }: SiteContext,
+  failedAfter?: string,
 ): Promise<boolean> {
   const plan = stateBackupPlan(planBackups(site));
   if (plan === undefined)
@@ -21,21 +27,18 @@ export async function backUpState(
   const { host, repository } = plan;
   const { daily, weekly, monthly } = site.backups!.keep;
   const vars = {
-    ...{ repository, stack: name, settings, inventory, last_up },
+    ...{ repository, stack: name, settings, inventory, last_up, keys: keys.join("\n") },
+    failed_after: failedAfter === undefined ? "" : failedAfter || "nothing",
     ...{ daily: String(daily), weekly: String(weekly), monthly: String(monthly) },
   };
   // The secrets in it are encrypted.
-  const options = { stdin: state, plainStdin: true, timeoutSeconds: TIMEOUT_SECONDS };
+  const stdin = `${project.toString("base64")}\n${state}`;
+  const options = { stdin, plainStdin: true, timeoutSeconds: TIMEOUT_SECONDS };
   await session.run(accessOf(host), { text: KEEP, vars }, options);
-  say(`The state of ${name} is in the backups of ${host.name}.`);
+  say(
+    failedAfter === undefined
+      ? `The state of ${name} is in the backups of ${host.name}.`
+      : `The state of this failed run is in the backups of ${host.name}, beside the last good one.`,
+  );
   return true;
-}
-
-/** When the stack's last `up` began, according to its state; "" if that `up` configured no backups. */
-function lastUpOf(state: string): string {
-  const { deployment } = JSON.parse(state) as {
-    deployment: { resources?: { inputs?: { lastUp?: string } }[] | null };
-  };
-  const times = (deployment.resources ?? []).map(({ inputs }) => inputs?.lastUp ?? "");
-  return times.sort().at(-1) ?? "";
 }

@@ -25,10 +25,13 @@ export interface Inspected {
   readonly ssh: SystemSsh;
 }
 
-/** Reads a machine, and changes nothing. The caller closes its `ssh`. @param earlier the machines before it @throws Error */
+/** Another machine of the site, which may be the jump host, and whose name and host key are taken. */
+type Known = Pick<Inspected, "access"> & { readonly given: Pick<Machine, "address"> };
+
+/** Reads a machine, and changes nothing. The caller closes its `ssh`. @throws Error */
 export async function inspect(
   given: Machine,
-  earlier: readonly Inspected[],
+  earlier: readonly Known[],
   pool: Pool,
   context: CommandContext,
 ): Promise<Inspected> {
@@ -38,8 +41,8 @@ export async function inspect(
   // The default user of HOST=ADDRESS is root, as in the inventory.
   const user =
     given.user ?? (given.name && config.user === userInfo().username ? "root" : config.user);
-  const jump = earlier.find(
-    (one) => one.given.address === proxy?.replace(/^.*@|:\d+$/g, ""),
+  const jump = earlier.find((one) =>
+    [one.given.address, one.access.host].includes(proxy?.replace(/^.*@|:\d+$/g, "") ?? ""),
   )?.access;
   const route = {
     host: given.name || destination,
@@ -59,13 +62,27 @@ export async function inspect(
       );
     },
   );
-  const ssh = new SystemSsh(destination, { ...route, hostKey }, config, context);
+  return inspectAt(given, { ...route, hostKey }, [...keys.keys()], pool, context);
+}
+
+/** The same for a machine whose host key is known. @param taken the names of the other machines */
+export async function inspectAt(
+  given: Machine,
+  route: HostAccess,
+  taken: readonly string[],
+  pool: Pool,
+  context: CommandContext,
+): Promise<Inspected> {
+  const { address: destination } = given;
+  const { address, port, user, hostKey, jump } = route;
+  const config = await sshConfigOf(destination, ["-l", user], context.env);
+  const ssh = new SystemSsh(destination, route, config, context);
   try {
     const facts = parseFacts(await ssh.read("the login", machineScript("inspect")));
     const fault = unfitness(given, facts);
     if (fault !== undefined) throw new UsageError(`${destination} ${fault}`);
-    const name = nameOf(given, facts, [...keys.keys()]);
-    const access = { ...route, host: name, hostKey };
+    const name = nameOf(given, facts, taken);
+    const access = { ...route, host: name };
     const host = {
       ...{ ...given, name, user, hostKey, architecture: facts.architecture },
       ...(await addressesOf(address, facts)),
@@ -92,7 +109,8 @@ async function addressesOf(
   return { address: isPublic(resolved) ? resolved : facts.address || resolved, ssh: hostname };
 }
 
-async function canLogIn(access: HostAccess, pool: Pool): Promise<boolean> {
+/** Whether Croft's own SSH client can. @throws UnreachableError for another reason than its keys */
+export async function canLogIn(access: HostAccess, pool: Pool): Promise<boolean> {
   try {
     await pool.connect(access, false);
     return true;

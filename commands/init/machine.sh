@@ -20,7 +20,7 @@ inspect() {
   has_memory_cgroup || echo "@withoutCgroup $(command_line_file)"
 }
 
-# This one runs as the user, and the next three as root.
+# This one runs as the user, and the next four as root.
 authorize_key() {
   umask 077
   mkdir -p "$HOME/.ssh"
@@ -29,12 +29,16 @@ authorize_key() {
   grep -qsF "$key" "$keys" || echo "$key croft" >>"$keys"
 }
 
+# `ensure_binary NAME PACKAGE`
+ensure_binary() {
+  command -v "$1" >/dev/null && return
+  # It fails for the installer's DVD, which may still be among the sources.
+  apt-get -qq update || true
+  DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300 install "$2"
+}
+
 allow_sudo() {
-  if ! command -v sudo >/dev/null; then
-    # It fails for the installer's DVD, which may still be among the sources.
-    apt-get -qq update || true
-    DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300 install sudo
-  fi
+  ensure_binary sudo sudo
   # sudo ignores a file with a dot in its name, and a broken one would lock everybody out.
   { cat "$SUDOERS_FILE" 2>/dev/null || true; echo "$user ALL=(ALL) NOPASSWD: ALL"; } >"$SUDOERS_FILE.new"
   chmod 0440 "$SUDOERS_FILE.new"

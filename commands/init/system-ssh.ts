@@ -6,6 +6,7 @@ import { text } from "node:stream/consumers";
 import type { HostAccess } from "../../provider/access";
 import type { SshConfig } from "../../provider/ssh/config";
 import { ownKeyPath } from "../../provider/ssh/credentials";
+import { bracketed } from "../../provider/text";
 import { UsageError } from "../command-line";
 import { type CommandContext, onTerminal } from "../run";
 
@@ -20,8 +21,8 @@ export class SystemSsh {
 
   constructor(
     private readonly destination: string,
-    { user, hostKey }: HostAccess,
-    { identityFiles }: SshConfig,
+    { user, port, hostKey, jump }: HostAccess,
+    { identityFiles, proxy }: SshConfig,
     private readonly context: CommandContext,
   ) {
     const { env, ask } = context;
@@ -40,12 +41,13 @@ export class SystemSsh {
       RemoteCommand: "none",
       ServerAliveInterval: "15",
       LogLevel: "ERROR",
+      ...(jump && !proxy && { ProxyJump: `${jump.user}@${bracketed(jump.address)}:${jump.port}` }),
       ...(ask === undefined && { BatchMode: "yes" }),
     };
     // With `-i`, ssh no longer tries its default files.
     const keys = [env["CROFT_SSH_KEY"] ?? "", ownKeyPath(env), ...identityFiles].filter(existsSync);
     this.options = [
-      ...["-l", user],
+      ...["-l", user, "-p", String(port)],
       ...Object.entries(settings).flatMap(([name, value]) => ["-o", `${name}=${value}`]),
       ...keys.flatMap((file) => ["-i", file]),
     ];

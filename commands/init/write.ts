@@ -1,5 +1,7 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { dependenciesOf } from "../../inventory/project";
+import { command } from "../../inventory/suggest";
 import { subjectsOf } from "../trust/subjects";
 import { type BackupChoice, type NewHost, projectFiles, siteFiles } from "./files";
 import { refuseOwnProgram, switchToTypeScript } from "./typescript";
@@ -24,7 +26,9 @@ export function filesToWrite(args: NewSite, project: string, croft: string): [st
   const { site, machines, typescript, complete } = args;
   const inventory = `stacks/${site}.yaml`;
   if (existsSync(join(project, inventory)))
-    throw new Error(`${inventory} exists already; edit it, or choose another name`);
+    throw new Error(
+      `${inventory} exists already; edit it, or choose another name. For a new or reinstalled machine, see \`${command("host", "--help")}\``,
+    );
   const schema = existsSync(join(project, "stacks/schema.json"))
     ? "schema.json"
     : "../node_modules/croft/stacks/schema.json";
@@ -53,17 +57,14 @@ export function writeSite(args: NewSite, project: string, croft: string): string
 }
 
 /** The dependency that Croft was installed from: a version, a URL or a file. @param croft its folder */
-function sourceOf(croft: string): string {
+export function sourceOf(croft: string): string {
   const modules = dirname(croft);
   const uninstalled = new Error(
     "this folder has no Pulumi.yaml; install Croft into it with npm, and run `npx croft init` there",
   );
   if (basename(modules) !== "node_modules") throw uninstalled;
   const user = dirname(modules);
-  const { dependencies = {} } = JSON.parse(readFileSync(join(user, "package.json"), "utf8")) as {
-    dependencies?: Record<string, string>;
-  };
-  const source = dependencies["croft"];
+  const source = dependenciesOf(user)["croft"];
   if (source === undefined) throw uninstalled;
   return source.startsWith("file:") ? `file:${resolve(user, source.slice(5))}` : source;
 }

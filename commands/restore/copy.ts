@@ -1,5 +1,6 @@
 import {
   bucketConstants,
+  type BucketFolder,
   isKey,
   renderRclone,
   restoredFolder,
@@ -18,7 +19,7 @@ import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { rows } from "../../provider/text";
 import { UsageError } from "../command-line";
-import { agreed } from "../run";
+import { agreed, type Dialogue } from "../run";
 import type { SiteContext } from "../site";
 import { type Copy, parseCopies } from "./copies";
 
@@ -126,20 +127,26 @@ export async function readCopiedState(
   context: SiteContext,
 ): Promise<{ archive: Archive; files: Readonly<Record<string, string>> }> {
   const { plan, run, isSetUp } = await openCopy(stack, context);
-  const secrets = isSetUp ? { config_with_keys: "", passphrase: "" } : await ask(plan, context);
+  const secrets = isSetUp
+    ? { config_with_keys: "", passphrase: "" }
+    : await askForKeys(plan.host.name, plan.bucket, context);
   const { stdout } = await run("list_copied_states", secrets);
-  const archives = rows(stdout)
-    .sort()
-    .map((file) => file.replace(/\.tar$/, ""))
-    .map((name) => ({ name, time: name.replace(/.*@/, "").replace("T", " ") }));
-  const archive = chosen("the state", archives, at);
+  const archive = chosen("the state", parseCopiedStates(stdout), at);
   const { facts } = await run("fetch_copied_state", { ...secrets, stack, archive: archive.name });
   return { archive, files: facts };
 }
 
-async function ask({ host, bucket }: CopyPlan, { askSecretly }: SiteContext) {
+/** Oldest first. @param listing the names of their files in the bucket */
+export const parseCopiedStates = (listing: string): Archive[] =>
+  rows(listing)
+    .sort()
+    .map((file) => file.replace(/\.tar$/, ""))
+    .map((name) => ({ name, time: name.replace(/.*@/, "").replace("T", " ") }));
+
+/** @param reader who lacks them @returns the variables of `open_bucket_on_fresh_host` */
+export async function askForKeys(reader: string, bucket: BucketFolder, { askSecretly }: Dialogue) {
   if (askSecretly === undefined)
-    throw new UsageError(`${host.name} has no keys for the bucket; run this in a terminal`);
+    throw new UsageError(`${reader} has no keys for the bucket; run this in a terminal`);
   const keyId = (await askSecretly("Key ID of the bucket: ")).trim();
   const secretKey = (await askSecretly("Secret key of the bucket: ")).trim();
   if (![keyId, secretKey].every(isKey))

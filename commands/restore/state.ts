@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { passphrase as passphraseFile } from "../../components/backups/live/places";
+import { isUsableState, passphrase as passphraseFile } from "../../components/backups/live/places";
 import { planBackups, stateBackupPlan } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
 import {
@@ -64,7 +64,8 @@ async function readState(stack: string, at: string | undefined, context: SiteCon
   const [listed, by] = await openRepository(plan, context, (more) =>
     run(LIST, { ...vars, ...more }),
   );
-  const archive = chosen("the state", parseArchives(listed.stdout), at);
+  const states = parseArchives(listed.stdout).filter(({ name }) => isUsableState(name));
+  const archive = chosen("the state", states, at);
   const files = (await run(FETCH, { ...vars, ...readerVars(by), archive: archive.name })).facts;
   return { archive, files };
 }

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { rewrite, withValues } from "../../inventory/edit";
 import { inventoryOf, readInventory } from "../../inventory/project";
-import { command, didYouMean } from "../../inventory/suggest";
+import { command, didYouMean, replaceCommand } from "../../inventory/suggest";
 import { fingerprint, parseHostKey } from "../../provider/ssh/host-key";
 import { Pool } from "../../provider/ssh/pool";
 import { UsageError } from "../command-line";
@@ -110,7 +110,8 @@ export async function accept(
       `its key has changed from ${fingerprintOf(pinned)} (pinned) to ${seen}.\n` +
         `  Either another machine answers at ${address}, or this one was reinstalled. To find out, compare with\n` +
         `  ${onTheMachine}. If that shows the new key, allow it:\n` +
-        `  ${command("trust", `--stack ${args.stack} --replace ${name}`)}`,
+        `  ${command("trust", `--stack ${args.stack} --replace ${name}`)}\n` +
+        `  If it has lost its data, run ${replaceCommand(name)} instead, which restores them.`,
     );
   }
   const duplicate = [...keys].find(([other, known]) => other !== name && known === key)?.[0];

@@ -8,6 +8,7 @@ import { planDns } from "../../components/dns/plan";
 import { planWeb, webAppRoutes } from "../../components/web/plan";
 import type { Site } from "../../inventory/site";
 import type { CommandContext } from "../run";
+import { resourcesIn } from "../stack-state";
 import { authorityFile, renderLastMile } from "./render";
 
 /** Traefik needs a moment to load a new route and its certificate. */
@@ -66,11 +67,8 @@ export async function lastMile(
 }
 
 function authorityIn(state: string): string | undefined {
-  const { deployment } = JSON.parse(state) as {
-    deployment: { resources: { outputs?: { webAuthority?: unknown } }[] };
-  };
-  return deployment.resources
-    .map(({ outputs }) => outputs?.webAuthority)
+  return resourcesIn(state)
+    .map(({ outputs }) => outputs?.["webAuthority"])
     .find((one) => typeof one === "string");
 }
 

@@ -1,8 +1,13 @@
+import { posix } from "node:path";
+import { folderAt } from "../../components/backups/live/places";
+import { planBackups, stateBackupPlan } from "../../components/backups/plan";
+import { planCopy } from "../../components/backups/plan-copy";
 import { planDns } from "../../components/dns/plan";
 import type { Route } from "../../components/web/plan";
 import { certificateFingerprint } from "../../components/web/render-start-page";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
+import { bracketed } from "../../provider/text";
 
 /** What the workstation has found out about one route. */
 export interface LastMile {
@@ -78,4 +83,28 @@ function trustStep(site: Site, platform: string): string[] {
         `  sudo cp ${file} /usr/local/share/ca-certificates/ && sudo update-ca-certificates`,
         `Chrome and Firefox have their own stores, so import ${file} in their certificate settings too.`,
       ];
+}
+
+/** All that docs/recovery.md needs from outside the site. @param passphrase of the backups, or how to get it */
+export function renderRecoveryNote(site: Site, passphrase: string): string[] {
+  const plan = stateBackupPlan(planBackups(site));
+  if (plan === undefined) return [];
+  const { server, repository } = plan;
+  const source = server
+    ? `${server.user}@${bracketed(server.ssh ?? server.address)}:${posix.dirname(folderAt(repository))}`
+    : repository;
+  const bucket = planCopy(site)?.bucket;
+  const region = bucket?.region ? ` --region ${bucket.region}` : "";
+  return [
+    "Write these down, and keep them away from this workstation and the site. docs/recovery.md needs all of them:",
+    "  the passphrase of the stack",
+    `  the passphrase of the backups: ${passphrase}`,
+    `  a login to each machine${server ? "" : " and to the backup server"} that works without this workstation: a password, or a spare SSH key`,
+    `  the command that brings back this folder: ${command("recover", source)}`,
+    ...(bucket
+      ? [
+          `  the keys of the bucket, and the command for it: ${command("recover", `${bucket.endpoint}/${bucket.path}${region}`)}`,
+        ]
+      : []),
+  ];
 }

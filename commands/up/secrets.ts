@@ -3,10 +3,11 @@ import { secretSettings, seedSetting } from "../../components/releases/secrets/s
 import { upsPasswordSetting } from "../../components/ups/schema";
 import { pulumiOutput } from "../../inventory/pulumi-cli";
 import type { Site } from "../../inventory/site";
-import { readStack } from "../backup/stack";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
+import { exportState } from "../stack-state";
 import { storeSecrets } from "../store-secrets";
+import { renderRecoveryNote } from "./render";
 
 const backupSetting = "backupPassphrase";
 
@@ -34,11 +35,9 @@ export async function ensureSecrets(
 ): Promise<string[]> {
   const config = JSON.parse(await pulumiOutput(stack, ["config", "--json"], context)) as object;
   const missing = generableSecrets(site).filter((name) => !(`croft:${name}` in config));
-  if (missing.length === 0) return [];
-  if (
-    missing.includes(backupSetting) &&
-    (await readStack(stack, context)).state.includes(':HostBackup"')
-  )
+  const isFirst =
+    site.backups !== undefined && !(await exportState(stack, context)).includes(':HostBackup"');
+  if (missing.includes(backupSetting) && !isFirst)
     throw new UsageError(
       `the site has backups, but Pulumi.${stack}.yaml has lost their passphrase; bring back that file, or run ` +
         `\`pulumi config set --secret ${backupSetting}\` with the one that you wrote down`,
@@ -46,19 +45,17 @@ export async function ensureSecrets(
   const secrets = new Map(missing.map((name) => [name, randomBytes(16).toString("hex")]));
   await storeSecrets(stack, [...secrets], context);
   const valueOf = (name: string) =>
-    isWatched ? secrets.get(name)! : `\`pulumi config get ${name} --stack ${stack}\` prints it`;
-  return [
-    `\nGenerated and encrypted in Pulumi.${stack}.yaml: ${missing.join(", ")}. Commit that file.`,
-    ...(secrets.has(backupSetting)
+    (isWatched && secrets.get(name)) || `\`pulumi config get ${name} --stack ${stack}\` prints it`;
+  const notes = [
+    ...(missing.length > 0
       ? [
-          "Write these down, and keep them away from this workstation and the site. A restore without the workstation needs both:",
-          "  the passphrase of the stack",
-          `  the passphrase of the backups: ${valueOf(backupSetting)}`,
+          `Generated and encrypted in Pulumi.${stack}.yaml: ${missing.join(", ")}. Commit that file.`,
         ]
       : []),
+    ...(isFirst ? renderRecoveryNote(site, valueOf(backupSetting)) : []),
     ...(secrets.has("grafanaPassword")
       ? [`The password of Grafana's user admin: ${valueOf("grafanaPassword")}`]
       : []),
-    "",
   ];
+  return notes.length === 0 ? [] : ["", ...notes, ""];
 }

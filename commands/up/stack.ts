@@ -21,6 +21,11 @@ export async function ensureStack(
 ): Promise<NodeJS.ProcessEnv> {
   // A misspelt name must not become a stack.
   readInventory(context.project, stack);
+  const existing = stacksOf(context.project).find((one) => wasCreated(one, context));
+  if (existing !== undefined && !hasBackend(context))
+    throw new UsageError(
+      `Pulumi is not logged in; run \`pulumi login\` with the backend that has the stack ${existing}`,
+    );
   ensureBackend(context);
   const { succeeded, stderr } = await runPulumi(stack, ["stack", "--show-name"], context, {
     withoutSecrets: true,
@@ -43,14 +48,10 @@ export async function ensureStack(
   return env;
 }
 
-function ensureBackend(context: CommandContext): void {
+/** Gives a project without a backend the local one. */
+export function ensureBackend(context: CommandContext): void {
   const { project, say } = context;
   if (!hasBackend(context)) {
-    const existing = stacksOf(project).find((stack) => wasCreated(stack, context));
-    if (existing !== undefined)
-      throw new UsageError(
-        `Pulumi is not logged in; run \`pulumi login\` with the backend that has the stack ${existing}`,
-      );
     rewrite(join(project, "Pulumi.yaml"), (text) => `${text.trimEnd()}\n${localBackend.settings}`);
     say(`Pulumi.yaml now names the backend ${localBackend.url}.`);
   }

@@ -92,6 +92,16 @@ export class Keyring {
   }
 }
 
+/** The public halves of all keys that are offered to any of these hosts. @throws CredentialsError */
+export async function publicKeysFor(
+  hosts: readonly HostAccess[],
+  env: NodeJS.ProcessEnv,
+): Promise<string[]> {
+  const keyring = new Keyring(env);
+  const all = await Promise.all(hosts.map((access) => keyring.credentialsFor(access)));
+  return [...new Set(all.flatMap(({ identities }) => identities.map(publicKeyOf)))];
+}
+
 const withKey = (identities: readonly Identity[], key: ParsedKey) =>
   identities.find((one) => publicKeyOf(one) === publicKeyOf({ key }));
 

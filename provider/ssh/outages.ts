@@ -1,4 +1,4 @@
-import { command } from "../../inventory/suggest";
+import { command, replaceCommand } from "../../inventory/suggest";
 import type { HostAccess } from "../access";
 import {
   CredentialsError,
@@ -53,7 +53,7 @@ export class Outages {
         this.siteOffReported = true;
         return new Error(
           `No host at home answers: the site is switched off ("${command("power", `on --stack ${stack}`)}" switches it on), ` +
-            "or this workstation cannot reach its network",
+            "or this workstation cannot reach its network. If the machines are lost or have new addresses, see docs/recovery.md",
         );
       }
     }
@@ -71,7 +71,9 @@ export class Outages {
     const headline = fresh.length === 1 ? "a host is" : `${fresh.length} hosts are`;
     const list = fresh.map((failure) => `  ${describeFailure(failure)}`).join("\n");
     const reasons = (await (await homeHosts?.())?.reasons(names)) ?? [];
-    const advice = 'To continue without a host, declare it "state: offline" in the inventory.';
+    const advice =
+      'To continue without a host, declare it "state: offline" in the inventory. If it is lost or reinstalled, keep it in the ' +
+      `inventory as it was, and run ${replaceCommand(names[0]!)}.`;
     return new Error([`${headline} unreachable:`, list, ...reasons, advice].join("\n"));
   }
 

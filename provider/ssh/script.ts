@@ -105,7 +105,7 @@ export function renderRun(script: Script): string {
   ].join("");
 }
 
-function renderVars(script: Script): string {
+export function renderVars(script: Script): string {
   return Object.entries(script.vars ?? {})
     .map(([name, value]) => {
       if (!/^[a-z][a-z0-9_]*$/.test(name)) {

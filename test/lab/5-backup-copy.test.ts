@@ -1,5 +1,5 @@
 /**
- * The whole disaster, by the steps of docs/backup-copy.md: the only host and Pulumi's state are lost, and an application comes
+ * The whole disaster, step by step with `restore` and plain Pulumi: the only host and Pulumi's state are lost, and an application comes
  * back with its data from a bucket outside the site. The test creates this twin, and removes it. Each test continues where the
  * one before has ended. Not proved here: a provider's S3 server, and several hosts.
  */
@@ -11,7 +11,6 @@ import { twinNetwork } from "../../lab/twin/plan";
 import { ensureS3Server, S3Server } from "../support/s3-server";
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
-import { inGate, suiteTest } from "./support/gate";
 import { declareInitSite } from "./support/init-site";
 import { LabSite } from "./support/site";
 import { lineOf } from "./support/steps";
@@ -26,8 +25,7 @@ const long = { timeout: 2_400_000 };
 
 function declare(timeout?: string): void {
   declareInitSite(stack, {
-    // Only a test of the suite needs Prometheus.
-    machines: [inGate ? "one" : "one,control-plane,worker,monitoring"],
+    machines: ["one,control-plane,worker,monitoring"],
     edits: {
       "backups.folders": ["/srv/papers"],
       "backups.copyTo": server && { endpoint: server.endpoint, bucket: S3Server.bucket },
@@ -83,7 +81,7 @@ test("a site copies its backups and its state to the bucket", long, async () => 
   expect(state + (await site.on("one", "journalctl -q"))).not.toContain(secretKey);
 });
 
-suiteTest("a preview refuses wrong keys, and shows keys that others can read", long, async () => {
+test("a preview refuses wrong keys, and shows keys that others can read", long, async () => {
   await set("bucketSecretKey", "a-wrong-secret");
   expect(await refusal()).toContain("the bucket refuses the keys");
   await set("bucketSecretKey", secretKey);
@@ -93,7 +91,7 @@ suiteTest("a preview refuses wrong keys, and shows keys that others can read", l
   ]);
 });
 
-suiteTest("a copy that fails for days is in the status, and has an alert", long, async () => {
+test("a copy that fails for days is in the status, and has an alert", long, async () => {
   await site.on(
     "one",
     `sed -i 's/^secret_access_key.*/secret_access_key = revoked/' /etc/borgmatic/croft/rclone.conf

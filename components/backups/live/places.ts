@@ -11,6 +11,14 @@ export const home = "/var/lib/croft/backups";
 /** Archive name prefix of the state's backups. It cannot clash with a host's archives, since it is no valid host name. */
 export const stateSeries = "state@";
 
+/** Likewise after a failed run that has continued the last good state, and after one that began with another state. */
+export const failedStateSeries = "state-failed@";
+export const divergedStateSeries = "state-diverged@";
+
+/** Whether an archive is a state that restores take. */
+export const isUsableState = (archive: string) =>
+  [stateSeries, failedStateSeries].some((series) => archive.startsWith(series));
+
 /** Archive name prefix of the releases' backups: "release@wiki@TIME". */
 export const releaseSeries = "release@";
 

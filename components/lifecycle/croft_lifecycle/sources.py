@@ -78,6 +78,9 @@ class Sources:
 
     def parts(self) -> list[Part]:
         """The main one is last."""
+        # Its `path` may be half restored.
+        if self.declared.path_nodes and not self.release.workloads():
+            raise Failure("it is not installed in the cluster")
         parts = [self.part_of_path(path, node) for path, node in self.declared.path_nodes.items()]
         together = []
         for name, node in self.volumes.items():

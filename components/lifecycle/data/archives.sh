@@ -76,22 +76,39 @@ find_snapshot() {
   done
 }
 
-# The state is on stdin.
+# Prints the series of a state. That of a failed run counts only if the run began with the last state that does.
+series_of_state() {
+  if [ -z "$failed_after" ]; then echo "$SERIES"
+  elif grep -qsxF "$failed_after" "$NOTE" "$NOTE-failed"; then echo "$FAILED_SERIES"
+  else echo "$DIVERGED_SERIES"
+  fi
+}
+
+# Stdin has a line with the project's tar archive in Base64, and then the state.
 keep_state() {
   use_borg
   set -e
-  folder=$(mktemp -d /run/croft-state.XXXXXX)
+  folder=$(mktemp -d /dev/shm/croft-state.XXXXXX)
   trap 'rm -rf "$folder"' EXIT
   cd "$folder"
-  cat >state.json
+  sed -n -e '1w encoded' -e '1!p' >state.json
+  base64 -d encoded >project.tar
+  rm encoded
   printf '%s' "$settings" >"Pulumi.$stack.yaml"
   printf '%s' "$inventory" >inventory.yaml
-  set -- create --lock-wait "$LOCK_WAIT" "$repository::$SERIES{now:%Y-%m-%dT%H:%M:%S}" state.json "Pulumi.$stack.yaml" inventory.yaml
+  printf '%s' "$keys" >ssh-keys
+  series=$(series_of_state)
+  # With small chunks, the files of the project that have not changed take no new space.
+  set -- create --lock-wait "$LOCK_WAIT" --chunker-params 12,20,16,4095 "$repository::$series{now:%Y-%m-%dT%H:%M:%S}" ./*
   run_borg "$@" || { (heal_cache "$repository") && run_borg "$@"; } || exit
+  case $series in
+    "$SERIES") printf '%s' "$last_up" | put 0600 "$NOTE" && rm -f "$NOTE-failed" ;;
+    "$FAILED_SERIES") printf '%s' "$last_up" | put 0600 "$NOTE-failed" ;;
+  esac
+  set -- --keep-within 7d
+  [ -n "$failed_after" ] || set -- "$@" --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly"
   # borgmatic prunes only the host's own backups.
-  run_borg prune --lock-wait "$LOCK_WAIT" --glob-archives "$SERIES*" \
-    --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly" "$repository"
-  printf '%s' "$last_up" | put 0600 "$NOTE"
+  run_borg prune --lock-wait "$LOCK_WAIT" --glob-archives "$series*" "$@" "$repository"
 }
 
 open_on_fresh_host() {
@@ -110,11 +127,12 @@ open_on_fresh_host() {
 
 list_states() {
   open_on_fresh_host
-  read_borg list --json --glob-archives "$SERIES*" "$repository"
+  read_borg list --json "$repository"
 }
 
 fetch_state() {
   open_on_fresh_host
-  read_borg extract "$repository::$archive"
-  for file in state.json "Pulumi.$stack.yaml" inventory.yaml; do factf "$file" <"$file"; done
+  set -- state.json "Pulumi.$stack.yaml" inventory.yaml
+  read_borg extract "$repository::$archive" "$@"
+  for file; do factf "$file" <"$file"; done
 }

@@ -7,6 +7,8 @@ import { parseComment } from "../../backups/live/archive-comment";
 import {
   backupConstants,
   cephfsCacheVersion,
+  divergedStateSeries,
+  failedStateSeries,
   isOfHost,
   longestBackupSeconds,
   releaseSeries,
@@ -24,6 +26,8 @@ export const archiveScript = shellScripts(__dirname, "archives.sh", {
   ...backupConstants,
   LOCK_WAIT: lockWaitSeconds,
   SERIES: stateSeries,
+  FAILED_SERIES: failedStateSeries,
+  DIVERGED_SERIES: divergedStateSeries,
   NOTE: stateNote,
 });
 

@@ -62,19 +62,25 @@ export async function destinationsOf(
       );
   }
   for (const [claim, location] of all) await requireWritable(location, claim, context);
-  return all.map(([claim, location]) => {
-    const { host, parent } = placeAt(site, location, claim);
-    const where =
-      location === sharedStorage && volumeHosts(site).includes(reader)
-        ? { host: reader, directory: volumesDirectory(site) }
-        : { host, directory: parent.slice(0, -claim.length - 1) };
-    return {
-      name: claim.split("/")[1]!,
-      location,
-      ...where,
-      isNew: current.get(claim) !== location,
-    };
-  });
+  return all.map(([claim, location]) => ({
+    ...destinationOfClaim(site, claim, location, reader),
+    isNew: current.get(claim) !== location,
+  }));
+}
+
+/** @param claim "NAMESPACE/NAME" */
+export function destinationOfClaim(
+  site: Site,
+  claim: string,
+  location: Location,
+  reader: Host,
+): Omit<Destination, "isNew"> {
+  const { host, parent } = placeAt(site, location, claim);
+  const where =
+    location === sharedStorage && volumeHosts(site).includes(reader)
+      ? { host: reader, directory: volumesDirectory(site) }
+      : { host, directory: parent.slice(0, -claim.length - 1) };
+  return { name: claim.split("/")[1]!, location, ...where };
 }
 
 /** Where a `path` is restored; undefined if the release no longer mounts it. As in `pathNodes`, its last mount counts. */

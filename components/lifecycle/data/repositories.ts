@@ -18,6 +18,8 @@ import type { Reader } from "./readers";
 export type Kept = ReadableArchive & {
   /** The name of the archive that marks it as incomplete. @default absent: it is complete */
   readonly incompleteMark?: string | undefined;
+  /** Whether it is marked as less than half as large as the one before. @default false */
+  readonly hasShrunk?: boolean;
 };
 
 /** The option of the commands that choose a backup of a release. */
@@ -130,8 +132,30 @@ export async function releaseArchives(
   const of = (release: string) =>
     all
       .filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`))
-      .map((one): Kept => ({ ...one, incompleteMark: findMark("incomplete", one.name, all) }));
+      .map((one): Kept => ({
+        ...one,
+        incompleteMark: findMark("incomplete", one.name, all),
+        hasShrunk: findMark("shrunk", one.name, all) !== undefined,
+      }));
   return { of, unreadable };
+}
+
+/** The backups of each release, oldest first. @param name for the error @throws UsageError if some may be missing */
+export async function readableArchives(
+  name: string,
+  choice: RepositoryChoice,
+  context: DataContext,
+): Promise<(release: string) => Kept[]> {
+  const { of, unreadable } = await releaseArchives(context, choice);
+  if (unreadable.size > 0)
+    throw new UsageError(
+      [
+        ...[...unreadable].map(([host, why]) => `The repository of ${host} cannot be read: ${why}`),
+        `Nothing was changed, since the newest backup of ${name} may be there. Remove the cause, or go on with the other ` +
+          `repositories by adding ${[...unreadable.keys()].map((host) => `--skip-repository ${host}`).join(" ")}`,
+      ].join("\n"),
+    );
+  return of;
 }
 
 /** The backups of one release, oldest first. @throws UsageError if some may be missing, or if it has none and will get none */
@@ -142,20 +166,21 @@ export async function backupsOfRelease(
 ): Promise<Kept[]> {
   const { site } = context;
   if (!hasVolumes(site)) throw new UsageError(`${name} has no volumes`);
-  const { of, unreadable } = await releaseArchives(context, choice);
-  if (unreadable.size > 0)
-    throw new UsageError(
-      [
-        ...[...unreadable].map(([host, why]) => `The repository of ${host} cannot be read: ${why}`),
-        `Nothing was changed, since the newest backup of ${name} may be there. Remove the cause, or go on with the other ` +
-          `repositories by adding ${[...unreadable.keys()].map((host) => `--skip-repository ${host}`).join(" ")}`,
-      ].join("\n"),
-    );
+  const of = await readableArchives(name, choice, context);
   if (of(name).length === 0 && !site.backups?.releases?.some((one) => one.name === name))
     throw new UsageError(
       `${name} has no backups of its own: \`backups.releases\` does not name it`,
     );
   return of(name);
+}
+
+/** All archives in the repository of a present or former host; undefined if it has none. */
+export async function archivesOfOwner(
+  owner: string,
+  context: DataContext,
+): Promise<ReadableArchive[] | undefined> {
+  const repository = (await findRepositories(context, owner)).find((one) => one.name === owner);
+  return repository && firstReachable(repository.readers, (by) => allArchivesOf(by, context));
 }
 
 /** The host that reads a volume in the repository of its node. @throws UsageError */
@@ -165,18 +190,15 @@ export async function readerOfPart(
 ): Promise<Reader> {
   const place = `The backup has ${name} in the repository of ${owner}`;
   const others = "or restore the other volumes one by one, by their names";
-  const repository = (await findRepositories(context, owner)).find((one) => one.name === owner);
-  if (repository === undefined)
+  const archives = await archivesOfOwner(owner, context).catch(({ message }: Error) => {
+    throw new UsageError(
+      `${place}, which cannot be read: ${message.trim()}\nSee docs/recovery.md#without-a-spare-machine, ${others}`,
+    );
+  });
+  if (archives === undefined)
     throw new UsageError(
       `${place}, which is not found. Put it back, with ${owner} in the inventory as \`offline\`, ${others}`,
     );
-  const archives = await firstReachable(repository.readers, (by) =>
-    allArchivesOf(by, context),
-  ).catch(({ message }: Error) => {
-    throw new UsageError(
-      `${place}, which cannot be read: ${message.trim()}\nSee docs/volumes.md#after-the-loss-of-its-host, ${others}`,
-    );
-  });
   const found = archives.find((one) => one.name === archive);
   if (found !== undefined) return found.by;
   throw new UsageError(

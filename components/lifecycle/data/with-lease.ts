@@ -64,6 +64,11 @@ export class LeasedRelease {
     if (isStopped) say(`${name} starts again, after ${Math.round((Date.now() - begun) / 1000)} s.`);
   }
 
+  /** Stops it until `pulumi up` or another command starts it. Its backups fail meanwhile. */
+  async stop(): Promise<void> {
+    await this.operation?.step("stop", { volumes: [] });
+  }
+
   /** Replaces its pods. @throws UsageError if it is not running */
   async restart(): Promise<void> {
     const { name } = this.release;

@@ -1,4 +1,4 @@
-import { command } from "../../../inventory/suggest";
+import { command, replaceCommand } from "../../../inventory/suggest";
 import {
   type Folders,
   hasData,
@@ -70,6 +70,9 @@ export function arrivalFault(
   return (
     `${start}, but its data were on ${from}, where they cannot be found now. Bring them back, so that they can be moved. ` +
     `If they are lost, run \`${command("restore", `--release ${release} --stack ${stack}`)}\` first. ` +
+    (from === sharedStorage
+      ? ""
+      : `If a new machine takes the place of ${from}, undo your edits instead, and run ${replaceCommand(from)}. `) +
     `To go on without them, add ${claim} to \`volumes.abandon\``
   );
 }

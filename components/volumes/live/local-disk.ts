@@ -12,7 +12,7 @@ export function describeMissing(claim: string, host: string) {
   return {
     problem: `${host} has no folder ${localFolder(claim)}, so its pod waits`,
     advice:
-      "If its disk is mounted, finish an interrupted `croft move`, or restore the release. " +
+      "If its disk is mounted, finish an interrupted `croft move`, or restore the release. `croft host replace` restores all that a host has lost. " +
       `To start empty, run \`mkdir -p -m 0777 ${localFolder(claim)}\` there.`,
   };
 }

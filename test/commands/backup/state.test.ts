@@ -19,6 +19,8 @@ const stack: Stack = {
   state: `${JSON.stringify({ deployment: { resources } })}\n`,
   settings: "encryptionsalt: it's salt\n",
   inventory: "hosts: {}\n",
+  project: Buffer.alloc(0),
+  keys: [],
 };
 
 const listed = [{ name: "state@1", start: "2026-12-01T10:12:00.000000" }];
@@ -101,7 +103,7 @@ test("old ones go, and those of the host stay", async () => {
   const host = new StandInHost({ borg }, passphrase);
   await backUp(host);
   expect(host.text("log")).toMatch(
-    /\nprune .*--glob-archives state@\* --keep-daily 7 --keep-weekly 4 --keep-monthly 12 \/srv\/kept\/gate2\n$/,
+    /\nprune .*--glob-archives state@\* --keep-within 7d --keep-daily 7 --keep-weekly 4 --keep-monthly 12 \/srv\/kept\/gate2\n$/,
   );
 });
 

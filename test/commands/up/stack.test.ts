@@ -59,7 +59,9 @@ test("a new stack gets a local backend and a confirmed passphrase, and its secre
   expect(notes).toContain("backupPassphrase, secretSeed");
   expect(value).toMatch(/^[0-9a-f]{32}$/);
   expect(notes + config).not.toContain(value);
-  expect(await ensureSecrets("home", site, false, context)).toEqual([]);
+  // Until the backups exist, since a preview may have generated the secrets.
+  const again = (await ensureSecrets("home", site, false, context)).join("\n");
+  expect(again).toMatch(/^\nWrite these down[^]*croft recover root@\S+:\/srv\/backups/);
   expect(readFileSync(context.at("Pulumi.home.yaml"), "utf8")).toBe(config);
 });
 

@@ -30,8 +30,8 @@ test("no cluster is initialised while a host that may hold it is declared offlin
   const refusals = (hosts: Hosts, ...offline: readonly string[]) =>
     kind.refuse!(new FakeSession(hosts), inputs(...offline));
   expect(await refusals({ b: {}, c: {} }, "a")).toEqual([
-    'it may already be on a, declared "state: offline" in the inventory; switch that host on and remove that line, or remove ' +
-      "the host from the inventory if it is gone for good",
+    'it may already be on a, declared "state: offline" in the inventory; switch that host on and remove that line. If it is ' +
+      "gone for good, undo your other edits for it, and run `npx croft host replace a USER@ADDRESS`",
   ]);
   expect(await refusals({ c: { running: "yes", authority: own } }, "a", "b")).toHaveLength(1);
   expect(await refusals({}, "a", "b", "c")).toHaveLength(1);

@@ -8,6 +8,7 @@ const backups =
   "5-backup-copy 5-backups 5-bad-days 5-database-restore 5-large-volumes 5-local-volumes 5-release-backups";
 const migrations = "5-compose-migration 5-docker-migration";
 const takeovers = "9-moving-databases 9-released-builds 9-released-rollback 9-released-versions";
+const recovery = "9-recovery 9-lost-only-host 9-lost-control-plane";
 const power = "4-power-off-on 4-stopped-host";
 
 /** By folder. For a path, only the longest folder that contains it counts, and "" has the files at the top level. */
@@ -20,6 +21,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/backup": backups,
   "commands/check": "9-first-site",
   "commands/drill": "1-application-life 5-application-upgrades",
+  "commands/host": recovery,
   "commands/import": migrations,
   "commands/init": "9-first-site 9-fresh-machines",
   "commands/logs": "5-logs-and-metrics",
@@ -30,12 +32,13 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/peer": "7-access 7-mesh-relay",
   "commands/picture": "",
   "commands/power": power,
+  "commands/recover": recovery,
   "commands/restart": "5-hung-applications",
   "commands/restore": `${backups} 8-hardening`,
   "commands/rollback": `${upgrades} 9-released-rollback`,
   "commands/status": "4-hazards 4-status 5-data-guards 5-hung-applications",
   "commands/trust": "9-fresh-machines",
-  "commands/up": "5-builds 9-first-site",
+  "commands/up": "5-builds 9-first-site 9-recovery",
   "commands/update": "5-application-upgrades 9-first-site",
   components: "1-first-up 2-preview-matches-up 3-rollback 9-destroy 9-first-site",
   "components/backups": `${backups} ${takeovers}`,

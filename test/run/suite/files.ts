@@ -21,7 +21,7 @@ export interface SuiteFile {
 /** The gate's journeys. They fill its 100 minutes, so whoever adds one moves another out. */
 const gate = [
   // On the site that `init` writes.
-  "9-first-site 1-application-life 5-operation-pairs 5-backup-copy",
+  "9-first-site 1-application-life 5-operation-pairs 9-recovery",
   // On the lab with Ceph.
   "1-first-up 2-tampering-core 4-failover 5-cephfs-consistency 5-database-restore 9-destroy",
 ].join(" ");
@@ -46,7 +46,8 @@ const table: Record<Needs, { preloaded?: string; bare: string }> = {
       7-foreign-ingress 7-mesh-migration 8-hardening`,
     bare: `2-host-kinds 4-maas 5-backup-copy 5-compose-migration 5-docker-migration 5-parallel-releases
       5-routes-and-clients 5-single-node 5-slow-images 6-lockout 6-transient-units 7-ipv6-mesh 8-expired-certificates
-      9-first-site 9-fresh-machines 9-released-builds 9-released-rollback 9-ubuntu-userland`,
+      9-first-site 9-fresh-machines 9-recovery 9-lost-only-host 9-lost-control-plane
+      9-released-builds 9-released-rollback 9-ubuntu-userland`,
   },
   alone: {
     preloaded: "7-ups",

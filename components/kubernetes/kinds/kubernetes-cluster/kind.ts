@@ -1,3 +1,4 @@
+import { replaceCommand } from "../../../../inventory/suggest";
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256 } from "../../../../provider/text";
@@ -153,7 +154,7 @@ function absentFaults(
   if (absent.length === 0 || answers.some(({ facts }) => facts["member"] === own)) return [];
   return [
     `it may already be on ${absent.join(" or ")}, declared "state: offline" in the inventory; switch that host on and remove ` +
-      "that line, or remove the host from the inventory if it is gone for good",
+      `that line. If it is gone for good, undo your other edits for it, and run ${replaceCommand(absent[0]!)}`,
   ];
 }
 

@@ -1,3 +1,4 @@
+import { replaceCommand } from "../../../../inventory/suggest";
 import type { HostAccess } from "../../../../provider/access";
 import type { Reader, Session, Answer } from "../../../../provider/kind";
 import { poll } from "../../../../provider/poll";
@@ -50,10 +51,11 @@ export async function readyControlPlane(
   peers: readonly HostAccess[],
   seconds = 60,
 ): Promise<HostAccess> {
-  let reasons = "";
+  let [reasons, isSilent] = ["", false];
   const found = await poll(session, seconds, async () => {
     const { found, unreachable } = await controlPlaneStatuses(session, peers);
     const ready = found.find(({ member, ready }) => member && ready);
+    isSilent = found.length === 0;
     reasons = [
       ...unreachable.map((host) => `${host} cannot be reached`),
       ...found.map(({ access, member }) =>
@@ -65,8 +67,10 @@ export async function readyControlPlane(
   if (found === undefined) {
     const rescue =
       peers.length > 1
-        ? '; if most of them are lost for good, follow "When most control planes are lost" in docs/troubleshooting.md'
-        : "";
+        ? '; if most of them are lost for good, follow "Most control planes are lost" in docs/recovery.md'
+        : isSilent && peers[0]
+          ? `; if it is lost, run ${replaceCommand(peers[0].host)}`
+          : "";
     throw new Error(`no control plane available: ${reasons || "there is no other"}${rescue}`);
   }
   return found;

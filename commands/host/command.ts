@@ -1,0 +1,59 @@
+import { command } from "../../inventory/suggest";
+import {
+  parseStackLine,
+  skipOption,
+  skippedIn,
+  skipUsage,
+  UsageError,
+  yesOption,
+} from "../command-line";
+import { form, parseMachine } from "../init/arguments";
+import type { Command } from "../run";
+import { type AddArgs, addHost } from "./add";
+import type { ReplaceArgs } from "./propose";
+import { replaceHosts } from "./replace";
+
+const usage = `${command("host", "replace HOST [USER@]ADDRESS [HOST [USER@]ADDRESS]... [--stack STACK] [--yes]")}
+
+Prepares a freshly installed machine, which takes over the name and the roles of HOST, and gets new keys. The volumes and
+paths of HOST are restored before their releases start, or copied if the former machine still runs. It shows the age of
+each backup, and asks first. If it is interrupted, run it again.
+
+${command("host", `add ${form} [--stack STACK] [--yes]`)}
+
+Prepares a machine, writes it into the inventory, and runs \`up\`. Write it as for \`init\`. Without a role, it becomes a worker.
+
+  --yes  do not ask for confirmation. Questions about a doubtful backup or existing data still need a terminal
+${skipUsage}`;
+
+/** @throws UsageError */
+export function parseHost(line: readonly string[]): AddArgs | ReplaceArgs {
+  const { stack, values, positionals } = parseStackLine(line, { ...skipOption, ...yesOption });
+  const [[verb, ...rest], { yes = false }] = [positionals, values];
+  if (verb === "add" && rest.length === 1) return { stack, machine: parseMachine(rest[0]!), yes };
+  if (verb === "add") throw new UsageError("name one machine, like me@192.168.1.14");
+  if (verb !== "replace") throw new UsageError("write what to do, `replace` or `add`");
+  if (rest.length === 0 || rest.length % 2 === 1 || rest.some((one) => /[=,]/.test(one)))
+    throw new UsageError(
+      "name the host and then its new machine, like nuc me@192.168.1.13; it keeps its roles",
+    );
+  const machines = rest.flatMap((name, at) =>
+    at % 2 === 0 ? { ...parseMachine(rest[at + 1]!), name } : [],
+  );
+  const twice = machines.find(
+    (one, at) => machines.findIndex(({ name }) => name === one.name) !== at,
+  );
+  if (twice !== undefined)
+    throw new UsageError(`${twice.name} is named twice; give it one machine`);
+  return { stack, machines, ...skippedIn(values), yes };
+}
+
+export const hostCommand: Command<AddArgs | ReplaceArgs> = {
+  usage,
+  parse: parseHost,
+  work(args, context) {
+    // As under the engine: paths of the lock file and of charts are relative to the project.
+    process.chdir(context.project);
+    return "machines" in args ? replaceHosts(args, context) : addHost(args, context);
+  },
+};

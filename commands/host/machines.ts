@@ -1,0 +1,84 @@
+/** Brings machines into an existing inventory. */
+import { resolve } from "node:path";
+import { layers } from "../../components/layers";
+import { rewrite, withValues } from "../../inventory/edit";
+import { textsOf } from "../../inventory/load";
+import { inventoryData } from "../../inventory/parse";
+import { inventoryOf, readInventory } from "../../inventory/project";
+import { readSite } from "../../inventory/read";
+import type { Host, Site } from "../../inventory/site";
+import { accessOf } from "../../provider/access";
+import { UsageError } from "../command-line";
+import type { Machine } from "../init/arguments";
+import type { NewHost } from "../init/files";
+import { inspect, type Inspected } from "../init/inspect";
+import { roleFaults } from "../init/plan";
+import { prepare } from "../init/prepare";
+import { survey } from "../init/survey";
+import type { CommandContext } from "../run";
+import { filesOf, withSession } from "../site";
+import type { Entries, InventoryData } from "./entries";
+
+export const dataOf = (stack: string, { project }: CommandContext) =>
+  inventoryData(readInventory(project, stack)) as InventoryData;
+
+const edited = (text: string, entries: Entries) =>
+  withValues(
+    text,
+    ...Object.entries(entries).map(([name, entry]) => [["hosts", name], entry] as const),
+  );
+
+/** The site as it will be. @throws InventoryError */
+export function siteWith(entries: Entries, stack: string, context: CommandContext): Site {
+  const texts = textsOf(filesOf(stack, context));
+  return readSite(layers, {
+    ...texts,
+    inventory: { ...texts.inventory, text: edited(texts.inventory.text, entries) },
+  });
+}
+
+export function writeEntries(
+  entries: Entries,
+  stack: string,
+  { project, say }: CommandContext,
+): void {
+  const file = inventoryOf(project, stack);
+  rewrite(resolve(project, file), (text) => edited(text, entries));
+  say(`Written: ${file}`);
+}
+
+/** A machine that Croft can log in to. */
+export type Prepared = NewHost & { readonly isNode: boolean };
+
+/**
+ * Inspects and prepares machines as `init` does.
+ * @param others the hosts that stay
+ * @returns undefined if the user does not agree to the changes
+ */
+export async function prepareMachines(
+  machines: readonly Machine[],
+  others: readonly Host[],
+  yes: boolean,
+  context: CommandContext,
+): Promise<Prepared[] | undefined> {
+  const known = others.map(accessOf).map((access) => ({ access, given: access }));
+  const inspected: Inspected[] = [];
+  const isPrepared = await withSession(context.env, async (_, pool) => {
+    for (const machine of machines) {
+      context.say(`Inspecting ${machine.address}.`);
+      inspected.push(await inspect(machine, [...known, ...inspected], pool, context));
+    }
+    const faults = roleFaults(inspected.filter(({ host }) => host.roles.length > 0));
+    if (faults.length > 0) throw new UsageError(faults.join("\n"));
+    return prepare(inspected, yes, pool, context);
+  }).finally(() => inspected.forEach(({ ssh }) => ssh.close()));
+  if (!isPrepared) return undefined;
+  return withSession(context.env, (_, pool) =>
+    Promise.all(
+      inspected.map(async (one) => ({
+        ...(await survey(one, pool, context)),
+        isNode: one.facts.node !== undefined,
+      })),
+    ),
+  );
+}

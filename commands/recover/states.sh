@@ -1,0 +1,61 @@
+# Reads the backups of the state without an inventory, on a machine or on the workstation. It leaves nothing behind.
+
+. ../../components/backups/live/bucket.sh
+. ../../components/backups/live/server.sh
+
+require_binary() {
+  command -v "$1" >/dev/null || { echo "$1 is missing on this workstation; install it, on Debian with \`apt install $2\`" >&2; exit 1; }
+}
+
+open_backups() {
+  require_binary borg borgbackup
+  work=$(mktemp -d /dev/shm/croft-recover.XXXXXX 2>/dev/null || mktemp -d) || exit
+  trap 'rm -rf "$work"' EXIT
+  trap 'exit 143' INT TERM HUP
+  cd "$work" || exit
+  printf '%s' "$passphrase" >passphrase
+  unset BORG_PASSPHRASE
+  export BORG_PASSCOMMAND="cat $work/passphrase" TZ=UTC
+}
+
+# A host that has died during its backup may have left its lock, and a full or read-only disk takes none.
+read_despite_lock() {
+  lock_options='--lock-wait 5'
+  read_borg "$@" 2>"$work/errors" && return
+  grep -qE ' is (locked by|full;|read-only;)' "$work/errors" || { cat "$work/errors" >&2; return 1; }
+  lock_options=--bypass-lock
+  read_borg "$@"
+}
+
+list_repository() {
+  open_backups
+  read_despite_lock list --json "$repository"
+}
+
+# Prints $archive as a compressed tar archive in Base64.
+export_archive() {
+  read_despite_lock export-tar "$repository::$archive" "$work/archive.tar.gz" && base64 <"$work/archive.tar.gz"
+}
+
+export_state() {
+  open_backups
+  export_archive
+}
+
+open_bucket() {
+  require_binary rclone rclone
+  open_backups
+  printf '%s' "$config_with_keys" >rclone.conf
+  rclone_config=$work/rclone.conf keys_advice="run this again with the right ones"
+}
+
+list_bucket_states() {
+  open_bucket
+  ask_bucket lsf --files-only "copy:$STATES_FOLDER"
+}
+
+export_bucket_state() {
+  open_bucket
+  repository=$work/repository
+  ask_bucket copyto "copy:$STATES_FOLDER/$archive.tar" state.tar && tar -xf state.tar && export_archive
+}

@@ -1,0 +1,22 @@
+import { withApi } from "../../components/releases/live/with-api";
+import { pulumiOutput, type Workspace } from "../../inventory/pulumi-cli";
+import { resourcesIn } from "../stack-state";
+
+/**
+ * Why Pulumi's kubernetes plugin would skip its objects in a run that begins now. It tries the kubeconfig in the state once, and
+ * reports a failure only as a warning.
+ * @returns undefined if the API answers, or if the state has no such provider
+ */
+export async function apiOutage(stack: string, workspace: Workspace): Promise<string | undefined> {
+  const state = await pulumiOutput(stack, ["stack", "export", "--show-secrets"], workspace);
+  const provider = resourcesIn(state).find(({ urn }) =>
+    urn.endsWith("Datacentre$pulumi:providers:kubernetes::kubernetes"),
+  );
+  const input = provider?.inputs?.["kubeconfig"] as string | { plaintext: string } | undefined;
+  if (input === undefined) return undefined;
+  const kubeconfig = typeof input === "string" ? input : (JSON.parse(input.plaintext) as string);
+  return withApi(kubeconfig, (api) => api.request({ method: "GET", path: "/api" })).then(
+    () => undefined,
+    ({ message }: Error) => message,
+  );
+}

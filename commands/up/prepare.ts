@@ -1,0 +1,19 @@
+import type { CommandContext } from "../run";
+import type { UpArgs } from "./apply";
+import { ensurePulumi } from "./cli";
+import { lockedSite } from "./lock";
+import { ensureSecrets } from "./secrets";
+import { ensureStack } from "./stack";
+
+/** @returns the context with the passphrase of a new stack, and what the user has to write down */
+export async function prepareWorkstation({ stack, options }: UpArgs, given: CommandContext) {
+  // As under the engine: paths of the lock file and of charts are relative to the project.
+  process.chdir(given.project);
+  await ensurePulumi(given);
+  const context = { ...given, env: await ensureStack(stack, given) };
+  const site = await lockedSite(stack, context);
+  const isWatched = context.ask !== undefined && process.stdout.isTTY && !options.includes("--yes");
+  const notes = await ensureSecrets(stack, site, isWatched, context);
+  for (const note of notes) context.say(note);
+  return { context, notes };
+}

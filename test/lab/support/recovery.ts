@@ -1,0 +1,156 @@
+/** A new user's site, with spare machines, whose workstation and hosts a test can lose. */
+import { execFileSync } from "node:child_process";
+import { parseDocument } from "yaml";
+import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
+import { type Answer, asInstalled, NewUser, password } from "./new-user";
+import { addressIn, inventoryOf, kubernetes } from "./own-site";
+import { LabSite } from "./site";
+
+export const passphrase = "a passphrase of the test";
+export const unlock: Answer = ["Passphrase of the stack home:", passphrase];
+export const confirmUpdate: Answer = ["Do you want to perform this update?", "y"];
+export const yesTo = (question: string): Answer => [question, "y"];
+export const login: Answer[] = [yesTo("Is it the same?"), ["'s password:", password]];
+export const sudo: Answer = ["[sudo] password for me:", password];
+export const changes = yesTo("Make these changes?");
+
+/** What a freshly installed machine asks. */
+export const preparation = [...login, changes, sudo];
+
+/** Like the guestbook, on SQLite. It logs a start without a database. */
+const server = `import http.server as h, os, signal, sqlite3, sys
+signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+if not os.path.exists("/data/db"): print("started empty", flush=True)
+db = sqlite3.connect("/data/db", isolation_level=None)
+db.executescript("pragma journal_mode=wal; create table if not exists notes (text)")
+class Notes(h.BaseHTTPRequestHandler):
+    def do_POST(self):
+        db.execute("insert into notes values (?)", [self.rfile.read(int(self.headers["content-length"])).decode()])
+        self.do_GET()
+    def do_GET(self):
+        self.send_response(200); self.end_headers()
+        self.wfile.write(("Notes\\n" + "".join(row + "\\n" for row, in db.execute("select * from notes"))).encode())
+h.HTTPServer(("", 8080), Notes).serve_forever()`;
+
+/** A container of that server. @param volume a size, or a path of the host */
+export const notes = (volume: string, more: object = {}) => ({
+  image: applicationRecipes.python.image,
+  command: ["python3", "-c", server],
+  user: 1000,
+  ports: [8080],
+  memory: "64Mi",
+  volumes: { "/data": volume.startsWith("/") ? { path: volume } : volume },
+  ...more,
+});
+
+export class RecoverySite {
+  user!: NewUser;
+  machines!: LabSite;
+  /** The machine that has the control plane at present. */
+  controlPlane: string;
+  /** As the first `up` has printed it. */
+  backupPassphrase = "";
+
+  /** @param names of the machines, whose addresses end in 11, 12 and so on */
+  constructor(
+    private readonly stack: string,
+    private readonly names: readonly string[],
+  ) {
+    this.controlPlane = names[0]!;
+  }
+
+  async create(): Promise<void> {
+    const { stack, names } = this;
+    const { busybox, guestbook, mariadb, python } = applicationRecipes;
+    // They only fill the mirror.
+    const releases = Object.fromEntries(
+      [busybox, guestbook, mariadb, python].map(({ image }, n) => [`app${n}`, { image }]),
+    );
+    const roles = Object.fromEntries(
+      names.map((name, n) => [name, [n === 0 ? "control-plane" : "worker"]]),
+    );
+    LabSite.declare(stack, inventoryOf(stack, roles, { kubernetes, releases }));
+    this.machines = await LabSite.bare(stack);
+    for (const name of names) await asInstalled(this.machines, name);
+    await this.newWorkstation();
+  }
+
+  async remove(): Promise<void> {
+    await LabSite.remove(this.stack);
+    this.user.remove();
+  }
+
+  addressOf = (machine: string) => addressIn(this.stack, 11 + this.names.indexOf(machine));
+
+  /** One that has only Croft, installed from a package outside the project. The former one is gone. */
+  async newWorkstation(): Promise<void> {
+    (this.user as NewUser | undefined)?.remove();
+    this.user = new NewUser();
+    execFileSync("npm", [
+      "pack",
+      "--silent",
+      "--ignore-scripts",
+      "--pack-destination",
+      this.user.home,
+    ]);
+    await this.user.type(
+      "mkdir datacentre; cd datacentre; npm install --prefix . --prefer-offline --no-audit ~/croft-*.tgz",
+    );
+    this.user.useMirrorOf(this.stack);
+  }
+
+  /** @param edits values by path: `{ "backups.folders": ["/srv"] }` */
+  edit(edits: Readonly<Record<string, unknown>>): void {
+    const file = "datacentre/stacks/home.yaml";
+    const inventory = parseDocument(this.user.read(file));
+    for (const [path, value] of Object.entries(edits))
+      inventory.setIn(
+        path.split("."),
+        inventory.createNode(value, { aliasDuplicateObjects: false }),
+      );
+    this.user.write(file, inventory.toString({ lineWidth: 0 }));
+  }
+
+  async firstUp(): Promise<string> {
+    const shown = await this.user.type(
+      "npx croft up",
+      ["New passphrase", passphrase],
+      ["Repeat it:", passphrase],
+      confirmUpdate,
+    );
+    this.backupPassphrase = /the passphrase of the backups: (\w+)/.exec(shown)![1]!;
+    return shown;
+  }
+
+  kubectl = (args: string) =>
+    this.machines.on(this.controlPlane, `kubectl --kubeconfig /etc/kubernetes/admin.conf ${args}`);
+
+  /** The rows of each of these Services, after adding one. @param services as "RELEASE/CONTAINER", or one name for both */
+  async rows(services: readonly string[], line?: string): Promise<Record<string, string[]>> {
+    const steps = services.map((service) => {
+      const [namespace, name = namespace] = service.split("/");
+      const curl = `curl -sf --noproxy '*' --max-time 30 "http://$address:8080/"`;
+      return `address=$(kubectl --kubeconfig /etc/kubernetes/admin.conf -n ${namespace} get service ${name} -o jsonpath={.spec.clusterIP})
+        ${curl} --retry 60 --retry-delay 2 --retry-all-errors >/dev/null; ${curl} ${line ? `--data-binary '${line}'` : ""}; printf =`;
+    });
+    const answers = (
+      await this.machines.on(this.controlPlane, `set -e\n${steps.join("\n")}`)
+    ).split("=");
+    return Object.fromEntries(
+      services.map((service, n) => [service, answers[n]!.split("\n").slice(1, -1)]),
+    );
+  }
+
+  /** Runs a unit, such as the nightly backup. */
+  start = (machine: string, unit = "croft-backup") =>
+    this.machines.on(
+      machine,
+      `systemctl start ${unit} || { journalctl -n 30 -u ${unit}; exit 1; }`,
+    );
+
+  expectEmptyPreview = () => this.user.type("npx croft preview -- --expect-no-changes", unlock);
+}
+
+/** The same rows for each Service. */
+export const each = (services: readonly string[], ...rows: readonly string[]) =>
+  Object.fromEntries(services.map((one) => [one, rows]));
