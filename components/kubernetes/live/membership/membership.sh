@@ -78,12 +78,10 @@ join_cluster() {
   begin_joining
   receive_files
   kubelet_unit
-  if [ -f "$own/kubeadm.yaml" ]; then
-    # Created beforehand from this host's own configuration: the join would use the one that the cluster was initialised
-    # with.
-    kubeadm_step init phase certs apiserver --config "$own/kubeadm.yaml"
-  fi
   kubeadm_step join $preflight --config $JOIN_FILE
+  # The join demands a certificate for the addresses in the cluster's configuration, which this run may not have updated yet.
+  [ ! -f "$own/kubeadm.yaml" ] ||
+    regenerate "$etc/pki/apiserver.crt $etc/pki/apiserver.key" kubeadm_step init phase certs apiserver --config "$own/kubeadm.yaml"
   rm -f $JOIN_FILES
   record_member "$digest"
 }
