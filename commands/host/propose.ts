@@ -1,6 +1,7 @@
 /** Everything before a replacement changes the site: it prepares the machines, shows the plan, and asks. */
 import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { listNames } from "../../components/units";
+import { pulumiOutput } from "../../inventory/pulumi-cli";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
@@ -42,6 +43,8 @@ export async function propose(
   const formers = names.map((name) => hostNamed(before, name));
   const fault = replacementFault(before, formers);
   if (fault !== undefined) throw new UsageError(fault);
+  // A wrong passphrase must show before any release is stopped.
+  await pulumiOutput(stack, ["stack", "export", "--show-secrets"], context);
   const others = before.hosts.filter((host) => !formers.includes(host));
   const answering = await answeringAmong(before.hosts, env);
   const silent = others.filter((host) => host.state === "present" && !answering.includes(host));

@@ -67,13 +67,10 @@ test("the first one dies, is declared offline, and is then replaced", long, asyn
 });
 
 test("the backup host is replaced while it runs, and keeps its backups", long, async () => {
+  const line = `npx croft host replace b me@${addressOf("e")}`;
+  expect(await site.user.type(`! ${line}`, [unlock[0], "wrong"])).toContain("incorrect passphrase");
   const before = await site.rows(all, "three");
-  await site.user.type(
-    `npx croft host replace b me@${addressOf("e")}`,
-    unlock,
-    ...preparation,
-    yesTo("Replace b?"),
-  );
+  await site.user.type(line, unlock, ...preparation, yesTo("Replace b?"));
   expect(await site.rows(all)).toEqual(before);
   expect(await site.user.type("npx croft backup --release away; npx croft restore")).toContain(
     "release away: 2 backups",

@@ -159,10 +159,8 @@ test("the machine is reinstalled, and the replacement is killed in each phase", 
   const password = await generatedPassword();
   await site.machines.lab("fault", "crash", "nuc");
   // To Croft, a bare machine at the same address is a reinstalled one.
-  await site.machines.on(
-    "b",
-    `ip address add ${addressOf("nuc")}/24 dev eth0; ping -c 1 -I ${addressOf("nuc")} ${twinNetwork(stack).gateway} || :`,
-  );
+  await site.machines.on("b", `ip address add ${addressOf("nuc")}/24 dev eth0`);
+  await site.machines.on("workstation", `ip neighbour flush to ${addressOf("nuc")}`);
   await site.newWorkstation();
   await site.user.type(
     `npx croft recover me@${addressOf("nuc")}:/mnt/usb/backups`,
