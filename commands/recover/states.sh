@@ -45,6 +45,8 @@ export_state() {
 open_bucket() {
   require_binary rclone rclone
   open_backups
+  # With this setting of AWS's own tools, rclone 1.60 fails with "unsupported transport". It uses the system's CAs.
+  unset AWS_CA_BUNDLE
   printf '%s' "$config_with_keys" >rclone.conf
   rclone_config=$work/rclone.conf keys_advice="run this again with the right ones"
 }
