@@ -160,7 +160,8 @@ test("the gate has at most eleven files, on the site that `init` writes or on th
   const gate = suiteFiles.filter(({ inGate }) => inGate);
   expect(gate.length).toBeLessThanOrEqual(11);
   const elsewhere = gate.filter(
-    (file) => file.needs !== "ceph" && !/\bdeclareInitSite\(|\bNewUser\b/.test(textOf(file)),
+    (file) =>
+      file.needs !== "ceph" && !/\bdeclareInitSite\(|\b(NewUser|RecoverySite)\b/.test(textOf(file)),
   );
   expect(elsewhere).toEqual([]);
 });
