@@ -19,8 +19,8 @@ const allowed = {
   "commands/init": [...site, "commands/*$", "commands/trust"],
   // It restores a release's volumes, and writes its versions.
   "commands/rollback": [...site, "commands/*$", "commands/restore", "commands/update"],
-  // It backs up the state.
-  "commands/up": [...site, "commands/*$", "commands/backup"],
+  // It backs up the state, and tests new receivers of alerts.
+  "commands/up": [...site, "commands/*$", "commands/backup", "commands/alert"],
   // These two are built from the steps of other commands.
   "commands/host": [...site, "commands/*$", "commands/(init|trust|up|restore)"],
   "commands/recover": [...site, "commands/*$", "commands/(init|trust|up|restore)"],
@@ -79,6 +79,8 @@ const laterLayers = {
   // Load balancers and DNS servers come before the cluster, but their configuration lists what runs on it.
   "loadbalancer/plan": ["ports/exposed-ports", "storage/objects", "web/access"],
   "dns/plan": ["web/plan"],
+  // An alert names the hosts that are to be backed up.
+  "monitoring/alerts": ["backups/plan"],
   // It is a process of its own, which reads the inventory as strictly as the Pulumi program does.
   "scripts/worker": ["layers"],
   // These steps start a backup first, or wait for one that is running.

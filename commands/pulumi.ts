@@ -1,7 +1,9 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { inheritedVariable } from "../components/lifecycle/lease";
 import { heldLeases } from "../components/lifecycle/operation";
-import { planLocalVolumes } from "../components/volumes/plan";
+import { chartClaims } from "../components/volumes/charts";
+import { localVolumes } from "../components/volumes/local";
+import { planLocalVolumes, planVolumes } from "../components/volumes/plan";
 import { passphraseVariable, runPulumi } from "../inventory/pulumi-cli";
 import type { Site } from "../inventory/site";
 import { UsageError } from "./command-line";
@@ -10,9 +12,14 @@ import { type CommandContext, onTerminal } from "./run";
 /** The resource that records where the volumes of releases are. */
 export const guardTarget = "**:ReleaseData::releases";
 
-/** The folders of local volumes. Pulumi would delete an undeclared one only together with all releases, which depend on it. */
-export const volumeTargets = (site: Site) =>
-  planLocalVolumes(site) ? ["**:LocalVolumes::volumes"] : [];
+/** What provides the volumes. Pulumi would delete an undeclared one only together with all releases, which depend on it. */
+export const volumeTargets = (site: Site) => [
+  ...(planLocalVolumes(site) ? ["**:LocalVolumes::volumes"] : []),
+  ...(localVolumes(site).some(({ disk }) => disk) ? ["**:DiskLinks::releases"] : []),
+  ...(chartClaims(site).some(({ location }) => location)
+    ? ["**:ChartVolumes::releases", ...(planVolumes(site) ? ["**:ConfigMap::volumes"] : [])]
+    : []),
+];
 
 /** A release, its network policies, and the Services of its ports, which have a hash of the release. */
 export const releaseTargets = (name: string) =>

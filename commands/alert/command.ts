@@ -107,6 +107,20 @@ async function sendTest({ site, session, say }: SiteContext): Promise<boolean> {
   return failed.length === 0 && "running" in facts;
 }
 
+/** Has the hash of the last configuration whose receivers have all accepted the test of an `up`. */
+const testedNote = "/var/lib/croft/alerts-tested";
+
+/** Sends the test, unless these receivers have passed it before. */
+export async function testNewReceivers(context: SiteContext): Promise<void> {
+  const { site, session } = context;
+  const [host] = withRole(site, "monitoring");
+  if (host?.state !== "present" || receiverNames(site.monitoring ?? {}).length === 0) return;
+  const vars = { note: testedNote, want: sha256(renderAlertmanager(site.monitoring!)) };
+  const { code } = await session.probe(accessOf(host), { text: 'grep -qsx "$want" "$note"', vars });
+  if (code !== 0 && (await sendTest(context)))
+    await session.run(accessOf(host), { text: 'echo "$want" | put 0644 "$note"', vars });
+}
+
 export const alertCommand: Command<{ readonly stack: string }> = {
   usage,
   unattended: true,

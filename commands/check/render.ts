@@ -4,6 +4,7 @@ import { proxyHosts } from "../../components/loadbalancer/plan";
 import { exposedPorts } from "../../components/ports/exposed-ports";
 import { planStorage } from "../../components/storage/plan";
 import { counted, listNames } from "../../components/units";
+import { locationOf } from "../../components/volumes/live/local-disk";
 import { localVolumes } from "../../components/volumes/local";
 import { planVolumes, usesProvisioner, volumesDirectory } from "../../components/volumes/plan";
 import { webAppHosts } from "../../components/web/plan";
@@ -71,7 +72,7 @@ function describeLayers(site: Site): Record<string, string | undefined> {
       usesProvisioner(site) && planVolumes(site) ? `in ${volumesDirectory(site)}` : undefined,
     "local volumes":
       localVolumes(site)
-        .map(({ claim, host }) => `${claim} on ${host}`)
+        .map((one) => `${one.claim} on ${locationOf(one)}`)
         .join(", ") || undefined,
     ingress: web && `Traefik for ${webAppHosts(site).join(", ") || web.domain}`,
     monitoring:

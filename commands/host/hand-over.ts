@@ -1,15 +1,18 @@
 /** Takes the releases and the data from the former machines, before the inventory names the new ones. */
+import { posix } from "node:path";
 import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import { mirror, routeBetween } from "../../components/lifecycle/data/rsync";
 import { withLease } from "../../components/lifecycle/data/with-lease";
 import { runWatched } from "../../components/lifecycle/watchdog";
+import { secretsPlaceOf } from "../../components/releases/charts/plan";
+import { keep, readKept } from "../../components/releases/live/chart/secrets";
 import { type Host, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { Pool } from "../../provider/ssh/pool";
 import { machineScript } from "../init/script";
 import type { SiteContext } from "../site";
 import type { Journal } from "./journal";
-import { withOffline } from "./plan";
+import { type HostFolder, withOffline } from "./plan";
 import { hostScript } from "./script";
 
 /** @param hosts as they will be @param context with the site as it was */
@@ -78,6 +81,26 @@ export async function handOver(
       await run(from, "disabling the services", hostScript("retire_machine"));
     }
     await copy(true);
+    for (const { from, to } of pairs) await copySecrets(from, to, copies, context);
     for (const { to } of pairs) await run(to, "flushing the copy", "sync");
   });
+}
+
+/** What a chart has generated is beside the `data` of a local volume. */
+async function copySecrets(
+  from: Host,
+  to: Host,
+  copies: readonly HostFolder[],
+  { site, session }: SiteContext,
+): Promise<void> {
+  for (const release of site.releases) {
+    const file = release.chart && secretsPlaceOf(site, release)?.file;
+    if (
+      !file ||
+      !copies.some(({ host, folder }) => host === to.name && folder === posix.join(file, "../data"))
+    )
+      continue;
+    const { kept } = await readKept(session, { file, hosts: [accessOf(from)] });
+    await keep(session, { file, hosts: [accessOf(to)] }, kept);
+  }
 }

@@ -1,9 +1,14 @@
 /** What the replacement of hosts concerns; pure. */
 import { posix } from "node:path";
 import { planCopy } from "../../components/backups/plan-copy";
-import { placeOfClaim, volumesOf } from "../../components/lifecycle/data/release-volumes";
+import {
+  placeOfClaim,
+  placeOfLocal,
+  volumesOf,
+} from "../../components/lifecycle/data/release-volumes";
 import type { Release } from "../../components/releases/schema";
 import { listNames } from "../../components/units";
+import { localVolumes, localVolumesOf } from "../../components/volumes/local";
 import { planVolumes } from "../../components/volumes/plan";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { resourcesIn } from "../stack-state";
@@ -23,7 +28,7 @@ export interface HostVolume extends HostFolder {
   readonly name: string;
 }
 
-/** Stands for the claims of a chart, whose names only the cluster and the backups know. */
+/** Stands for the shared claims of a chart, whose names only the cluster and the backups know. */
 export const allClaims = "its claims";
 
 /** A `path` that belongs to the machine, and not to the application. */
@@ -40,13 +45,20 @@ export function hostVolumesOf(site: Site, release: Release): HostVolume[] {
     return isOfSystem(volume.path, volume.readOnly) ? [] : { ...place, name: volume.path };
   });
   const claims = release.rendering?.facts?.claims;
+  const local = (release.chart ? localVolumesOf(site, release) : []).map((one) => {
+    const name = posix.basename(one.claim);
+    return { ...placeOfLocal(site, one, release.namespace, name), name };
+  });
+  const isLocal = (name: string) =>
+    localVolumes(site).some(({ claim }) => claim === `${release.namespace}/${name}`);
   const hasClaims =
     release.chart &&
     planVolumes(site) &&
-    (!claims || claims.created.length + claims.mounted.length > 0);
+    (!claims || ![...claims.created, ...claims.mounted].every(isLocal));
   const shared = hasClaims ? [placeOfClaim(site, release.namespace, "any")] : [];
   const all = [
     ...places,
+    ...local,
     ...shared.map((one) => ({
       ...one,
       folder: posix.join(one.folder, "../.."),

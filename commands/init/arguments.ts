@@ -20,6 +20,8 @@ export interface InitArgs {
   readonly typescript: boolean;
   /** A destination, or "none". @default absent: the user is asked */
   readonly backups?: string;
+  /** A receiver, or "none". @default absent: the user is asked */
+  readonly alerts?: string;
   readonly yes?: boolean;
 }
 
@@ -58,9 +60,10 @@ export function parseInit(line: readonly string[]): InitArgs | SwitchArgs {
   const { values, positionals } = parseLine(line, {
     typescript: { type: "boolean" },
     backups: { type: "string" },
+    alerts: { type: "string" },
     ...yesOption,
   });
-  const { typescript = false, backups, yes } = values;
+  const { typescript = false, backups, alerts, yes } = values;
   const [site, ...machines] = positionals;
   if (site === undefined && typescript) return { typescript };
   if (site === undefined || /[=@]/.test(site))
@@ -70,6 +73,7 @@ export function parseInit(line: readonly string[]): InitArgs | SwitchArgs {
     machines: machines.map(parseMachine),
     typescript,
     ...(backups && { backups }),
+    ...(alerts && { alerts }),
     ...(yes && { yes }),
   };
 }

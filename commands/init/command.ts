@@ -3,6 +3,7 @@ import { architectures, roles } from "../../inventory/schema/host";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 import { type Command, type CommandContext, isYes } from "../run";
+import { receiverForms } from "./alerts";
 import {
   form,
   type InitArgs,
@@ -21,7 +22,7 @@ const attributes = `  ${roles.join(", ")}
   ${architectures.join(", ")}         its architecture, if it is not inspected; amd64 by default
   /dev/disk/by-id/...  a disk for storage; everything on it will be erased`;
 
-const usage = `${command("init", `NAME [${form}]... [--backups DESTINATION] [--yes] [--typescript]`)}
+const usage = `${command("init", `NAME [${form}]... [--backups DESTINATION] [--alerts RECEIVER] [--yes] [--typescript]`)}
 ${command("init", "--typescript")}
 
 Creates a site in this folder, with DNS, HTTPS, volumes and backups, and overwrites nothing. NAME is the name of the site
@@ -33,11 +34,16 @@ HOST is the machine's name in the inventory; by default its alias or its hostnam
 ${attributes}
 
   --backups DESTINATION  HOST:/FOLDER, ssh://USER@SERVER/FOLDER, or none
+  --alerts RECEIVER      where alerts go; none by default with --yes
   --yes                  do not ask for confirmation. Without a terminal, known_hosts must have the host keys
   --typescript           make the Pulumi program an index.ts, to which you can add resources of your own. In an existing
                          project, this replaces the index.js, and edits Pulumi.yaml, package.json and .gitignore
 
-If every machine has a HOST, and there is neither --backups nor --yes, the machines are contacted only if you agree in a
+RECEIVER is one of these:
+
+${receiverForms}
+
+If every machine has a HOST, and there is no --backups, --alerts or --yes, the machines are contacted only if you agree in a
 terminal. Otherwise you get a minimal inventory, without host keys, DNS and backups.
 
 Example: ${command("init", "home me@192.168.1.11 me@192.168.1.12")}`;
@@ -63,7 +69,7 @@ async function init(given: InitArgs | SwitchArgs, context: CommandContext): Prom
     throw new UsageError("a site needs a machine; write one like me@192.168.1.21");
   const args = { ...given, machines };
   const inspects =
-    Boolean(args.yes ?? args.backups) ||
+    Boolean(args.yes ?? args.backups ?? args.alerts) ||
     machines.some(({ name }) => name === "") ||
     (ask !== undefined && isYes(await ask(offer)));
   const site = inspects ? await setUp(args, context) : args;

@@ -1,3 +1,4 @@
+import { stringify } from "yaml";
 import { versions } from "../../artifacts/versions";
 import { isPublic, parseAddress } from "../../inventory/network";
 import { onOneLine } from "../../inventory/one-line";
@@ -24,6 +25,12 @@ export interface NewHost {
 
 /** The fields of `backups` that the user chooses. */
 export type BackupChoice = { readonly to: string; readonly hostKey?: string } | "none";
+
+/** The field of `monitoring.alerts` that the user chooses. */
+export type AlertChoice =
+  | { readonly webhook: string }
+  | { readonly discord: true }
+  | { readonly telegram: { readonly chat: number } };
 
 export const cephMountPoint = "/srv/home";
 
@@ -69,10 +76,12 @@ export function siteFiles(
   machines: readonly NewHost[],
   schema: string,
   complete?: BackupChoice,
+  receiver?: AlertChoice,
 ): Files {
+  const hosts = receiver ? withMonitoring(withRoles(machines)) : withRoles(machines);
   return {
     [`Pulumi.${site}.yaml`]: `config:\n  croft:inventory: stacks/${site}.yaml\n`,
-    [`stacks/${site}.yaml`]: renderInventory(site, withRoles(machines), schema, complete),
+    [`stacks/${site}.yaml`]: renderInventory(site, hosts, schema, complete, receiver),
   };
 }
 
@@ -86,11 +95,21 @@ export function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
   }));
 }
 
+/** On the machine with the data, whose loss its owner notices anyway. From there, it reports the loss of the backups. */
+function withMonitoring(machines: readonly NewHost[]): readonly NewHost[] {
+  if (machines.some(({ roles }) => roles.includes("monitoring"))) return machines;
+  const name = dataHostOf(machines) ?? machines[0]!.name;
+  return machines.map((one) =>
+    one.name === name ? { ...one, roles: [...one.roles, "monitoring"] } : one,
+  );
+}
+
 function renderInventory(
   site: string,
   machines: readonly NewHost[],
   schema: string,
   complete?: BackupChoice,
+  receiver?: AlertChoice,
 ): string {
   const having = (...roles: string[]) =>
     machines.filter((machine) => roles.some((role) => machine.roles.includes(role))).length;
@@ -142,7 +161,7 @@ ${having("worker") > 1 ? "  # The pods of a lost node start on the others after 
       `
 monitoring:
   keep: 90d
-`,
+${receiver ? stringify({ alerts: receiver }, { lineWidth: 0 }).replace(/^(?=.)/gm, "  ") : ""}`,
     ...(complete ? completingSections(machines, complete) : []),
   ]
     .filter((part) => part !== false)
@@ -172,9 +191,12 @@ dns:
       (dataHost === undefined
         ? "\n# Volumes are on the CephFS.\nvolumes: {}\n"
         : `
-# A container's volumes are on the disk of its \`host\`, or else of this one.
+# The volumes of a container or chart are on the disk of its \`host\`, or else of this one.
 volumes:
   defaultHost: ${dataHost}
+  localCharts: true
+  # A release's other containers run there too, so that it needs no second machine.
+  colocate: true
 `),
     backups !== "none" &&
       `

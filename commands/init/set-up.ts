@@ -2,6 +2,7 @@ import { packageRoot } from "../../inventory/project";
 import { Pool } from "../../provider/ssh/pool";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
+import { chooseAlerts, parseReceiver } from "./alerts";
 import type { InitArgs } from "./arguments";
 import { chooseBackups } from "./backups";
 import type { BackupChoice } from "./files";
@@ -18,11 +19,12 @@ import { filesToWrite, type NewSite } from "./write";
  */
 export async function setUp(args: InitArgs, context: CommandContext): Promise<NewSite | undefined> {
   const validate = (site: NewSite) => filesToWrite(site, context.project, packageRoot());
-  // The site's name and this folder, before anybody types a password.
+  // The site's name, this folder and --alerts, before anybody types a password.
   validate({
     ...args,
     machines: [{ name: "node", address: "192.168.1.11", roles: [], disks: [] }],
   });
+  parseReceiver(args.alerts ?? "none");
   const inspected: Inspected[] = [];
   // A pool remembers the keys that there were, and the logins that have failed.
   const [before, after] = [new Pool(context.env), new Pool(context.env)];
@@ -42,9 +44,14 @@ export async function setUp(args: InitArgs, context: CommandContext): Promise<Ne
     const machines = await Promise.all(inspected.map((one) => survey(one, after, context)));
     const siteWith = (complete: BackupChoice) => ({ ...args, machines, complete });
     validate(siteWith("none"));
-    return siteWith(
-      await chooseBackups(args, inspected, (choice) => validate(siteWith(choice)), after, context),
+    const backups = await chooseBackups(
+      args,
+      inspected,
+      (choice) => validate(siteWith(choice)),
+      after,
+      context,
     );
+    return { ...siteWith(backups), receiver: await chooseAlerts(args, context) };
   } catch (error) {
     throw new UsageError(
       `${(error as Error).message.trim()}\nNo inventory was written. Remove the cause, and run this command again.`,

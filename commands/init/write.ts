@@ -3,7 +3,13 @@ import { basename, dirname, join, resolve } from "node:path";
 import { dependenciesOf } from "../../inventory/project";
 import { command } from "../../inventory/suggest";
 import { subjectsOf } from "../trust/subjects";
-import { type BackupChoice, type NewHost, projectFiles, siteFiles } from "./files";
+import {
+  type AlertChoice,
+  type BackupChoice,
+  type NewHost,
+  projectFiles,
+  siteFiles,
+} from "./files";
 import { refuseOwnProgram, switchToTypeScript } from "./typescript";
 
 export interface NewSite {
@@ -14,6 +20,8 @@ export interface NewSite {
   readonly typescript: boolean;
   /** The backups of a complete site. @default absent: a minimal one, without DNS, volumes, start page and backend */
   readonly complete?: BackupChoice;
+  /** @default absent: it has no monitoring, unless a machine has that role */
+  readonly receiver?: AlertChoice | undefined;
 }
 
 /**
@@ -36,7 +44,7 @@ export function filesToWrite(args: NewSite, project: string, croft: string): [st
     ...(existsSync(join(project, "Pulumi.yaml"))
       ? {}
       : projectFiles(sourceOf(croft), complete !== undefined)),
-    ...siteFiles(site, machines, schema, complete),
+    ...siteFiles(site, machines, schema, complete, args.receiver),
   };
   subjectsOf({ file: inventory, text: files[inventory] ?? "" });
   if (typescript) refuseOwnProgram(project, croft);

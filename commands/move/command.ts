@@ -8,7 +8,7 @@ import { move, type MoveArgs } from "./move";
 const usage = `${command("move", "[--stack STACK] [--yes]")}
 
 Moves the data of volumes to where the inventory now declares them. First add or remove \`local: true\` in a volume, or change
-the \`host\` of a container with a local volume. The command copies the data while the release runs, stops it, copies the rest,
+the \`host\` or \`disk\` of a local volume or a chart. The command copies the data while the release runs, stops it, copies the rest,
 and starts it with a \`pulumi up\` of that release alone. The old copy is kept. If it is interrupted, run it again.
 
   --yes  do not ask for confirmation; for scripts`;

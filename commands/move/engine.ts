@@ -1,10 +1,13 @@
 import { loadArtifacts } from "../../artifacts/load";
 import { withBuiltTags } from "../../components/builds/tags";
 import { surroundingsOf } from "../../components/releases/artifacts";
+import { chartMetadata } from "../../components/releases/charts/metadata";
+import { planChart } from "../../components/releases/charts/plan";
 import { imageFaults } from "../../components/releases/containers/images";
 import { moveAdvice } from "../../components/releases/data/relocations";
 import { renderContainers } from "../../components/releases/render";
 import type { Release } from "../../components/releases/schema";
+import { imagesOf, versionsOf } from "../../components/releases/upgrade/versions";
 import { UsageError } from "../command-line";
 import {
   guardTarget,
@@ -50,11 +53,13 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
       const own = site.releases.find(({ name }) => name === release.name)!;
       const [fault] = imageFaults({ ...site, releases: [own] }, sources);
       if (fault !== undefined) throw new UsageError(`${fault.path}: ${fault.reason}`);
-      return checkVersions(
-        release,
-        renderContainers(own.programs!, surroundingsOf(site, sources)),
-        context,
-      );
+      if (own.chart !== undefined) {
+        const versions = versionsOf(chartMetadata(own.chart), own.values);
+        const chart = { ...planChart(site, sources, own)!, logins: {}, secrets: [] };
+        return checkVersions(release, { values: own.values, versions, chart }, context);
+      }
+      const values = renderContainers(own.programs!, surroundingsOf(site, sources));
+      return checkVersions(release, { values, versions: imagesOf(values) }, context);
     },
     requireUnlocked: () => requireUnlocked(pulumi),
     async preview(releases) {

@@ -43,6 +43,8 @@ rename_data() {
 accept_copy() {
   set -eu
   sync -f "$folder/incoming"
+  : >"$folder/moving"
+  remove_disk_link "$folder/data"
   remove_barrier
   rmdir "$folder/data" 2>/dev/null || rename_data
   mv -T "$folder/incoming" "$folder/data"
@@ -54,9 +56,11 @@ accept_copy() {
 set_aside() {
   set -eu
   rename_data
-  rm -f "$folder/restored"
+  rm -f "$folder/restored" "$folder/moving"
   [ -z "$barrier" ] || : >"$folder/data"
   sync -f "$folder"
 }
+
+end_move() { rm -f "$folder/moving"; }
 
 remove_barrier() { [ ! -f "$folder/data" ] || rm "$folder/data"; }

@@ -58,7 +58,9 @@ export async function move(
     say("All volumes are where the inventory declares them. To move one, first edit it there:");
     say("  to its node's disk   { size: 10Gi, local: true }, and a `host` for its container");
     say("  to another node      another `host`");
+    say("  to another disk      { size: 10Gi, disk: /mnt/big }");
     say("  to shared storage    no `local`");
+    say("A chart has `host` and `disk` beside its `chart`.");
     return true;
   }
   const copies = moves.filter((one): one is Copy => one.from !== undefined);
@@ -94,6 +96,7 @@ export async function move(
   } finally {
     await pool.close();
   }
+  for (const one of moves) await step("end_move", one, one.to, context);
   await removeBarriers(leftShared, context);
   for (const one of stopping) {
     const problem = await one.awaitReady();

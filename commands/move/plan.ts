@@ -59,7 +59,8 @@ export function planMove(
   const former = (current === undefined ? [...folders.keys()] : [current]).find(
     (location) => location !== to && hasData(folders, location, claim),
   );
-  if (!changes && others.length === 0 && former === undefined) return undefined;
+  const isUnfinished = folders.get(to)?.get(claim)?.moving === true;
+  if (!isUnfinished && !changes && others.length === 0 && former === undefined) return undefined;
   const inUse = current !== undefined && copies.includes(current);
   if (!inUse && copies.length > 1)
     throw new UsageError(
@@ -68,5 +69,5 @@ export function planMove(
   const source = inUse ? current : (copies[0] ?? former);
   const from = source === to ? undefined : source;
   const aside = [...new Set([...(former === undefined ? [] : [former]), ...others])];
-  return { ...volume, from, aside, restarts: changes || from !== undefined };
+  return { ...volume, from, aside, restarts: isUnfinished || changes || from !== undefined };
 }

@@ -1,32 +1,31 @@
 import type { DataContext } from "../../components/lifecycle/context";
+import type { Declared } from "../../components/releases/live/upgrade/announce";
 import { Cluster } from "../../components/releases/live/upgrade/cluster";
 import { pullImages } from "../../components/releases/live/upgrade/images";
 import { newestRevision } from "../../components/releases/live/upgrade/logs";
 import { progressOf, versionsOfData } from "../../components/releases/live/upgrade/record";
-import type { Values } from "../../components/releases/render/values";
 import type { Release } from "../../components/releases/schema";
 import { imageNodes } from "../../components/releases/upgrade/plan";
-import { differingKeys, imagesOf } from "../../components/releases/upgrade/versions";
+import { differingKeys } from "../../components/releases/upgrade/versions";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 
 /**
  * Checks that the `pulumi up` of a move is no upgrade, whose backup would look for the data in their old place.
- * @param values of charts/programs, as the inventory declares them
  * @returns what pulls the release's images on the nodes where it will run
  * @throws UsageError
  */
 export async function checkVersions(
   { name, namespace }: Release,
-  values: Values,
+  declared: Pick<Declared, "values" | "versions" | "chart">,
   { site, session, say }: DataContext,
 ): Promise<() => Promise<void>> {
   const named = { release: name, namespace };
   const cluster = await Cluster.through(session, withRole(site, "control-plane").map(accessOf));
   const newest = await newestRevision(cluster, named);
   if (newest === undefined) return () => Promise.resolve();
-  const versions = imagesOf(values);
+  const { values, versions } = declared;
   const changed = differingKeys(
     versionsOfData(newest, await progressOf(cluster.get, named)),
     versions,
@@ -37,8 +36,8 @@ export async function checkVersions(
         "installed. Undo that edit, run this again, and upgrade afterwards.",
     );
   const upcoming = {
+    ...declared,
     values: { ...values, logins: newest.config?.["logins"] },
-    versions,
     known: versions,
   };
   return () => pullImages(session, upcoming, imageNodes(site), say);

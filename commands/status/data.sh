@@ -15,7 +15,10 @@ report_claims() {
     [ -d "$data" ] || continue
     if [ -e "$claim/released" ]; then echo "${claim#"$directory"/} released"; else echo "${claim#"$directory"/} used"; fi
   done)
-  leftovers=$(leftovers_in "$directory"/*/* "$directory"/*/*/data/.croft-restore)
+  leftovers=$(
+    leftovers_in "$directory"/*/* "$directory"/*/*/data/.croft-restore
+    [ ! -f "$directory/${DISKS_FILE##*/}" ] || while read -r disk; do leftovers_in "$disk/$DISK_DIRECTORY"/*/*; done <"$DISKS_FILE"
+  )
   fact claims "$claims"
   fact leftovers "$leftovers"
   printf '%s\n' "$directory"/*/*/data "$leftovers" | folder_sizes | factf sizes
@@ -30,6 +33,8 @@ report_leftovers() {
 report_claim_sizes() { claim_sizes | factf declared; }
 
 report_paths() { printf '%s\n' "$folders" | folder_sizes | factf sizes; }
+
+report_unwritable() { printf '%s' "$folders" | timeout 8 xargs -d '\n' python3 -ISc "$UNWRITABLE" | factf unwritable; }
 
 report_misplaced() { find_misplaced 2>/dev/null | factf misplaced; }
 

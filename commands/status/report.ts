@@ -24,7 +24,7 @@ import {
   upkeep,
 } from "./hosts";
 import { addresses } from "./topics/addresses";
-import { alerts } from "./topics/alerts";
+import { alerts, receiverNotes } from "./topics/alerts";
 import { backups } from "./topics/backups";
 import { certificates } from "./topics/certificates";
 import { jobs } from "./topics/jobs";
@@ -114,7 +114,11 @@ export function reportOf(survey: Survey): Report {
       ...verdictOf("hazards", hazardsOf, survey).problems,
       ...upkeep(hosts, stack),
     ],
-    notes: [...operationNotes(survey), ...layers.flatMap(({ notes }) => notes)],
+    notes: [
+      ...operationNotes(survey),
+      ...layers.flatMap(({ notes }) => notes),
+      ...receiverNotes(site),
+    ],
     hosts,
     layers: Object.fromEntries(
       layers.map(({ name, state, summary }) => [name, { state, summary }]),

@@ -10,7 +10,7 @@ import { declaredLocations } from "../../components/lifecycle/data/locations";
 import { placeOfClaim, volumesOf } from "../../components/lifecycle/data/release-volumes";
 import type { Release } from "../../components/releases/schema";
 import { size } from "../../components/units";
-import { localFolder } from "../../components/volumes/live/local-disk";
+import { localFolder, parseLocation } from "../../components/volumes/live/local-disk";
 import { localVolumes } from "../../components/volumes/local";
 import { claimFolder } from "../../components/volumes/plan";
 import { rows, words } from "../../provider/text";
@@ -82,14 +82,17 @@ function listLocal(survey: Survey): Volume[] {
     rows(facts["claims"]).map((row): Volume => {
       const [name = ""] = words(row);
       const its = declared.find(({ claim }) => claim === name);
-      const release = its?.location === host ? its.release : undefined;
+      const place = its && parseLocation(its.location);
+      const release = place?.host === host ? its!.release : undefined;
       const noted = parseSizeNote(release && notes[`sizes:${releaseSeries}${release.name}`]);
       const isBackedUp = site.backups?.releases?.some((one) => one.name === release?.name);
       const mode = release && declaredMode(site, release.name, name.split("/")[1]!);
       return {
         ...{ name, isClaim: true, host, release, mode, used: release !== undefined },
         elsewhere: its !== undefined && release === undefined,
-        covered: (isBackedUp === true && mode !== "none") || isInFolders(site, localFolder(name)),
+        covered:
+          (isBackedUp === true && mode !== "none") ||
+          isInFolders(site, localFolder(name, place?.disk)),
         bytes:
           parseSizes(facts["sizes"]).get(localFolder(name)) ??
           noted.find(({ part }) => part === name)?.bytes,
@@ -149,7 +152,7 @@ function listClaims(survey: Survey): Volume[] {
       mode,
       isClaim: true,
       release: used ? release : undefined,
-      used: used && !(isLocal && isMissing),
+      used: used && !(isLocal && (isMissing || state !== "used")),
       elsewhere: isLocal,
       claimState: isMissing
         ? "is missing"

@@ -1,4 +1,5 @@
 import { command } from "../../inventory/suggest";
+import { testNewReceivers } from "../alert/command";
 import { readStack } from "../backup/stack";
 import { backUpState } from "../backup/state";
 import { attachedPulumi } from "../pulumi";
@@ -88,6 +89,9 @@ const finish = onSite(async ({ stack }: Pick<Run, "stack">, context) => {
         );
         return false;
       }));
+  await testNewReceivers(context).catch(({ message }: Error) =>
+    say(`No test alert was sent: ${message}`),
+  );
   await lastMile(site, await exportState(stack, context), context);
   return isBackedUp;
 });

@@ -50,8 +50,10 @@ ${preparation}`,
 export const upCommand: Command<UpArgs> = {
   usage: `${command("up", "[--stack STACK] [--yes] [-- PULUMI_OPTION...]")}
 
-Runs \`pulumi up\`, and backs up the state. Then it tests the site's DNS name and certificate from this workstation, and
-prints the steps that are missing. If the Kubernetes API was unavailable at the start, a second preview and run apply the
+Runs \`pulumi up\`, and backs up the state. Then it sends a test message to new receivers of alerts, tests the site's DNS
+name and certificate from this workstation, and prints the steps that are missing.
+
+If the Kubernetes API was unavailable at the start, a second preview and run apply the
 objects that the first has skipped. The exit code is 0 only if everything is applied.
 
 ${preparation}

@@ -1,4 +1,6 @@
 import { randomBytes } from "node:crypto";
+import { receiverSettings } from "../../components/monitoring/alerts-schema";
+import { secretKindOf, secretReceivers } from "../../components/monitoring/receivers";
 import { secretSettings, seedSetting } from "../../components/releases/secrets/secrets";
 import { upsPasswordSetting } from "../../components/ups/schema";
 import { pulumiOutput } from "../../inventory/pulumi-cli";
@@ -22,7 +24,7 @@ export function generableSecrets({ backups, releases, monitoring, ups }: Site): 
 }
 
 /**
- * Generates those that the stack lacks.
+ * Generates those that the stack lacks, and asks for those of the alerts' receivers.
  * @param isWatched whether the output goes to a person, and not to a log
  * @returns what the user has to write down
  * @throws UsageError if existing backups have another passphrase
@@ -43,6 +45,14 @@ export async function ensureSecrets(
         `\`pulumi config set --secret ${backupSetting}\` with the one that you wrote down`,
     );
   const secrets = new Map(missing.map((name) => [name, randomBytes(16).toString("hex")]));
+  for (const receiver of isWatched ? secretReceivers(site.monitoring ?? {}) : []) {
+    const name = receiverSettings[receiver];
+    const answer =
+      `croft:${name}` in config
+        ? ""
+        : await context.askSecretly?.(`The ${secretKindOf(receiver)} for alerts by ${receiver}: `);
+    if (answer) secrets.set(name, answer);
+  }
   await storeSecrets(stack, [...secrets], context);
   const valueOf = (name: string) =>
     (isWatched && secrets.get(name)) || `\`pulumi config get ${name} --stack ${stack}\` prints it`;

@@ -32,18 +32,26 @@ heal() { sh "$HEAL_PROGRAM" "$(cat "$HOME/repository")"; }
 check_archives() {
   [ -n "$(find "$HOME/archives-checked" -mtime -30 2>/dev/null)" ] || { sh "$CHECK_PROGRAM" --archives-only && touch "$HOME/archives-checked"; }
 }
+# `export_metrics NAME`, from stdin, for the node exporter on a host that has one.
+export_metrics() {
+  metric=/var/lib/prometheus/node-exporter/$1.prom
+  if [ -d "${metric%/*}" ]; then cat >"$metric.new" && mv "$metric.new" "$metric"; fi
+}
 saved=yes
 if [ "${cluster-}" = yes ]; then snapshot || saved=no; fi
 # The backup of a release may have the repository for days.
 [ ! -e "$HOME/releases.lock" ] || flock "$HOME/releases.lock" true
-{ files || { heal && files; }; } && sizes && check_archives
+log=$({ { files || { heal && files; }; } && sizes && check_archives; } 2>&1)
 code=$?
+[ -z "$log" ] || printf '%s\n' "$log" >&2
+failed=1 damaged=0
+[ "$code:$saved" != 0:yes ] || failed=0
+if [ "$code" != 0 ] && printf '%s\n' "$log" | grep -qE "$DAMAGE_PATTERN"; then damaged=1; fi
+printf 'croft_backup_failed %s\ncroft_backup_repository_damaged %s\n' $failed $damaged | export_metrics croft-backup-result
 [ "$code" = 0 ] || rm -f "$HOME/archives-checked"
 # One host backs up the releases too. In this run, they do not compete for the repository, and a failure is reported like any other.
 [ ! -f "$RELEASES_PROGRAM" ] || sh "$RELEASES_PROGRAM" || exit
 [ "$code" = 0 ] || exit "$code"
 [ "$saved" = yes ] || { echo "error: there is no snapshot of the cluster in this backup" >&2; exit 1; }
 touch "$HOME/done"
-# For the node exporter, on a host that has one.
-metric=/var/lib/prometheus/node-exporter/croft-backup.prom
-if [ -d "${metric%/*}" ]; then echo "croft_backup_seconds $(date +%s)" >"$metric.new" && mv "$metric.new" "$metric"; fi
+echo "croft_backup_seconds $(date +%s)" | export_metrics croft-backup

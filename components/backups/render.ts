@@ -74,6 +74,7 @@ export function renderSsh({ server }: HostBackupPlan): string {
     "  IdentitiesOnly yes",
     "  BatchMode yes",
     // Borg itself waits for ever for a backup server that has died.
+    "  ConnectTimeout 30",
     "  ServerAliveInterval 30",
     "  ServerAliveCountMax 4",
     "",
@@ -94,6 +95,7 @@ export function renderKeyOptions({ meshAddress }: Host, ...folders: readonly str
 /** The script that the unit runs. */
 export const backupScript = shellFile(__dirname, "backup.sh", {
   CHECK_PROGRAM: checkScriptPath,
+  DAMAGE_PATTERN: backupConstants.DAMAGE_PATTERN,
   HEAL_PROGRAM: healScriptPath,
   RELEASES_PROGRAM: releasesScriptPath,
   SIZES_PROGRAM: sizesScriptPath,

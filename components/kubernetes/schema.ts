@@ -49,7 +49,14 @@ export const exampleVersion = "v1.36.8";
 function unknownImages(version: string): string | undefined {
   if (clusterImagesOf(version) !== undefined) return undefined;
   const known = Object.keys(kubeadmImages).join(", ");
-  return `${version} needs images that Croft does not know; write a version of ${known}, like ${exampleVersion}`;
+  const isNewer = Object.keys(kubeadmImages).every(
+    (minor) =>
+      version.replace("v", "").localeCompare(minor.replace("v", ""), "en", { numeric: true }) > 0,
+  );
+  const why = isNewer
+    ? "is too new for this Croft; upgrade Croft as docs/upgrading.md says, or"
+    : "needs images that Croft does not know;";
+  return `${version} ${why} write a version of ${known}, like ${exampleVersion}`;
 }
 
 const virtualIp = text((value) => {

@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Site } from "../../inventory/site";
-import { Service } from "../../provider/kinds/service/resource";
-import { sha256 } from "../../provider/text";
+import { Service, startedWith } from "../../provider/kinds/service/resource";
 import type { ManagedHost } from "../host/managed-host";
 import { virtualIpHosts } from "./virtual-ip-hosts";
 import { renderKeepalived } from "./render-keepalived";
@@ -27,7 +26,6 @@ export class VirtualIp extends pulumi.ComponentResource {
   constructor(name: string, args: VirtualIpArgs, opts?: pulumi.ComponentResourceOptions) {
     super(VirtualIp.type, name, {}, opts);
     const { files, unitText } = renderKeepalived(args.site.kubernetes!.address!);
-    const paths = Object.keys(files);
     for (const host of virtualIpHosts(args.site.hosts)) {
       const { access, ready } = args.hosts[host.name]!;
       new Service(
@@ -36,8 +34,7 @@ export class VirtualIp extends pulumi.ComponentResource {
           access,
           unit: "croft-address.service",
           unitText,
-          restartOn: Object.fromEntries(paths.map((path) => [path, sha256(files[path]!)])),
-          files: Object.fromEntries(paths.map((path) => [path, path])),
+          ...startedWith(files),
         },
         { parent: this, dependsOn: [...ready] },
       );

@@ -1,9 +1,11 @@
 import { stringify } from "yaml";
 import type { Site } from "../../inventory/site";
+import { planBackups } from "../backups/plan";
 import { scheduledJobs } from "../releases/containers/jobs";
 import { graceSeconds } from "../releases/containers/schedule";
 import { claimsVolumes, hasVolumes } from "../volumes/plan";
 import { type Alert, heartbeatAlert } from "./alerts-schema";
+import { backupAlerts } from "./backup-alerts";
 import { scrapedContainers } from "./targets";
 import { upsAlerts } from "./ups";
 
@@ -213,6 +215,10 @@ export function renderAlerts(site: Site): string {
     ...(site.monitoring?.heartbeat && heartbeatAlerts),
     ...(scrapedContainers(site).length > 0 && metricsAlerts),
     ...(site.ups && upsAlerts),
+    ...backupAlerts(
+      site,
+      planBackups(site).map(({ host }) => host.name),
+    ),
     ...(site.backups?.copyTo && copyAlerts),
     ...(hasData && lifecycleAlerts),
     ...(hasVolumes(site) && volumeAlerts),

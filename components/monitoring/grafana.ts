@@ -4,8 +4,8 @@ import type { Host } from "../../inventory/site";
 import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
 import { Packages } from "../../provider/kinds/packages/resource";
-import { Service } from "../../provider/kinds/service/resource";
-import { sha256, bracketed } from "../../provider/text";
+import { Service, startedWith } from "../../provider/kinds/service/resource";
+import { bracketed } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { Dashboard } from "./dashboards";
 import { PackageSource } from "./kinds/package-source/resource";
@@ -67,15 +67,17 @@ export class Grafana extends pulumi.ComponentResource {
       { access, path: grafanaPassword, content: password, sensitive: true, ...own },
       onPackage,
     );
+    const started = startedWith(texts);
     new Service(
       name,
       {
         access,
         unit: "grafana-server.service",
         dropIns: { "10-croft.conf": renderGrafanaUnit() },
+        files: started.files,
         restartOn: pulumi
           .unsecret(password)
-          .apply((text) => ({ pages: sha256(JSON.stringify(texts)), password: shortHash(text) })),
+          .apply((text) => ({ ...started.restartOn, password: shortHash(text) })),
       },
       { parent: this, dependsOn: [dashboards, secret] },
     );

@@ -2,8 +2,7 @@ import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { File } from "../../provider/kinds/file/resource";
-import { Service } from "../../provider/kinds/service/resource";
-import { sha256 } from "../../provider/text";
+import { Service, startedWith } from "../../provider/kinds/service/resource";
 import type { ManagedHost } from "../host/managed-host";
 import type { KubernetesCluster } from "../kubernetes/kubernetes-cluster";
 import type { Mesh } from "../mesh/mesh";
@@ -90,7 +89,6 @@ export class Monitoring extends pulumi.ComponentResource {
       };
       for (const { name: daemon, unitText = "", dropIns, ...rest } of daemonsOf(site, host)) {
         const files = { ...rest.files, ...(daemon === "prometheus" && own) };
-        const paths = Object.keys(files);
         new Service(
           `${name}-${host.name}.${daemon}`,
           {
@@ -99,8 +97,7 @@ export class Monitoring extends pulumi.ComponentResource {
             ...(unitText === ""
               ? { dropIns: { "10-croft.conf": restartDelay, ...dropIns } }
               : { unitText }),
-            restartOn: Object.fromEntries(paths.map((path) => [path, sha256(files[path]!)])),
-            files: Object.fromEntries(paths.map((path) => [path, path])),
+            ...startedWith(files),
           },
           on(host, needs[daemon]),
         );

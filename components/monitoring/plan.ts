@@ -14,7 +14,7 @@ import type { ComponentFault } from "../refuse";
 import { planStorage } from "../storage/plan";
 import { probePathOf, webAppRoutes } from "../web/plan";
 import { receiverSettings } from "./alerts-schema";
-import { type ReceiverName, secretReceivers } from "./receivers";
+import { secretKindOf, secretReceivers } from "./receivers";
 
 /** A scrape job: targets of one kind, which Prometheus scrapes in the same way. */
 export interface Job {
@@ -135,11 +135,10 @@ export function receiverFaults(
   { monitoring }: Site,
   isSet: (setting: string) => boolean,
 ): ComponentFault[] {
-  const kinds: Partial<Record<ReceiverName, string>> = { mail: "password", telegram: "bot token" };
   return secretReceivers(monitoring ?? {})
     .filter((name) => !isSet(receiverSettings[name]))
     .map((name) => ({
       path: `monitoring.alerts.${name}`,
-      reason: `has no ${kinds[name] ?? "URL"} in the stack's configuration; run "pulumi config set --secret ${receiverSettings[name]}"`,
+      reason: `has no ${secretKindOf(name)} in the stack's configuration; run "pulumi config set --secret ${receiverSettings[name]}"`,
     }));
 }

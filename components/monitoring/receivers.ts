@@ -28,6 +28,9 @@ export function secretReceivers(receivers: Receivers): ReceiverName[] {
   return [...mail, ...proxiedReceivers(receivers)];
 }
 
+export const secretKindOf = (name: ReceiverName) =>
+  name === "mail" ? "password" : name === "telegram" ? "bot token" : "URL";
+
 /** Where the monitoring host has a receiver's secret: the mail password, or the URL of any other. */
 export const secretsFolder = "/etc/prometheus/croft/receivers";
 

@@ -2,6 +2,8 @@ import type { Release as HelmRelease } from "@pulumi/kubernetes/helm/v3/release"
 import * as pulumi from "@pulumi/pulumi";
 import { registryOf } from "../../inventory/image-reference";
 import { projectFolder } from "../../inventory/project";
+import { locationOf } from "../volumes/live/local-disk";
+import { localVolumesOf } from "../volumes/local";
 import { chartImages } from "./charts/images";
 import { type ChartPlan, planChart, planEdits } from "./charts/plan";
 import { hasEdits } from "./charts/post-render";
@@ -72,9 +74,18 @@ export class ChartParts {
     const { name: release, namespace } = this.release;
     const kubeconfig = pulumi.secret(this.args.kubeconfig);
     const revision = helm.status.apply((status) => status.revision);
+    const [local] = localVolumesOf(this.args.site, this.release);
     new ChartSecrets(
       this.name,
-      { release, namespace, kubeconfig, place, generated, revision },
+      {
+        release,
+        namespace,
+        kubeconfig,
+        place,
+        generated,
+        revision,
+        ...(local && { location: locationOf(local) }),
+      },
       { parent: this.parent },
     );
   }

@@ -13,6 +13,7 @@ import { chartMetadata } from "./charts/metadata";
 import { renderingWarnings } from "./charts/validate";
 import { imageWarnings } from "./containers/images";
 import { trustsSiteCa } from "./containers/site-ca";
+import { volumeBindings } from "./data/bindings";
 import { dataGuard } from "./data/guard";
 import { Installations } from "./install/installation";
 import { helmSecondsOf } from "./install/slow-images";
@@ -58,7 +59,7 @@ export interface ReleasesArgs {
 /**
  * The site's Helm releases.
  *
- * Creates: the ReleaseData; for each release the ReleaseObjects, which restore what its last
+ * Creates: the ReleaseData, the DiskLinks and the ChartVolumes; for each release the ReleaseObjects, which restore what its last
  * revision created and prepare an upgrade, and the Helm release itself. A chart with secrets has another such pair before it,
  * for their Secret. A release with backups or a web app has a ReleaseCheck after it. A chart may have ReleaseCrds and
  * ChartSecrets.
@@ -99,6 +100,11 @@ export class Releases extends pulumi.ComponentResource {
     const done = new Map<string, pulumi.Resource[]>();
     const secretValues = secretValuesOf(site, args.stackSecret);
     const guard = dataGuard(name, site, secretValues, this);
+    const guarded = [...args.standsOn, ...(guard ? [guard] : [])];
+    const bindings = volumeBindings(name, site, args.kubeconfig, {
+      parent: this,
+      dependsOn: guarded,
+    });
     const installations = new Installations(limit ?? 1, args.kubeconfig, [
       ...secretValues.values(),
       ...registryPasswords(site, args.stackSecret),
@@ -119,7 +125,7 @@ export class Releases extends pulumi.ComponentResource {
       const before = plan.after.flatMap((one) => done.get(one)!);
       // Without the releases before, the cluster may lack custom resources that the chart uses. Without nodes and
       // storage, the release would wait for pods that cannot start.
-      const base = before.length === 0 ? [...args.standsOn, ...(guard ? [guard] : [])] : before;
+      const base = before.length === 0 ? [...guarded, ...bindings] : before;
       // A build must end before the release is stopped for its backup, and leave it alone if it fails.
       const built = args.built?.get(plan.name);
       const bundles = (release && trustsSiteCa(release) && args.caBundles) || [];

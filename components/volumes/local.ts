@@ -1,13 +1,15 @@
 import type { Site } from "../../inventory/site";
+import { chartClaims } from "./charts";
+import { sharedStorage } from "./live/folders";
+import { type LocalPlace, parseLocation } from "./live/local-disk";
 
 type Release = Site["releases"][number];
 
 /** A volume on the disk of its pod's node. */
-export interface LocalVolume {
+export interface LocalVolume extends LocalPlace {
   readonly release: Release;
   /** "NAMESPACE/NAME" */
   readonly claim: string;
-  readonly host: string;
 }
 
 /** The local volumes of all releases, each once. */
@@ -20,13 +22,23 @@ export function localVolumes(site: Site): LocalVolume[] {
               release,
               claim: `${release.namespace}/${volume.claim}`,
               host: workerOf(site, release, container)!,
+              ...(volume.disk && { disk: volume.disk }),
             }
           : [],
       ),
     ),
   );
-  return [...new Map(all.map((one) => [one.claim, one])).values()];
+  const ofCharts = chartClaims(site).flatMap(({ release, claim, location = sharedStorage }) =>
+    location === sharedStorage ? [] : { release, claim, ...parseLocation(location) },
+  );
+  return [...new Map([...all, ...ofCharts].map((one) => [one.claim, one])).values()];
 }
+
+/** Those of one release, in the order of their names. */
+export const localVolumesOf = (site: Site, { name }: Pick<Release, "name">): LocalVolume[] =>
+  localVolumes(site)
+    .filter(({ release }) => release.name === name)
+    .sort((a, b) => (a.claim < b.claim ? -1 : 1));
 
 /** The name of the one worker that a container can run on; undefined if there are several. */
 export function workerOf(site: Site, { programs = [] }: Release, { pod }: { pod: string }) {

@@ -3,6 +3,8 @@ import { type Host, isNode, type Site, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { ComponentFault } from "../refuse";
 import { sharedFilesOf } from "../shared-files";
+import { canProvision, localPlaceOf } from "./charts";
+import { locationOf } from "./live/local-disk";
 import { ownFolder, ownSource } from "./live/own-disk";
 import { localVolumes } from "./local";
 import { volumesDefaults } from "./schema";
@@ -18,6 +20,8 @@ export interface VolumesPlan {
   readonly directory: string;
   /** Claims whose data may be erased, "NAMESPACE/NAME". */
   readonly erase: readonly string[];
+  /** The claims of charts that have a local volume. @default absent: none */
+  readonly local?: readonly string[];
 }
 
 /** Whether the site has a `volumes` section, or a release from images has a volume with a size. */
@@ -26,9 +30,12 @@ export function hasVolumes({ volumes, releases }: Site): boolean {
 }
 
 /** Whether any volume may be one that is not local. */
-export function usesProvisioner({ volumes, releases }: Site): boolean {
+export function usesProvisioner(site: Site): boolean {
+  const { volumes, releases } = site;
   const all = releases.flatMap(({ programs = [] }) => programs.flatMap((one) => one.volumes));
-  const mayBeForCharts = volumes?.defaultHost === undefined || releases.some(({ chart }) => chart);
+  const mayBeForCharts =
+    volumes?.defaultHost === undefined ||
+    releases.some((one) => one.chart && !localPlaceOf(site, one));
   return (
     (volumes !== undefined && mayBeForCharts) ||
     all.some((one) => "claim" in one && !("local" in one))
@@ -50,17 +57,19 @@ export function volumeHosts(site: Site): readonly Host[] {
  * @returns undefined for a site without volumes, or with several nodes and no shared filesystem
  */
 export function planVolumes(site: Site): VolumesPlan | undefined {
-  if (!hasVolumes(site)) return undefined;
+  if (!hasVolumes(site) || !canProvision(site)) return undefined;
   const { class: className, erase } = site.volumes ?? volumesDefaults;
+  const local = localVolumes(site).flatMap(({ release, claim }) => (release.chart ? claim : []));
+  const common = {
+    className,
+    directory: volumesDirectory(site),
+    erase,
+    ...(local.length > 0 && { local }),
+  };
   const [shared] = sharedFilesOf(site);
-  const directory = volumesDirectory(site);
-  if (shared === undefined) {
-    const nodes = site.hosts.filter(isNode);
-    if (nodes.length > 1) return undefined;
-    const { name: node } = nodes[0]!;
-    return { className, source: ownSource(node), node, directory, erase };
-  }
-  return { className, source: shared.source, directory, erase };
+  if (shared !== undefined) return { ...common, source: shared.source };
+  const { name: node } = site.hosts.find(isNode)!;
+  return { ...common, source: ownSource(node), node };
 }
 
 /** The inputs of LocalVolumes. @returns undefined if there is no local volume, and none to erase */
@@ -71,10 +80,16 @@ export function planLocalVolumes(site: Site) {
       .flatMap((volume) => ("claim" in volume ? `${namespace}/${volume.claim}` : [])),
   );
   const local = localVolumes(site);
-  const erased = (site.volumes?.erase ?? []).filter((claim) => !declared.includes(claim));
+  const hosts = Object.fromEntries(local.map((one) => [one.claim, locationOf(one)]));
+  const { erase = [], abandon } = site.volumes ?? {};
+  const erased = erase.filter((claim) => !declared.includes(claim) && !(claim in hosts));
   if (local.length + erased.length === 0) return undefined;
-  const hosts = Object.fromEntries(local.map(({ claim, host }) => [claim, host]));
-  return { hosts, erased, workers: withRole(site, "worker").map(accessOf) };
+  return {
+    hosts,
+    erased,
+    ...(abandon && { abandoned: abandon }),
+    workers: withRole(site, "worker").map(accessOf),
+  };
 }
 
 /** None for a site without volumes. */
@@ -87,9 +102,12 @@ export function volumesArtifactFaults(site: Site, sources: ArtifactSources): Com
   );
 }
 
-/** Whether one of its containers has a volume with a size. What a chart claims is unknown. */
-export function claimsVolumes({ programs = [] }: Site["releases"][number]): boolean {
-  return programs.some(({ volumes }) => volumes.some((volume) => "claim" in volume));
+/** Whether one of its containers has a volume with a size, or its chart has a `host` for them. */
+export function claimsVolumes({ programs = [], host }: Site["releases"][number]): boolean {
+  return (
+    host !== undefined ||
+    programs.some(({ volumes }) => volumes.some((volume) => "claim" in volume))
+  );
 }
 
 /** The folder with the files of a claim that is not local. @param claim "NAMESPACE/NAME" */

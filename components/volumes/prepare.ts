@@ -1,6 +1,7 @@
 import { type Host, isNode, type Site } from "../../inventory/site";
 import type { Preparation, PreparationOf } from "../layer";
 import { sharedFilesOf } from "../shared-files";
+import { chartClaims } from "./charts";
 import { claimsVolumes, hasVolumes } from "./plan";
 import { renderSizesFiles } from "./sizes/render";
 
@@ -13,7 +14,8 @@ export const prepareVolumes: PreparationOf = (site, host) => ({
 function copying(site: Site, host: Host): Preparation {
   const [shared] = sharedFilesOf(site);
   const hasFolders = isNode(host) || shared?.origin?.host === host || shared?.hosts.includes(host);
-  return hasFolders && site.releases.some(claimsVolumes) ? { packages: ["python3", "rsync"] } : {};
+  const hasClaims = site.releases.some(claimsVolumes) || chartClaims(site).length > 0;
+  return hasFolders && hasClaims ? { packages: ["python3", "rsync"] } : {};
 }
 
 /**

@@ -24,7 +24,7 @@ export function renderNotice(node: string, directory: string): string {
  * @param image full reference of an image with a shell that every node has
  * @see github.com/rancher/local-path-provisioner, README.md, "Configuration"
  */
-export function renderConfiguration({ directory, erase }: VolumesPlan, image: string) {
+export function renderConfiguration({ directory, erase, local }: VolumesPlan, image: string) {
   // The provisioner reads the scripts' output from the container of this name.
   const containers = [{ name: "helper-pod", image, resources }];
   const helper = {
@@ -36,7 +36,9 @@ export function renderConfiguration({ directory, erase }: VolumesPlan, image: st
   return {
     "config.json": JSON.stringify({ nodePathMap: [], sharedFileSystemPath: directory }),
     "helperPod.yaml": JSON.stringify(helper),
-    setup: shellFile(__dirname, "setup.sh"),
+    setup:
+      (local ? shellFile(__dirname, "refuse-local.sh", { LOCAL_CLAIMS: local }) : "") +
+      shellFile(__dirname, "setup.sh"),
     // In the script itself, since the provisioner would pass on a variable of the helper pod's only half a minute later.
     teardown: `erase='${erase.join(" ")}'\n${shellFile(__dirname, "teardown.sh")}`,
   };

@@ -10,6 +10,10 @@ export interface Volumes {
   readonly erase: readonly string[];
   /** The containers have it as `local` and `host` already. @default absent: volumes are not local by default */
   readonly defaultHost?: string;
+  /** As written. @default absent: see `localPlaceOf` */
+  readonly localCharts?: boolean;
+  /** Releases from images have it as `host` already. @default absent: pods without a local volume run on any worker */
+  readonly colocate?: true;
   /** Claims whose data a release may leave behind, likewise. @default absent: none */
   readonly abandon?: readonly string[];
 }
@@ -39,6 +43,21 @@ const schema = z
           "with such a volume and without a `host` runs on this worker.",
       )
       .meta({ examples: ["node1"] }),
+    localCharts: z
+      .boolean()
+      .optional()
+      .describe(
+        "Whether the [claims of charts](volumes.md#the-claims-of-charts) are local volumes on the `defaultHost` too. By default they are " +
+          "only on a site with several nodes and no shared filesystem.",
+      )
+      .meta({ examples: [true] }),
+    colocate: z
+      .boolean()
+      .optional()
+      .describe(
+        "Whether a release's other containers run on the host of its local volumes, so that it needs only that machine. It requires `defaultHost`.",
+      )
+      .meta({ default: false, examples: [true] }),
     erase: z
       .array(claim)
       .optional()
@@ -57,8 +76,8 @@ const schema = z
       .meta({ examples: [["wiki/db-var-lib-mysql"]] }),
   })
   .describe(
-    "Dynamic volume provisioning: each PersistentVolumeClaim gets a folder on the shared filesystem or, without " +
-      "one, on the disk of the only node. Charts need this section, at least as `{}`; releases from images do not.",
+    "Where volumes are: on the disk of a worker, or else on the shared filesystem or the only node. Charts without a " +
+      "`host` need this section, at least as `{}`; releases from images do not.",
   );
 
 export const volumesSection = section(
@@ -68,6 +87,8 @@ export const volumesSection = section(
       class: volumes.class ?? volumesDefaults.class,
       erase: [...(volumes.erase ?? [])].sort(),
       ...(volumes.defaultHost && { defaultHost: volumes.defaultHost }),
+      ...(volumes.localCharts !== undefined && { localCharts: volumes.localCharts }),
+      ...(volumes.colocate && { colocate: true }),
       ...(volumes.abandon && { abandon: [...volumes.abandon].sort() }),
     },
 );

@@ -72,6 +72,19 @@ function defaultHostFindings({ inventory, hosts, rolesKnown }: Draft): Finding[]
   return [{ path: ["volumes", "defaultHost"], reason }];
 }
 
+function settingFindings({ inventory: { volumes }, hosts, isRefused }: Draft): Finding[] {
+  if (volumes?.defaultHost !== undefined || isRefused(["volumes", "defaultHost"])) return [];
+  const worker = hosts.find(({ roles }) => roles.includes("worker"))?.name ?? "node1";
+  const reason = `has no effect without a line like \`defaultHost: ${worker}\`; add that, or remove this`;
+  return (["localCharts", "colocate"] as const).flatMap((field) =>
+    volumes?.[field] ? { path: ["volumes", field], reason } : [],
+  );
+}
+
 export const volumesValidation: LayerValidation = {
-  findings: (draft) => [...volumesFindings(draft), ...defaultHostFindings(draft)],
+  findings: (draft) => [
+    ...volumesFindings(draft),
+    ...defaultHostFindings(draft),
+    ...settingFindings(draft),
+  ],
 };

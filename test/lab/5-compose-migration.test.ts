@@ -1,16 +1,17 @@
 /**
- * Follows docs/migrating-from-compose.md on a machine that is the old one and the new one, and goes back again. The test
+ * Follows docs/migrating-from-compose.md on a machine that is the old one and becomes the site that `init` writes, and goes back again. The test
  * creates this twin, and removes it. It prints figures for docs/benchmarks.md. Not proved here: Docker itself. podman runs the
  * old containers, and apt gets empty packages with the names and conflicts of Docker's.
  */
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { stringify } from "yaml";
+import { parseDocument, stringify } from "yaml";
 import { machine, reportFigures } from "../../bench/figures";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { projectRoot, stackPaths } from "../../lab/paths";
+import { declareInitSite } from "./support/init-site";
 import { mirrorRegistry, nameOldMachine } from "./support/old-machine";
 import { addressIn } from "./support/own-site";
 import { LabSite } from "./support/site";
@@ -18,14 +19,6 @@ import { LabSite } from "./support/site";
 const stack = "moving";
 const paths = stackPaths(projectRoot(), stack);
 const address = addressIn(stack, 11);
-const inventory = {
-  site: stack,
-  classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
-  hosts: { solo: { class: "box", address, mesh: "10.66.0.11" } },
-  mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-  kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
-  web: { domain: "home.internal", certificates: "own" },
-};
 
 const password = "of-the-old-machine";
 const name = "guests.home.internal";
@@ -69,8 +62,7 @@ const services = {
 const sql = (text: string) =>
   `MYSQL_PWD=$MARIADB_PASSWORD mariadb -h 127.0.0.1 -u guest -N -e "${text}" book`;
 const backups = {
-  to: "solo:/srv/backups",
-  releases: { wiki: { before: { db: `${sql("SELECT line FROM entries")} >/var/lib/mysql/dump` } } },
+  wiki: { before: { db: `${sql("SELECT line FROM entries")} >/var/lib/mysql/dump` } },
 };
 
 /** @see github.com/docker/containerd-packaging, debian/control */
@@ -81,7 +73,7 @@ const dockerPackages = {
 const APT = "DEBIAN_FRONTEND=noninteractive apt-get -qy --no-install-recommends";
 const INSTALL_DOCKER = `${APT} install /opt/containerd.io.deb /opt/docker-ce.deb`;
 
-const volume = "/srv/croft/volumes/wiki/db-var-lib-mysql/data";
+const volume = "/srv/croft-local/wiki/db-var-lib-mysql/data";
 const folder = mkdtempSync(join(tmpdir(), "croft-moving-"));
 const [file, root] = [join(folder, "docker-compose.yml"), join(folder, "root.pem")];
 const oldPage = [`http://${address}:8080/`];
@@ -90,7 +82,7 @@ const long = { timeout: 2_400_000 };
 
 let site: LabSite;
 beforeAll(async () => {
-  LabSite.declare(stack, stringify(inventory));
+  declareInitSite(stack, { machines: ["solo"], edits: { "web.domain": "home.internal" } });
   site = await LabSite.bare(stack);
   nameOldMachine(site, stack, address, folder);
 });
@@ -158,7 +150,9 @@ test("the file becomes a release, unless two containers publish one port", long,
   const report = await croft("done", ...args);
   expect(report).toContain(copy.join(" "));
   expect(report).toContain(`is kept for the home network, at http://${address}:8080.`);
-  appendFileSync(`stacks/${stack}.yaml`, stringify({ backups }));
+  const inventory = parseDocument(readFileSync(`stacks/${stack}.yaml`, "utf8"));
+  inventory.setIn(["backups", "releases"], backups);
+  LabSite.declare(stack, String(inventory));
   // As `npx croft lock`. It also gives the mirror the images that podman pulls.
   await site.lab("hosts");
   for (const path of [`stacks/${stack}.yaml`, paths.config])
@@ -182,9 +176,9 @@ test("Croft refuses the machine while it has Docker's packages", long, async () 
 });
 
 test("data larger than the free space are refused", async () => {
-  await on("mkdir -p /srv/croft; mount -t tmpfs -o size=1M none /srv/croft");
+  await on("mkdir -p /srv/croft-local; mount -t tmpfs -o size=1M none /srv/croft-local");
   expect(await croft("refused", ...copy)).toContain(`solo:${volume} has 1.0 MiB free`);
-  expect(await on("ls -A /srv/croft; umount /srv/croft")).toBe("");
+  expect(await on("ls -A /srv/croft-local; umount /srv/croft-local")).toBe("");
 });
 
 const figures = { size: "", secondCopy: "", migration: "" };
@@ -269,7 +263,7 @@ test("the way back leads to the old data, or takes the new ones along", long, as
   await expectWebApp(oldPage, "early", "late");
 
   await composeDown();
-  await on(`mv /srv/wiki/db /srv/wiki/db.before; cp -a ${volume} /srv/wiki/db`);
+  await on(/^sudo cp -a[^`]*/m.exec(readFileSync("docs/migrating-from-compose.md", "utf8"))![0]);
   await composeUp();
   await expectWebApp(oldPage, "early", "late", "moved");
 });

@@ -42,8 +42,11 @@ const scaledTo = (release: string, count: string) =>
     async () => (await replicas(release)) === count || undefined,
   );
 
-test("the status lists a release without a backup, with its size", async () => {
-  expect(await data.attention(/^release slow$/)).toEqual([
+test("the status notes a new release without a backup, with its size", async () => {
+  const notes = (await statusOf(data.site)).notes.filter(
+    ({ subject }) => subject === "release slow",
+  );
+  expect(notes.map(({ problem, advice }) => `${problem} | ${advice}`)).toEqual([
     expect.stringMatching(
       /^has no backup yet \([\d.]+ KiB\) \| Run `npx croft backup --release slow/,
     ),

@@ -84,10 +84,16 @@ test("init prepares the machines, and writes a site that is valid", async () => 
     ["'s password:", password],
   ];
   const sudo: Answer = ["[sudo] password for me:", password];
-  const shown = await user.type(blocksOf("2.")[0]!, ...login, ...login, yes, sudo, sudo, [
-    "[nas:/srv/backups]",
-    "",
-  ]);
+  const shown = await user.type(
+    blocksOf("2.")[0]!,
+    ...login,
+    ...login,
+    yes,
+    sudo,
+    sudo,
+    ["[nas:/srv/backups]", ""],
+    ["[none]", ""],
+  );
   expect(shown).not.toContain(password);
   expect(await user.type("npx croft check")).not.toContain("warning");
 });
@@ -125,6 +131,9 @@ test("an application is added, and nothing is left to do", async () => {
   const shown = await user.type(blocksOf("4.")[0]!, unlock, confirmUpdate);
   expect(await user.type("npx croft check")).toContain("to nas:/srv/backups, with git");
   expect(shown).toContain("https://home.internal is ready.\n");
+  expect(await user.type("npx croft status")).toMatch(
+    /-- release git: has no backup yet[^]*-- alerts: there is no receiver/,
+  );
   await machines.on("nuc", "test -d /srv/croft-local/git/git-var-lib-gitea/data");
 });
 

@@ -90,6 +90,7 @@ test("after a wrong password for su, the same command continues", async () => {
     ["[raspberrypi:/srv/backups]", "laptop:/srv/backups"],
     ["Use it anyway?", "n"],
     ["[raspberrypi:/srv/backups]", "laptop:/mnt/backups"],
+    ["[none]", ""],
   );
   expect(shown).toContain("did you mean laptop:/srv/backups?");
   expect(shown).toContain("laptop:/srv/backups is on the same disk");

@@ -35,6 +35,7 @@ test("three machines have a cluster and backups", long, async () => {
     sudo,
     sudo,
     ["[b:/srv/backups]", ""],
+    ["[none]", ""],
   );
   site.edit({
     releases: {

@@ -109,11 +109,13 @@ async function killAt(pattern: RegExp, line: string): Promise<void> {
 
 test("one machine backs up to its USB disk", long, async () => {
   await site.user.type(
-    `npx croft init home me@${addressOf("nuc")} --backups nuc:/mnt/usb/backups`,
+    `npx croft init home me@${addressOf("nuc")} --backups nuc:/mnt/usb/backups --alerts none`,
     ...preparation,
   );
   writeFiles(site.user.path("datacentre/shop"), chart);
   site.edit({
+    // The claim is the provisioner's, as on older sites. 5-chart-volumes replaces a host with local ones.
+    "volumes.localCharts": false,
     releases: {
       wiki: notes("1Gi"),
       papers: notes("/srv/papers", { host: "nuc" }),

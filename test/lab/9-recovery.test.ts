@@ -14,7 +14,6 @@ import {
   notes,
   preparation,
   RecoverySite,
-  sudo,
   unlock,
   yesTo,
 } from "./support/recovery";
@@ -67,15 +66,7 @@ async function timed<T>(what: keyof typeof seconds, work: () => Promise<T>): Pro
 }
 
 test("a site with ten releases is backed up, and says what to write down", long, async () => {
-  await site.user.type(
-    `npx croft init home me@${addressOf("nuc")} me@${addressOf("nas")}`,
-    ...login,
-    ...login,
-    changes,
-    sudo,
-    sudo,
-    ["[nas:/srv/backups]", ""],
-  );
+  await site.init(["nuc", "nas"]);
   site.edit({
     releases,
     "backups.releases": {

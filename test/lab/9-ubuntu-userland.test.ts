@@ -23,7 +23,7 @@ const releases = {
 };
 const folders = {
   files: "/srv/croft-local/files/files-data/data",
-  stateful: "/srv/croft/volumes/default/stateful/data",
+  stateful: "/srv/croft-local/default/stateful/data",
 };
 
 const sources = debianSources(TESTING);

@@ -1,12 +1,15 @@
 import { inMesh, ports } from "../../../components/metrics-ports";
-import { heartbeatAlert } from "../../../components/monitoring/alerts-schema";
+import { exampleWebhook, heartbeatAlert } from "../../../components/monitoring/alerts-schema";
 import {
   askedFor,
   hasTimedOut,
+  type Problem,
   repairAdvice,
   type Topic,
   unknown,
 } from "../../../components/health/topic";
+import { receiverNames } from "../../../components/monitoring/receivers";
+import type { Site } from "../../../inventory/site";
 import { statusScript } from "../script";
 
 const text = statusScript("report_body");
@@ -16,6 +19,22 @@ interface Alert {
   readonly labels: { readonly alertname: string; readonly instance?: string };
   readonly annotations?: { readonly summary?: string; readonly description?: string };
   readonly status: { readonly state: string };
+}
+
+/** A note if alerts reach nobody. The heartbeat carries none. */
+export function receiverNotes({ monitoring, volumes, hosts }: Site): Problem[] {
+  if (receiverNames(monitoring ?? {}).some((name) => name !== "heartbeat")) return [];
+  const receiver = `alerts: { webhook: "${exampleWebhook}" }`;
+  const edit = monitoring
+    ? `Add a receiver like \`${receiver}\` to \`monitoring\``
+    : `Give ${volumes?.defaultHost ?? hosts[0]!.name} the role monitoring, and add a section like \`monitoring: { ${receiver} }\``;
+  return [
+    {
+      subject: "alerts",
+      problem: "there is no receiver, so nobody is told when a backup or a disk fails",
+      advice: `${edit}. docs/monitoring.md has the other receivers.`,
+    },
+  ];
 }
 
 /** Alertmanager's. Without Prometheus it has none, which must not look like a healthy site. */

@@ -42,6 +42,12 @@ const OLD_SECONDS = 2 * DAY_SECONDS;
 const advice =
   "`journalctl -u croft-backup` there says more; `systemctl start croft-backup` makes one now.";
 
+/** The first night has come by then: the timer starts within four hours of one o'clock. */
+const DUE_SECONDS = DAY_SECONDS + 4 * 3600;
+
+/** A first backup that is not due yet is only noted. */
+type Finding = Problem & { readonly isEarly?: boolean };
+
 const runningAdvice = "A backup is running now.";
 
 /** The repositories decide which backups exist. A host's notes can only add problems and their details. */
@@ -84,14 +90,18 @@ export const backups: Topic = {
       ...(unread.length < asked.length ? [summary] : []),
       ...(unread.length > 0 ? [`the backups of ${namesOf(unread)} could not be listed`] : []),
     ];
+    const found = [
+      ...asked.flatMap(({ host, facts }) => backupProblems(host.name, facts, catalogs, survey)),
+      ...releases.flatMap((release) => releaseProblems(release, catalogs, survey)),
+    ];
+    const early = found.flatMap(({ isEarly, ...note }) => (isEarly ? note : []));
     return {
       summary: parts.join("; ") + copy.summary + drills.summary,
       incomplete: unread.length > 0,
-      notes: [...longStops(survey), ...drills.notes],
+      notes: [...early, ...longStops(survey), ...drills.notes],
       problems: [
         ...repositoryProblems(survey),
-        ...asked.flatMap(({ host, facts }) => backupProblems(host.name, facts, catalogs, survey)),
-        ...releases.flatMap((release) => releaseProblems(release, catalogs, survey)),
+        ...found.filter(({ isEarly }) => !isEarly),
         ...copy.problems,
         ...drills.problems,
       ],
@@ -112,7 +122,7 @@ function backupProblems(
   facts: Answer["facts"],
   catalogs: Catalogs,
   survey: Survey,
-): Problem[] {
+): Finding[] {
   const { since, failed } = facts;
   const isListed = catalogs.has(subject);
   const newest = isListed ? newestOfHost(subject, facts, catalogs) : facts["newest"];
@@ -135,6 +145,7 @@ function backupProblems(
       subject,
       problem,
       advice: running ?? "`systemctl start croft-backup` there makes the first one now.",
+      isEarly: facts["newest"] === undefined && age < DUE_SECONDS,
     },
   ];
 }
@@ -143,7 +154,7 @@ function releaseProblems(
   release: ReleaseBackupPlan,
   catalogs: Catalogs,
   survey: Survey,
-): Problem[] {
+): Finding[] {
   const { site, stack } = survey;
   const facts = releaseBackupFacts(survey);
   if (facts?.["since"] === undefined) return [];
@@ -165,7 +176,12 @@ function releaseProblems(
   if (isDue && newest === undefined) {
     const sizes = own.length === 0 ? [undefined] : own.map(({ bytes }) => bytes);
     const problem = `has no backup yet (${describeSize(...sizes)})`;
-    return [{ subject, problem, advice: running ?? `Run \`${backUp}\`.` }];
+    // A night succeeds only with all releases, so this one is newer than the last. With a note, it has had a backup.
+    const isEarly =
+      note === undefined &&
+      facts["failed"] === undefined &&
+      ageOf(facts["newest"] ?? facts["since"], survey) < DUE_SECONDS;
+    return [{ subject, problem, advice: running ?? `Run \`${backUp}\`.`, isEarly }];
   }
   const problems: Problem[] = [];
   const either =

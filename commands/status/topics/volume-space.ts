@@ -7,6 +7,7 @@ import {
 } from "../../../components/health/topic";
 import { sharedFilesOf } from "../../../components/shared-files";
 import { size } from "../../../components/units";
+import { chartClaims } from "../../../components/volumes/charts";
 import { planVolumes } from "../../../components/volumes/plan";
 import { declaredSizes, pathsOn } from "../../../components/volumes/sizes/plan";
 import type { Host, Site } from "../../../inventory/site";
@@ -25,7 +26,7 @@ export function spaceQuestions(site: Site, host: Host): Questions {
   return {
     ...(paths !== "" && { leftovers: { text: LEFTOVERS, vars: { paths } } }),
     ...(hasOtherClaims &&
-      planVolumes(site) &&
+      (planVolumes(site) ?? chartClaims(site)[0]) &&
       host.roles.includes("control-plane") && { "claim sizes": { text: DECLARED } }),
   };
 }

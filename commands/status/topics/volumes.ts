@@ -10,7 +10,12 @@ import { unmountedProbe, unmountedProblems } from "../../../components/releases/
 import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
 import { counted } from "../../../components/units";
 import { sharedStorage } from "../../../components/volumes/live/folders";
-import { describeMissing, localDirectory } from "../../../components/volumes/live/local-disk";
+import {
+  describeMissing,
+  directoryOn,
+  localDirectory,
+  locationOf,
+} from "../../../components/volumes/live/local-disk";
 import { localVolumes } from "../../../components/volumes/local";
 import {
   hasVolumes,
@@ -21,6 +26,7 @@ import {
 import { sharedSizeHosts } from "../../../components/volumes/sizes/plan";
 import type { Host, Site } from "../../../inventory/site";
 import { command } from "../../../inventory/suggest";
+import { quote } from "../../../provider/shell-file";
 import { rows } from "../../../provider/text";
 import { statusScript } from "../script";
 import { describeSize, listVolumes, type Volume } from "../volume-list";
@@ -28,7 +34,7 @@ import { leftovers, oversized, spaceQuestions } from "./volume-space";
 
 const CLAIMS = statusScript("report_claims");
 const PATHS = statusScript("report_paths");
-const MISPLACED = statusScript("report_misplaced");
+const MISPLACED = statusScript("report_misplaced; report_unwritable");
 
 /** The host that lists the claims: preferably one that has a record of their sizes. */
 function listingHost(site: Site): Host | undefined {
@@ -50,6 +56,7 @@ export const volumes: Topic = {
     );
     const all = [
       ...(hasVolumes(site) ? [directory, localDirectory] : []),
+      ...new Set(localVolumes(site).flatMap(({ disk }) => (disk ? directoryOn(disk) : []))),
       ...site.releases.flatMap(writablePaths),
     ];
     const awaited = awaitedOn(site, host);
@@ -92,6 +99,7 @@ export const volumes: Topic = {
         ...used.flatMap((one) => deletedClaim(one, survey)),
         ...missingData(survey),
         ...misplacedData(survey),
+        ...unwritableData(survey),
         ...oversized(used, survey),
       ],
       notes: [
@@ -116,7 +124,10 @@ function missingData(survey: Survey): Problem[] {
     localVolumes(survey.site)
       .filter(({ host }) => answer !== undefined && host === name)
       .filter(({ claim }) => !rows(facts["claims"]).includes(`${claim} used`))
-      .map(({ claim }) => ({ subject: `volume ${claim}`, ...describeMissing(claim, name) })),
+      .map((one) => ({
+        subject: `volume ${one.claim}`,
+        ...describeMissing(one.claim, locationOf(one)),
+      })),
   );
 }
 
@@ -135,6 +146,19 @@ function misplacedData(survey: Survey): Problem[] {
         : remedy,
     };
   });
+}
+
+function unwritableData(survey: Survey): Problem[] {
+  return askedFor(survey, "misplaced").flatMap(({ host, facts }) =>
+    rows(facts["unwritable"]).map((row) => {
+      const [namespace, pod, container, user, mountPath, folder] = JSON.parse(row) as string[];
+      return {
+        subject: `pod ${namespace}/${pod}`,
+        problem: `${container} runs as ${user}, and cannot write to its data in ${mountPath}`,
+        advice: `Give it the \`user\` that owns them, or run \`chown -R ${user} ${quote(`${folder}/`)}\` as root on ${host.name}. If it only reads them, add \`readOnly: true\` to the volume.`,
+      };
+    }),
+  );
 }
 
 function uncovered(volume: Volume, site: Site): Problem[] {

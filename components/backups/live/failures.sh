@@ -14,9 +14,9 @@ known_cause() {
     # Only the owner can know that this is no replay attack. Borg's other security files stay, since one prevents nonce reuse.
     *"is newer than repository"*)
       echo "its repository is older than the one that it knows; if you have put an older copy there, accept it as root on that host with \`rm -rf $BACKUP_HOME/.cache/borg $BACKUP_HOME/.config/borg/security/*/manifest-timestamp && systemctl start $BACKUP_UNIT\`" ;;
-    *"Data integrity error"* | *"Object with key"*"not found"* | *"check, errors found"* | *"complete, problems found"* | *"Inconsistency detected"*)
+    *)
+      printf '%s\n' "$1" | grep -qE "$DAMAGE_PATTERN" || return 1
       echo "$repository is damaged; docs/backups.md#a-damaged-repository says how to repair it" ;;
-    *) return 1 ;;
   esac
 }
 

@@ -88,6 +88,8 @@ export const backupConstants = {
   BACKUP_UNIT: unit,
   CACHE_VERSION_NOTE: cacheVersionNote,
   CLUSTER_ONLY: "/run/croft-backup-cluster-only",
+  DAMAGE_PATTERN:
+    "Data integrity error|Object with key.*not found|check, errors found|complete, problems found|Inconsistency detected",
   DRILLS_FOLDER: drillsFolder,
   PASSPHRASE_FILE: passphrase,
   PROBLEMS_FOLDER: `${home}/problems`,

@@ -1,24 +1,35 @@
-"""The metric behind the alert OperationStalled, for the node exporter's textfile collector."""
+"""The metrics behind the alerts about a release, for the node exporter's textfile collector."""
 
 import time
+from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
 FOLDER = Path("/var/lib/prometheus/node-exporter")
-METRIC = "croft_operation_stalled_seconds"
 
 
-def metric_file(release: str) -> Path:
-    return FOLDER / f"croft-stalled-{release}.prom"
+class Alert(NamedTuple):
+    file: str
+    metric: str
+    # Several files have one metric, and the collector requires the same help text in all of them.
+    help: str
+
+    def path(self, release: str) -> Path:
+        return FOLDER / f"croft-{self.file}-{release}.prom"
 
 
-def raise_alert(release: str, operation: str) -> None:
-    if FOLDER.is_dir():
-        draft = metric_file(release).with_suffix(".new")
-        sample = f'{METRIC}{{release="{release}",operation="{operation}"}} {int(time.time())}'
-        # Several files have this metric, and the collector requires the same help text in all of them.
-        draft.write_text(f"# HELP {METRIC} When an operation on a release has stalled.\n{sample}\n")
-        draft.replace(metric_file(release))
+STALLED = Alert("stalled", "croft_operation_stalled_seconds", "When an operation on a release has stalled.")
+BACKUP_FAILED = Alert("failed", "croft_release_backup_failed_seconds", "When the nightly backup of a release has failed.")
 
 
-def clear_alert(release: str) -> None:
-    metric_file(release).unlink(missing_ok=True)
+def raise_alert(release: str, operation: str, alert: Alert = STALLED) -> None:
+    # The host may have no exporter, or a full disk.
+    with suppress(OSError):
+        draft = alert.path(release).with_suffix(".new")
+        sample = f'{alert.metric}{{release="{release}",operation="{operation}"}} {int(time.time())}'
+        draft.write_text(f"# HELP {alert.metric} {alert.help}\n{sample}\n")
+        draft.replace(alert.path(release))
+
+
+def clear_alert(release: str, alert: Alert = STALLED) -> None:
+    alert.path(release).unlink(missing_ok=True)

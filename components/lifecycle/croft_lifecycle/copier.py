@@ -58,7 +58,10 @@ class Copier:
         return self.runner.run(f"reading {path}", ["test", *expression]).code == 0
 
     def resolve(self, path: str) -> str:
-        return self.runner.output(f"reading {path}", "realpath", path)
+        return self.runner.output(f"reading {path}", "realpath", "-m", path)
+
+    def read(self, path: str) -> str:
+        return self.runner.output(f"reading {path}", "cat", path)
 
     def is_empty(self, folder: str) -> bool:
         return not self.runner.run(f"reading {folder}", ["find", folder, "!", "-type", "d", "-print", "-quit"]).lines

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from .alert import clear_alert, raise_alert
+from .alert import BACKUP_FAILED, clear_alert, raise_alert
 from .backup import Backup
 from .errors import Failure
 from .first_backup import continue_first_backups
@@ -30,6 +30,7 @@ def back_up(settings: Settings, kubectl: Kubectl, release: str, report: Callable
         with lease.renewing():
             backup.run()
         clear_alert(release)
+        clear_alert(release, BACKUP_FAILED)
     except Stalled:
         raise_alert(release, "backup")
         raise
@@ -48,6 +49,7 @@ def back_up_all(settings: Settings, kubectl: Kubectl, report: Callable[[str], No
         except Exception as failure:
             failures.append(f"release {release}: {' '.join(str(failure).splitlines())}")
             print(failures[-1])
+            raise_alert(release, "backup", BACKUP_FAILED)
     if failures:
         # With a bracket at its end, it would pass for a line of a stack trace.
         raise Failure(f"error: {'; '.join(failures).rstrip('.')}.")

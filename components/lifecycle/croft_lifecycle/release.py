@@ -11,6 +11,8 @@ from .kubectl import CachedKubectl, Kubectl, Object
 from .lease import annotation
 
 LOCAL_DIRECTORY = "/srv/croft-local"
+# See components/releases/kinds/chart-volumes/plan.ts.
+LOCAL_VOLUME = re.compile(r"croft-local\.([^.]+)\.")
 HELM_RELEASE = "meta.helm.sh/release-name"
 JOB_LABEL = "croft.internal/job-of"
 PROVISIONER = "croft.internal/volumes"
@@ -82,6 +84,8 @@ class Claim(NamedTuple):
     owner: str
     # The workloads that mount it and do not stop with this release.
     running: list[str]
+    # None unless it has a local volume.
+    node: str | None
 
 
 @dataclass(frozen=True)
@@ -127,7 +131,7 @@ class Release:
         return {match[1] for match in map(pattern.fullmatch, paths) if match}
 
     def claims(self) -> dict[str, Claim]:
-        """Those that it has created, and those of Croft's StorageClass that its workloads mount."""
+        """Those that it has created, and those with a volume of Croft's that its workloads mount."""
         listed = self.kubectl.items(self.namespace, "deployments,statefulsets,cronjobs,daemonsets")
         found = {}
         for claim in self.kubectl.items(self.namespace, "pvc"):
@@ -137,16 +141,19 @@ class Release:
             users = [one for one in listed if one in sets or name in mounted_claims(pod_spec(one), templates(one))]
             releases = sorted({release_of(one) for one in users} - {""})
             creator = release_of(sets[0] if sets else claim)
-            if creator == self.name or (self.name in releases and annotation(claim, PROVISIONED_BY) == PROVISIONER):
+            local = LOCAL_VOLUME.match(claim.get("spec", {}).get("volumeName", ""))
+            is_served = local or annotation(claim, PROVISIONED_BY) == PROVISIONER
+            if creator == self.name or (self.name in releases and is_served):
                 running = [
                     reference(one) for one in users if release_of(one) != self.name or one["kind"] == "DaemonSet"
                 ]
-                found[name] = Claim(releases[0] if len(releases) == 1 else creator or releases[0], running)
+                owner = releases[0] if len(releases) == 1 else creator or releases[0]
+                found[name] = Claim(owner, running, local[1] if local else None)
         return found
 
     def volumes(self) -> dict[str, str | None]:
-        """The node of each local volume, and None for each claim."""
-        found: dict[str, str | None] = dict.fromkeys(self.claims())
+        """The node of each local volume, and None for each shared one."""
+        found = {name: claim.node for name, claim in self.claims().items()}
         # Last, since the claim of a volume that has just become local may still exist.
         for spec in map(pod_spec, self.workloads()):
             if node := spec.get("nodeSelector", {}).get("kubernetes.io/hostname"):

@@ -44,7 +44,9 @@ def misplaced_data(release: Release, sources: Sources) -> str | None:
     if "writes-outside-volumes" in settings.allow or not (settings.paths or sources.has_empty_volume()):
         return None
     writers = writers_of(release)
-    folders = "\n".join([sources.shared, sources.local, *settings.paths])
+    # A container's mount names the disk that a link leads to.
+    local = [sources.repositories.of(node).copier.resolve(f"{sources.local}/{name}/data") for name, node in sources.volumes.items() if node]
+    folders = "\n".join([sources.shared, sources.local, *local, *settings.paths])
     for node in sorted({one.node for one in writers}):
         try:
             found = sources.readers.script(node, sources.settings.scripts["find_misplaced"], folders, 180)

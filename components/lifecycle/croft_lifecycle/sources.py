@@ -9,14 +9,19 @@ from __future__ import annotations
 import hashlib
 import sys
 from dataclasses import dataclass
+from pathlib import Path
 
 from .errors import Failure
+from .kubectl import wait_until
 from .pods import NodeReaders
 from .process import Runner
 from .release import LOCAL_DIRECTORY, Release
 from .repositories import Repositories, Repository
 
 STAGING = f"{LOCAL_DIRECTORY}/.backup"
+
+# A host that was off makes up for its night while it boots. This is how long systemd waits for a disk.
+MOUNT_SECONDS = 90
 
 
 def remove_staging(runner: Runner) -> None:
@@ -88,10 +93,13 @@ class Sources:
                 continue
             repository, needs_stop = self.repositories.of(node), self.modes[name] == "stopped"
             folder, paths = f"{self.folder_of(name)}/{name}", [f"{name}/data"]
+            is_link = repository.copier.test(folder, "-L", f"{folder}/data")
+            if is_link:
+                self.await_disk(f"{folder}/data", repository, node)
             if not repository.copier.test(folder, "-d", f"{folder}/data", "-a", "!", "-e", f"{folder}/released"):
                 unmounted = f"the claim {name} has no folder in {self.shared}: that is not mounted, or the claim is of another class"
                 raise Failure(f"{node} has no folder {folder}/data" if node else unmounted)
-            if repository.copier.test(folder, "-L", f"{folder}/data"):
+            if is_link:
                 parts.append(self.resolved_part(name, name, f"{folder}/data", repository, needs_stop))
             elif needs_stop and repository is self.repositories.main:
                 together.append(name)
@@ -102,6 +110,10 @@ class Sources:
             all_none = "all its volumes are `none`; remove it from `backups.releases`, and give it `allow: [no-backup]`"
             raise Failure(all_none if self.volumes else "it has no volume in the cluster")
         return [*parts, self.main_part(together)]
+
+    def await_disk(self, link: str, repository: Repository, node: str | None) -> None:
+        if not wait_until(min(MOUNT_SECONDS, self.settings.stall_seconds), lambda: repository.copier.test(link, "-d", link)):
+            raise Failure(f"{node or self.settings.node} has no folder {repository.copier.resolve(link)}; mount its disk")
 
     def part_of_path(self, path: str, node: str | None) -> Part:
         repository, needs_stop = self.repositories.of(node), self.declared.modes[path] == "stopped"
@@ -117,19 +129,32 @@ class Sources:
 
     def main_part(self, volumes: list[str]) -> Part:
         main, folder = self.repositories.main, self.shared
+        # What a chart has generated. See components/releases/live/chart/secrets.ts.
+        secrets = f".{self.release.name}.secrets"
         if any(self.volumes.values()):
             folder, step = STAGING, "preparing its volumes"
             remove_staging(self.runner)
             self.runner.script(step, self.settings.scripts["make_folder"], STAGING)
             for name in volumes:
                 self.runner.output(step, "ln", "-s", f"{self.folder_of(name)}/{name}", STAGING)
+            self.stage_secrets(secrets)
         paths = [f"{name}/data" for name in volumes]
-        # What a chart has generated. See components/releases/live/chart/secrets.ts.
-        secrets = f".{self.release.name}.secrets"
         if main.copier.test(folder, "-f", f"{folder}/{secrets}"):
             paths.append(secrets)
         still = [f"{name}/data" for name in volumes if name not in self.used_by_others]
         return Part("", volumes, main, folder if paths else "/", paths, still, bool(volumes))
+
+    def stage_secrets(self, file: str) -> None:
+        """They are beside the `data` of a local claim, which may be on another node or disk."""
+        for name, claim in sorted(self.release.claims().items()):
+            if claim.node is None:
+                continue
+            copier = self.repositories.of(claim.node).copier
+            for path in (f"{self.local}/{name}/data/../{file}", f"{self.local}/{name}/{file}"):
+                if copier.test(path, "-f", path):
+                    Path(STAGING, file).touch(0o600)
+                    Path(STAGING, file).write_text(copier.read(path))
+                    return
 
     def has_empty_volume(self) -> bool:
         return any(

@@ -5,6 +5,8 @@ import { isWithin } from "../../releases/containers/containers";
 import type { Release } from "../../releases/schema";
 import { sharedFilesOf } from "../../shared-files";
 import { hasData, type Location, sharedStorage } from "../../volumes/live/folders";
+import { parseLocation } from "../../volumes/live/local-disk";
+import { localVolumes } from "../../volumes/local";
 import { volumeHosts, volumesDirectory } from "../../volumes/plan";
 import type { DataContext } from "../context";
 import {
@@ -46,7 +48,10 @@ export async function destinationsOf(
     ([claim, location]) => location !== sharedStorage || current.has(claim),
   );
   // A local volume that is no longer declared may be on a host that has left.
-  const ofCluster = [...current].filter(([, location]) => location === sharedStorage);
+  const local = localVolumes(site).map(({ claim }) => claim);
+  const ofCluster = [...current].filter(
+    ([claim, location]) => location === sharedStorage || local.includes(claim),
+  );
   const all = [...new Map([...ofCluster, ...declared])].sort();
   const changed = all
     .filter(([claim, to]) => (current.get(claim) ?? to) !== to)
@@ -54,14 +59,18 @@ export async function destinationsOf(
   const folders = changed.length === 0 ? new Map() : await surveyFolders(changed, context);
   for (const claim of changed) {
     const from = current.get(claim)!;
-    const isStopped = site.hosts.some(({ name, state }) => name === from && state === "stopped");
-    const isPresent = site.hosts.some(({ name, state }) => name === from && state === "present");
-    if (from === sharedStorage || isStopped || (isPresent && hasData(folders, from, claim)))
+    const state = site.hosts.find(({ name }) => name === parseLocation(from).host)?.state;
+    if (
+      from === sharedStorage ||
+      state === "stopped" ||
+      (state === "present" && hasData(folders, from, claim))
+    )
       throw new UsageError(
         `${claim} is still on ${from}; undo the edit of the inventory, or run \`${command("move", `--stack ${stack}`)}\` first`,
       );
   }
-  for (const [claim, location] of all) await requireWritable(location, claim, context);
+  for (const [claim, location] of all)
+    await requireWritable(location, claim, context, changed.includes(claim));
   return all.map(([claim, location]) => ({
     ...destinationOfClaim(site, claim, location, reader),
     isNew: current.get(claim) !== location,

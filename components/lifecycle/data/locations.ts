@@ -3,14 +3,16 @@ import { type Site, withRole } from "../../../inventory/site";
 import { UsageError } from "../../../inventory/usage-error";
 import { accessOf } from "../../../provider/access";
 import type { Release } from "../../releases/schema";
+import { chartClaims } from "../../volumes/charts";
 import {
   findFolders,
+  findLocalFolders,
   type Folders,
   foldersScript,
   type Location,
   sharedStorage,
 } from "../../volumes/live/folders";
-import { localFolder } from "../../volumes/live/local-disk";
+import { locationOf, parseLocation } from "../../volumes/live/local-disk";
 import { unmountedFaults } from "../../volumes/live/mount-check";
 import { localVolumes } from "../../volumes/local";
 import { claimFolder, planVolumes, volumeHosts, volumesDirectory } from "../../volumes/plan";
@@ -19,14 +21,17 @@ import { runStep } from "../steps";
 import { type Place, placeOfClaim, placeOfLocal } from "./release-volumes";
 import { controlPlane } from "./with-lease";
 
-/** Where the inventory declares a release's volumes with a size, by "NAMESPACE/NAME". None for a chart. */
+/** Where the inventory declares a release's volumes with a size, by "NAMESPACE/NAME". Those of a chart are its rendered claims. */
 export function declaredLocations(site: Site, release: Release): Map<string, Location> {
-  const local = localVolumes(site);
+  const local = new Map(localVolumes(site).map((one) => [one.claim, locationOf(one)]));
   const claims = (release.programs ?? [])
     .flatMap(({ volumes }) => volumes)
     .flatMap((volume) => ("claim" in volume ? `${release.namespace}/${volume.claim}` : []));
+  const ofChart = chartClaims(site).flatMap((one) =>
+    one.release.name === release.name && one.location ? one.claim : [],
+  );
   return new Map(
-    claims.map((claim) => [claim, local.find((one) => one.claim === claim)?.host ?? sharedStorage]),
+    [...claims, ...ofChart].map((claim) => [claim, local.get(claim) ?? sharedStorage]),
   );
 }
 
@@ -40,7 +45,17 @@ export async function currentLocations(
   const { name, namespace } = release;
   const request = { step: "volumes", release: name, namespace, arguments: {} } as const;
   const nodes = Object.entries(await runStep(context.session, access, request));
-  return new Map(nodes.map(([volume, node]) => [`${namespace}/${volume}`, node ?? sharedStorage]));
+  const hosts = context.site.hosts.filter((host) => nodes.some(([, node]) => node === host.name));
+  const folders = await findLocalFolders(context.session, hosts.map(accessOf));
+  return new Map(
+    nodes.map(([volume, host]) => {
+      const claim = `${namespace}/${volume}`;
+      return [
+        claim,
+        host ? locationOf({ host, disk: folders.get(host)?.get(claim)?.disk }) : sharedStorage,
+      ];
+    }),
+  );
 }
 
 /** The claims that a chart shares with other releases and does not own, each with its owner. */
@@ -78,23 +93,27 @@ export function placeAt(site: Site, location: Location, claim: string): Place & 
   const place =
     location === sharedStorage
       ? placeOfClaim(site, namespace, name)
-      : placeOfLocal(site, location, namespace, name);
+      : placeOfLocal(site, parseLocation(location), namespace, name);
   return { ...place, parent: posix.dirname(place.folder) };
 }
 
-/** @throws UsageError if a claim cannot be written on the node that is to have it */
+/**
+ * @param isArriving whether it is elsewhere at present, so that its `data` may still be a link to a lost disk
+ * @throws UsageError if a claim cannot be written on the node that is to have it
+ */
 export async function requireWritable(
   location: Location,
   claim: string,
   { site, session }: DataContext,
+  isArriving = false,
 ): Promise<void> {
   if (location === sharedStorage) return;
-  const { host } = placeAt(site, location, claim);
+  const { host, folder, parent } = placeAt(site, location, claim);
   if (host.state !== "present")
     throw new UsageError(
       `${claim} is to be on ${host.name}, which is declared ${host.state}; write another \`host\` for its container first`,
     );
-  const [fault] = await unmountedFaults(session, accessOf(host), [localFolder(claim)]);
+  const [fault] = await unmountedFaults(session, accessOf(host), [isArriving ? parent : folder]);
   if (fault !== undefined) throw new UsageError(fault);
 }
 

@@ -4,7 +4,7 @@ import { UsageError } from "../../../inventory/usage-error";
 import { isWithin } from "../../releases/containers/containers";
 import type { Release } from "../../releases/schema";
 import { type SharedFiles, sharedFilesOf } from "../../shared-files";
-import { localFolder } from "../../volumes/live/local-disk";
+import { localFolder, type LocalPlace } from "../../volumes/live/local-disk";
 import { workerOf } from "../../volumes/local";
 import { claimFolder } from "../../volumes/plan";
 
@@ -44,15 +44,24 @@ export function volumesOf(site: Site, release: Release): ReleaseVolume[] {
       ...("path" in volume
         ? placeOfPath(site, volume.path, programs.find(({ name }) => name === pod)?.host)
         : "local" in volume
-          ? placeOfLocal(site, workerOf(site, release, { pod })!, namespace, volume.claim)
+          ? placeOfLocal(
+              site,
+              { host: workerOf(site, release, { pod })!, disk: volume.disk },
+              namespace,
+              volume.claim,
+            )
           : placeOfClaim(site, namespace, volume.claim)),
     })),
   );
 }
 
-/** @param host a name of the inventory */
-export function placeOfLocal(site: Site, host: string, namespace: string, claim: string): Place {
-  const folder = localFolder(`${namespace}/${claim}`);
+export function placeOfLocal(
+  site: Site,
+  { host, disk }: LocalPlace,
+  namespace: string,
+  claim: string,
+): Place {
+  const folder = localFolder(`${namespace}/${claim}`, disk);
   return { host: site.hosts.find(({ name }) => name === host)!, folder, claim };
 }
 

@@ -32,8 +32,9 @@ make_claim() {
   rm -f "$parent/released"
 }
 
-# Prints something if $data is a symbolic link, or is or contains a mount point.
+# Prints something if $data is a symbolic link of the owner's, or is or contains a mount point.
 print_attached() {
+  [ -z "$(linked_disk "$data")" ] || return 0
   [ ! -L "$data" ] || echo link
   findmnt --list --noheadings --output TARGET | folder=$(readlink -m "$data")/ awk 'index($0 "/", ENVIRON["folder"]) == 1'
 }
@@ -54,6 +55,7 @@ exchange_claim() {
   [ -d "$parent/restoring/data" ] && grep -qsxF "$archive" "$parent/restoring/archive" ||
     give_up "the unpacked backup of ${parent##*/} is gone; run this again"
   former=$parent/before-restore-$(date +%Y-%m-%dT%H.%M.%S)
+  remove_disk_link "$data"
   if [ -e "$data" ]; then
     mv -T --backup=numbered "$data" "$former"
     echo "$former"

@@ -1,11 +1,13 @@
 import { sha256 } from "../../../provider/text";
-import { type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
+import { annotationsOf, type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
+import type { ClaimRequest } from "../../volumes/charts";
 import type { Released } from "../kinds/release-objects/manifest";
 import { differingKeys, leavesOf } from "../upgrade/versions";
 import {
   at,
   claimsOf,
   containersOf,
+  createdClaims,
   hookEventsOf,
   ingressClassOf,
   isCrd,
@@ -36,6 +38,13 @@ export function factsOf(
     ingressClasses: ofKind(objects, "IngressClass").map(({ metadata }) => metadata.name),
     services,
     claims: claimsOf(objects),
+    requests: requestsOf(objects),
+    storageClasses: [...new Set(objects.flatMap(storageClassesOf))],
+    loadBalancers: ofKind(objects, "Service")
+      .filter(
+        (one) => at(one, "spec.type") === "LoadBalancer" && !at(one, "spec.loadBalancerClass"),
+      )
+      .map(({ metadata }) => metadata.name),
     operated: objects.filter(isCustomResource).filter(asksForStorage).map(nameOf),
     stopped: objects
       .filter(isDeclaredStopped)
@@ -49,6 +58,35 @@ export function factsOf(
     ),
     apiVersions: [...new Set([...crds, ...objects.filter(isCrd)].flatMap(apiVersionsOf))],
   };
+}
+
+/** A name becomes a folder before the API has validated it. */
+const claimName = /^[a-z0-9][a-z0-9.-]*$/;
+
+function requestsOf(objects: readonly Released[]): ClaimRequest[] {
+  const reserved = ofKind(objects, "PersistentVolume").map((one) => at(one, "spec.claimRef.name"));
+  return createdClaims(objects)
+    .filter(
+      ({ name, spec }) =>
+        claimName.test(name) &&
+        !reserved.includes(name) &&
+        !spec["volumeName"] &&
+        !spec["selector"],
+    )
+    .map(({ name, spec }) => ({
+      name,
+      ...(typeof spec["storageClassName"] === "string" && { className: spec["storageClassName"] }),
+      size: String(at(spec, "resources.requests.storage")),
+      accessModes: [spec["accessModes"] ?? []].flat().map(String),
+    }));
+}
+
+function storageClassesOf(object: Released): (string | null)[] {
+  if (object.kind === "PersistentVolume")
+    return [String(at(object, "spec.storageClassName") ?? "")];
+  if (object.kind !== "StorageClass") return [];
+  const isDefault = annotationsOf(object)["storageclass.kubernetes.io/is-default-class"] === "true";
+  return [object.metadata.name, ...(isDefault ? [null] : [])];
 }
 
 function imagesOf(object: Released): ChartImage[] {

@@ -44,21 +44,29 @@ export const containersOf = (object: Released) =>
 export const isDeclaredStopped = (object: Fields) =>
   at(object, "spec.replicas") === 0 || at(object, "spec.suspend") === true;
 
-/** The names of the claims that these objects create, and of the other claims that their workloads mount. */
-export function claimsOf(objects: readonly Released[]): { created: string[]; mounted: string[] } {
-  const templatesOf = (one: Released) =>
-    listAt(one, "spec.volumeClaimTemplates").map((it) => at(it, "metadata.name"));
-  const created = [
-    ...ofKind(objects, "PersistentVolumeClaim").map(({ metadata }) => metadata.name),
+/** The claims that these objects create, also from the templates of StatefulSets. */
+export function createdClaims(objects: readonly Released[]): { name: string; spec: Fields }[] {
+  return [
+    ...ofKind(objects, "PersistentVolumeClaim").map((one) => ({
+      name: one.metadata.name,
+      spec: fieldsOf(one["spec"]),
+    })),
     ...ofKind(objects, "StatefulSet").flatMap((one) =>
-      templatesOf(one).flatMap((template) =>
-        Array.from(
-          { length: Number(at(one, "spec.replicas")) || 1 },
-          (_, n) => `${String(template)}-${one.metadata.name}-${n}`,
-        ),
+      listAt(one, "spec.volumeClaimTemplates").flatMap((template) =>
+        Array.from({ length: Number(at(one, "spec.replicas")) || 1 }, (_, n) => ({
+          name: `${String(at(template, "metadata.name"))}-${one.metadata.name}-${n}`,
+          spec: fieldsOf(template["spec"]),
+        })),
       ),
     ),
   ];
+}
+
+/** The names of those, and of the other claims that their workloads mount. */
+export function claimsOf(objects: readonly Released[]): { created: string[]; mounted: string[] } {
+  const templatesOf = (one: Released) =>
+    listAt(one, "spec.volumeClaimTemplates").map((it) => at(it, "metadata.name"));
+  const created = createdClaims(objects).map(({ name }) => name);
   const mounted = objects
     .filter(({ kind }) => kind !== "Job" && kind !== "Pod")
     .flatMap((one) =>

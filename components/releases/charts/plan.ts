@@ -1,6 +1,8 @@
 import type { ArtifactSources } from "../../../artifacts/resolve";
 import { isNode, type Site } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
+import { directoryOn } from "../../volumes/live/local-disk";
+import { localVolumesOf } from "../../volumes/local";
 import { planVolumes, volumeHosts } from "../../volumes/plan";
 import { secretsFileName, type SecretsPlace } from "../live/chart/secrets";
 import type { Release } from "../schema";
@@ -21,13 +23,23 @@ export interface ChartPlan extends Pick<ChartFacts, "generated" | "stopped"> {
   readonly secretsPlace?: SecretsPlace;
 }
 
-export const planEdits = (site: Site, sources: ArtifactSources, release: Release): ChartEdits => ({
-  pins: pinsOf(site, sources, release),
-  ...ingressEdits(site, release),
-});
+export function planEdits(site: Site, sources: ArtifactSources, release: Release): ChartEdits {
+  const host = site.volumes?.colocate && localVolumesOf(site, release)[0]?.host;
+  return {
+    pins: pinsOf(site, sources, release),
+    ...ingressEdits(site, release),
+    ...(host && { host }),
+  };
+}
 
 /** Undefined if the site has no place for a chart's claims. */
 export function secretsPlaceOf(site: Site, { name, namespace }: Release): SecretsPlace | undefined {
+  const [local] = localVolumesOf(site, { name });
+  if (local !== undefined)
+    return {
+      hosts: site.hosts.filter((host) => host.name === local.host).map(accessOf),
+      file: `${directoryOn(local.disk)}/${local.claim}/${secretsFileName(name)}`,
+    };
   const volumes = planVolumes(site);
   const hosts = volumeHosts(site).filter(isNode).map(accessOf);
   return volumes && { hosts, file: `${volumes.directory}/${namespace}/${secretsFileName(name)}` };

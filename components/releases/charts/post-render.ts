@@ -8,13 +8,22 @@ import {
   fieldsOf,
   without,
 } from "../../kubernetes/live/api/fields";
+import type { Released } from "../kinds/release-objects/manifest";
 import type { Audience } from "../schema/page";
-import { containerLists, ingressClassOf, legacyClassAnnotation, podPathOf } from "./objects";
+import {
+  containerLists,
+  ingressClassOf,
+  legacyClassAnnotation,
+  podPathOf,
+  podSpecOf,
+} from "./objects";
 
 /** What Croft changes in a chart's output. */
 export interface ChartEdits {
   /** References with a digest, by the chart's own. */
   readonly pins: Readonly<Record<string, string>>;
+  /** The node for its pods, unless they choose their own. @default absent: any */
+  readonly host?: string;
   /** @default absent: its Ingresses stay as they are */
   readonly ingress?: {
     readonly from: Audience;
@@ -23,8 +32,8 @@ export interface ChartEdits {
   };
 }
 
-export const hasEdits = ({ pins, ingress }: ChartEdits) =>
-  Object.keys(pins).length > 0 || ingress !== undefined;
+export const hasEdits = ({ pins, ingress, host }: ChartEdits) =>
+  Object.keys(pins).length > 0 || (ingress ?? host) !== undefined;
 
 type Splice = readonly [start: number, end: number, text: string];
 
@@ -56,6 +65,22 @@ function splicesOf(node: unknown, document: Document, edits: ChartEdits): Splice
   }
   // The API would refuse the first pin of one that exists.
   if (kind === "Job") return [];
+  if (edits.host && ["Deployment", "StatefulSet", "CronJob"].includes(kind)) {
+    const workload = node.toJS(document) as Released;
+    const pod = podSpecOf(workload);
+    if (!choosesNodes(pod)) {
+      Object.assign(pod, {
+        nodeSelector: { ...fieldsOf(pod["nodeSelector"]), "kubernetes.io/hostname": edits.host },
+      });
+      return [
+        [
+          node.range![0],
+          node.range![1],
+          postRender(JSON.stringify(workload), { pins: edits.pins }),
+        ],
+      ];
+    }
+  }
   return containerLists
     .flatMap((list) => itemsAt(`${podPathOf(kind)}.${list}`))
     .flatMap((container): Splice[] => {
@@ -64,6 +89,14 @@ function splicesOf(node: unknown, document: Document, edits: ChartEdits): Splice
       return [[image.range![0], image.range![1], JSON.stringify(edits.pins[String(image.value)])]];
     });
 }
+
+/** Whether one more constraint could leave a pod without a node. */
+const choosesNodes = ({ nodeName, nodeSelector, affinity, topologySpreadConstraints }: Fields) =>
+  Boolean(nodeName) ||
+  Object.keys(fieldsOf(nodeSelector)).some((label) => label !== "kubernetes.io/os") ||
+  /"requiredDuringScheduling|"DoNotSchedule"/.test(
+    JSON.stringify([affinity, topologySpreadConstraints]),
+  );
 
 /** Traefik disables a router whose middleware it lacks, so a private Ingress is never served without it. */
 function served(ingress: Fields, from: Audience): Fields {

@@ -1,5 +1,6 @@
 /** What a release knows about its rendered chart. */
 import type { Fields } from "../../kubernetes/live/api/fields";
+import type { ClaimRequest } from "../../volumes/charts";
 
 /** What Helm needs to render a chart without a cluster, besides its values. */
 export interface ChartSource {
@@ -54,6 +55,12 @@ export interface ChartFacts {
   readonly services: readonly ChartService[];
   /** Those that it creates, and the others that its workloads mount. */
   readonly claims: { readonly created: readonly string[]; readonly mounted: readonly string[] };
+  /** What the created ones ask for, except those that name their own volume. */
+  readonly requests: readonly ClaimRequest[];
+  /** The StorageClasses that it defines, or has PersistentVolumes of. Null stands for claims that name no class. */
+  readonly storageClasses: readonly (string | null)[];
+  /** The names of its Services of the type LoadBalancer. */
+  readonly loadBalancers: readonly string[];
   /** Its custom resources that ask an operator for storage: "Cluster db". */
   readonly operated: readonly string[];
   /** Its workloads with no replicas, and its suspended CronJobs: "Deployment/web". */

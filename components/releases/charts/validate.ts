@@ -9,19 +9,22 @@ import { allowAdvice, allows } from "../schema/allowances";
 import { missingHelm } from "./helm";
 import { architectureProblems, unlockedImages } from "./images";
 import { ingressWarnings } from "./ingress";
+import { unservedWarnings } from "./unserved";
 
 export const describeFailure = (failure: string): string =>
   `its chart cannot be rendered: ${failure}` +
-  (failure === missingHelm
+  (failure === missingHelm || failure.includes("helm dependency build")
     ? ""
     : "\nCorrect its values. If the chart renders only while it is being installed, add `prerender: false`.");
 
-/** Whether a run would remove DNS records, scrapes or pins if it went on without the rendering. */
+/** Whether a run would remove DNS records, scrapes, pins or volumes if it went on without the rendering. */
 const needsRendering = (
-  { web }: Site,
+  { web, volumes }: Site,
   { lock }: ArtifactSources,
-  { metrics, manifests }: Release,
-) => Boolean(web?.chartIngresses ?? metrics ?? manifests) || lock.some(({ ofChart }) => ofChart);
+  { metrics, manifests, host, disk }: Release,
+) =>
+  [web?.chartIngresses, volumes?.localCharts, metrics, manifests, host, disk].some(Boolean) ||
+  lock.some(({ ofChart }) => ofChart);
 
 export function renderingFaults(site: Site, sources: ArtifactSources): ComponentFault[] {
   return site.releases.flatMap((release) => {
@@ -82,6 +85,7 @@ export function renderingWarnings(site: Site, sources: ArtifactSources): string[
       ),
       ...unpinnedWarnings(site, sources, release),
       ...operatorWarnings(release),
+      ...unservedWarnings(site, release),
     ];
     return [...new Set(texts)].map((text) => `releases.${release.name}: ${text}`);
   });

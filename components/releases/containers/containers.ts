@@ -16,7 +16,7 @@ export interface ContainerPort {
 /** A claim of the default class, its counterpart on the node's own disk, or a folder of the host. */
 export type ContainerVolume = { readonly mountPath: string; readonly readOnly: boolean } & (
   | { readonly claim: string; readonly size: string }
-  | { readonly claim: string; readonly size: string; readonly local: true }
+  | { readonly claim: string; readonly size: string; readonly local: true; readonly disk?: string }
   | { readonly path: string }
 );
 
@@ -134,6 +134,7 @@ function containerOf(
               claim: volume.name ?? claimName(name, mountPath),
               size: volume.size!,
               ...(volume.local && { local: true }),
+              ...(volume.disk && { disk: volume.disk }),
             }
           : { path: volume.path };
       return { mountPath, readOnly: volume.readOnly ?? false, ...source };

@@ -1,17 +1,19 @@
 import type { Site } from "../../../inventory/site";
 import { sortedEntries } from "../../../inventory/sorted-entries";
+import { chartClaims } from "../../volumes/charts";
 import { type Location, sharedStorage } from "../../volumes/live/folders";
+import { locationOf, parseLocation } from "../../volumes/live/local-disk";
 import { workerOf } from "../../volumes/local";
 import { allowAdvice } from "../schema/allowances";
 import { fullName, mentionsIn } from "../secrets/secrets";
 import type { Release } from "../schema";
 
-/** A claim as "NAMESPACE/NAME", with the `host` that has it if it is local; or a writable folder of a host. */
+/** A claim as "NAMESPACE/NAME", with its location as `host` if it is local; or a writable folder of a host. */
 export type Source = { readonly claim: string; readonly host?: string } | { readonly path: string };
 
 /**
  * What each container keeps its data in, by "RELEASE/CONTAINER" and by mount path. The containers of a chart are unknown, so it
- * has the key "RELEASE", and the claim "NAMESPACE/*".
+ * has the key "RELEASE", its rendered claims by name, and with secrets the claim "NAMESPACE/*".
  */
 export type DataVolumes = Readonly<Record<string, Readonly<Record<string, Source>>>>;
 
@@ -27,22 +29,29 @@ export interface DataUser {
   readonly secrets: readonly string[];
 }
 
-/** All containers of releases from images, and the charts that have secrets. */
+/** All containers of releases from images, and the charts that have secrets or claims. */
 export function planDataUsers(site: Site): DataUser[] {
+  const ofCharts = chartClaims(site);
   return site.releases.flatMap((release): DataUser[] => {
     const { name, namespace, programs, values } = release;
     const named = (names: string[]) => [...new Set(names.map((one) => fullName(name, one)))].sort();
     if (programs === undefined) {
       const secrets = named([...Object.keys(release.secrets ?? {}), ...mentionsIn(values)]);
-      const volumes = { "*": { claim: `${namespace}/*` } };
-      return secrets.length === 0 ? [] : [{ key: name, release, volumes, secrets }];
+      const volumes: Record<string, Source> =
+        secrets.length > 0 ? { "*": { claim: `${namespace}/*` } } : {};
+      for (const { claim, location } of ofCharts.filter((one) => one.release === release))
+        if (location)
+          volumes[claim] = { claim, ...(location !== sharedStorage && { host: location }) };
+      return Object.keys(volumes).length === 0 ? [] : [{ key: name, release, volumes, secrets }];
     }
     return programs.map((container) => ({
       key: `${name}/${container.name}`,
       release,
       volumes: Object.fromEntries(
         container.volumes.flatMap((volume): [string, Source][] => {
-          const local = "local" in volume && { host: workerOf(site, release, container)! };
+          const local = "local" in volume && {
+            host: locationOf({ host: workerOf(site, release, container)!, disk: volume.disk }),
+          };
           if ("claim" in volume)
             return [[volume.mountPath, { claim: `${namespace}/${volume.claim}`, ...local }]];
           return volume.readOnly ? [] : [[volume.mountPath, { path: volume.path }]];
@@ -90,7 +99,7 @@ export interface LeftVolume {
 /** Removing a container or a release together with its volume is not reported, unless a new one looks like its successor. */
 export function leftVolumes(before: DataVolumes, after: DataVolumes): LeftVolume[] {
   const ofImages = (volumes: DataVolumes) =>
-    claimMounts(volumes).filter(({ claim }) => !claim.endsWith("/*"));
+    claimMounts(volumes).filter(({ key, release }) => key !== release);
   const [olds, news] = [ofImages(before), ofImages(after)];
   const without = (some: ClaimMount[], others: ClaimMount[]) =>
     some.filter(({ claim }) => !others.some((other) => other.claim === claim));
@@ -125,7 +134,9 @@ export function describeLeft({ from, to }: LeftVolume, size = "1Gi"): string {
   const moved = to.claim.startsWith(`${namespace}/`)
     ? ""
     : `\`namespace: ${namespace}\` for ${to.release} and `;
-  const local = to.location === sharedStorage ? "" : ", local: true";
+  const { disk } = parseLocation(from.location);
+  const local =
+    to.location === sharedStorage ? "" : `, local: true${disk ? `, disk: ${disk}` : ""}`;
   // Helm refuses a claim that another release still owns.
   const first =
     to.release === from.release ? "" : `run \`pulumi up\` without either release first, and then `;

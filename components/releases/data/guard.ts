@@ -11,7 +11,7 @@ import { ReleaseData } from "../kinds/release-data/resource";
 
 /**
  * The resource that every release waits for, so that a run without a preview is refused before it changes any. Undefined if
- * there are only charts without secrets.
+ * there are only charts without secrets and claims.
  * @param secretValues by full name
  */
 export function dataGuard(

@@ -1,7 +1,7 @@
 import type { Site } from "../../../inventory/site";
 import { sharedFilesOf } from "../../shared-files";
 import { localFolder } from "../../volumes/live/local-disk";
-import { workerOf } from "../../volumes/local";
+import { localVolumes, workerOf } from "../../volumes/local";
 import { volumesDirectory } from "../../volumes/plan";
 import { allows } from "../schema/allowances";
 import { isWithin, type Container } from "../containers/containers";
@@ -16,7 +16,8 @@ export function awaitedFolders(site: Site, release: Release, { volumes }: Contai
   if (allows(release, "unmounted-paths")) return [];
   const shared = sharedFilesOf(site);
   const folders = volumes.flatMap((volume) => {
-    if ("local" in volume) return [localFolder(`${release.namespace}/${volume.claim}`)];
+    if ("local" in volume)
+      return [localFolder(`${release.namespace}/${volume.claim}`, volume.disk)];
     if ("claim" in volume) return site.storage === undefined ? [volumesDirectory(site)] : [];
     return shared.some(({ mountPoint }) => isWithin(volume.path, mountPoint)) ? [] : [volume.path];
   });
@@ -35,7 +36,7 @@ export interface AwaitedFolder {
  * has none.
  */
 export function planAwaitedFolders(site: Site): AwaitedFolder[] {
-  return site.releases.flatMap((release) =>
+  const ofImages = site.releases.flatMap((release) =>
     (release.programs ?? []).flatMap((container) => {
       const host = workerOf(site, release, container);
       if (host === undefined) return [];
@@ -43,6 +44,14 @@ export function planAwaitedFolders(site: Site): AwaitedFolder[] {
       return folders.map((folder) => ({ release: release.name, host, folder }));
     }),
   );
+  const ofCharts = localVolumes(site)
+    .filter(({ release }) => release.chart !== undefined && !allows(release, "unmounted-paths"))
+    .map(({ release, host, claim, disk }) => ({
+      release: release.name,
+      host,
+      folder: localFolder(claim, disk),
+    }));
+  return [...ofImages, ...ofCharts];
 }
 
 /** The `path` volumes that a release's containers can write to, each once. */

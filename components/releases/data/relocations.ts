@@ -6,7 +6,7 @@ import {
   locationsWithFiles,
   sharedStorage,
 } from "../../volumes/live/folders";
-import { localDirectory } from "../../volumes/live/local-disk";
+import { directoryOn, parseLocation } from "../../volumes/live/local-disk";
 import { claimMounts, type DataVolumes } from "./changes";
 
 /** A volume that is not where it was in the last run, or that this run adds. */
@@ -59,20 +59,22 @@ export function arrivalFault(
       ? from
       : locationsWithFiles(folders, claim).find((location) => location !== to);
   if (source !== undefined && (isKnown || from === undefined)) {
+    const { host } = parseLocation(source);
     const keep =
-      source === sharedStorage || workers.includes(source) ? "" : `Keep ${source} as a worker. `;
+      source === sharedStorage || workers.includes(host) ? "" : `Keep ${host} as a worker. `;
     return `${start}, but its data are on ${source}. ${keep}To move them, ${moveAdvice(stack)}`;
   }
   if (from === undefined || abandoned.includes(claim)) return undefined;
   // A host that has no folder for it may have been reinstalled, or may lack a disk. Other copies may be stale.
   const hasArrived = isKnown ? hasData(folders, to, claim) : folders.get(to)?.get(claim)?.restored;
   if (hasArrived) return undefined;
+  const { host: former } = parseLocation(from);
   return (
     `${start}, but its data were on ${from}, where they cannot be found now. Bring them back, so that they can be moved. ` +
     `If they are lost, run \`${command("restore", `--release ${release} --stack ${stack}`)}\` first. ` +
-    (from === sharedStorage
+    (from === sharedStorage || former === parseLocation(to).host
       ? ""
-      : `If a new machine takes the place of ${from}, undo your edits instead, and run ${replaceCommand(from)}. `) +
+      : `If a new machine takes the place of ${former}, undo your edits instead, and run ${replaceCommand(former)}. `) +
     `To go on without them, add ${claim} to \`volumes.abandon\``
   );
 }
@@ -83,14 +85,15 @@ export function departureFaults(
   reported: readonly string[],
   { folders, abandoned }: Circumstances,
 ): string[] {
-  return leaving.flatMap((host) => {
-    const claims = [...(folders.get(host) ?? [])]
+  return [...folders].flatMap(([location, its]) => {
+    const { host, disk } = parseLocation(location);
+    const claims = [...its]
       .flatMap(([claim, { content }]) => (content === "files" ? claim : []))
       .filter((claim) => !abandoned.includes(claim) && !reported.includes(claim))
       .join(", ");
-    if (claims === "") return [];
+    if (claims === "" || !leaving.includes(host)) return [];
     return (
-      `${host} would no longer be a worker, but has the data of ${claims} in ${localDirectory}. Keep it until they are ` +
+      `${host} would no longer be a worker, but has the data of ${claims} in ${directoryOn(disk)}. Keep it until they are ` +
       `moved or erased (docs/volumes.md). To leave them there, add ${claims} to \`volumes.abandon\``
     );
   });

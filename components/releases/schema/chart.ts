@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { dnsLabel, oneOf, relativePath } from "../../../inventory/schema/texts";
-import { containerDefaults, containerFields } from "./container";
+import { containerDefaults, containerFields, diskPath } from "./container";
 import { type Audience, audiences } from "./page";
 
 /** The settings that only a release from a chart has. */
@@ -11,6 +11,10 @@ export interface ChartSettings {
   readonly metrics?: { readonly service: string; readonly port: number; readonly path: string };
   /** @default absent: it is rendered before Helm runs */
   readonly prerender?: false;
+  /** The worker with its claims. @default absent: see `localPlaceOf` */
+  readonly host?: string;
+  /** @default absent: the usual one of that worker */
+  readonly disk?: string;
 }
 
 export const chartFields = {
@@ -27,6 +31,12 @@ export const chartFields = {
       "Who may visit the chart's [own Ingresses](charts.md#a-charts-own-ingress). It requires `web.chartIngresses`.",
     )
     .meta({ default: "home", examples: ["internet"] }),
+  disk: diskPath
+    .optional()
+    .describe(
+      "Mount point or folder of [another disk](volumes.md#a-second-disk), which gets the chart's claims.",
+    )
+    .meta({ examples: ["/mnt/big"] }),
   prerender: z
     .boolean()
     .optional()
@@ -52,14 +62,20 @@ export const releaseMetricsField = containerFields.metrics
   )
   .meta({ examples: [{ port: 9100 }] });
 
-type Written = z.infer<z.ZodObject<typeof chartFields & { metrics: typeof releaseMetricsField }>>;
+type Written = z.infer<
+  z.ZodObject<
+    typeof chartFields & { metrics: typeof releaseMetricsField; host: typeof containerFields.host }
+  >
+>;
 
 export function chartSettingsOf(
   release: string,
-  { ingressFrom, metrics, prerender }: Written,
+  { ingressFrom, metrics, prerender, host, disk }: Written,
 ): ChartSettings {
   const { service = release, path = containerDefaults.metricsPath } = metrics ?? {};
   return {
+    ...(host && { host }),
+    ...(disk && { disk }),
     ...(ingressFrom && { ingressFrom }),
     ...(metrics && { metrics: { service, port: metrics.port, path } }),
     ...(prerender === false && { prerender }),

@@ -1,8 +1,15 @@
 import { z } from "zod";
 import { parseImage } from "../../../inventory/image-reference";
 import { shown } from "../../../inventory/one-line";
-import { absolutePath, dnsLabel, labelPattern, text } from "../../../inventory/schema/texts";
+import {
+  absolutePath,
+  dnsLabel,
+  labelPattern,
+  mountPoint,
+  text,
+} from "../../../inventory/schema/texts";
 import { longestStopSeconds } from "../../kubernetes/live/pods/stopping";
+import { localDirectory } from "../../volumes/live/local-disk";
 import { capability } from "../containers/capabilities";
 import { parseSchedule } from "../containers/schedule";
 import { buildField } from "./build";
@@ -47,6 +54,15 @@ const stopTimeout = numberOrText(
   `is not a duration of at most ${longestStopSeconds / 60} minutes; write one like 90s or 5m`,
 );
 
+/** A mount point, or a folder below one. */
+export const diskPath = text(
+  (value) =>
+    mountPoint.safeParse(value).error?.issues[0]?.message ??
+    (`${value}/`.startsWith(`${localDirectory}/`)
+      ? "is where local volumes are by default; remove this"
+      : undefined),
+);
+
 const volume = z.union(
   [
     text(sizeReason),
@@ -54,6 +70,7 @@ const volume = z.union(
       size: text(sizeReason).optional(),
       name: dnsLabel.optional(),
       local: z.boolean().optional(),
+      disk: diskPath.optional(),
       path: absolutePath.optional(),
       readOnly: z.boolean().optional(),
     }),
@@ -153,7 +170,7 @@ export const containerFields = {
     .describe(
       "Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: " +
         "html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk " +
-        "of the container's `host`, which suits databases. `{ path: /srv/home/films }` mounts a folder of the shared " +
+        "of the container's `host`, which suits databases, and `disk: /mnt/big` puts it on [another disk](volumes.md#a-second-disk) there. `{ path: /srv/home/films }` mounts a folder of the shared " +
         "filesystem or of the container's `host`. Both mappings accept `readOnly: true`.",
     )
     .meta({ examples: [{ "/config": "10Gi" }] }),
@@ -228,7 +245,9 @@ export const containerFields = {
     .meta({ examples: ["5m"] }),
   host: dnsLabel
     .optional()
-    .describe("The worker to run on. By default, any worker.")
+    .describe(
+      "The worker to run on. By default, any worker. For a chart, the worker whose disk has [its claims](volumes.md#the-claims-of-charts).",
+    )
     .meta({ examples: ["node1"] }),
   network: dnsLabel
     .optional()

@@ -3,7 +3,7 @@ import { podOf } from "../containers/containers";
 import { type ContainerConfig, containerFields } from "./container";
 
 /**
- * An inventory with `volumes.defaultHost` written out as `local` and `host`, so that validation and plans know only those.
+ * An inventory with `volumes.defaultHost` and `volumes.colocate` written out as `local` and `host`, so that validation and plans know only those.
  * @param inventory plain data, which may have faults
  */
 export function withDefaultHost(inventory: unknown): unknown {
@@ -14,8 +14,11 @@ export function withDefaultHost(inventory: unknown): unknown {
   const copy = structuredClone(inventory);
   for (const [name, release] of mappingsIn(valueAt(copy, ["releases"]))) {
     if ("chart" in release) continue;
-    const containers = mappingsIn(release["programs"] ?? { [name]: release });
-    placeLocally(Object.fromEntries(containers) as Record<string, ContainerConfig>, host);
+    const containers = Object.fromEntries(
+      mappingsIn(release["programs"] ?? { [name]: release }),
+    ) as Record<string, ContainerConfig>;
+    const [first] = placeLocally(containers, host);
+    if (first && valueAt(copy, ["volumes", "colocate"]) === true) colocate(containers, first);
   }
   return copy;
 }
@@ -25,7 +28,8 @@ const mappingsIn = (value: unknown) =>
     (entry): entry is [string, Record<string, unknown>] => isMapping(entry[1]),
   );
 
-function placeLocally(containers: Record<string, ContainerConfig>, defaultHost: string): void {
+/** @returns the host of each local volume */
+function placeLocally(containers: Record<string, ContainerConfig>, defaultHost: string): string[] {
   const mounts = Object.entries(containers).flatMap(([container, config]) => {
     const leader = containers[podOf(container, containers)] ?? config;
     return Object.entries(isMapping(config.volumes) ? config.volumes : {}).flatMap(
@@ -43,5 +47,17 @@ function placeLocally(containers: Record<string, ContainerConfig>, defaultHost: 
     const owner = name && mounts.find((other) => other.name === name && other.declared);
     if (owner) leader.host ??= owner.declared;
   }
-  for (const { leader } of mounts) leader.host ??= defaultHost;
+  return mounts.map(({ leader }) => (leader.host ??= defaultHost));
+}
+
+/** A pod with a `path` or a device is left out, since those do not follow when the volumes move. */
+function colocate(containers: Record<string, ContainerConfig>, host: string): void {
+  const names = Object.keys(containers);
+  const isBound = ({ devices, volumes }: ContainerConfig) =>
+    devices !== undefined || mappingsIn(volumes).some(([, volume]) => "path" in volume);
+  for (const pod of names) {
+    const members = names.filter((name) => podOf(name, containers) === pod);
+    if (members.includes(pod) && !members.some((name) => isBound(containers[name]!)))
+      containers[pod]!.host ??= host;
+  }
 }

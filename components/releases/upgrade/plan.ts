@@ -30,9 +30,15 @@ export function planUpgrade(
   // Helm does not start what a backup has stopped, unless the chart declares `replicas` or `suspend`.
   const isStoppedChart = isListed && release?.chart !== undefined;
   const isWatched = backupAccess !== false || isStoppedChart || webApps.length > 0;
+  const to = site.backups?.to;
+  const away = site.hosts.find(
+    (host) => to && "folder" in to && to.host === host.name && host.state !== "present",
+  );
   return {
     stack,
     backupHost: backupAccess,
+    ...(backupAccess &&
+      away && { backupObstacle: `${away.name}, which has the backups, is declared ${away.state}` }),
     warns: !isListed && !isExempt && !allows(release, "no-backup"),
     paths: release === undefined ? [] : writablePaths(release),
     ...(savedPaths.length > 0 && { savedPaths }),

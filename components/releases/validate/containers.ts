@@ -20,7 +20,7 @@ import { pageFindings } from "./pages";
 import { isGuest, podFindings, podMembers } from "./pods";
 import { probeFindings } from "./probes";
 import { secretFindings } from "./secrets";
-import { mountFindings } from "./volumes";
+import { chartVolumeFindings, mountFindings } from "./volumes";
 
 const missingImage = "is missing; write a line like `image: docker.io/library/mariadb:11.8`";
 
@@ -55,6 +55,7 @@ export function containerFindings(draft: Draft): Finding[] {
       ),
     ]),
     ...mountFindings(draft, containers),
+    ...chartVolumeFindings(draft),
     ...secretFindings(draft, containers),
   ];
 }
@@ -74,13 +75,17 @@ function sourceFindings({ isRefused }: Draft, name: string, release: DraftReleas
       : found(at("chart"), "is missing; write a line like `chart: charts/visits`");
   if (source === "chart")
     return stray(
-      [...containerKeys.filter((field) => field !== "metrics"), "programs"],
+      [...containerKeys.filter((field) => field !== "metrics" && field !== "host"), "programs"],
       "is for releases from images, and a `chart` takes only `values`; remove this",
     );
   const isEmpty = release.programs !== undefined && Object.keys(release.programs).length === 0;
   return [
     ...stray(
-      ["version", "values", ...Object.keys(chartFields)],
+      ["disk"],
+      "belongs to a volume; remove it here, and write one like { size: 10Gi, disk: /mnt/big }",
+    ),
+    ...stray(
+      ["version", "values", ...Object.keys(chartFields).filter((field) => field !== "disk")],
       "is for releases with a `chart`; remove this",
     ),
     ...(source === "programs"

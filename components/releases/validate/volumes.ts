@@ -1,6 +1,7 @@
 import type { Draft } from "../../../inventory/draft";
 import { type Finding, type Path, pathText } from "../../../inventory/fault";
 import { absolutePath } from "../../../inventory/schema/texts";
+import { didYouMean } from "../../../inventory/suggest";
 import { type DraftContainer, found } from "./drafts";
 import { claimName, isWithin } from "../containers/containers";
 import { podMembers } from "./pods";
@@ -16,15 +17,14 @@ interface Claim {
   readonly named: boolean;
   readonly size: string;
   readonly local: boolean;
+  readonly disk: string | undefined;
   /** The container of its pod that has a `host`. */
   readonly placed: DraftContainer | undefined;
 }
 
 /** Faults of the containers' `volumes` and `files`. */
-export function mountFindings(
-  { isRefused }: Draft,
-  containers: readonly DraftContainer[],
-): Finding[] {
+export function mountFindings(draft: Draft, containers: readonly DraftContainer[]): Finding[] {
+  const { isRefused } = draft;
   const findings = containers.flatMap(placeFindings);
   const claims: Claim[] = [];
   for (const container of containers) {
@@ -34,7 +34,7 @@ export function mountFindings(
       if (volume.path !== undefined) {
         const reason = "is for a volume that Croft creates, not for a `path`; remove this";
         findings.push(
-          ...["size", "name", "local"].flatMap((field) =>
+          ...["size", "name", "local", "disk"].flatMap((field) =>
             found([...path, field], field in volume && reason),
           ),
         );
@@ -42,7 +42,15 @@ export function mountFindings(
         const { size, name = claimName(container.name, mountPath) } = volume;
         const placed = podMembers(container, containers).find(({ config }) => config.host);
         const local = "local" in volume && volume.local === true;
-        const claim = { container, path, name, named: "name" in volume, size, local, placed };
+        const disk = "disk" in volume ? volume.disk : undefined;
+        const notLocal =
+          !local &&
+          !isRefused([...path, "local"]) &&
+          "is for a local volume; add `local: true`, or remove this";
+        findings.push(
+          ...found([...path, "disk"], disk && (notLocal || sharedDiskReason(draft, disk))),
+        );
+        const claim = { container, path, name, named: "name" in volume, size, local, disk, placed };
         findings.push(...claims.flatMap((other) => clash(claim, other)).slice(0, 1));
         claims.push(claim);
       } else if (!isRefused([...path, "size"]) && !isRefused([...path, "path"]))
@@ -50,6 +58,53 @@ export function mountFindings(
     }
   }
   return findings;
+}
+
+function sharedDiskReason(
+  { inventory: { storage, nfs } }: Draft,
+  disk: string,
+): string | undefined {
+  const shared = [storage?.filesystem?.mountPoint, nfs?.mountPoint].find(
+    (point) => point && isWithin(disk, point),
+  );
+  return (
+    shared &&
+    `is on the shared filesystem ${shared}; write a disk of the host itself, like /mnt/big`
+  );
+}
+
+/** Faults of the `host` and `disk` of charts. */
+export function chartVolumeFindings(draft: Draft): Finding[] {
+  const { inventory, hosts, rolesKnown, isRefused } = draft;
+  const workers = hosts.filter(({ roles }) => roles.includes("worker")).map(({ name }) => name);
+  if (!rolesKnown || workers.length === 0) return [];
+  return Object.entries(inventory.releases ?? {}).flatMap(
+    ([name, { chart, host, disk, prerender } = {}]) => {
+      const at = (field: string) => ["releases", name, field];
+      if (chart === undefined || (host ?? disk) === undefined) return [];
+      if (prerender === false)
+        return found(
+          at(host ? "host" : "disk"),
+          "needs the rendered chart, which `prerender: false` rules out; remove this",
+        );
+      const isPlaced =
+        (host ?? inventory.volumes?.defaultHost) !== undefined || isRefused(at("host"));
+      return [
+        ...found(
+          at("host"),
+          host &&
+            !workers.includes(host) &&
+            `${host} is not a host with the role worker; ${didYouMean(host, workers)}`,
+        ),
+        ...found(
+          at("host"),
+          !isPlaced &&
+            `is missing, and ${disk} is a disk of one worker; write a line like \`host: ${workers[0]}\``,
+        ),
+        ...found(at("disk"), disk && sharedDiskReason(draft, disk)),
+      ];
+    },
+  );
 }
 
 function clash(claim: Claim, other: Claim): Finding[] {
@@ -71,7 +126,7 @@ function clash(claim: Claim, other: Claim): Finding[] {
 }
 
 /** Between two mounts of one volume. */
-function disagreements({ name, path, size, local, placed }: Claim, other: Claim): Finding[] {
+function disagreements({ name, path, size, local, disk, placed }: Claim, other: Claim): Finding[] {
   const there = pathText(other.container.path);
   const [host, otherHost] = [placed, other.placed].map((one) => one?.config.host);
   return [
@@ -85,6 +140,11 @@ function disagreements({ name, path, size, local, placed }: Claim, other: Claim)
         (local
           ? `${name} is not local in ${there}; remove this`
           : `${name} is local in ${there}; write a line like \`local: true\``),
+    ),
+    ...found(
+      [...path, "disk"],
+      disk !== other.disk &&
+        `${name} is on another disk in ${there}; ${other.disk ? `write a line like \`disk: ${other.disk}\`` : "remove this"}`,
     ),
     ...found(
       [...(placed?.path ?? path), "host"],

@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Site } from "../../../inventory/site";
-import { Service } from "../../../provider/kinds/service/resource";
-import { sha256 } from "../../../provider/text";
+import { Service, startedWith } from "../../../provider/kinds/service/resource";
 import type { ManagedHost } from "../../host/managed-host";
 import { FencedNode } from "../kinds/fenced-node/resource";
 import { fenceAccessOf, fencingHosts } from "./plan";
@@ -46,7 +45,7 @@ export class Fencing extends pulumi.ComponentResource {
             access: hosts[host.name]!.access,
             unit: "croft-failover.service",
             unitText: renderFailoverUnit(failover.afterSeconds),
-            restartOn: { code: sha256(JSON.stringify(renderFencingFiles(site, host))) },
+            ...startedWith(renderFencingFiles(site, host)),
           },
           within,
         );

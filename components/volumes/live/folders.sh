@@ -2,27 +2,50 @@
 
 . ../../../provider/waiting.sh
 
+# Prints the disk that the `data` $1 leads to, if that is one of Croft's own links.
+linked_disk() { [ ! -L "$1" ] || readlink "$1" | sed -n "s,/$DISK_DIRECTORY/[^/]*/[^/]*/data\$,,p"; }
+
+remove_disk_link() { [ -z "$(linked_disk "$1")" ] || rm "$1"; }
+
 list_folders() {
   cd "$directory" || return
   # They may be patterns.
   for claim in $claims; do
     [ -d "$claim" ] || continue
-    if [ ! -d "$claim/data" ]; then content=none
+    link=$(linked_disk "$claim/data")
+    if [ ! -d "$claim/data" ] || [ -n "$link" ]; then content=none
     elif [ -z "$(find "$claim/data/" ! -type d -print -quit 2>&1)" ]; then content=empty
     else content=files
     fi
-    if [ -e "$claim/restored" ]; then echo "$claim $content restored"; else echo "$claim $content"; fi
+    marks=
+    for mark in restored moving; do [ ! -e "$claim/$mark" ] || marks="$marks $mark"; done
+    echo "$claim $content$marks${link:+ $link}"
   done
 }
 
-# Fact `folders`: "NAMESPACE/NAME CONTENT [restored]" for those of $claims that $directory has. No fact if that is unavailable.
+# Fact `folders`: "NAMESPACE/NAME CONTENT [MARK...] [LINKED_DISK]" for those of $claims that $directory has. No fact if that is unavailable.
 read_folders() {
   listed=$(within 30 list_folders) || return 0
-  fact folders "$listed"
+  fact "folders${1:-}" "$listed"
+}
+
+# The same for all local volumes in $directory, with a fact `folders:DISK` for each disk.
+read_local_folders() {
+  claims='*/*'
+  read_folders
+  [ ! -f "$DISKS_FILE" ] || while read -r disk; do
+    directory=$disk/$DISK_DIRECTORY
+    read_folders ":$disk"
+  done <"$DISKS_FILE"
 }
 
 # Creates the folder $1 of a volume, without its `data`. Other users of the host cannot get past it.
-make_folder() { (umask 022 && mkdir -p "$1") && chmod 0700 "$1"; }
+make_folder() {
+  (umask 022 && mkdir -p "$1") && chmod 0700 "$1" || return
+  case $1 in */"$DISK_DIRECTORY"/*/*) note_disk "${1%/"$DISK_DIRECTORY"/*/*}" ;; esac
+}
+
+note_disk() { grep -qsxF "$1" "$DISKS_FILE" || (umask 022 && mkdir -p "$LOCAL_DIRECTORY" && echo "$1" >>"$DISKS_FILE"); }
 
 # An NFS client caches a name for up to a minute, and would give a pod the previous `data`. Listing its parent refreshes it.
 refresh_folder() { within 20 ls "${folder%/*}" "$folder" >/dev/null; }

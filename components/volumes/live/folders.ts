@@ -4,11 +4,13 @@ import { shellScripts } from "../../../provider/shell-file";
 import { firstThenOthers } from "../../../provider/silence";
 import { rows, words } from "../../../provider/text";
 import { leastFreeGibibytes } from "../../kubernetes/render-kubeadm";
-import { localDirectory } from "./local-disk";
+import { diskDirectoryName, disksFile, localDirectory } from "./local-disk";
 
 /** Constants of folders.sh, and of the scripts that copy volumes. */
 export const folderConstants = {
   LOCAL_DIRECTORY: localDirectory,
+  DISK_DIRECTORY: diskDirectoryName,
+  DISKS_FILE: disksFile,
   RESERVED_MEBIBYTES: leastFreeGibibytes * 1024,
   // Numeric user IDs belong to the image, whatever the hosts call them. A database can change a file twice in a second without
   // changing its size, so times are compared to the nanosecond.
@@ -18,7 +20,7 @@ export const folderConstants = {
 /** The functions of folders.sh. */
 export const foldersScript = shellScripts(__dirname, "folders.sh", folderConstants);
 
-/** Where a volume is: the name of the node that has it on its own disk, or `sharedStorage`. */
+/** Where a volume is: the `locationOf` a local one, or `sharedStorage`. */
 export type Location = string;
 
 /** No host has this name. */
@@ -30,6 +32,10 @@ export interface Folder {
   readonly content: "files" | "empty" | "none";
   /** Whether a restore has filled it in place of a lost one, and no `pulumi up` has followed yet. */
   readonly restored: boolean;
+  /** A move has filled it, and has not started the release on it yet. @default absent: none has */
+  readonly moving?: true;
+  /** The disk that its `data` is a link to. @default absent: none */
+  readonly disk?: string;
 }
 
 /** By location and "NAMESPACE/NAME". A location is absent if its directory could not be read. */
@@ -54,10 +60,16 @@ export function parseFolders(fact: string | undefined): Map<string, Folder> {
   return new Map(
     rows(fact)
       .map(words)
-      .map(([claim = "", content, restored]) => [
-        claim,
-        { content: content as Folder["content"], restored: restored !== undefined },
-      ]),
+      .map(([claim = "", content, ...marks]) => {
+        const disk = marks.find((one) => one.startsWith("/"));
+        const folder: Folder = {
+          content: content as Folder["content"],
+          restored: marks.includes("restored"),
+          ...(marks.includes("moving") && { moving: true }),
+          ...(disk && { disk }),
+        };
+        return [claim, folder];
+      }),
   );
 }
 
@@ -68,24 +80,29 @@ export async function findFolders(
   claims: readonly string[],
 ): Promise<Folders> {
   const online = (hosts: readonly HostAccess[]) => hosts.filter(({ offline }) => offline !== true);
-  const ask = (host: HostAccess, script: Script) =>
-    reader.probe(host, script).then(
-      ({ facts }) => facts["folders"],
-      () => undefined,
-    );
+  const ask = async (host: HostAccess, script: Script) =>
+    (await reader.probe(host, script).catch(() => undefined))?.facts ?? {};
   const shared = firstThenOthers(
     online(volumeHosts),
-    (host) => ask(host, foldersProbe(directory, claims)),
+    async (host) => (await ask(host, foldersProbe(directory, claims)))["folders"],
     (fact) => fact !== undefined,
-  ).then((facts) => [sharedStorage, facts.find((fact) => fact !== undefined)] as const);
-  const local = online(workers).map(
-    async (host) => [host.host, await ask(host, foldersProbe(localDirectory, ["*/*"]))] as const,
+  ).then((facts) => [[sharedStorage, facts.find((fact) => fact !== undefined)] as const]);
+  const local = online(workers).map(async (access) =>
+    Object.entries(
+      await ask(access, {
+        text: foldersScript("read_local_folders"),
+        vars: { directory: localDirectory },
+      }),
+    ).map(([name, fact]) => [name.replace("folders", access.host), fact] as const),
   );
-  const all = await Promise.all([shared, ...local]);
+  const all = (await Promise.all([shared, ...local])).flat();
   return new Map(
     all.flatMap(([location, fact]) => (fact === undefined ? [] : [[location, parseFolders(fact)]])),
   );
 }
+
+export const findLocalFolders = (reader: Reader, workers: readonly HostAccess[]) =>
+  findFolders(reader, { directory: "", volumeHosts: [], workers }, []);
 
 /** The locations that have files of a claim. */
 export function locationsWithFiles(folders: Folders, claim: string): Location[] {

@@ -49,14 +49,18 @@ WantedBy=timers.target
 /** The script that the unit runs. */
 export function renderSizesScript(site: Site, host: Host): string {
   const sizes = declaredSizes(site);
-  // Only the alert needs these, since a local volume has no claim in the cluster.
+  // Only the alert needs these, since the local volume of a container has no claim in the cluster.
   const local = site.monitoring ? localVolumes(site).filter((one) => one.host === host.name) : [];
+  const ofCharts = site.monitoring ? localVolumes(site).filter(({ release }) => release.chart) : [];
   const vars = {
     host: host.name,
     control_plane: host.roles.includes("control-plane") ? "yes" : "",
     shared: sharedSizeHosts(site).includes(host) ? volumesDirectory(site) : "",
     paths: recordedPathsOn(site, host).join("\n"),
-    local_sizes: local.map(({ claim }) => `${claim} ${sizes.get(claim)}`).join("\n"),
+    local_sizes: local
+      .flatMap(({ claim }) => (sizes.has(claim) ? `${claim} ${sizes.get(claim)}` : []))
+      .join("\n"),
+    chart_locations: [...new Set(ofCharts.map((one) => `local:${one.host}`))].join(" "),
   };
   return [...Object.entries(vars).map(([name, value]) => `${name}=${quote(value)}`), script].join(
     "\n",

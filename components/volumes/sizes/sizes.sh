@@ -57,7 +57,7 @@ size_metrics() {
   [ -z "$shared" ] || used_metrics "$shared" shared
   used_metrics "$LOCAL_DIRECTORY" "local:$host"
   echo "$local_sizes" | declared_metrics "local:$host"
-  [ -z "$control_plane" ] || claim_sizes | declared_metrics shared
+  [ -z "$control_plane" ] || for location in shared $chart_locations; do claim_sizes | declared_metrics "$location"; done
 }
 
 used_metrics() {

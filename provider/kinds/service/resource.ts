@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { HostAccess } from "../../access";
 import { type InputsOf, KindResource } from "../../resource";
+import { sha256 } from "../../text";
 
 export interface ServiceInputs {
   readonly access: HostAccess;
@@ -53,4 +54,15 @@ export class Service extends KindResource<ServiceInputs> {
     };
     super(Service.type, name, { ...defaults, ...inputs }, opts);
   }
+}
+
+/** The inputs of a service that reads these files when it starts. @param texts by path */
+export function startedWith(
+  texts: Readonly<Record<string, string>>,
+): Pick<ServiceInputs, "restartOn" | "files"> {
+  const paths = Object.keys(texts);
+  return {
+    restartOn: Object.fromEntries(paths.map((path) => [path, sha256(texts[path]!)])),
+    files: Object.fromEntries(paths.map((path) => [path, path])),
+  };
 }

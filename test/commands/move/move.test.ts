@@ -6,6 +6,7 @@ import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parseMove } from "../../../commands/move/command";
 import { move } from "../../../commands/move/move";
 import { planContainers } from "../../../components/releases/containers/containers";
+import { kind as diskLinks } from "../../../components/volumes/kinds/disk-links/kind";
 import { accessOf } from "../../../provider/access";
 import type { Session } from "../../../provider/kind";
 import { HostSession } from "../../../provider/ssh/host-session";
@@ -22,11 +23,15 @@ test("the command line names no volume", () =>
     "the inventory says what moves, and where to; edit it, and leave out wiki",
   ));
 
-/** "a" and "b" are nodes, and "shared" is a folder that "a" exports. */
-type Where = "a" | "b" | "shared";
+/** "a" and "b" are nodes, "disk" is a second disk of "a", and "shared" is a folder that "a" exports. */
+type Where = "a" | "b" | "disk" | "shared";
 
 const folderOf = (where: Where) =>
-  where === "shared" ? "/srv/share/volumes/w/db-data" : "/srv/croft-local/w/db-data";
+  where === "shared"
+    ? "/srv/share/volumes/w/db-data"
+    : where === "disk"
+      ? "/srv/big/croft-volumes/w/db-data"
+      : "/srv/croft-local/w/db-data";
 
 describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
   let servers: Record<"a" | "b", Sshd>, real: Session;
@@ -53,7 +58,14 @@ describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
       `cd ${name}; { find . -printf '%p %y %m %U:%G %n %T@\\n' -type f -exec cksum {} +; } | sort`,
     );
 
+  const link = () =>
+    diskLinks.create(real, {
+      locations: { "w/db-data": "a:/srv/big" },
+      workers: [accessOf(hostOf("a"))],
+    });
+
   async function fill(where: Where): Promise<void> {
+    if (where === "disk") await link();
     current = where;
     await sh(
       where,
@@ -63,12 +75,15 @@ describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
 
   function run(to: Where, yes = true): Promise<boolean> {
     said = [];
-    const volume = to === "shared" ? "1Gi" : { size: "1Gi", local: true };
+    const volume =
+      to === "shared"
+        ? "1Gi"
+        : { size: "1Gi", local: true, ...(to === "disk" && { disk: "/srv/big" }) };
     const programs = planContainers({
       db: {
         image: "mariadb:11.8",
         volumes: { "/data": volume },
-        ...(to !== "shared" && { host: to }),
+        ...(to !== "shared" && { host: to === "b" ? to : "a" }),
       },
     });
     const site = smallSite({
@@ -86,7 +101,9 @@ describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
         await before(step ?? /(\w+)\n\n\) /.exec(script.text)![1]!);
         if (step === undefined) return real.run(access, script, options);
         if (step === "stop" || step === "start") log.push(step);
-        return stepAnswer(step, { "db-data": current === "shared" ? null : current });
+        return stepAnswer(step, {
+          "db-data": current === "shared" ? null : current === "b" ? current : "a",
+        });
       },
     };
     const engine = {
@@ -97,6 +114,7 @@ describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
         await before("apply");
         log.push(`apply ${releases.join()}`);
         current = to;
+        if (to === "disk") await link();
       },
     };
     const context = {
@@ -120,12 +138,28 @@ describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
 
   beforeEach(async () => {
     [log, before] = [[], () => undefined];
-    for (const where of ["a", "b", "shared"] as const) await sh(where, 'rm -rf "$PWD"');
+    for (const where of ["a", "b", "disk", "shared"] as const) await sh(where, 'rm -rf "$PWD"');
+  });
+
+  // Broken by: judging by the folders alone, which are in place before Pulumi runs.
+  test.each<[Where, Where]>([
+    ["a", "disk"],
+    ["disk", "a"],
+  ])("from %s to %s continues after Pulumi has failed", async (from, to) => {
+    await fill(from);
+    before = (step) => step === "apply" && Promise.reject(new Error("killed"));
+    await expect(run(to)).rejects.toThrow("killed");
+    before = () => undefined;
+    await run(to);
+    expect(log).toEqual(["stop", "stop", "apply wiki", "start"]);
+    expect(await sh("a", "realpath data; cat data/table")).toBe(`${folderOf(to)}/data\nrow\n`);
   });
 
   test.each<[Where, Where]>([
     ["a", "b"],
     ["shared", "a"],
+    ["disk", "a"],
+    ["b", "disk"],
     ["b", "shared"],
   ])(
     "from %s to %s brings all that was written until the stop, and keeps the old copy",

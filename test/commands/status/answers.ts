@@ -13,14 +13,18 @@ export const inDays = (days: number) => new Date((now + days * DAY) * 1000).toUT
 export const WEB_APP = "https://files.home.internal/";
 
 export const lab = siteOf(stackDocument("lab"));
-export const fullSite = siteOf({
+export const monitoredLab = {
   ...stackDocument("lab"),
   classes: {
     gate: { architecture: "amd64", roles: ["load-balancer", "monitoring"] },
     node: { architecture: "amd64", roles: ["control-plane", "worker", "storage"] },
   },
+  monitoring: { alerts: { webhook: "https://ntfy.example.org/home" } },
+};
+
+export const fullSite = siteOf({
+  ...monitoredLab,
   releases: {},
-  monitoring: {},
   backups: { to: "/srv/home/backups" },
   web: { domain: "home.internal", certificates: "own", pages: { files: "http://192.0.2.5:5000" } },
 });

@@ -7,6 +7,7 @@ import {
   answer,
   type Answers,
   inDays,
+  monitoredLab,
   node,
   objects,
   podOf,
@@ -21,7 +22,7 @@ const folder = (claim: string) => `/srv/home/volumes/${claim}/data`;
 
 function siteWith(wiki: object = {}, backups: object = { releases: { wiki: {} } }, more = {}) {
   return siteOf({
-    ...stackDocument("lab"),
+    ...monitoredLab,
     backups: { to: "gate:/srv/backups", ...backups },
     releases: { wiki: { image, volumes: { "/data": "1Gi" }, ...wiki }, ...more },
   });

@@ -160,13 +160,22 @@ test.each<[string, string, Answers]>([
 );
 
 test.each([
-  ["gate: has no backup yet (at least 3.0 MiB)", 60],
+  ["gate: has no backup yet (at least 3.0 MiB)", 1.5 * DAY],
   ["gate: no backup for 3 days", 3 * DAY],
 ])("with an empty repository, %s", (problem, age) => {
   const all = { repositories: repositories([], { "archives:gate": "" }) };
   const gate = { backup: answer({ since: ago(age), sizes: "1048576\t/etc\n2097152\t/home\n" }) };
   expect(problems(report({ all, gate }))).toEqual([problem]);
 });
+
+test("a first backup that is not due yet is only noted", () => {
+  const all = { repositories: repositories([], { "archives:gate": "" }) };
+  const { attention, notes } = report({ all, gate: { backup: answer({ since: ago(60) }) } });
+  expect([attention, notes.map(({ subject }) => subject)]).toEqual([[], ["gate"]]);
+});
+
+test("a site without a receiver of alerts gets a note", () =>
+  expect(report({}, lab).notes.at(-1)?.problem).toContain("there is no receiver"));
 
 test("a lock on the shared filesystem is stale only if no host runs its holder", () => {
   const all = { repositories: repositories([], { "holders:node1": "node1@7 99\n" }) };

@@ -1,11 +1,12 @@
 /** What the status says about the modes and sizes of volumes. test/components/volumes/sizes.test.ts runs the hosts' side. */
 import { expect, test } from "vitest";
 import { uncoveredWarnings } from "../../../components/lifecycle/data/coverage";
-import { siteOf, stackDocument } from "../../support/stacks";
+import { siteOf } from "../../support/stacks";
 import {
   ago,
   answer,
   type Answers,
+  monitoredLab,
   node,
   objects,
   podOf,
@@ -25,7 +26,7 @@ const volumes = {
 function siteWith(modes: object = {}, backups: object = {}) {
   const releases = { app: { volumes: { "/srv/home/my scans": "live", ...modes } } };
   return siteOf({
-    ...stackDocument("lab"),
+    ...monitoredLab,
     backups: { to: "gate:/srv/backups", releases, ...backups },
     releases: {
       app: { image: "app:1", host: "node2", volumes },

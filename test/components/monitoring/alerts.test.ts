@@ -9,7 +9,9 @@ import { has } from "../../support/prerequisites";
 import { siteOf, stackDocument } from "../../support/stacks";
 import { StandInHost } from "../kubernetes/stand-in-host";
 
-const rules = renderAlerts(siteOf(stackDocument("lab")));
+const rules = renderAlerts(
+  siteOf({ ...stackDocument("lab"), backups: { to: "node3:/srv/backups" } }),
+);
 
 function expectToPass(tests: string): void {
   const cwd = new StandInHost({}, { "rules.yml": rules, "tests.yml": tests }).folder;
@@ -65,6 +67,43 @@ describe.runIf(has("promtool"))("Prometheus", { timeout: 120_000 }, () => {
 
   test("needs no history for a disk that is full", () =>
     expectAlerts("DiskFull", disk("20x20"), { "11m": [full] }));
+
+  test("reports a host that has had no backup in its first two days", () =>
+    expectAlerts(
+      "BackupNeverSucceeded",
+      {
+        'up{job="host",instance="node1"}': "1x3000",
+        'up{job="host",instance="node2"}': "1x3000",
+        'up{job="host",instance="printer"}': "1x3000",
+        'croft_backup_seconds{job="host",instance="node2"}': "_x600 1x2400",
+      },
+      {
+        "47h": [],
+        "49h": [
+          alert(
+            { job: "host", instance: "node1" },
+            "node1 has never been backed up",
+            "`npx croft status` says why. `systemctl start croft-backup` there makes one now.",
+          ),
+        ],
+      },
+    ));
+
+  test("says after an hour that the host which is away has the backups", () =>
+    expectAlerts(
+      "BackupHostDown",
+      { 'up{job="host",instance="node2"}': "0x70", 'up{job="host",instance="node3"}': "0x70" },
+      {
+        "59m": [],
+        "61m": [
+          alert(
+            { job: "host", instance: "node3" },
+            "No backup can be made or restored, since node3 does not answer",
+            "Switch it on. If it is dead, run `npx croft host replace node3 USER@ADDRESS`.",
+          ),
+        ],
+      },
+    ));
 
   test("reports an eviction at once", () =>
     expectAlerts(

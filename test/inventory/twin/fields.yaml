@@ -128,6 +128,8 @@ noOutsideAddress:
   - nfs.mountPoint
   - volumes.class
   - volumes.defaultHost
+  - volumes.localCharts
+  - volumes.colocate
   - volumes.erase
   - volumes.abandon
   - registries.*.username
@@ -149,6 +151,8 @@ noOutsideAddress:
   - releases.*.volumes.*.size
   - releases.*.volumes.*.name
   - releases.*.volumes.*.local
+  - releases.*.volumes.*.disk
+  - releases.*.disk
   - releases.*.volumes.*.path
   - releases.*.volumes.*.readOnly
   - releases.*.memory

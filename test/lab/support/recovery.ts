@@ -59,17 +59,25 @@ export class RecoverySite {
     this.controlPlane = names[0]!;
   }
 
-  async create(): Promise<void> {
+  /** @param more what the site needs later: further images, and Ceph with a disk in each machine */
+  async create(more: { images?: { image: string }[]; storage?: object } = {}): Promise<void> {
+    const { images = [], storage } = more;
     const { stack, names } = this;
     const { busybox, guestbook, mariadb, python } = applicationRecipes;
     // They only fill the mirror.
     const releases = Object.fromEntries(
-      [busybox, guestbook, mariadb, python].map(({ image }, n) => [`app${n}`, { image }]),
+      [busybox, guestbook, mariadb, python, ...images].map(({ image }, n) => [
+        `app${n}`,
+        { image },
+      ]),
     );
     const roles = Object.fromEntries(
-      names.map((name, n) => [name, [n === 0 ? "control-plane" : "worker"]]),
+      names.map((name, n) => [
+        name,
+        [n === 0 ? "control-plane" : "worker", ...(storage ? ["storage"] : [])],
+      ]),
     );
-    LabSite.declare(stack, inventoryOf(stack, roles, { kubernetes, releases }));
+    LabSite.declare(stack, inventoryOf(stack, roles, { kubernetes, releases, storage }));
     this.machines = await LabSite.bare(stack);
     for (const name of names) await asInstalled(this.machines, name);
     await this.newWorkstation();
@@ -99,15 +107,39 @@ export class RecoverySite {
     this.user.useMirrorOf(this.stack);
   }
 
-  /** @param edits values by path: `{ "backups.folders": ["/srv"] }` */
+  /** Runs `init`, and accepts the place that it suggests for the backups. */
+  init(machines: readonly string[], alerts = ""): Promise<string> {
+    return this.user.type(
+      `npx croft init home ${machines.map((one) => `me@${this.addressOf(one)}`).join(" ")}`,
+      ...machines.flatMap(() => login),
+      changes,
+      ...machines.map(() => sudo),
+      [":/srv/backups]", ""],
+      ...(machines.length === 1 ? [yesTo("Use it anyway?")] : []),
+      ["[none]", alerts],
+    );
+  }
+
+  /** Runs a command with the stack's passphrase in its environment. @param line with "! " before it, it must fail */
+  croft = (line: string, ...answers: readonly Answer[]) =>
+    this.user.type(
+      `export PULUMI_CONFIG_PASSPHRASE='${passphrase}'; ${line.replace(/^(! )?/, "$1npx croft ")}`,
+      ...answers,
+    );
+
+  up = () => this.croft("up --yes -- --skip-preview");
+
+  /** @param edits values by path: `{ "backups.folders": ["/srv"] }`. Undefined removes one. */
   edit(edits: Readonly<Record<string, unknown>>): void {
     const file = "datacentre/stacks/home.yaml";
     const inventory = parseDocument(this.user.read(file));
     for (const [path, value] of Object.entries(edits))
-      inventory.setIn(
-        path.split("."),
-        inventory.createNode(value, { aliasDuplicateObjects: false }),
-      );
+      if (value === undefined) inventory.deleteIn(path.split("."));
+      else
+        inventory.setIn(
+          path.split("."),
+          inventory.createNode(value, { aliasDuplicateObjects: false }),
+        );
     this.user.write(file, inventory.toString({ lineWidth: 0 }));
   }
 

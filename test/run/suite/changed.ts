@@ -17,7 +17,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   artifacts: "5-container-fields 9-first-site",
   charts: "5-container-fields 5-examples 5-image-releases 5-kafka",
   commands: "1-application-life 9-first-site",
-  "commands/alert": "5-logs-and-metrics",
+  "commands/alert": "5-calls-for-help 5-logs-and-metrics",
   "commands/backup": backups,
   "commands/check": "9-first-site",
   "commands/drill": "1-application-life 5-application-upgrades",
@@ -26,7 +26,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/init": "9-first-site 9-fresh-machines",
   "commands/logs": "5-logs-and-metrics",
   "commands/maas": "4-maas",
-  "commands/move": "5-local-and-shared 5-local-volumes 5-operation-pairs",
+  "commands/move": "5-chart-volumes 9-growth 5-local-and-shared 5-local-volumes 5-operation-pairs",
   "commands/outdated": "5-application-upgrades",
   "commands/patch": "4-patch",
   "commands/peer": "7-access 7-mesh-relay",
@@ -46,7 +46,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/dns": "5-dns",
   "components/health": "4-patch 4-status",
   "components/host": `2-host-kinds 2-tampering-core 5-memory-and-old-state 6-32-bit-userland 6-lockout 7-firewall
-    9-ubuntu-userland kernel/only-host kernel/worker`,
+    9-debian-upgrade 9-ubuntu-userland kernel/only-host kernel/worker`,
   "components/kubernetes": `2-tampering-cluster 3-worker-join-leave 4-bulk-deletion 4-cluster-outage 4-dead-host
     4-lost-cluster-state 5-node-guards 8-certificate-renewal 8-cluster-options 8-expired-certificates 8-hardening
     9-kubernetes-upgrade kernel/arm64`,
@@ -56,7 +56,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/maas": "4-maas",
   "components/mesh": "6-lockout 7-access 7-ipv6-mesh 7-mesh-migration 7-mesh-relay",
   "components/metrics-server": "5-monitoring",
-  "components/monitoring": "5-logs-and-metrics 5-monitoring",
+  "components/monitoring": "5-calls-for-help 5-logs-and-metrics 5-monitoring",
   "components/network-policies": "kernel/network-policies",
   "components/nfs": "kernel/nas kernel/nfs",
   "components/ports": "5-ports",
@@ -69,7 +69,8 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/storage": `2-tampering-ceph 4-failover 5-cephfs-consistency 5-node-guards 5-object-storage
     7-two-storage-hosts 8-soak 9-ceph-upgrade 9-moving-databases kernel/cephfs-consistency kernel/virtual-disk`,
   "components/ups": "7-ups",
-  "components/volumes": "5-data-guards 5-local-and-shared 5-local-volumes 5-volumes",
+  "components/volumes":
+    "5-chart-volumes 9-growth 5-data-guards 5-local-and-shared 5-local-volumes 5-volumes",
   "components/web":
     "5-acme 5-routes-and-clients 5-web 5-wildcard-certificate 7-access 7-foreign-ingress",
   devices: `4-maas ${power}`,

@@ -47,12 +47,12 @@ const table: Record<Needs, { preloaded?: string; bare: string }> = {
     bare: `2-host-kinds 4-maas 5-backup-copy 5-compose-migration 5-docker-migration 5-parallel-releases
       5-routes-and-clients 5-single-node 5-slow-images 6-lockout 6-transient-units 7-ipv6-mesh 8-expired-certificates
       9-first-site 9-fresh-machines 9-recovery 9-lost-only-host 9-lost-control-plane
-      9-released-builds 9-released-rollback 9-ubuntu-userland`,
+      5-calls-for-help 5-chart-volumes 9-debian-upgrade 9-released-builds 9-released-rollback 9-ubuntu-userland`,
   },
   alone: {
     preloaded: "7-ups",
     bare: `5-local-and-shared 7-mesh-relay 7-two-storage-hosts 9-ceph-upgrade 9-kubernetes-upgrade 9-moving-databases
-      9-released-versions kernel/arm64 kernel/cephfs-consistency kernel/nas kernel/network-policies kernel/nfs
+      9-growth 9-released-versions kernel/arm64 kernel/cephfs-consistency kernel/nas kernel/network-policies kernel/nfs
       kernel/only-host kernel/virtual-disk kernel/worker kernel/workstation`,
   },
 };

@@ -17,6 +17,9 @@ export const isShared = (path: string): boolean => !neither.test(path) || testSu
 /** The pages that tests execute, which count for the files that run them. */
 const executedPages: Readonly<Record<string, string>> = {
   "lab/9-first-site": "docs/first-site.md",
+  "lab/9-growth": "docs/growing.md",
+  "lab/9-debian-upgrade": "docs/upgrading.md",
+  "lab/5-compose-migration": "docs/migrating-from-compose.md",
   "lab/9-recovery": "docs/recovery.md",
   "lab/5-library-and-jobs": "docs/library.md",
 };

@@ -41,6 +41,17 @@ apply_addon() {
   kubectl apply $APPLY_FLAGS <"$tmp/objects" >/dev/null
 }
 
+# If a pod does not come back, other resources report it.
+restart_readers() {
+  on_node
+  use_admin_kubeconfig
+  printf '%s\n' "$readers" | while read -r namespace workload; do
+    progress "restarting $workload for its configuration"
+    kubectl -n "$namespace" rollout restart "$workload" >/dev/null </dev/null
+    kubectl -n "$namespace" rollout status "$workload" --timeout=120s >/dev/null 2>&1 </dev/null || :
+  done
+}
+
 remove_addon() {
   on_node
   use_admin_kubeconfig

@@ -22,6 +22,7 @@ const script = shellScripts(__dirname, "kind.sh", {
 });
 const apply = { text: script("apply_addon") };
 const compare = { text: script("compare_addon") };
+const restart = { text: script("restart_readers") };
 const remove = { text: script("remove_addon") };
 
 export const kind: Kind<AddonInputs> = {
@@ -78,6 +79,8 @@ export const kind: Kind<AddonInputs> = {
     const through = await readyControlPlane(session, news.members, wasUnreachable ? 300 : 60);
     await applyObjects(session, through, news);
     await restartOutlived(session, news.members, workloadsOf(news));
+    const readers = staleReaders(olds, news).join("\n");
+    if (readers !== "") await session.run(through, { ...restart, vars: { readers } });
     const gone = Object.keys(olds.objects).filter((key) => !(key in news.objects));
     if (gone.length === 0) return;
     await session.run(through, remove, {
@@ -95,6 +98,23 @@ export const kind: Kind<AddonInputs> = {
     });
   },
 };
+
+/** "NAMESPACE KIND/NAME" of the unchanged workloads beside a changed ConfigMap. Flannel reads its own only when it starts. */
+export function staleReaders(
+  olds: Pick<AddonInputs, "objects">,
+  { objects }: Pick<AddonInputs, "objects">,
+): string[] {
+  const keys = Object.keys(objects).filter((key) => key in olds.objects);
+  const differs = (key: string) => olds.objects[key] !== objects[key];
+  return keys.flatMap((key) => {
+    const [, kind, namespace, name] = /^(DaemonSet|Deployment) (.+)\/(.+)$/.exec(key) ?? [];
+    const isStale =
+      kind &&
+      !differs(key) &&
+      keys.some((one) => one.startsWith(`ConfigMap ${namespace}/`) && differs(one));
+    return isStale ? `${namespace} ${kind}/${name}` : [];
+  });
+}
 
 async function applyObjects(session: Session, through: HostAccess, inputs: AddonInputs) {
   const keys = Object.keys(inputs.objects);

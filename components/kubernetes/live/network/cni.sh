@@ -42,6 +42,32 @@ cut_off() {
   done
 }
 
+# Prints the runtime's record of each pod whose host ports have no rules, as after `nft flush ruleset`. kube-proxy and flannel write
+# theirs again, but the portmap plugin runs only when a pod starts.
+unmapped() {
+  records=$(grep -ls '"portMappings":\[{' /var/lib/cni/results/cbr0-*) || return 0
+  rules=$(for tool in iptables ip6tables; do "$tool" --wait 5 -t nat -S CNI-HOSTPORT-DNAT 2>/dev/null || :; done)
+  for record in $records; do
+    sandbox=${record##*/cbr0-} sandbox=${sandbox%%-*}
+    # The records of a former boot stay.
+    case $rules in *"$sandbox"*) ;; *) [ -z "$(cri pods --quiet --state ready --id "$sandbox")" ] || echo "$record" ;; esac
+  done
+}
+
+# Calls the plugin as the runtime did for the record $1, so the pod keeps running. See "Execution Protocol" in the CNI specification.
+map_ports() {
+  python3 -I - "$1" <<'END'
+import base64, json, os, subprocess, sys
+record = json.load(open(sys.argv[1]))
+network, result = json.loads(base64.b64decode(record["config"])), record["result"]
+plugin = next(one for one in network["plugins"] if one["type"] == "portmap")
+plugin.update(name=network["name"], cniVersion=network["cniVersion"], prevResult=result, runtimeConfig=record["capabilityArgs"])
+namespace = next(one["sandbox"] for one in result["interfaces"] if "sandbox" in one)
+os.environ.update(CNI_COMMAND="ADD", CNI_CONTAINERID=record["containerId"], CNI_IFNAME=record["ifName"], CNI_NETNS=namespace, CNI_PATH="/opt/cni/bin")
+sys.exit(subprocess.run(["/opt/cni/bin/portmap"], input=json.dumps(plugin).encode(), stdout=sys.stderr).returncode)
+END
+}
+
 subnets() { sed -n 's/^FLANNEL_\(IPV6_\)*SUBNET=//p' "$SUBNET_FILE" 2>/dev/null; }
 
 # Whether the bridge has flannel's present addresses, or does not exist because no pod has needed it yet. On a recreated
@@ -90,6 +116,7 @@ read_cni() {
     elif ! has_bridge; then fact network "[bridge cni0 does not have flannel's addresses]"
     elif lost=$(cut_off | grep -m 1 .); then fact network "[$lost of a pod is not on a bridge]"
     elif none_left; then fact network "[no address is left for new pods]"
+    elif [ -n "$(unmapped)" ]; then fact network "[the firewall rules for the host ports of a pod are missing]"
     else factf network <$CNI_FILE
     fi
   elif has_interface; then fact network "[$SUBNET_FILE is missing]"
@@ -132,6 +159,7 @@ write_cni() {
       done
     fi
     if none_left; then free_addresses; fi
+    for lost in $(unmapped); do map_ports "$lost"; done
   fi
   if [ -n "$announcement" ]; then
     set --

@@ -10,10 +10,12 @@ export const kind: Kind<ChartSecretsInputs> = {
     namespace: "update",
     kubeconfig: "silent",
     place: "silent",
+    location: "update",
     generated: "update",
     revision: "update",
     unkept: "update",
   },
+  optional: ["location"],
   onlyChecks: true,
   id: ({ release }) => release,
   sentence: (verb, { release }) =>

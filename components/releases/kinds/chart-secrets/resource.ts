@@ -8,6 +8,8 @@ export interface ChartSecretsInputs {
   /** An administrator's; secret. */
   readonly kubeconfig: string;
   readonly place: SecretsPlace;
+  /** Of the local volume that has that place, so that a move is a change. @default absent: it is on shared storage */
+  readonly location?: string;
   readonly generated: GeneratedKeys;
   /** Helm's. Each may generate new values. */
   readonly revision: number;

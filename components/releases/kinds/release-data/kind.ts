@@ -1,7 +1,7 @@
 import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { findFolders, type Folders, sharedStorage } from "../../../volumes/live/folders";
-import { localDirectory } from "../../../volumes/live/local-disk";
+import { directoryOn, parseLocation } from "../../../volumes/live/local-disk";
 import {
   type ClaimMount,
   claimMounts,
@@ -108,9 +108,12 @@ async function removeMarks(session: Session, news: ReleaseDataInputs, olds: Rele
   for (const { claim, from, to } of arrivals(olds.volumes, news.volumes)) {
     if (from === undefined && to === sharedStorage) continue;
     const isShared = to === sharedStorage;
-    const hosts = isShared ? news.volumeHosts : news.workers.filter(({ host }) => host === to);
+    const local = parseLocation(to);
+    const hosts = isShared
+      ? news.volumeHosts
+      : news.workers.filter(({ host }) => host === local.host);
     const access = hosts.find(({ offline }) => offline !== true);
-    const vars = { directory: isShared ? news.directory : localDirectory, claims: claim };
+    const vars = { directory: isShared ? news.directory : directoryOn(local.disk), claims: claim };
     if (access !== undefined) await session.run(access, { text: REMOVE_MARKS, vars });
   }
 }

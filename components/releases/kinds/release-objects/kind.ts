@@ -221,7 +221,7 @@ function shown(
   { confidential }: ReleaseObjectsInputs,
 ): Record<string, string> {
   const redacted = (path: string, text: string) => {
-    if (!confidential) return text;
+    if (!confidential || path === "pods") return text;
     if (path !== "") return "differs from what was released";
     return text.startsWith(lasting) ? `${lasting}the API refuses it` : text;
   };

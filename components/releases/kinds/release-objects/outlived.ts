@@ -33,44 +33,58 @@ export async function outlivedPods(api: KubernetesApi, path: string): Promise<st
   const account = await api.request<AccountPod>({ method: "GET", path });
   if (account === undefined) return [];
   const { creationTimestamp } = account.metadata;
-  const older = (await podsOf(api, path)).filter(
+  const older = (await replaceablePods(api, podsOf(path))).filter(
     // The API's timestamps sort as text.
     ({ metadata }) => metadata.creationTimestamp < creationTimestamp,
   );
   return older.filter(hasToken).map(({ metadata }) => metadata.name);
 }
 
-/**
- * Replaces these pods one after another, waiting for each replacement.
- * @throws SilentApiError, RefusedError
- */
+/** Replaces those. @throws SilentApiError, RefusedError */
 export async function renewOutlived(
   session: Session,
   api: KubernetesApi,
   path: string,
 ): Promise<void> {
-  const names = await outlivedPods(api, path);
+  await replacePods(
+    session,
+    api,
+    podsOf(path),
+    await outlivedPods(api, path),
+    "is older than its service account",
+  );
+}
+
+/** Replaces pods one after another, waiting for each replacement. @param list the path of a list that has them */
+export async function replacePods(
+  session: Session,
+  api: KubernetesApi,
+  list: string,
+  names: readonly string[],
+  reason: string,
+): Promise<void> {
   if (names.length === 0) return;
-  const wanted = readyOf(await podsOf(api, path));
+  const wanted = readyOf(await replaceablePods(api, list));
   for (const name of names) {
-    session.progress(`restarting ${name}, which is older than its service account`);
-    await api.request({ method: "DELETE", path: `${collectionOf(path)}/${name}` });
+    session.progress(`restarting ${name}, which ${reason}`);
+    await api.request({ method: "DELETE", path: `${list.split("?")[0]}/${name}` });
     await poll(session, timeoutSeconds, async () =>
-      readyOf((await podsOf(api, path)).filter((pod) => pod.metadata.name !== name)) >= wanted
+      readyOf((await replaceablePods(api, list)).filter((pod) => pod.metadata.name !== name)) >=
+      wanted
         ? true
         : undefined,
     );
   }
 }
 
-const collectionOf = (path: string) => path.replace(/serviceaccounts\/[^/]*$/, "pods");
+const podsOf = (account: string) =>
+  account.replace(/serviceaccounts\/(?=[^/]*$)/, "pods?fieldSelector=spec.serviceAccountName=");
 
-/** Pods that run as the account, have an owner, have not finished, and are not being deleted. */
-async function podsOf(api: KubernetesApi, path: string): Promise<AccountPod[]> {
-  const name = path.slice(path.lastIndexOf("/") + 1);
+/** The pods of a list that have an owner, have not finished, and are not being deleted. */
+export async function replaceablePods(api: KubernetesApi, path: string): Promise<AccountPod[]> {
   const found = await api.request<{ readonly items: readonly AccountPod[] }>({
     method: "GET",
-    path: `${collectionOf(path)}?fieldSelector=spec.serviceAccountName=${name}`,
+    path,
   });
   return (found?.items ?? []).filter(
     ({ metadata, status }) =>

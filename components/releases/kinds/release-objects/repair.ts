@@ -1,10 +1,10 @@
 import type { Session } from "../../../../provider/kind";
 import { poll } from "../../../../provider/poll";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import { finishDeletion } from "../../live/claims";
 import { applyReleased, createReleased, isWebhookDown, quotable, webhookSeconds } from "./applying";
-import { finishDeletion } from "./claims";
 import { applyWithContainers } from "./containers";
-import { renewOutlived } from "./outlived";
+import { renewOutlived, replacePods } from "./outlived";
 import { Resources, within } from "./resources";
 import { isAccount, leaving, missing, type Surveyed, unanswered } from "./survey";
 
@@ -13,7 +13,7 @@ const timeoutSeconds = 60;
 
 /**
  * Applies the objects that differ, in the manifest's order: a CRD comes before its objects. Waits for no pods, except
- * those that replace pods older than their service account.
+ * those that replace pods older than their service account, or started on an edit.
  * @throws Error naming the object that the API refuses; SilentApiError
  */
 export async function repair(
@@ -61,6 +61,19 @@ export async function repair(
       })) ?? (await attempt());
     if ("refusal" in applied) throw new Error(`${name}: ${quotable(object, applied.refusal)}`);
     if (isAccount(object)) await renewOutlived(session, api, path);
+  }
+  // Last, since a pod may use several of the objects.
+  for (const its of new Set(differing.map(({ object }) => object.metadata.namespace))) {
+    const stale = differing.flatMap(({ object, stalePods = [] }) =>
+      object.metadata.namespace === its ? stalePods : [],
+    );
+    await replacePods(
+      session,
+      api,
+      `/api/v1/namespaces/${its}/pods`,
+      [...new Set(stale)],
+      "has started on an edit",
+    );
   }
 }
 

@@ -8,6 +8,7 @@ import { applyWithContainers, ownsContainers, withoutAddedValues } from "./conta
 import { type Released, releasedObjects } from "./manifest";
 import { outlivedPods } from "./outlived";
 import { type Place, Resources, within } from "./resources";
+import { podsOnEdit } from "./stale-config";
 
 /** One object of a release and how it differs. */
 export interface Surveyed {
@@ -18,6 +19,8 @@ export interface Surveyed {
   readonly place?: Place;
   /** Whether fields that were added to its containers are differences. @default false */
   readonly hasOwnContainers?: boolean;
+  /** The pods that have started on its edited data. @default none */
+  readonly stalePods?: readonly string[];
   /** Descriptions by path; "" stands for the whole object. */
   readonly differences: Readonly<Record<string, string>>;
 }
@@ -47,7 +50,16 @@ export async function survey(api: KubernetesApi, stored: StoredRelease): Promise
       const pods = isAccount(object) ? await outlivedPods(api, place.path) : [];
       const outlived =
         pods.length === 0 ? {} : { pods: `${pods.join(", ")}: older than this account` };
-      return { ...surveyedAs(object, { ...differences, ...outlived }), place, hasOwnContainers };
+      const stalePods = await podsOnEdit(api, place.path, object, Object.keys(differences));
+      const stale = stalePods.length > 0 && {
+        pods: `${stalePods.join(", ")}: started on this edit, and will restart`,
+      };
+      return {
+        ...surveyedAs(object, { ...differences, ...outlived, ...stale }),
+        place,
+        hasOwnContainers,
+        ...(stale && { stalePods }),
+      };
     }),
   );
 }

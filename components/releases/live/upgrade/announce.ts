@@ -16,6 +16,9 @@ export interface Declared extends Named, Revised {
   readonly chart?: ChartInputs | false;
 }
 
+export const withoutBackupAdvice = (release: string) =>
+  `To upgrade without a backup, add \`allow: [upgrade-without-backup]\` to releases.${release}`;
+
 /** Helm runs such a hook before it changes the workloads, and the hook may need them. */
 export const needsOldVersion = ({ hooks = [] }: StoredRelease) =>
   hooks.some(({ events }) => events?.includes("pre-upgrade"));
@@ -35,11 +38,18 @@ export function announce(newest: StoredRelease, from: Versions, declared: Declar
   const hook = needsOldVersion(newest) ? ", and then started again for its pre-upgrade hook" : "";
   const parts = [
     ...describeChanges(before, declared, isBackedUp),
-    ...(isBackedUp ? [`backed up first${hook}`] : []),
+    ...(isBackedUp
+      ? [upgrade.backupObstacle ? "CANNOT be backed up first" : `backed up first${hook}`]
+      : []),
   ];
   return {
     lines: parts.length === 0 ? [] : [`${release}: ${parts.join("; ")}`],
     warnings: [
+      ...(isBackedUp && upgrade.backupObstacle
+        ? [
+            `releases.${release}: its upgrade will be refused, since ${upgrade.backupObstacle}. Bring that host back, or undo the edit. ${withoutBackupAdvice(release)}.`,
+          ]
+        : []),
       ...downgraded(newest, from, declared),
       ...(isUpgrade && upgrade.warns ? unprotected(newest, declared) : []),
     ],

@@ -9,7 +9,7 @@ import { inheritedHolder } from "../../../lifecycle/lease";
 import { Operation } from "../../../lifecycle/operation";
 import { type Named, runStep } from "../../../lifecycle/steps";
 import { chartVersionKey, sameVersions, type Versions } from "../../upgrade/versions";
-import { type Declared, needsOldVersion } from "./announce";
+import { type Declared, needsOldVersion, withoutBackupAdvice } from "./announce";
 import { Cluster } from "./cluster";
 import { pullImages } from "./images";
 import type { UpgradePlan } from "./plan";
@@ -119,13 +119,17 @@ async function prepare(
       await operation.step("start", { reasons: ["backup", "upgrade", "restart", "command"] });
     return record !== undefined;
   }
+  const backupHost = (hasClaims(newest) || upgrade.savedPaths) && upgrade.backupHost;
+  if (backupHost && upgrade.backupObstacle)
+    throw new Error(
+      `${notUpgraded(declared.release, upgrade.backupObstacle)}. ${withoutBackupAdvice(declared.release)}`,
+    );
   // A further attempt has to reach the state before the first one, and keeps its backup.
   const isRetry = record?.restored === undefined && (hasStarted || record?.attempted === true);
   if (!isRetry) await beginRecord(cluster, declared, from, progress);
   // Even if the old images return, the data are no longer theirs.
   else if (hasStarted) await writeRecord(cluster, declared, { ...record!, images: "" });
-  if (upgrade.backupHost !== false && (hasClaims(newest) || upgrade.savedPaths))
-    await backUp(operation, upgrade.backupHost, declared, { newest, from, isRetry });
+  if (backupHost) await backUp(operation, backupHost, declared, { newest, from, isRetry });
   return true;
 }
 
@@ -198,8 +202,7 @@ async function backUp(
     await runStep(session, access, request, { prelude: borgEnvironment });
   } catch (error) {
     throw new Error(
-      `${notUpgraded(release, `its backup has failed: ${(error as Error).message}`)}. To upgrade without a backup, add ` +
-        `\`allow: [upgrade-without-backup]\` to releases.${release}`,
+      `${notUpgraded(release, `its backup has failed: ${(error as Error).message}`)}. ${withoutBackupAdvice(release)}`,
     );
   }
 }

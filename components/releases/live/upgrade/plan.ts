@@ -24,6 +24,8 @@ export interface UpgradePlan {
   readonly stack: string;
   /** The host that backs the release up first; false if none does. */
   readonly backupHost: HostAccess | false;
+  /** Why that would fail: "nas, which has the backups, is declared offline". @default absent: no reason is known */
+  readonly backupObstacle?: string;
   /** Whether to warn of an upgrade without a backup, if the release has volumes. */
   readonly warns: boolean;
   /** Its writable `path` volumes, which a rollback does not restore. */

@@ -1,7 +1,7 @@
-import type { Kind, Reader, Session } from "../../../../provider/kind";
+import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { findFolders, folderConstants, hasData } from "../../live/folders";
-import { describeMissing, localFolder } from "../../live/local-disk";
+import { findLocalFolders, folderConstants, hasData } from "../../live/folders";
+import { describeMissing, directoryOn, parseLocation } from "../../live/local-disk";
 import { unmountedFaults } from "../../live/mount-check";
 import type { LocalVolumesInputs } from "./resource";
 
@@ -12,22 +12,26 @@ const ERASE = script("erase_volumes");
 /** Many small files on a memory card. */
 const ERASE_SECONDS = 3600;
 
-const foldersOf = (reader: Reader, { workers }: LocalVolumesInputs) =>
-  findFolders(reader, { directory: "", volumeHosts: [], workers }, []);
-
-/** The workers that get volumes which they did not have in the last run. */
+/** The locations that get volumes which they did not have in the last run. */
 function additions({ hosts, workers }: LocalVolumesInputs, olds?: LocalVolumesInputs) {
-  return workers.flatMap((access) => {
-    const claims = Object.keys(hosts).filter(
-      (claim) => hosts[claim] === access.host && olds?.hosts[claim] !== access.host,
-    );
-    return claims.length === 0 ? [] : { access, claims };
+  const added = Object.keys(hosts).filter((claim) => hosts[claim] !== olds?.hosts[claim]);
+  return [...new Set(added.map((claim) => hosts[claim]!))].map((location) => {
+    const { host, disk } = parseLocation(location);
+    return {
+      access: workers.find((one) => one.host === host)!,
+      directory: directoryOn(disk),
+      claims: added.filter((claim) => hosts[claim] === location),
+    };
   });
 }
 
 async function apply(session: Session, news: LocalVolumesInputs, olds?: LocalVolumesInputs) {
-  for (const { access, claims } of additions(news, olds))
-    await session.run(access, { text: CREATE, vars: { claims: claims.join(" ") } });
+  const abandoned = (news.abandoned ?? []).join(" ");
+  for (const { access, directory, claims } of additions(news, olds))
+    await session.run(access, {
+      text: CREATE,
+      vars: { directory, abandoned, claims: claims.join(" ") },
+    });
   if (news.erased.length === 0) return;
   const erase = { text: ERASE, vars: { claims: news.erased.join(" ") } };
   for (const access of news.workers.filter(({ offline }) => offline !== true))
@@ -36,17 +40,21 @@ async function apply(session: Session, news: LocalVolumesInputs, olds?: LocalVol
 
 export const kind: Kind<LocalVolumesInputs> = {
   type: "croft:volumes:LocalVolumes",
-  onChange: { hosts: "update", erased: "update", workers: "silent" },
+  onChange: { hosts: "update", erased: "update", abandoned: "silent", workers: "silent" },
+  optional: ["abandoned"],
   id: () => "local-volumes",
   sentence: (verb) => `${verb === "delete" ? "leave" : "prepare"} the folders of local volumes`,
 
   async read(reader, declared) {
-    const folders = await foldersOf(reader, declared);
+    const folders = await findLocalFolders(reader, declared.workers);
     const online = declared.workers.flatMap(({ host, offline }) => (offline ? [] : host));
     const warnings = Object.entries(declared.hosts)
-      .filter(([claim, host]) => online.includes(host) && !hasData(folders, host, claim))
-      .map(([claim, host]) => {
-        const { problem, advice } = describeMissing(claim, host);
+      .filter(
+        ([claim, location]) =>
+          online.includes(parseLocation(location).host) && !hasData(folders, location, claim),
+      )
+      .map(([claim, location]) => {
+        const { problem, advice } = describeMissing(claim, location);
         return `volume ${claim}: ${problem}. ${advice}`;
       });
     const isGone = (claim: string) => ![...folders.values()].some((its) => its.has(claim));
@@ -54,10 +62,14 @@ export const kind: Kind<LocalVolumesInputs> = {
   },
 
   async refuse(reader, declared, live) {
-    const faults = additions(declared, live).map(({ access, claims }) =>
+    const faults = additions(declared, live).map(({ access, directory, claims }) =>
       access.offline === true
         ? [`${access.host} is not on, and cannot get ${claims.join(", ")}; write another \`host\``]
-        : unmountedFaults(reader, access, claims.map(localFolder)),
+        : unmountedFaults(
+            reader,
+            access,
+            claims.map((claim) => `${directory}/${claim}`),
+          ),
     );
     return (await Promise.all(faults)).flat();
   },

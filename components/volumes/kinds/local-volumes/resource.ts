@@ -2,10 +2,12 @@ import type { HostAccess } from "../../../../provider/access";
 import { kindResource } from "../../../../provider/resource";
 
 export interface LocalVolumesInputs {
-  /** The host of each local volume, by "NAMESPACE/NAME". */
+  /** The location of each local volume, by "NAMESPACE/NAME". */
   readonly hosts: Readonly<Record<string, string>>;
   /** Volumes that no release declares, and of which no worker is to keep anything. */
   readonly erased: readonly string[];
+  /** Volumes that may start empty. @default none */
+  readonly abandoned?: readonly string[];
   readonly workers: readonly HostAccess[];
 }
 

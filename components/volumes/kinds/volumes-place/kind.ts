@@ -24,7 +24,7 @@ async function leftBehind(reader: Reader, nodes: readonly HostAccess[]): Promise
     if (claims.length === 0) return [];
     return (
       `${access.host} has the data of ${claims.join(", ")} in ${folder}, and their containers would get empty folders; ` +
-      `share them where they are with \`${sharingLine(access.host)}\` and no \`storage\`, or ${move}`
+      `share them where they are with \`${sharingLine(access.host)}\` and no \`storage\`, or undo this edit and first make them local, as "From one machine to two" in docs/growing.md says, or ${move}`
     );
   });
   return (await Promise.all(results)).flat();
@@ -77,7 +77,9 @@ export const kind: Kind<VolumesPlaceInputs> = {
   create: () => Promise.resolve(),
 
   async update(session, olds, { source }) {
-    if (olds.source !== source && olds.source !== localSource)
+    // `refuse` has found no data on the disk of the only node.
+    const wasEmpty = olds.nodes.length === 1 && source === localSource;
+    if (olds.source !== source && olds.source !== localSource && !wasEmpty)
       session.progress(
         `volumes that were created on ${olds.source} stay there; to use them, ${move}`,
         "warning",

@@ -7,6 +7,8 @@ case $1 in -*) set -- postgres "$@" ;; esac
 [ "$1" = postgres ] || exec "$@"
 
 mkdir -p "$PGDATA"
+# A chart may mount an empty folder at /var/run, and the server does not start without the folder of its socket.
+mkdir -p /var/run/postgresql || :
 if [ "$(id -u)" = 0 ]; then
   find "$PGDATA" ! -user postgres -exec chown postgres:postgres {} +
   exec setpriv --reuid=postgres --regid=postgres --clear-groups "$0" "$@"

@@ -11,7 +11,7 @@ import { beginUpgrade } from "../../../../components/releases/live/upgrade/begin
 import { finishUpgrade } from "../../../../components/releases/live/upgrade/finish";
 import { versionsIn } from "../../../../components/releases/live/upgrade/record";
 import { planUpgrade } from "../../../../components/releases/upgrade/plan";
-import { sameVersions } from "../../../../components/releases/upgrade/versions";
+import { imagesOf, sameVersions } from "../../../../components/releases/upgrade/versions";
 import { volumesDefaults } from "../../../../components/volumes/schema";
 import type { Site } from "../../../../inventory/site";
 import { nodes, smallSite } from "../../../support/site";
@@ -113,7 +113,10 @@ export class SimulatedSite extends SimulatedHost {
   move(declared: Declaration, actor = this.actor("move")) {
     const context = this.context(actor, declared);
     return move({ stack, yes: true }, context, {
-      check: (release) => checkVersions(release, valuesOf(declared.images), context),
+      check: (release) => {
+        const values = valuesOf(declared.images);
+        return checkVersions(release, { values, versions: imagesOf(values) }, context);
+      },
       preview: async () => "",
       requireUnlocked: () => this.withStackLock(actor, async () => undefined),
       apply: () => this.up(declared, actor, true),

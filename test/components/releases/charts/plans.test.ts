@@ -153,6 +153,7 @@ test("an operator's database is named as uncovered, and neither it nor the opera
   };
   expect(renderingWarnings(siteWith([database]), locked())).toEqual([
     expect.stringContaining("no backup covers Cluster db"),
+    expect.stringContaining("nothing will serve the claims of Cluster db"),
   ]);
   const mounting = deployment(
     "a",

@@ -1,9 +1,9 @@
-import type { Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { provisionerName } from "../../../kubernetes/provisioner-name";
-import { itemsAt } from "../../live/upgrade/cluster";
-import { getFrom } from "./record";
+import type { Session } from "../../../provider/kind";
+import { poll } from "../../../provider/poll";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import { provisionerName } from "../../kubernetes/provisioner-name";
+import { itemsAt } from "./upgrade/cluster";
+import { getFrom } from "../kinds/release-objects/record";
 
 interface PersistentVolume {
   readonly metadata: { readonly annotations?: Readonly<Record<string, string>> };
@@ -44,6 +44,21 @@ export async function finishDeletion(
         claimRef.name === claim,
     );
   if (!(await hasVolume())) return;
+  const seconds = await deleteUsers(api, namespace, claim);
+  // The old volume goes first, or the provisioner would mark the folder as unused after the new claim has adopted it.
+  session.progress(`waiting for the deleted claim ${claim} to be gone; its data stay`);
+  if (!(await poll(session, seconds, async () => !(await hasVolume()) || undefined)))
+    throw new Error(
+      `waited ${seconds} s for the PersistentVolume of the deleted claim ${namespace}/${claim} to be gone; \`kubectl describe pv\` says why`,
+    );
+}
+
+/** Deletes the pods that keep a deleted claim from going. @returns the seconds that it may take now */
+export async function deleteUsers(
+  api: KubernetesApi,
+  namespace: string,
+  claim: string,
+): Promise<number> {
   const pods = `/api/v1/namespaces/${namespace}/pods`;
   const users = (await itemsAt<MountingPod>(getFrom(api), pods)).filter(
     ({ spec }) =>
@@ -56,11 +71,5 @@ export async function finishDeletion(
     );
   for (const { metadata } of users)
     await api.request({ method: "DELETE", path: `${pods}/${metadata.name}` });
-  // The old volume goes first, or the provisioner would mark the folder as unused after the new claim has adopted it.
-  session.progress(`waiting for the deleted claim ${claim} to be gone; its data stay`);
-  const seconds = 180 + Math.max(0, ...users.map(({ spec }) => spec.terminationGracePeriodSeconds));
-  if (!(await poll(session, seconds, async () => !(await hasVolume()) || undefined)))
-    throw new Error(
-      `waited ${seconds} s for the PersistentVolume of the deleted claim ${namespace}/${claim} to be gone; \`kubectl describe pv\` says why`,
-    );
+  return 180 + Math.max(0, ...users.map(({ spec }) => spec.terminationGracePeriodSeconds));
 }

@@ -1,0 +1,38 @@
+/** What Helm would wait for in vain. These are warnings, since the cluster may have a controller that the inventory does not show. */
+import { type Site, withRole } from "../../../inventory/site";
+import { type ChartClaim, chartClaims, isServedByRelease } from "../../volumes/charts";
+import { hasVolumes, planVolumes } from "../../volumes/plan";
+import { volumesDefaults } from "../../volumes/schema";
+import type { Release } from "../schema";
+
+export function unservedWarnings(site: Site, release: Release): string[] {
+  const { loadBalancers = [], operated = [] } = release.rendering?.facts ?? {};
+  const claims = chartClaims(site).filter(
+    (one) =>
+      one.release.name === release.name &&
+      !(one.location && hasVolumes(site)) &&
+      !isServedByRelease(site, one.className),
+  );
+  const isProvisioned = planVolumes(site) !== undefined || isServedByRelease(site, undefined);
+  return [
+    ...claims.map(
+      (one) =>
+        `nothing will serve its PersistentVolumeClaim ${one.name}, ${causeAndCure(site, one)}`,
+    ),
+    ...(isProvisioned ? [] : operated).map(
+      (name) =>
+        `nothing will serve the claims of ${name}, since an operator creates them and the site has no StorageClass; add a \`volumes\` section, and with several nodes \`nfs\` or \`storage\``,
+    ),
+    ...(site.kubernetes?.serviceAddresses ? [] : loadBalancers).map(
+      (name) =>
+        `nothing will give its LoadBalancer Service ${name} an address; set its type to ClusterIP in \`values\`, or add free addresses of your network like \`serviceAddresses: 192.168.1.240-192.168.1.250\` to \`kubernetes\``,
+    ),
+  ];
+}
+
+function causeAndCure(site: Site, { className }: ChartClaim): string {
+  const own = (site.volumes ?? volumesDefaults).class;
+  return className === undefined || className === own
+    ? `since the site has no StorageClass; add \`host: ${withRole(site, "worker")[0]!.name}\` to the release, whose disk then has the volume`
+    : `since it asks for the StorageClass ${JSON.stringify(className)}; set its class to ${own} in \`values\``;
+}
