@@ -25,14 +25,16 @@ export function unservedWarnings(site: Site, release: Release): string[] {
     ),
     ...(site.kubernetes?.serviceAddresses ? [] : loadBalancers).map(
       (name) =>
-        `nothing will give its LoadBalancer Service ${name} an address; set its type to ClusterIP in \`values\`, or add free addresses of your network like \`serviceAddresses: 192.168.1.240-192.168.1.250\` to \`kubernetes\``,
+        `nothing will give its LoadBalancer Service ${name} an address; set its type to ClusterIP in \`values\`, or add free addresses of your network like \`serviceAddresses: [192.168.1.240-192.168.1.250]\` to \`kubernetes\``,
     ),
   ];
 }
 
 function causeAndCure(site: Site, { className }: ChartClaim): string {
   const own = (site.volumes ?? volumesDefaults).class;
+  const workers = withRole(site, "worker");
+  const host = workers.find(({ roles }) => roles.includes("control-plane")) ?? workers[0]!;
   return className === undefined || className === own
-    ? `since the site has no StorageClass; add \`host: ${withRole(site, "worker")[0]!.name}\` to the release, whose disk then has the volume`
+    ? `since the site has no StorageClass; add \`host: ${host.name}\` to the release, whose disk then has the volume`
     : `since it asks for the StorageClass ${JSON.stringify(className)}; set its class to ${own} in \`values\``;
 }

@@ -63,10 +63,15 @@ test.each([
 const ten = Array.from({ length: 10 }, (_, n) => `n${n}=192.168.1.${n + 10}`);
 
 test.each([
-  [["a=192.168.1.11"], { defaultHost: "a" }, ["a"], "a"],
-  [ten, { defaultHost: "n0" }, ["n0", "n1"], "n1"],
-  [["vps=5.9.10.11", "a=192.168.1.11"], { defaultHost: "a" }, ["a"], "vps"],
-  [["vps=5.9.10.11"], { defaultHost: "vps" }, undefined, "vps"],
+  [["a=192.168.1.11"], { defaultHost: "a", localCharts: true, colocate: true }, ["a"], "a"],
+  [ten, { defaultHost: "n0", localCharts: true, colocate: true }, ["n0", "n1"], "n1"],
+  [
+    ["vps=5.9.10.11", "a=192.168.1.11"],
+    { defaultHost: "a", localCharts: true, colocate: true },
+    ["a"],
+    "vps",
+  ],
+  [["vps=5.9.10.11"], { defaultHost: "vps", localCharts: true, colocate: true }, undefined, "vps"],
   [["a=192.168.1.11,control-plane,worker,storage,/dev/disk/by-id/one"], {}, ["a"], "a"],
   [["a=192.168.1.11,monitoring"], undefined, ["a"], "a"],
 ])("the complete site of %j is valid", (texts, volumes, servers, backupHost) => {
