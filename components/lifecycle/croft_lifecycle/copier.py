@@ -60,7 +60,7 @@ class Copier:
     def resolve(self, path: str) -> str:
         return self.runner.output(f"reading {path}", "realpath", "-m", path)
 
-    def read(self, path: str) -> str:
+    def read_text(self, path: str) -> str:
         return self.runner.output(f"reading {path}", "cat", path)
 
     def is_empty(self, folder: str) -> bool:

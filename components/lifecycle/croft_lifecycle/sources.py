@@ -153,7 +153,7 @@ class Sources:
             for path in (f"{self.local}/{name}/data/../{file}", f"{self.local}/{name}/{file}"):
                 if copier.test(path, "-f", path):
                     Path(STAGING, file).touch(0o600)
-                    Path(STAGING, file).write_text(copier.read(path))
+                    Path(STAGING, file).write_text(copier.read_text(path))
                     return
 
     def has_empty_volume(self) -> bool:
