@@ -20,7 +20,8 @@ def newest_containers():
     newest = {
         (one["podSandboxId"], one["metadata"]["name"]): one["id"]
         for one in sorted(cri("ps", "--all", "-o", "json")["containers"], key=lambda one: int(one["createdAt"]))
-        if one["podSandboxId"] in pods and not one["labels"]["io.kubernetes.pod.namespace"].startswith(("kube-", "croft-"))
+        if one["podSandboxId"] in pods
+        and not one["labels"]["io.kubernetes.pod.namespace"].startswith(("kube-", "croft-"))
     }
     found = cri("inspect", *newest.values()) if newest else []
     return found if isinstance(found, list) else [found]
@@ -45,7 +46,9 @@ for container in newest_containers():
     for mount in [] if has_completed else status["mounts"]:
         folder = mount["hostPath"]
         if not mount["readonly"] and f"{folder}/".startswith(tuple(f"{one}/" for one in sys.argv[1:])):
-            users.setdefault(folder, []).append((container["info"]["runtimeSpec"]["process"]["user"], status["labels"], mount))
+            users.setdefault(folder, []).append(
+                (container["info"]["runtimeSpec"]["process"]["user"], status["labels"], mount)
+            )
 
 for folder, all_users in users.items():
     # One that shares a volume with a writer may only have to read.

@@ -19,7 +19,9 @@ class Alert(NamedTuple):
 
 
 STALLED = Alert("stalled", "croft_operation_stalled_seconds", "When an operation on a release has stalled.")
-BACKUP_FAILED = Alert("failed", "croft_release_backup_failed_seconds", "When the nightly backup of a release has failed.")
+BACKUP_FAILED = Alert(
+    "failed", "croft_release_backup_failed_seconds", "When the nightly backup of a release has failed."
+)
 
 
 def raise_alert(release: str, operation: str, alert: Alert = STALLED) -> None:

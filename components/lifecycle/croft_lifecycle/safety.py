@@ -45,7 +45,11 @@ def misplaced_data(release: Release, sources: Sources) -> str | None:
         return None
     writers = writers_of(release)
     # A container's mount names the disk that a link leads to.
-    local = [sources.repositories.of(node).copier.resolve(f"{sources.local}/{name}/data") for name, node in sources.volumes.items() if node]
+    local = [
+        sources.repositories.of(node).copier.resolve(f"{sources.local}/{name}/data")
+        for name, node in sources.volumes.items()
+        if node
+    ]
     folders = "\n".join([sources.shared, sources.local, *local, *settings.paths])
     for node in sorted({one.node for one in writers}):
         try:

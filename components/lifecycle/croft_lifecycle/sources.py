@@ -112,8 +112,12 @@ class Sources:
         return [*parts, self.main_part(together)]
 
     def await_disk(self, link: str, repository: Repository, node: str | None) -> None:
-        if not wait_until(min(MOUNT_SECONDS, self.settings.stall_seconds), lambda: repository.copier.test(link, "-d", link)):
-            raise Failure(f"{node or self.settings.node} has no folder {repository.copier.resolve(link)}; mount its disk")
+        if not wait_until(
+            min(MOUNT_SECONDS, self.settings.stall_seconds), lambda: repository.copier.test(link, "-d", link)
+        ):
+            raise Failure(
+                f"{node or self.settings.node} has no folder {repository.copier.resolve(link)}; mount its disk"
+            )
 
     def part_of_path(self, path: str, node: str | None) -> Part:
         repository, needs_stop = self.repositories.of(node), self.declared.modes[path] == "stopped"
