@@ -3,18 +3,9 @@ import { isNode, type Site } from "../../inventory/site";
 import { sharedFilesOf } from "../shared-files";
 import { type Location, sharedStorage } from "./live/folders";
 import { type LocalPlace, locationOf } from "./live/local-disk";
-import { volumesDefaults } from "./schema";
+import { type ClaimRequest, volumesDefaults } from "./schema";
 
 type Release = Site["releases"][number];
-
-/** What a PersistentVolumeClaim asks for. */
-export interface ClaimRequest {
-  readonly name: string;
-  /** @default absent: the default StorageClass */
-  readonly className?: string;
-  readonly size: string;
-  readonly accessModes: readonly string[];
-}
 
 export interface ChartClaim extends ClaimRequest {
   /** The release that restores and moves it. */

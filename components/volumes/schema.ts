@@ -18,6 +18,15 @@ export interface Volumes {
   readonly abandon?: readonly string[];
 }
 
+/** What a PersistentVolumeClaim asks for. */
+export interface ClaimRequest {
+  readonly name: string;
+  /** @default absent: the default StorageClass */
+  readonly className?: string;
+  readonly size: string;
+  readonly accessModes: readonly string[];
+}
+
 /** They also apply to a site that has volumes but no `volumes` section. */
 export const volumesDefaults: Volumes = { class: "shared", erase: [] };
 

@@ -1,6 +1,6 @@
 import { sha256 } from "../../../provider/text";
 import { annotationsOf, type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
-import type { ClaimRequest } from "../../volumes/charts";
+import type { ClaimRequest } from "../../volumes/schema";
 import type { Released } from "../kinds/release-objects/manifest";
 import { differingKeys, leavesOf } from "../upgrade/versions";
 import {
