@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
+import { stackPaths } from "../../lab/paths";
 import { guestbook } from "./support/applications";
 import { ledgerOn } from "./support/ledger";
 import { confirmUpdate, preparation, RecoverySite, yesTo } from "./support/recovery";
@@ -28,13 +29,15 @@ async function sign(stage: string): Promise<void> {
   await ledger.expectData(all);
 }
 
-const add = (machine: string, roles = "") =>
-  croft(
+async function add(machine: string, roles = ""): Promise<void> {
+  await croft(
     `host add me@${addressOf(machine)}${roles}`,
     ...preparation,
     yesTo("to the inventory?"),
     confirmUpdate,
   );
+  await kubectl("-n croft-web rollout status daemonset/croft-web --timeout=300s");
+}
 
 test("one machine runs a chart and a release from images", long, async () => {
   await site.init(["nuc"]);
@@ -46,7 +49,7 @@ test("one machine runs a chart and a release from images", long, async () => {
 });
 
 test("a second one joins without a restart, and gets the backups", long, async () => {
-  const pods = () => kubectl("-n ledger get pods -o jsonpath={..uid}");
+  const pods = () => kubectl("-n ledger get pods -o jsonpath='{.items[*].metadata.uid}'");
   const before = await pods();
   await add("nas");
   expect(await pods()).toBe(before);
@@ -81,7 +84,11 @@ test("they get Ceph", long, async () => {
       [`hosts.${name}.roles`]: ["control-plane", "worker", "storage"],
       [`hosts.${name}.disks`]: [`/dev/disk/by-id/croft-${name}-disk0`],
     });
-  site.edit({ storage, "storage.failover.afterSeconds": 60 });
+  // The mirror may have another patch release than the page names.
+  const overlay = parse(readFileSync(stackPaths(".", "growth").overlay, "utf8")) as {
+    storage?: { version: string };
+  };
+  site.edit({ storage: { ...storage, ...overlay.storage }, "storage.failover.afterSeconds": 60 });
   await site.up();
   await ledger.expectData(stages.slice(0, 3));
 });
