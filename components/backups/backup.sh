@@ -14,6 +14,7 @@ snapshot() {
     mv $data/croft-backup.db "$HOME/cluster/etcd.db" && cp -r $data/member/wal "$HOME/cluster/"
 }
 configuration=$1
+export BORG_WORKAROUNDS="$RENAME_WORKAROUND"
 matic() { borgmatic --config "$configuration" --verbosity 0 --syslog-verbosity -1 "$@"; }
 files() {
   case $(borgmatic --version) in

@@ -98,6 +98,7 @@ export const backupScript = shellFile(__dirname, "backup.sh", {
   DAMAGE_PATTERN: backupConstants.DAMAGE_PATTERN,
   HEAL_PROGRAM: healScriptPath,
   RELEASES_PROGRAM: releasesScriptPath,
+  RENAME_WORKAROUND: backupConstants.RENAME_WORKAROUND,
   SIZES_PROGRAM: sizesScriptPath,
 });
 

@@ -4,6 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { home } from "../../components/backups/live/places";
 import { expirySetting } from "../../lab/twin/debian-sources";
 import { guestbook } from "./support/applications";
 import { RecoverySite } from "./support/recovery";
@@ -50,11 +51,14 @@ test(
   },
 );
 
+// Broken by: running Borg 1.4 without its workaround for the archives that 1.2.4 has renamed.
 test("after one `up`, the preview is empty, and old and new backups work", long, async () => {
   await site.up();
   await site.expectEmptyPreview();
   await croft("restore --release book --yes");
   expect(await rows()).toEqual(["backed up"]);
+  // Rebuilding the cache and the monthly check both open every archive.
+  await site.machines.on("nuc", `rm -r ${home}/.cache/borg ${home}/archives-checked`);
   await site.start("nuc");
   await croft("status");
 });

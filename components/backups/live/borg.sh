@@ -1,7 +1,7 @@
 # Lets Borg open a host's repository. A question of Borg's would wait for ever.
 use_borg() {
   export HOME="$BACKUP_HOME" BORG_PASSCOMMAND="cat $PASSPHRASE_FILE" BORG_RSH="ssh -F $SSH_CONFIG"
-  export BORG_RELOCATED_REPO_ACCESS_IS_OK=yes
+  export BORG_RELOCATED_REPO_ACCESS_IS_OK=yes BORG_WORKAROUNDS="$RENAME_WORKAROUND"
 }
 
 # A read needs nothing that Borg has kept on this host, which may be damaged, locked, or newer than the repository.

@@ -7,7 +7,7 @@
 
 use_bucket() {
   rclone_config=$BUCKET_CONFIG keys_advice=$KEYS_ADVICE
-  export BORG_PASSCOMMAND="cat $COPY_PASSPHRASE"
+  export BORG_PASSCOMMAND="cat $COPY_PASSPHRASE" BORG_WORKAROUNDS="$RENAME_WORKAROUND"
 }
 
 # After an upload, rclone 1.60 would ask for the object by its version, which Cloudflare R2 refuses. The server still checks

@@ -1,5 +1,6 @@
 import type { Answer } from "../../../provider/kind";
 import { DAY_SECONDS, duration } from "../../units";
+import { renameWorkaround } from "./places";
 
 /** A folder of an S3 bucket. */
 export interface BucketFolder {
@@ -36,6 +37,7 @@ export const bucketConstants = {
   COPY_PASSPHRASE: copyPassphrase,
   COPY_UNIT: copyUnit,
   KEYS_ADVICE: `set the right ones with \`pulumi config set --secret ${keySettings.keyId}\` and \`pulumi config set --secret ${keySettings.secretKey}\`, and run \`pulumi up\``,
+  RENAME_WORKAROUND: renameWorkaround,
   STATES_FOLDER: "_state",
 };
 

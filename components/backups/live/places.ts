@@ -81,6 +81,13 @@ export const backupSeconds = 600;
 /** Many files take hours. */
 export const longestBackupSeconds = 24 * 60 * 60;
 
+/**
+ * Before 1.2.5, as in Debian 12, `borg rename` leaves an archive with an invalid authentication tag, and the archives of releases are
+ * renamed when they are complete. Without this, later versions refuse them as damaged, and `borg check --repair` deletes them.
+ * @see BORG_WORKAROUNDS in borg(1)
+ */
+export const renameWorkaround = "ignore_invalid_archive_tam";
+
 /** Constants of borg.sh, for every script that includes it. */
 export const backupConstants = {
   BACKUP_HOME: home,
@@ -95,6 +102,7 @@ export const backupConstants = {
   PROBLEMS_FOLDER: `${home}/problems`,
   RELEASES_LOCK: `${home}/releases.lock`,
   RELEASE_SERIES: releaseSeries,
+  RENAME_WORKAROUND: renameWorkaround,
   SIZES_FOLDER: `${home}/sizes`,
   SSH_CONFIG: sshConfiguration,
 };
