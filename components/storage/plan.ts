@@ -80,6 +80,9 @@ export function planStorage(site: Site): StoragePlan | undefined {
       "global/osd_pool_default_min_size": String(minimumCopies),
       "global/osd_pool_default_size": String(copies),
       "global/public_network": site.mesh.network,
+      // A mount keeps its right to write a file that it has closed, given an owner and renamed, as rsync does. Another host's first
+      // `stat` then waits until the metadata server's next tick flushes its journal, by default for five seconds for each file.
+      "mds/mds_tick_interval": "0.050000",
       // Ceph 20 looks for stray daemons when its manager starts, and then every 30 minutes. A new cluster's first host has not
       // been added by then, and would be reported for that long.
       "mgr/mgr/cephadm/stray_daemon_check_interval": "60",

@@ -98,6 +98,10 @@ test("a new metadata server waits 20 seconds for mounts, where there is a second
   expect([1, 2, 3].map(timeout)).toEqual([undefined, "20.000000", "20.000000"]);
 });
 
+// Broken by: Ceph's default, with which a moved database needs five seconds for each file to start on another host.
+test("the metadata server flushes its journal every 50 ms", () =>
+  expect(planStorage(siteOf(1))?.config["mds/mds_tick_interval"]).toBe("0.050000"));
+
 test("every node of the cluster mounts the filesystem; without a cluster, the storage hosts do", () => {
   expect(planStorage(siteOf(1))?.mounts.map((h) => h.name)).toEqual(["node1", "node2"]);
   const bare = siteOf(2);
