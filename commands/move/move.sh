@@ -10,7 +10,7 @@ check_host() {
 
 measure_source() {
   check_host
-  fact needed "$(copy_mebibytes "$folder/data")"
+  fact needed "$(copy_mebibytes "$folder/data" ${fills_holes:+--apparent-size})"
 }
 
 # Fact `room`: MiB for the copy, with those that an earlier run has used.

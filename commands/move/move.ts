@@ -141,10 +141,11 @@ function describeMove({ claim, from, to, aside }: Move): string[] {
 }
 
 /** Runs a function of move.sh for the folder of a volume at one location. @returns its facts */
-async function step(name: string, { claim }: Volume, location: Location, context: Context) {
+async function step(name: string, { claim, to }: Volume, location: Location, context: Context) {
   const { host, parent, mountPoint = "" } = placeAt(context.site, location, claim);
   const barrier = location === sharedStorage ? "yes" : "";
-  const vars = { folder: parent, mount_point: mountPoint, barrier };
+  const fillsHoles = to === sharedStorage && context.site.storage ? "yes" : "";
+  const vars = { folder: parent, mount_point: mountPoint, barrier, fills_holes: fillsHoles };
   const what = `the step "${name.replaceAll("_", " ")}" in ${parent}`;
   const { facts } = await runWatched(context, accessOf(host), what, { text: script(name), vars });
   if (facts["kept"] !== undefined)

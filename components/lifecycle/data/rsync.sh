@@ -5,6 +5,8 @@ send_files() { cd "$folder" && exec rsync --server --sender "$flags" --numeric-i
 # Copies $source of this host, or without one what `send_files` sends to stdin. Reports go to stderr.
 receive_files() {
   set -- rsync "$@" $RSYNC_OPTIONS --no-human-readable
+  # To find holes, rsync writes 1 KiB at a time, and ceph-fuse waits for the OSDs after each write.
+  ! findmnt --types fuse.ceph-fuse --target "$folder" >/dev/null 2>&1 || set -- "$@" --no-sparse
   [ -z "$confined_to" ] || set -- python3 -ISc "$CONFINE" "$confined_to" "$@"
   exec 3<&0 4>&1 >&2
   # Replaces ssh: prints the command that the workstation must start on the sending machine, then relays the bytes. rsync waits

@@ -58,8 +58,9 @@ free_mebibytes() {
 }
 
 # Prints how many MiB a copy of the folder $1 needs. A file that is copied again exists twice for a moment.
+# $2 may be an option of du.
 copy_mebibytes() {
-  { du -sk "$1/" | cut -f 1; find "$1/" -type f -printf '%k\n' | sort -n | tail -n 1; } 2>/dev/null |
+  { du -sk ${2-} "$1/"; find "$1/" -type f -exec du -0k ${2-} {} + | cut -zf 1 | tr '\0' '\n' | sort -n | tail -n 1; } 2>/dev/null |
     awk '{ sum += $1 } END { printf "%.0f\n", sum / 1024 + 1 }'
 }
 
