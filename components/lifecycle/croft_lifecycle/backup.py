@@ -15,6 +15,7 @@ from .first_backup import continued_after_reboot
 from .kubectl import wait_until
 from .lease import Lease
 from .locks import host_lock
+from .masking import masked
 from .passes import Passes
 from .pods import NodeReaders, run_in_container
 from .process import Runner
@@ -165,7 +166,7 @@ class Backup:
             if pod:
                 error = run_in_container(release.kubectl, release.namespace, pod, container, script)
             if error is not None:
-                failure = f"`before` has failed in {container}: {' '.join(error.splitlines()[-2:])}"
+                failure = f"`before` has failed in {container}: {' '.join(masked(release, error).splitlines()[-2:])}"
         if not self.upgrade:
             return failure
         # The upgrade may be what repairs a release, so only the dumps of one that works have to succeed.

@@ -2,6 +2,7 @@
  * A release's backup and restore, with the real Borg; skipped without it. The cluster and systemd are simulated: what the real
  * ones do is shown in test/lab/5-release-backups.test.ts.
  */
+import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { acceptSizes } from "../../../commands/backup/sizes";
 import { versionLines } from "../../../components/backups/live/archive-comment";
@@ -49,6 +50,20 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     );
     expect([cluster.state, host.text("backups/done")]).toEqual(["2", undefined]);
     expect(await list()).toContain("release page: 1 backup");
+  });
+
+  test("the error of a dump has no secret", async () => {
+    const { cluster, night } = await borgSite({
+      db: "echo 'no sql://me:se%40same@db with tulip7' >&2; false",
+    });
+    const record = gzipSync(JSON.stringify({ config: { secrets: { password: "se@same" } } }));
+    cluster.secrets = [
+      { type: "helm.sh/release.v1", data: { release: btoa(record.toString("base64")) } },
+      { data: { token: btoa("tulip7\n"), user: btoa("me") } },
+    ];
+    await expect(night()).rejects.toThrow(
+      "has failed in db: no sql://me:[masked]@db with [masked].",
+    );
   });
 
   test("a copy that was killed, or that a pod ran beside, is no backup; the release starts again", async () => {

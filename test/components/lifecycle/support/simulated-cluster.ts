@@ -31,6 +31,7 @@ export class SimulatedCluster {
   volumes: Record<string, string | null> = { db: null, files: null };
   /** Claims that a pod still mounts. */
   deleted: Record<string, "terminating" | "gone"> = {};
+  secrets: object[] = [];
   exitCode = 0;
   lease: StoredLease | undefined;
   record: object | undefined;
@@ -117,6 +118,7 @@ export class SimulatedCluster {
   private get(what: string): object {
     if (what === "leases") return { items: this.lease ? [this.lease] : [] };
     if (what === "pods") return { items: this.replicas ? [this.pod({ running: {} })] : [] };
+    if (what === "secrets") return { items: this.secrets };
     if (what === "pvc") return { items: this.claims() };
     if (what.startsWith("pod/")) return { status: { phase: "Running" } };
     if (what.startsWith("daemonset/")) return this.deployment();
