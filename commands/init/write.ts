@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { dependenciesOf } from "../../inventory/project";
 import { command } from "../../inventory/suggest";
+import { localBackend } from "../local-backend";
 import { subjectsOf } from "../trust/subjects";
 import {
   type AlertChoice,
@@ -55,7 +56,10 @@ export function filesToWrite(args: NewSite, project: string, croft: string): [st
 export function writeSite(args: NewSite, project: string, croft: string): string[] {
   const missing = filesToWrite(args, project, croft);
   for (const [path, text] of missing) {
-    mkdirSync(dirname(join(project, path)), { recursive: true });
+    mkdirSync(dirname(join(project, path)), {
+      recursive: true,
+      ...(path === localBackend.ignoreFile && { mode: localBackend.mode }),
+    });
     writeFileSync(join(project, path), text);
   }
   const written = missing.map(([path]) => path);

@@ -1,4 +1,5 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { randomInt } from "node:crypto";
+import { chmodSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { rewrite } from "../../inventory/edit";
 import { readInventory, settingsOf, stacksOf } from "../../inventory/project";
@@ -48,7 +49,7 @@ export async function ensureStack(
   return env;
 }
 
-/** Gives a project without a backend the local one. */
+/** Gives a project without a backend the local one, and keeps that private. */
 export function ensureBackend(context: CommandContext): void {
   const { project, say } = context;
   if (!hasBackend(context)) {
@@ -56,9 +57,13 @@ export function ensureBackend(context: CommandContext): void {
     say(`Pulumi.yaml now names the backend ${localBackend.url}.`);
   }
   const file = join(project, localBackend.ignoreFile);
-  if (settingsOf(project).backend?.url !== localBackend.url || existsSync(dirname(file))) return;
-  mkdirSync(dirname(file));
-  writeFileSync(file, localBackend.ignored);
+  if (settingsOf(project).backend?.url !== localBackend.url) return;
+  if (!existsSync(dirname(file))) {
+    mkdirSync(dirname(file));
+    writeFileSync(file, localBackend.ignored);
+  }
+  // Git does not keep the mode of a folder.
+  chmodSync(dirname(file), localBackend.mode);
 }
 
 async function newPassphrase(stack: string, { env, askSecretly, say }: CommandContext) {
@@ -70,10 +75,22 @@ async function newPassphrase(stack: string, { env, askSecretly, say }: CommandCo
   say(
     "A passphrase encrypts the site's keys and secrets. Write it down, since it cannot be recovered.",
   );
+  const generated = generatePassphrase();
   for (;;) {
-    const passphrase = await askSecretly(`New passphrase of the stack ${stack}: `);
-    if (passphrase === "") say("It must not be empty.");
-    else if (passphrase !== (await askSecretly("Repeat it: "))) say("The two differ.");
+    const typed = await askSecretly(
+      `New passphrase of the stack ${stack}, or Enter for a generated one: `,
+    );
+    if (typed === "") say(`Your passphrase is ${generated}`);
+    const passphrase = typed || generated;
+    if (passphrase !== (await askSecretly("Repeat it: "))) say("The two differ.");
     else return { PULUMI_CONFIG_PASSPHRASE: passphrase };
   }
+}
+
+/** 99 bits in four groups, without characters that look alike on paper. */
+function generatePassphrase(): string {
+  const alphabet = "abcdefghjkmnpqrstuvwxyz23456789";
+  const group = () =>
+    Array.from({ length: 5 }, () => alphabet[randomInt(alphabet.length)]).join("");
+  return Array.from({ length: 4 }, group).join("-");
 }

@@ -6,6 +6,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import { writeFile } from "node:fs/promises";
@@ -48,7 +49,7 @@ const site = smallSite(
 );
 
 test("a new stack gets a local backend and a confirmed passphrase, and its secrets are generated once", async () => {
-  const context = newProject("", "one", "other", "sesame", "sesame", "sesame");
+  const context = newProject("one", "other", "sesame", "sesame", "sesame");
   await expect(ensureStack("hom", context)).rejects.toThrow("did you mean home?");
   expect(await ensureStack("home", context)).toMatchObject({ PULUMI_CONFIG_PASSPHRASE: "sesame" });
   expect(readdirSync(context.at(".state"))).toEqual([".gitignore", ".pulumi"]);
@@ -63,6 +64,20 @@ test("a new stack gets a local backend and a confirmed passphrase, and its secre
   const again = (await ensureSecrets("home", site, false, context)).join("\n");
   expect(again).toMatch(/^\nWrite these down[^]*croft recover root@\S+:\/srv\/backups/);
   expect(readFileSync(context.at("Pulumi.home.yaml"), "utf8")).toBe(config);
+});
+
+test("Enter gives a generated passphrase, which has to be repeated, and the state is private", async () => {
+  const said: string[] = [];
+  const shown = () => /passphrase is (\S+)/.exec(said.join("\n"))?.[1] ?? "";
+  const context = {
+    ...newProject(),
+    say: (line: string) => void said.push(line),
+    askSecretly: async () => shown(),
+  };
+  mkdirSync(context.at(".state"), { mode: 0o755 });
+  expect(await ensureStack("home", context)).toMatchObject({ PULUMI_CONFIG_PASSPHRASE: shown() });
+  expect(shown()).toMatch(/^\w{5}(-\w{5}){3}$/);
+  expect(statSync(context.at(".state")).mode & 0o777).toBe(0o700);
 });
 
 test("a stack that has existed is not created again, and a backend of the user's is not replaced", async () => {
