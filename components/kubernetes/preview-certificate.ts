@@ -1,5 +1,5 @@
-import { createPrivateKey, webcrypto } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
+import { loadX509, signerOf } from "./signing";
 
 /** What a client certificate is issued from, all PEM. The CA's key is ECDSA on P-256. */
 export interface SigningRequest {
@@ -31,13 +31,9 @@ async function isKnown(output: pulumi.Output<unknown>): Promise<boolean> {
 }
 
 async function issueSubstitute(pems: SigningRequest): Promise<string> {
-  // Loaded late, since about one preview a year needs the library.
-  await import("./x509-reflect.js");
-  const x509 = await import("@peculiar/x509");
+  const x509 = await loadX509();
   const request = new x509.Pkcs10CertificateRequest(pems.certRequestPem);
   const ca = new x509.X509Certificate(pems.caCertPem);
-  const key = createPrivateKey(pems.caPrivateKeyPem).export({ type: "pkcs8", format: "der" });
-  const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
   const certificate = await x509.X509CertificateGenerator.create({
     subject: request.subjectName,
     publicKey: request.publicKey,
@@ -45,8 +41,7 @@ async function issueSubstitute(pems: SigningRequest): Promise<string> {
     notBefore: ca.notBefore,
     notAfter: ca.notAfter,
     extensions: [new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.clientAuth])],
-    signingKey: await webcrypto.subtle.importKey("pkcs8", key, algorithm, false, ["sign"]),
-    signingAlgorithm: algorithm,
+    ...(await signerOf(pems.caPrivateKeyPem)),
   });
   return certificate.toString("pem");
 }

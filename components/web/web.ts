@@ -134,7 +134,11 @@ export class Web extends pulumi.ComponentResource {
     const all = [...plan.certified, ...outsideApps(plan)];
     const authority = plan.acme
       ? undefined
-      : new PageAuthority(name, { site: site.name, pages: all }, { parent: this });
+      : new PageAuthority(
+          name,
+          { site: site.name, domain: site.web!.domain, pages: all },
+          { parent: this },
+        );
     const workers = withRole(site, "worker").map((host) => args.hosts[host.name]!);
     this.authority = authority?.certificate;
     this.caBundles = site.releases.some(trustsSiteCa)

@@ -15,6 +15,8 @@ export function mockedOutputs(
     case "tls:index/selfSignedCert:SelfSignedCert":
     case "tls:index/locallySignedCert:LocallySignedCert":
       return { certPem: pem("CERTIFICATE", name) };
+    case "croft:web:ConstrainedRoot":
+      return { certificate: pem("CERTIFICATE", name) };
     case "tls:index/certRequest:CertRequest":
       return { certRequestPem: pem("CERTIFICATE REQUEST", name) };
     case "kubernetes:helm.sh/v3:Release":

@@ -199,6 +199,7 @@ test("children, outputs, and secrets", async () => {
     "kubernetes:rbac.authorization.k8s.io/v1:ClusterRoleBinding web",
   ]);
   expect(within("croft:web:PageAuthority web")).toEqual([
+    "croft:web:ConstrainedRoot web",
     "tls:index/certRequest:CertRequest web-wiki",
     "tls:index/locallySignedCert:LocallySignedCert web-wiki",
     "tls:index/privateKey:PrivateKey web",

@@ -151,6 +151,11 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     server: "needs an ACME server; changed and lost in 5-acme",
     standing: "needs an ACME server; changed and lost in 5-acme",
   },
+  "croft:web:ConstrainedRoot": {
+    template: "exists only in the state",
+    key: "exists only in the state",
+    domain: "exists only in the state",
+  },
   "croft:network-policies:Enforcement": {
     access,
     problems: "on a machine with its own kernel, in test/kernel/network-policies",
