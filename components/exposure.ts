@@ -127,3 +127,20 @@ function publicUrls(site: Site): (readonly [string, Opening])[] {
       ),
     ]);
 }
+
+/** The one warning for a site whose owner has not decided on `firewall`. It names the other protections that `init` writes too. */
+export function unprotectedWarnings({ firewall, kubernetes, web }: Site): string[] {
+  if (firewall !== undefined || kubernetes === undefined) return [];
+  const others = Object.entries({
+    "kubernetes.networkPolicies": kubernetes.networkPolicies,
+    "kubernetes.chartPolicies": kubernetes.chartPolicies,
+    "kubernetes.kubeletConfig.seccompDefault": kubernetes.kubeletConfig?.["seccompDefault"],
+    ...(web && { "web.chartLogins": web.chartLogins }),
+  }).flatMap(([setting, isOn]) => (isOn ? [] : `\`${setting}\``));
+  return [
+    "any machine at home can reach the pods directly, without a login; add `firewall: true` to the inventory, or `firewall: false` to accept this." +
+      (others.length > 0
+        ? ` "Protecting an existing site" in docs/security.md also explains ${others.join(", ")}.`
+        : ""),
+  ];
+}

@@ -23,8 +23,14 @@ export interface Preparation {
   /** Ports that the firewall of a host that faces the internet opens. */
   readonly tcpPorts?: readonly number[];
   readonly udpPorts?: readonly number[];
-  /** Network interfaces from which that firewall accepts everything. */
+  /** Ports that it listens on outside the mesh too, but only for the home. `firewall` closes them to the internet over IPv6. */
+  readonly privatePorts?: readonly number[];
+  /** Ports outside the cluster that `firewall` keeps this host's pods from connecting to. */
+  readonly closedToPods?: readonly number[];
+  /** Network interfaces from which the firewall accepts everything else. */
   readonly trustedInterfaces?: readonly string[];
+  /** Units that write packet filter rules of their own, and are restarted if the firewall's were flushed. */
+  readonly ruleUnits?: readonly string[];
   /**
    * Files by path, including complete configurations. They are written before the packages, which start their daemons at
    * once.

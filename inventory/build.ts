@@ -27,6 +27,7 @@ export function siteOf(inventory: Inventory, draft: Draft): Site {
         ...(exporter === undefined ? {} : { exporter }),
       })),
     }),
+    ...(inventory.firewall !== undefined && { firewall: inventory.firewall }),
     ...sectionFacts(sections, inventory),
     artifacts: {
       lock: inventory.artifacts?.lock ?? defaults.lock,

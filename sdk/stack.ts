@@ -3,6 +3,7 @@ import { loadArtifacts } from "../artifacts/load";
 import { outOfSupport } from "../artifacts/support";
 import { Datacentre } from "../components/datacentre";
 import { forwardingAdvice } from "../components/exposure";
+import { unprotectedWarnings } from "../components/exposure";
 import { layers } from "../components/layers";
 import { withRenderedCharts } from "../components/releases/charts/prerender";
 import { loadSite } from "../inventory/load";
@@ -30,6 +31,7 @@ export function declareStack(): { site: Site; component: Datacentre } {
   const site = withRenderedCharts(declared, projectFolder(process.cwd()));
 
   const startedAt = new Date().toISOString();
+  for (const text of unprotectedWarnings(site)) void pulumi.log.warn(text);
   for (const text of outOfSupport(site, startedAt.slice(0, 10))) void pulumi.log.warn(text);
   for (const text of forwardingAdvice(site)) void pulumi.log.info(text);
 

@@ -3,8 +3,10 @@ import { loadArtifacts } from "../../artifacts/load";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { outOfSupport } from "../../artifacts/support";
 import { withBuiltTags } from "../../components/builds/tags";
+import { unprotectedWarnings } from "../../components/exposure";
 import { layers } from "../../components/layers";
 import { uncoveredWarnings } from "../../components/lifecycle/data/coverage";
+import { blockedWarnings, openChartWarnings } from "../../components/network-policies/warnings";
 import type { ComponentFault } from "../../components/refuse";
 import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { renderingFaults, renderingWarnings } from "../../components/releases/charts/validate";
@@ -72,6 +74,12 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
   for (const text of [...imageWarnings(site, artifacts), ...renderingWarnings(site, artifacts)])
     say(`warning: ${text}`);
   for (const text of [...sharedWriterWarnings(site), ...uncoveredWarnings(site)])
+    say(`warning: ${text}`);
+  for (const text of [
+    ...unprotectedWarnings(site),
+    ...blockedWarnings(site),
+    ...openChartWarnings(site),
+  ])
     say(`warning: ${text}`);
   for (const text of outOfSupport(site, new Date().toISOString().slice(0, 10)))
     say(`warning: ${text}`);

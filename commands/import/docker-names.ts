@@ -39,6 +39,10 @@ export function hostPattern(name: string): RegExp {
   );
 }
 
+/** Whether one of a container's texts has a name as that of a host. */
+export const namesHost = ([place, text]: readonly [string, string], name: string): boolean =>
+  text.search(hostPattern(name)) >= 0 || (text === name && /host|server/i.test(place));
+
 /** A variable's value, with the aliases in it replaced by the containers' names. */
 export function withoutAliases(
   member: Member,

@@ -15,7 +15,7 @@ import { loadProject } from "./compose/load";
 import { containerName, slug } from "./members";
 import type { OldPlace } from "./mounts";
 import { type ImportPlan, planImport } from "./plan";
-import { renderRelease } from "./render";
+import { renderAdmissions, renderRelease } from "./render";
 import { renderReport } from "./report";
 
 /** The parsed command line. */
@@ -34,12 +34,17 @@ export interface FileArgs {
 /** Imports a Compose file into a stack's inventory and secrets. @throws UsageError, InventoryError: nothing is written */
 export async function importFile(args: FileArgs, context: CommandContext): Promise<boolean> {
   const files = filesOf(args.stack, context);
-  const { plan, report, isBackedUp } = convert(args, textsOf(files), readFromDisk, context.project);
+  const { plan, report, isBackedUp, admissions } = convert(
+    args,
+    textsOf(files),
+    readFromDisk,
+    context.project,
+  );
   const secrets = [...plan.secrets].flatMap(([name, value]) =>
     value === undefined ? [] : [[fullName(plan.release, name), value] as const],
   );
   await storeSecrets(args.stack, secrets, context);
-  const edits: Edit[] = [[["releases", plan.release], renderRelease(plan)]];
+  const edits: Edit[] = [[["releases", plan.release], renderRelease(plan)], ...admissions];
   if (isBackedUp) edits.push([["backups", "releases", plan.release], {}]);
   rewrite(resolve(context.project, files.inventory), (text) => withValues(text, ...edits));
   for (const line of report) context.say(printable(line));
@@ -56,7 +61,7 @@ export function convert(
   texts: Texts,
   readPath: ReadPath,
   root = ".",
-): { plan: ImportPlan; report: string[]; isBackedUp: boolean } {
+): { plan: ImportPlan; report: string[]; isBackedUp: boolean; admissions: Edit[] } {
   const { stack, file, old } = args;
   const { inventory } = texts;
   const site = readSite(layers, texts);
@@ -104,5 +109,5 @@ export function convert(
   const backups = isBackedUp ? "added" : needsBackups ? "covered" : undefined;
   const domain = site.web?.domain;
   const report = renderReport(plan, { stack, old, inventory: inventory.file, domain, backups });
-  return { plan, report, isBackedUp };
+  return { plan, report, isBackedUp, admissions: renderAdmissions(plan, site) };
 }

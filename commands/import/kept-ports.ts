@@ -56,7 +56,7 @@ export function isBehindLogin(
 export function planWebPorts(args: KeptArgs): WebPort[] {
   const { members, pages, site, old, isFree } = args;
   const hosts = entryHostsOf(site.hosts, { from: "home" });
-  // Only hosts that face the internet have a firewall.
+  // Only hosts that face the internet have a firewall that closes such a port.
   const open = hosts.find(({ address }) => parseAddress(address)?.range() === "unicast");
   const oldHost = old?.host.replace(/^.*@/, "");
   const host =

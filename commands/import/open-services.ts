@@ -1,4 +1,4 @@
-import { hostPattern } from "./docker-names";
+import { namesHost } from "./docker-names";
 import { imageName, type Member } from "./members";
 import { keepsHostNetwork, publishedBy } from "./ports";
 import { routesOf } from "./routes";
@@ -25,7 +25,7 @@ export interface OpenArgs {
   readonly texts: (member: Member) => readonly (readonly [string, string])[];
 }
 
-/** Notes each service that relied on Docker's network for protection, since pods are not isolated. */
+/** Notes each service that relied on Docker's network for protection, for a site whose pods are not isolated. */
 export function reportOpenServices({ members, texts }: OpenArgs): void {
   for (const member of members) {
     const { name, service, runBefore, note } = member;
@@ -44,10 +44,7 @@ export function reportOpenServices({ members, texts }: OpenArgs): void {
     const isUsed = members
       .filter((it) => it !== member)
       .flatMap(texts)
-      .some(
-        ([place, text]) =>
-          text.search(hostPattern(name)) >= 0 || (text === name && /host|server/i.test(place)),
-      );
+      .some((text) => namesHost(text, name));
     const hasNone = locked
       ? !locked.test(settings)
       : isUsed && !/\$\(secret:|pass(word|wd)|requirepass/i.test(settings);

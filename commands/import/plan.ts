@@ -25,6 +25,7 @@ import { hasSecretInCommand, imageOf, processOf } from "./process";
 import { namedPorts, planReach, type ReachArgs } from "./reach";
 import { readinessOf } from "./readiness";
 import { looksRandom } from "./secrets";
+import { type Admission, planAdmissions } from "./shared-networks";
 import { reportSqlite } from "./sqlite";
 import { isSidecar, withJobs } from "./start-order";
 import { planPages } from "./web-app";
@@ -39,6 +40,7 @@ export interface ImportPlan {
   readonly pages: readonly Page[];
   readonly webPorts: readonly WebPort[];
   readonly reach: Reach;
+  readonly admissions: readonly Admission[];
   readonly programs: Readonly<Record<string, ContainerConfig>>;
   /** By name. The value is undefined if the files do not contain it. */
   readonly secrets: ReadonlyMap<string, string | undefined>;
@@ -111,7 +113,8 @@ export function planImport(args: ImportArgs): ImportPlan {
     shown(member).map(([place, text]) => [place, secrets.reveal(text)] as const);
   const ofNames = reportDockerNames({ ...all, written, texts });
   reportShortNames({ ...all, texts });
-  reportOpenServices({ members, texts: shown });
+  if (!args.site.kubernetes?.networkPolicies) reportOpenServices({ members, texts: shown });
+  const admissions = planAdmissions({ ...all, texts });
   const unneeded = members.flatMap((it) => reportLeftOut(it, programs[it.name]!));
   if (members.every((it) => namedPorts(it).length === 0 && !keepsHostNetwork(it.service)))
     notes.push({ text: "no container has a port, so nothing is published", breaks: false });
@@ -120,6 +123,7 @@ export function planImport(args: ImportArgs): ImportPlan {
     pages,
     webPorts,
     reach,
+    admissions,
     programs,
     secrets: secrets.taken,
     copies: mounts.copies,

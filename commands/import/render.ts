@@ -1,4 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
+import type { Edit } from "../../inventory/edit";
+import type { Site } from "../../inventory/site";
 import { isMapping } from "../../inventory/source";
 import type { ImportPlan } from "./plan";
 
@@ -11,6 +13,15 @@ export function renderRelease({ release, pages, reach, secrets, programs }: Impo
     ...reach,
     secrets: given,
     ...(isAlone ? programs[release] : { programs }),
+  });
+}
+
+/** The `networkPolicy.from` of each release that admits more than before. */
+export function renderAdmissions({ admissions }: ImportPlan, { releases }: Site): Edit[] {
+  return [...new Set(admissions.map(({ server }) => server))].map((server) => {
+    const former = releases.find(({ name }) => name === server)?.networkPolicy?.from ?? [];
+    const clients = admissions.filter((it) => it.server === server).map(({ client }) => client);
+    return [["releases", server, "networkPolicy", "from"], [...new Set([...former, ...clients])]];
   });
 }
 

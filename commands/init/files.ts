@@ -129,6 +129,9 @@ ${machines.map((machine, index) => renderHost(machine, index, someAway)).join(""
 mesh:
   kind: wireguard
   network: 10.66.0.0/24
+
+# The home network reaches only what is published, and not the mesh, the pods or the Services.
+firewall: true
 `,
     having("control-plane", "worker") > 0 &&
       `
@@ -137,6 +140,13 @@ kubernetes:
   containerd: ${containerd}
   # Encrypted Secrets, an audit log, no profiling, and strict file modes.
   hardened: true
+  # A release accepts connections only from itself, Traefik and the releases in its \`networkPolicy.from\`.
+  networkPolicies: true
+  # So does a chart that has a \`namespace\` of its own.
+  chartPolicies: true
+  kubeletConfig:
+    # Pods that name no seccomp profile get the runtime's default, as under Docker.
+    seccompDefault: true
   # Releases do not wait for each other, unless they say \`after\`. This many are installed at a time.
   parallelReleases: ${parallelReleases(machines)}
 `,
@@ -147,7 +157,7 @@ web:
   domain: ${site}.internal
   certificates: own
   from: home
-${complete ? "  # A page at the domain itself, with the web apps and the root certificate.\n  startPage: true\n  # The Ingress of a Helm chart gets a name and a certificate too, and is private as well.\n  chartIngresses: true\n" : ""}`,
+${complete ? "  # A page at the domain itself, with the web apps and the root certificate.\n  startPage: true\n  # The Ingress of a Helm chart gets a name and a certificate too, and is private as well.\n  chartIngresses: true\n  # If it leads to an application that has a `login`, it gets that too.\n  chartLogins: true\n" : ""}`,
     having("storage") > 0 &&
       `
 # Ceph, with one filesystem that every node of the cluster mounts.

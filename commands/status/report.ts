@@ -27,6 +27,7 @@ import { addresses } from "./topics/addresses";
 import { alerts, receiverNotes } from "./topics/alerts";
 import { backups } from "./topics/backups";
 import { certificates } from "./topics/certificates";
+import { withEnforcers } from "./topics/enforcers";
 import { jobs } from "./topics/jobs";
 import { operationNotes, operationQuestions } from "./topics/operations";
 import { withPods } from "./topics/pods";
@@ -40,7 +41,7 @@ const topics = {
   mesh,
   services,
   addresses,
-  cluster: withPods(cluster),
+  cluster: withEnforcers(withPods(cluster)),
   storage,
   volumes,
   pages,

@@ -11,6 +11,7 @@ export const prepareDns: PreparationOf = (site, host) => {
   return {
     // The package "dnsmasq" would start a server on all addresses, and make it the host's resolver.
     packages: ["dnsmasq-base", ...(forPeers ? ["nftables"] : [])],
+    privatePorts: [53],
     files: {
       ...renderDnsFiles(plan, server),
       ...(forPeers && renderPeerDnsFiles(forPeers, server)),

@@ -1,5 +1,7 @@
-import type { Host, Site } from "../../inventory/site";
+import { type Host, isNode, type Site } from "../../inventory/site";
 import type { Preparation } from "../layer";
+import { isIpv6 } from "./forwarding";
+import { homeNetworks } from "./home-networks";
 
 /** The pods' bridge and tunnels, by the names that flannel gives them. */
 const podInterfaces = ["cni0", "flannel.1", "flannel-v6.1"];
@@ -7,15 +9,45 @@ const podInterfaces = ["cni0", "flannel.1", "flannel-v6.1"];
 /** Ports that DHCP replies arrive at, for IPv4 and IPv6. */
 export const dhcpPorts = [68, 546];
 
-/** What a host accepts from outside the mesh. */
-export interface FirewallPlan {
+/** flannel's UDP port. Whoever reaches it can send packets into the pod network, with any source address. */
+export const vxlanPort = 8472;
+
+interface FirewallBase {
   /** Trusted interfaces: everything that arrives through them is accepted. */
   readonly inside: readonly string[];
   /** Networks of the mesh, the pods and the services, CIDR. Packets to them from outside are dropped. */
   readonly networks: readonly string[];
+  /** Ports that pods may connect to only within the cluster's networks. @default absent: pods are not filtered */
+  readonly closedToPods?: { readonly ports: readonly number[]; readonly except: readonly string[] };
+}
+
+/** What a host that faces the internet accepts from outside the mesh. */
+export interface FirewallPlan extends FirewallBase {
   /** Open ports, sorted. */
   readonly tcp: readonly number[];
   readonly udp: readonly number[];
+}
+
+/** What a host at home refuses. All else is accepted, so that the owner's other services stay as they are. */
+export interface HomeFirewallPlan extends FirewallBase {
+  readonly hasVxlan: boolean;
+  /** Sorted. Over IPv6, only `home` reaches them. With IPv4, the router's NAT sees to that. */
+  readonly privatePorts: readonly number[];
+  /** IPv6 networks, CIDR. */
+  readonly home: readonly string[];
+}
+
+const sorted = (ports: readonly number[]) => [...new Set(ports)].sort((a, b) => a - b);
+
+function planBase(site: Site, host: Host, layers: readonly Preparation[]): FirewallBase {
+  const { podNetwork, serviceNetwork } = site.kubernetes ?? {};
+  const cluster = [podNetwork, serviceNetwork].filter((it) => it !== undefined);
+  const ports = sorted(layers.flatMap((it) => it.closedToPods ?? []));
+  return {
+    inside: ["lo", ...layers.flatMap((it) => it.trustedInterfaces ?? []), ...podInterfaces],
+    networks: [site.mesh.network, ...cluster],
+    ...(site.firewall && isNode(host) && { closedToPods: { ports, except: cluster } }),
+  };
 }
 
 /**
@@ -29,37 +61,72 @@ export function planFirewall(
   layers: readonly Preparation[],
 ): FirewallPlan | undefined {
   if (host.facing !== "internet") return undefined;
-  const { podNetwork, serviceNetwork } = site.kubernetes ?? {};
-  const sorted = (ports: readonly number[]) => [...new Set(ports)].sort((a, b) => a - b);
   return {
-    inside: ["lo", ...layers.flatMap((it) => it.trustedInterfaces ?? []), ...podInterfaces],
-    networks: [site.mesh.network, podNetwork, serviceNetwork].filter((it) => it !== undefined),
+    ...planBase(site, host, layers),
     tcp: sorted([host.port, ...layers.flatMap((it) => it.tcpPorts ?? [])]),
     udp: sorted([...dhcpPorts, ...layers.flatMap((it) => it.udpPorts ?? [])]),
   };
 }
 
+/** @returns undefined for a host that faces the internet, and on a site without `firewall` */
+export function planHomeFirewall(
+  site: Site,
+  host: Host,
+  layers: readonly Preparation[],
+): HomeFirewallPlan | undefined {
+  if (host.facing === "internet" || !site.firewall) return undefined;
+  return {
+    ...planBase(site, host, layers),
+    hasVxlan: isNode(host),
+    privatePorts: sorted(layers.flatMap((it) => it.privatePorts ?? [])),
+    home: ["fe80::/10", ...homeNetworks(site).filter(isIpv6)],
+  };
+}
+
+const set = (items: readonly (number | string)[]) => `{ ${items.join(", ")} }`;
+const toNetwork = (network: string) => `${isIpv6(network) ? "ip6" : "ip"} daddr ${network}`;
+const toPorts = (ports: readonly number[]) => `meta l4proto { tcp, udp } th dport ${set(ports)}`;
+
 /**
  * The chain runs before kube-proxy's, which would already have redirected a node port to a pod. It accepts replies to
- * the host's own connections, and ICMP, which networks need to work. Nodes and relays forward packets, so without the
- * `daddr` rules a neighbour outside could reach pods, services and mesh members through them.
+ * the host's own connections. Nodes and relays forward packets, so without the `daddr` rules a neighbour outside could
+ * reach pods, services and mesh members through them.
  *
  * @see nft(8)
  */
-export function renderFirewall({ inside, networks, tcp, udp }: FirewallPlan): string {
-  const set = (items: readonly (number | string)[]) => `{ ${items.join(", ")} }`;
-  return [
-    "\tchain outside {",
-    "\t\ttype filter hook prerouting priority mangle; policy accept;",
-    "\t\tct state established,related accept",
-    `\t\tiifname ${set(inside.map((name) => `"${name}"`))} accept`,
-    ...networks.map((it) => `\t\t${it.includes(":") ? "ip6" : "ip"} daddr ${it} drop`),
-    "\t\tfib daddr type != local accept",
-    "\t\tmeta l4proto { icmp, ipv6-icmp } accept",
-    `\t\ttcp dport ${set(tcp)} accept`,
-    `\t\tudp dport ${set(udp)} accept`,
-    "\t\tdrop",
-    "\t}",
-    "",
-  ].join("\n");
+export function renderFirewall(plan: FirewallPlan | HomeFirewallPlan): string {
+  const rules = [
+    "type filter hook prerouting priority mangle; policy accept;",
+    "ct state established,related accept",
+    ...podRules(plan),
+    `iifname ${set(plan.inside.map((name) => `"${name}"`))} accept`,
+    ...plan.networks.map((it) => `${toNetwork(it)} drop`),
+    "fib daddr type != local accept",
+    ...("home" in plan ? homeRules(plan) : internetRules(plan)),
+  ];
+  return `\tchain outside {\n${rules.map((rule) => `\t\t${rule}\n`).join("")}\t}\n`;
 }
+
+function podRules({ closedToPods }: FirewallBase): string[] {
+  if (closedToPods === undefined) return [];
+  return [
+    `udp dport ${vxlanPort} drop`,
+    ...closedToPods.except.map((it) => `${toNetwork(it)} accept`),
+    ...closedToPods.ports.map((port) => `${toPorts([port])} drop`),
+  ].map((rule) => `iifname "cni0" ${rule}`);
+}
+
+/** Networks need ICMP to work. */
+const internetRules = ({ tcp, udp }: FirewallPlan) => [
+  "meta l4proto { icmp, ipv6-icmp } accept",
+  `tcp dport ${set(tcp)} accept`,
+  `udp dport ${set(udp)} accept`,
+  "drop",
+];
+
+const homeRules = ({ hasVxlan, home, privatePorts }: HomeFirewallPlan) => [
+  ...(hasVxlan ? [`udp dport ${vxlanPort} drop`] : []),
+  ...home.map((it) => `ip6 saddr ${it} accept`),
+  // The inventory may not know the home's prefix. A client there that is rejected tries IPv4 at once.
+  ...(privatePorts.length > 0 ? [`meta nfproto ipv6 ${toPorts(privatePorts)} reject`] : []),
+];

@@ -11,6 +11,7 @@ import { sha256 } from "../../provider/text";
 import { layers } from "../layers";
 import { type PowerPasswords, switchingOf } from "../power/switching";
 import { renderFirewall } from "./firewall";
+import { renderWatchdog, watchdogUnit } from "./firewall-watchdog";
 import { Firewall } from "./kinds/firewall/resource";
 import { Kernel } from "./kinds/kernel/resource";
 import { Machine } from "./kinds/machine/resource";
@@ -33,7 +34,8 @@ export interface ManagedHostArgs {
  * One host, prepared for the layers above it.
  *
  * Creates: the machine's preconditions; the files that packages need beforehand, including chrony's configuration; the
- * packages of all layers; /etc/hosts; chrony's service; a firewall if the host faces the internet; kernel modules and
+ * packages of all layers; /etc/hosts; chrony's service; a firewall if the host faces the internet or the site has
+ * `firewall`, which also adds its watchdog; kernel modules and
  * parameters if it routes, as a cluster node or a possible relay of the mesh; and on a cluster node, no swap.
  *
  * Delete removes what Croft has written, except /etc/hosts, and keeps the packages.
@@ -102,10 +104,17 @@ export class ManagedHost extends pulumi.ComponentResource {
       },
       onPackages,
     );
-    const firewall =
-      plan.firewall === undefined
-        ? []
-        : [new Firewall(name, { access, rules: renderFirewall(plan.firewall) }, onPackages)];
+    const filter = plan.firewall ?? plan.homeFirewall;
+    const firewall = filter
+      ? [new Firewall(name, { access, rules: renderFirewall(filter) }, onPackages)]
+      : [];
+    if (plan.watchdog)
+      new Service(
+        `${name}.firewall`,
+        { access, unit: watchdogUnit, unitText: renderWatchdog(plan.watchdog.ruleUnits) },
+        // It is deleted first, or it might load the rules again.
+        { parent: this, dependsOn: firewall },
+      );
     const { modules, parameters } = plan;
     const kernel =
       Object.keys(parameters).length === 0

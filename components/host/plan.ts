@@ -2,7 +2,12 @@ import { type Host, isNode, type Site } from "../../inventory/site";
 import { apiMeshAddresses, apiName } from "../api-endpoint";
 import type { Layer } from "../layer";
 import type { Demand } from "./capacity";
-import { type FirewallPlan, planFirewall } from "./firewall";
+import {
+  type FirewallPlan,
+  type HomeFirewallPlan,
+  planFirewall,
+  planHomeFirewall,
+} from "./firewall";
 
 export interface HostPlan {
   /**
@@ -22,8 +27,12 @@ export interface HostPlan {
   readonly modules: readonly string[];
   readonly parameters: Readonly<Record<string, string>>;
   readonly names: readonly HostNames[];
-  /** @default absent: the network around the host is trusted */
+  /** @default absent: it does not face the internet */
   readonly firewall?: FirewallPlan;
+  /** @default absent: it faces the internet, or the network around it is trusted */
+  readonly homeFirewall?: HomeFirewallPlan;
+  /** @default absent: the site has no `firewall` */
+  readonly watchdog?: { readonly ruleUnits: readonly string[] };
 }
 
 /** One line of /etc/hosts. */
@@ -36,6 +45,7 @@ export interface HostNames {
 export function planHost(layers: readonly Layer[], site: Site, host: Host): HostPlan {
   const shares = layers.map(({ preparation }) => preparation?.(site, host) ?? {});
   const firewall = planFirewall(site, host, shares);
+  const homeFirewall = planHomeFirewall(site, host, shares);
   return {
     packages: sorted(shares.flatMap(({ packages = [] }) => packages)),
     files: Object.assign({}, ...shares.map(({ files }) => files)),
@@ -50,6 +60,8 @@ export function planHost(layers: readonly Layer[], site: Site, host: Host): Host
     parameters: Object.assign({}, ...shares.map(({ parameters }) => parameters)),
     names: planNames(site, host),
     ...(firewall === undefined ? {} : { firewall }),
+    ...(homeFirewall && { homeFirewall }),
+    ...(site.firewall && { watchdog: { ruleUnits: shares.flatMap((it) => it.ruleUnits ?? []) } }),
   };
 }
 

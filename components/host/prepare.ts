@@ -18,7 +18,7 @@ export const prepareHost: PreparationOf = (site, { facing, power, packages = [] 
     "ca-certificates",
     "chrony",
     "curl",
-    ...(facing === "internet" ? ["nftables"] : []),
+    ...(facing === "internet" || site.firewall ? ["nftables"] : []),
     ...(power?.kind === "wake-on-lan" ? ["ethtool"] : []),
     ...packages,
   ],

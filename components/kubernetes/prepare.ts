@@ -3,6 +3,8 @@ import type { Demand } from "../host/capacity";
 import { forwardingOf, isIpv6 } from "../host/forwarding";
 import type { PreparationOf } from "../layer";
 import { leastFreeGibibytes } from "./render-kubeadm";
+import { apiPort } from "../../inventory/api-port";
+import { ports } from "../metrics-ports";
 
 /**
  * What containerd, the kubelet, kube-proxy and kubeadm's preflight checks need on a node. The kubelet reaches logind by
@@ -13,6 +15,8 @@ const packages = ["conntrack", "dbus", "ebtables", "ethtool", "iptables", "kmod"
 /** kubeadm's minimum, 1700 MB, is for the whole machine. A Raspberry Pi 4 with 2 GB reports 1845 MiB. */
 const controlPlaneMiB = 1700 - 256;
 const workerMiB = 512;
+
+const kubeProxyHealthPort = 10256;
 
 /**
  * What a host with these roles needs to become a node. kubeadm refuses a control plane with one CPU. The binaries and images
@@ -38,6 +42,11 @@ export const prepareKubernetes: PreparationOf = (site, host) =>
           (host.roles.includes("control-plane") ? controlPlaneMiB : 0) +
           (host.roles.includes("worker") ? workerMiB : 0),
         ...nodeDemand(host.roles),
+        privatePorts: [
+          ...(host.roles.includes("control-plane") ? [apiPort] : []),
+          ports.kubelet,
+          kubeProxyHealthPort,
+        ],
         modules: ["br_netfilter", "overlay"],
         parameters: parametersOf(site),
       }

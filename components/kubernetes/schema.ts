@@ -23,6 +23,8 @@ export interface Kubernetes {
   readonly metricsServer?: true;
   /** @default absent: NetworkPolicies have no effect */
   readonly networkPolicies?: true;
+  /** @default absent: Croft writes no NetworkPolicy for a chart */
+  readonly chartPolicies?: true;
   /** How many releases are installed at a time. @default absent: each waits for the one before it */
   readonly parallelReleases?: number;
   /** @default absent: kubeadm's defaults */
@@ -124,8 +126,15 @@ const schema = z
       .boolean()
       .optional()
       .describe(
-        "Experimental. Whether to enforce NetworkPolicies, and to [isolate the releases from images](network-policies.md) from each " +
+        "Whether to enforce NetworkPolicies, and to [isolate the releases from images](network-policies.md) from each " +
           "other and the public ones from the home network.",
+      )
+      .meta({ default: false, examples: [true] }),
+    chartPolicies: z
+      .boolean()
+      .optional()
+      .describe(
+        "Whether `networkPolicies` also [isolates each chart](network-policies.md#charts) that has a `namespace` of its own.",
       )
       .meta({ default: false, examples: [true] }),
     parallelReleases: z
@@ -162,6 +171,7 @@ export const kubernetesSection = section(
       ...(kubernetes.serviceAddresses && { serviceAddresses: kubernetes.serviceAddresses }),
       ...(kubernetes.metricsServer && { metricsServer: true }),
       ...(kubernetes.networkPolicies && { networkPolicies: true }),
+      ...(kubernetes.networkPolicies && kubernetes.chartPolicies && { chartPolicies: true }),
       ...(kubernetes.parallelReleases && { parallelReleases: kubernetes.parallelReleases }),
       ...(kubernetes.hardened && { hardened: true }),
       ...(kubernetes.apiServerArgs && {

@@ -14,6 +14,7 @@ import { isNode, takesDns } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { apiName } from "../api-endpoint";
 import { defaults } from "./schema";
+import { vxlanPort } from "../host/firewall";
 
 /** Ports of the cluster's own components. @see kubernetes.io, "Ports and Protocols" */
 function kubernetesListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
@@ -25,7 +26,7 @@ function kubernetesListeners({ inventory }: Draft, { roles }: DraftHost): Listen
       ? [
           ...tcp("the kubelet", 10248, 10250),
           ...tcp("kube-proxy", 10249, 10256),
-          { port: 8472, protocol: "udp", who: "flannel" } as const,
+          { port: vxlanPort, protocol: "udp", who: "flannel" } as const,
         ]
       : []),
   ];

@@ -4,7 +4,8 @@ import { bracketed } from "../../provider/text";
 import { nearest } from "../api-endpoint";
 import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "../ports/exposed-ports";
 import { gatewayHosts, objectsPort } from "../storage/objects";
-import { homeNetworks, usesFromHome } from "../web/access";
+import { usesFromHome } from "../web/access";
+import { homeNetworks } from "../host/home-networks";
 
 /** A port that the balancers listen on, and the servers behind it. */
 export interface Listener {
@@ -109,6 +110,11 @@ export function planListeners(
         ];
   return [...api, ...ingress, ...releases, ...objects].sort((a, b) => a.port - b.port);
 }
+
+/** Whether nobody from the internet is meant to connect. Traefik decides that for each web app itself. */
+export const isForHome = (site: Site, { traffic, port }: Listener): boolean =>
+  ["api", "objects"].includes(traffic) ||
+  allExposed(site).some((it) => it.port === port && it.from === "home");
 
 function releaseListeners(site: Site, host: Host): Listener[] {
   const all = allExposed(site).sort((a, b) => a.port - b.port);

@@ -1,6 +1,6 @@
 import type { PreparationOf } from "../layer";
 import { virtualIpHosts } from "./virtual-ip-hosts";
-import { planListeners } from "./plan";
+import { isForHome, planListeners } from "./plan";
 import { renderKeepalived } from "./render-keepalived";
 
 /** needrestart would break all connections, on all balancers: hosts upgrade themselves at the same hour. */
@@ -21,6 +21,7 @@ export const prepareLoadBalancer: PreparationOf = (site, host) => {
     tcpPorts: listeners
       .filter(({ traffic }) => !["api", "objects"].includes(traffic))
       .map(({ port }) => port),
+    privatePorts: listeners.filter((it) => isForHome(site, it)).map(({ port }) => port),
     files: { ...(proxies && undisturbed), ...(holds && renderKeepalived(address).files) },
   };
 };

@@ -1,4 +1,5 @@
 import type { PreparationOf } from "../layer";
+import { ports } from "../metrics-ports";
 import { daemonsOf } from "./daemons";
 
 /** Timers of these collectors give the node exporter metrics on SMART, pending updates and reboots. */
@@ -17,6 +18,7 @@ export const prepareMonitoring: PreparationOf = (site, host) => {
   const watches = host.roles.includes("monitoring");
   return {
     ...(watches ? { memoryMiB: site.monitoring?.grafana ? 768 : 512 } : {}),
+    ...(watches && site.monitoring?.grafana && { privatePorts: [ports.grafana] }),
     packages: [
       ...daemons.flatMap(({ name, unitText }) => (unitText === undefined ? [name] : [])),
       ...(daemons.length > 0 ? collectors : []),

@@ -12,6 +12,7 @@ import { unit, unitText } from "./node-rules";
 import { planPolicies } from "./plan";
 import { renderEnforcer } from "./render-enforcer";
 import { renderPolicies } from "./render-policies";
+import { blockedWarnings } from "./warnings";
 
 export interface NetworkPoliciesArgs {
   /** A site with `kubernetes.networkPolicies`. */
@@ -24,10 +25,10 @@ export interface NetworkPoliciesArgs {
 }
 
 /**
- * The enforcement of NetworkPolicies, and the policies of releases from images.
+ * The enforcement of NetworkPolicies, and the policies of releases.
  *
  * Creates: a Service with packet filter rules on each node; an Addon with kube-network-policies; an Enforcement for each
- * node; an Addon with the policies of each release from images.
+ * node; an Addon with the policies of each isolated release.
  *
  * Delete leaves no rule on the nodes, and keeps the releases and their namespaces.
  */
@@ -39,6 +40,7 @@ export class NetworkPolicies extends pulumi.ComponentResource {
   constructor(name: string, args: NetworkPoliciesArgs, opts?: pulumi.ComponentResourceOptions) {
     super(NetworkPolicies.type, name, {}, opts);
     const { site, hosts, kubernetes, artifacts } = args;
+    for (const text of blockedWarnings(site)) void pulumi.log.warn(text, this);
     const after = (dependsOn: readonly pulumi.Resource[]) => ({
       parent: this,
       dependsOn: [...dependsOn],

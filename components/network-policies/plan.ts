@@ -13,7 +13,7 @@ import type { ContainerPort } from "../releases/containers/containers";
 import { enforcer } from "../kubernetes/policy-enforcer";
 import { isReleaseName } from "../releases/schema/network-policy";
 import type { Release } from "../releases/schema";
-import { homeNetworks } from "../web/access";
+import { homeNetworks } from "../host/home-networks";
 import { isPublicRelease } from "./public-release";
 
 /** The pods of a release. */
@@ -25,17 +25,22 @@ export type ReleasePods = { readonly namespace: string } & (
     }
 );
 
-/** Who may connect to a release from images, and what it may connect to. */
+/** Who may connect to a release, and what it may connect to. */
 export interface PolicyPlan {
   readonly release: string;
   readonly namespace: string;
+  /** @default absent: it is from images, and its pods are selected by their label */
+  readonly wholeNamespace?: true;
   /** Its pods with `network: host`, to which no policy applies. */
   readonly hostPods: readonly string[];
   /** May connect on any port. The release itself comes first. */
   readonly clients: readonly ReleasePods[];
   /** Whether Traefik may. */
   readonly fromTraefik: boolean;
-  /** Whether the nodes may, because a client runs in its node's network. */
+  /**
+   * Whether the nodes may, because a client runs in its node's network, or because it is a chart. The API server calls a chart's
+   * webhooks, which its pods may register only once they run, and its NodePort and LoadBalancer Services pass through a node.
+   */
   readonly fromNodes: boolean;
   /** Ports that the nodes may connect to, since the API server passes on the scrapes. @default absent: none */
   readonly metricsPorts?: readonly number[];
@@ -57,15 +62,28 @@ export interface EgressPlan {
   readonly webApps?: readonly string[];
 }
 
-/** One for each release from images that has a pod in the pod network. None without `kubernetes.networkPolicies`. */
+/** One for each isolated release. */
 export function planPolicies(site: Site): PolicyPlan[] {
-  if (!site.kubernetes?.networkPolicies) return [];
   return site.releases
-    .filter(({ programs = [] }) =>
-      programs.some(({ name, pod, hostNetwork }) => name === pod && !hostNetwork),
-    )
+    .filter((release) => isIsolated(site, release))
     .map((release) => planPolicy(site, release));
 }
+
+export function isIsolated(site: Site, release: Release): boolean {
+  const { networkPolicies = false, chartPolicies = false } = site.kubernetes ?? {};
+  return release.programs
+    ? networkPolicies &&
+        release.programs.some(({ name, pod, hostNetwork }) => name === pod && !hostNetwork)
+    : chartPolicies && hasOwnNamespace(site, release) && !usesHostNetwork(release);
+}
+
+/** A chart need not label its pods, so its policy selects all pods of the namespace. */
+export const hasOwnNamespace = ({ releases }: Site, { name, namespace }: Release): boolean =>
+  !/^(default$|metallb-system$|kube-|croft-)/.test(namespace) &&
+  !releases.some((other) => other.namespace === namespace && other.name !== name);
+
+const usesHostNetwork = (release: Release) =>
+  hostPodsOf(release).length > 0 || release.rendering?.facts?.usesHostNetwork === true;
 
 function planPolicy(site: Site, release: Release): PolicyPlan {
   const { name, namespace, networkPolicy: { from = [], toHome = false } = {} } = release;
@@ -75,10 +93,11 @@ function planPolicy(site: Site, release: Release): PolicyPlan {
   return {
     release: name,
     namespace,
+    ...(!release.programs && { wholeNamespace: true }),
     hostPods: hostPodsOf(release),
     clients: clients.map((client) => podsOf(site, client)),
     fromTraefik: site.web !== undefined,
-    fromNodes: clients.some((client) => hostPodsOf(client).length > 0),
+    fromNodes: !release.programs || clients.some(usesHostNetwork),
     ...(metricsPorts.length > 0 && { metricsPorts }),
     exposed: exposedOf(release),
     ...(isConfined && { egress: planEgress(site, release) }),

@@ -1,6 +1,7 @@
 import { isNode } from "../../inventory/site";
 import type { PreparationOf } from "../layer";
+import { unit } from "./node-rules";
 
 /** `nft` checks and removes the enforcer's table. The kernel loads the modules for queues by itself. */
 export const prepareNetworkPolicies: PreparationOf = ({ kubernetes }, host) =>
-  kubernetes?.networkPolicies && isNode(host) ? { packages: ["nftables"] } : {};
+  kubernetes?.networkPolicies && isNode(host) ? { packages: ["nftables"], ruleUnits: [unit] } : {};

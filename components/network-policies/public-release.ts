@@ -5,10 +5,11 @@ import { isPublicWebApp } from "../releases/schema/page";
 export function isPublicRelease(
   web: Parameters<typeof isPublicWebApp>[0],
   name: string,
-  release: Parameters<typeof exposedPorts>[1],
+  release: Parameters<typeof exposedPorts>[1] & { readonly ingressFrom?: string | undefined },
   pages: readonly Parameters<typeof isPublicWebApp>[1][],
 ): boolean {
   return (
+    release.ingressFrom === "internet" ||
     pages.some((page) => isPublicWebApp(web, page)) ||
     exposedPorts(name, release).some(({ from }) => from === "internet")
   );

@@ -28,7 +28,7 @@ export function renderPolicies(plan: PolicyPlan, podNetwork: string) {
   return [
     policy(release, {
       podSelector: {
-        matchLabels: { [releaseLabel]: release },
+        ...(!plan.wholeNamespace && { matchLabels: { [releaseLabel]: release } }),
         // The enforcer would take the node's address for the pod's, and hold up the node's own connections.
         ...without(podLabel, hostPods),
       },

@@ -13,11 +13,11 @@ function policyFindings(draft: Draft): Finding[] {
   return Object.entries(releases).flatMap(([name, release = {}]) => {
     const path: Path = ["releases", name, "networkPolicy"];
     const isWritten = release.networkPolicy !== undefined;
-    if (release.chart !== undefined)
+    if (release.chart !== undefined && !kubernetes?.chartPolicies)
       return found(
         path,
         isWritten &&
-          "is for releases from images; remove this, and enable the chart's own NetworkPolicy in `values`",
+          "has no effect on a chart; add `chartPolicies: true` to `kubernetes`, or remove this",
       );
     const faults = nameFindings(draft, name, release, path);
     if (faults.length > 0) return faults;
@@ -28,9 +28,19 @@ function policyFindings(draft: Draft): Finding[] {
       path,
       isWritten &&
         isOff &&
-        "has no effect, since no release is isolated; add `networkPolicies: true` to `kubernetes` (experimental), or remove this",
+        "has no effect, since no release is isolated; add `networkPolicies: true` to `kubernetes`, or remove this",
     );
   });
+}
+
+function settingFindings({ inventory: { kubernetes }, isRefused }: Draft): Finding[] {
+  return warned(
+    ["kubernetes", "chartPolicies"],
+    kubernetes?.chartPolicies === true &&
+      !kubernetes.networkPolicies &&
+      !isRefused(["kubernetes", "networkPolicies"]) &&
+      "has no effect alone; add `networkPolicies: true` to `kubernetes`, or remove this",
+  );
 }
 
 const warned = (path: Path, reason: string | false): Finding[] =>
@@ -95,4 +105,6 @@ function egressWarnings(draft: Draft, name: string, release: DraftRelease, path:
   );
 }
 
-export const networkPoliciesValidation: LayerValidation = { findings: policyFindings };
+export const networkPoliciesValidation: LayerValidation = {
+  findings: (draft) => [...settingFindings(draft), ...policyFindings(draft)],
+};

@@ -2,7 +2,7 @@ import type { PreparationOf } from "../layer";
 import { fencingHosts } from "./fencing/plan";
 import { renderFencingFiles } from "./fencing/render";
 import { tiebreakerOf } from "./monitors";
-import { gatewayHosts } from "./objects";
+import { gatewayHosts, objectsPort } from "./objects";
 import { planStorage } from "./plan";
 
 /**
@@ -39,6 +39,7 @@ export const prepareStorage: PreparationOf = (site, host) => {
     // podman and what cephadm needs to run it, and the library that Croft queries Ceph with.
     packages: ["catatonit", "crun", "lvm2", "podman", "python3-rados", ...client],
     memoryMiB: (stores ? 1024 : 0) + (gatewayHosts(site).includes(host) ? 128 : 0),
+    ...(gatewayHosts(site).includes(host) && { privatePorts: [objectsPort] }),
     files: { ...podmanExclusion, ...undisturbedCeph, ...fencing },
   };
 };

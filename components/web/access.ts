@@ -1,19 +1,7 @@
 import type { DraftHost } from "../../inventory/draft";
-import { isPrivate, isPublic, networkOf, parseAddress } from "../../inventory/network";
+import { isPrivate, isPublic, parseAddress } from "../../inventory/network";
 import type { Site } from "../../inventory/site";
 import { isPublicWebApp } from "../releases/schema/page";
-
-/** @see RFC 1918, RFC 4193 */
-const privateNetworks = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"];
-
-/** Networks whose clients are not from the internet. */
-export function homeNetworks({ hosts, mesh }: Site): string[] {
-  // With IPv6, a home has public addresses.
-  const links = hosts
-    .filter(({ facing, address }) => facing === "home" && parseAddress(address)?.kind() === "ipv6")
-    .map(({ address }) => networkOf(`${address}/64`)!);
-  return [...new Set([...privateNetworks, mesh.network, ...links])];
-}
 
 /** Whether `from: home` applies to any web app, or to those of releases that will be added. */
 export function usesFromHome({ web, releases }: Site): boolean {

@@ -7,11 +7,12 @@ import type { ComponentFault } from "../refuse";
 import { type ChartRoute, chartRoutes } from "../releases/charts/ingress";
 import type { Release } from "../releases/schema";
 import { type Audience, isPublicWebApp, type Login, type Page } from "../releases/schema/page";
-import { homeNetworks, usesFromHome } from "./access";
+import { usesFromHome } from "./access";
 import type { Authentication } from "./access-schema";
 import { logins, providersManual } from "./dns-providers";
 import { isRestricted, priorityOf } from "./priority";
 import type { Acme, OutsideWebApp, Web } from "./schema";
+import { homeNetworks } from "../host/home-networks";
 
 /** What is needed to issue the certificate of a host name. */
 export interface CertifiedApp {

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { createRequire } from "node:module";
 import { stringify } from "yaml";
+import { loginMiddlewares } from "../kubernetes/ingress-class";
 import type { Authentication } from "./access-schema";
 import type { Route } from "./plan";
 
@@ -14,11 +15,9 @@ export function middlewaresOf(
   authentication: Authentication | undefined,
   exempt = false,
 ): string[] {
-  const trustsHeaders = login !== undefined && vouchedHeaders(authentication).length > 0;
   return [
     ...(from === "home" ? ["home"] : []),
-    ...(trustsHeaders ? ["anonymous"] : []),
-    ...(login && !exempt ? ["login"] : []),
+    ...(login ? loginMiddlewares(authentication, exempt) : []),
   ];
 }
 

@@ -27,6 +27,8 @@ export interface Web {
   readonly startPage?: boolean;
   /** @default absent: the Ingresses of charts are left as they are */
   readonly chartIngresses?: true;
+  /** @default absent: they get no login */
+  readonly chartLogins?: true;
   /** Who may visit the web apps of releases that do not say it themselves. @default absent: everybody */
   readonly from?: Audience;
   /** @default absent: no web app has a login */
@@ -178,6 +180,14 @@ const schema = z
           "private unless its release has `ingressFrom: internet`.",
       )
       .meta({ default: false, examples: [true] }),
+    chartLogins: z
+      .boolean()
+      .optional()
+      .describe(
+        "With `chartIngresses`, adds the [login](charts.md#logins) to each Ingress of a chart that leads to an application with a " +
+          "`login`, and refuses one that would be served without its protection.",
+      )
+      .meta({ default: false, examples: [true] }),
     pages: named(backend)
       .optional()
       .describe(
@@ -217,6 +227,7 @@ export const webSection = section(schema.optional(), (web): Web | undefined => {
     ...(pages.length > 0 && { pages }),
     ...(web.startPage && { startPage: true }),
     ...(web.chartIngresses && { chartIngresses: true as const }),
+    ...(web.chartIngresses && web.chartLogins && { chartLogins: true as const }),
     ...(web.from && { from: web.from }),
     ...(authentication && { authentication }),
   };

@@ -37,6 +37,14 @@ export const inventory = z
         "Unmanaged machines whose names every host resolves, such as a NAS or a router. Croft never logs in to them.",
       )
       .meta({ examples: [{ nas: { address: "192.168.1.5" } }] }),
+    firewall: z
+      .boolean()
+      .optional()
+      .describe(
+        "Whether the hosts [keep the home network out](security.md#firewalls) of the mesh, the pods and the Services. " +
+          "A host with `facing: internet` has its own firewall regardless.",
+      )
+      .meta({ default: false, examples: [true] }),
     ...sectionSchemas(sections),
     artifacts: artifacts.optional(),
     timeServers: z

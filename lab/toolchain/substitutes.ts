@@ -8,7 +8,8 @@ const packageStub = "absent.go";
 /** Paths of the substitutes below a module's folder, each in a folder named after the package that it belongs to. */
 export function substitutesOf(module: string): string[] {
   const folder = join(module, "absent");
-  if (!existsSync(folder)) return [];
+  // A test in a virtual machine names the module whose upstream code it is about.
+  if (!existsSync(folder) || basename(module) === process.env["CROFT_TEST_UNCHANGED"]) return [];
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
   return files.filter((file) => file.endsWith(".go")).sort();
 }

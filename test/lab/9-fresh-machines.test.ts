@@ -140,6 +140,7 @@ test("a script that names its hosts gets the minimal inventory", async () => {
     "classes",
     "hosts",
     "mesh",
+    "firewall",
     "kubernetes",
     "web",
   ]);

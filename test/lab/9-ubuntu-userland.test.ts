@@ -9,7 +9,7 @@ import { applicationRecipes } from "../../lab/mirror/images/applications/recipes
 import { debianSources, expirySetting } from "../../lab/twin/debian-sources";
 import { TESTING } from "../../lab/twin/recipe";
 import { asInstalled, NewUser, password } from "./support/new-user";
-import { addressIn, inventoryOf, kubernetes } from "./support/own-site";
+import { addressIn, inventoryOf, kubernetesOfInit as kubernetes } from "./support/own-site";
 import { installPackage } from "./support/package";
 import { LabSite } from "./support/site";
 

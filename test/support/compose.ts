@@ -22,7 +22,7 @@ function readerOf(files: Files): ReadPath {
  * @param sections in place of those of the site
  */
 export function imported(services: string, beside: Files = {}, sections: object = {}) {
-  const { plan, report } = convert(
+  const { plan, report, admissions } = convert(
     { stack: "home", file: "compose.yml", old: { host: "old", folder: "/srv/shop" } },
     { inventory: { file: "home.yaml", text: stringify({ ...stackDocument("pi"), ...sections }) } },
     readerOf({ "compose.yml": `services:\n  ${services.trim()}\n`, ...beside }),
@@ -36,6 +36,7 @@ export function imported(services: string, beside: Files = {}, sections: object 
   return {
     release: renderRelease(plan) as Record<string, unknown>,
     secrets: Object.fromEntries(plan.secrets),
+    admissions,
     said,
     breaking: section("Likely to break"),
     different: section("Different from Docker"),

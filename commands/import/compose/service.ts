@@ -231,7 +231,7 @@ export const composeFile = z.looseObject({
   include: z.array(include).nullish(),
   services: z.preprocess((it) => it ?? {}, z.record(z.string(), service)),
   volumes: section({ name: text, external, driver_opts: z.record(z.string(), path) }),
-  networks: section({ driver: text, external }),
+  networks: section({ name: text, driver: text, external }),
   secrets: contents,
   configs: contents,
 });

@@ -1,5 +1,6 @@
+import { printable } from "../../../inventory/one-line";
 import { sha256 } from "../../../provider/text";
-import { annotationsOf, type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
+import { annotationsOf, fieldsOf } from "../../kubernetes/live/api/fields";
 import type { ClaimRequest } from "../../volumes/schema";
 import type { Released } from "../kinds/release-objects/manifest";
 import { differingKeys, leavesOf } from "../upgrade/versions";
@@ -9,7 +10,6 @@ import {
   containersOf,
   createdClaims,
   hookEventsOf,
-  ingressClassOf,
   isCrd,
   isCustomResource,
   isDeclaredStopped,
@@ -19,7 +19,8 @@ import {
   podSpecOf,
   secretDataOf,
 } from "./objects";
-import type { ChartFacts, ChartImage, ChartService, GeneratedKeys, IngressRule } from "./rendering";
+import type { ChartFacts, ChartImage, GeneratedKeys } from "./rendering";
+import { rulesOf, serviceOf } from "./routing";
 
 /** @param again the Secrets of a second rendering, which differ in what the chart generates */
 export function factsOf(
@@ -49,6 +50,13 @@ export function factsOf(
     stopped: objects
       .filter(isDeclaredStopped)
       .map(({ kind, metadata }) => `${kind}/${metadata.name}`),
+    usesHostNetwork: objects.some((one) => podSpecOf(one)["hostNetwork"] === true),
+    openPolicies: ofKind(objects, "NetworkPolicy")
+      .filter((one) =>
+        listAt(one, "spec.ingress").some((rule) => listAt(rule, "from").length === 0),
+      )
+      .map(({ metadata }) => metadata.name),
+    privileges: objects.flatMap(privilegesOf),
     generated: generatedKeys(ofKind(objects, "Secret"), again),
     crds: Object.fromEntries(
       crds.map(({ metadata, spec }) => [
@@ -89,6 +97,19 @@ function storageClassesOf(object: Released): (string | null)[] {
   return [object.metadata.name, ...(isDefault ? [null] : [])];
 }
 
+function privilegesOf(object: Released): string[] {
+  const volumes =
+    object.kind === "PersistentVolume" ? [object["spec"]] : listAt(podSpecOf(object), "volumes");
+  return [
+    ...containersOf(object)
+      .filter((one) => at(one, "securityContext.privileged") === true)
+      .map(({ name }) => `has the privileged container ${String(name)}`),
+    ...volumes
+      .flatMap((one) => at(one, "hostPath.path") ?? [])
+      .map((path) => `mounts the host path ${String(path)}`),
+  ].map((text) => printable(`${nameOf(object)} ${text}`));
+}
+
 function imagesOf(object: Released): ChartImage[] {
   const events = hookEventsOf(object);
   return containersOf(object)
@@ -101,43 +122,6 @@ function imagesOf(object: Released): ChartImage[] {
       isPinnable: events === "" && object.kind !== "Job",
       runsInUpgrade: events === "" ? !isDeclaredStopped(object) : events.includes("upgrade"),
     }));
-}
-
-function serviceOf(service: Released): ChartService {
-  return {
-    name: service.metadata.name,
-    selector: fieldsOf(at(service, "spec.selector")) as Record<string, string>,
-    ports: listAt(service, "spec.ports").map(({ name = "", port, targetPort = port }) => ({
-      name: String(name),
-      port: Number(port),
-      target: targetPort as number | string,
-    })),
-  };
-}
-
-function rulesOf(ingress: Released, services: readonly ChartService[]): IngressRule[] {
-  const ruleOf = (host: unknown, { path, backend }: Fields): IngressRule => {
-    const service = String(at(backend, "service.name"));
-    const { number, name } = fieldsOf(at(backend, "service.port"));
-    const named = services
-      .find((one) => one.name === service)
-      ?.ports.find((one) => one.name === name);
-    const className = ingressClassOf(ingress);
-    return {
-      className,
-      host: String(host || "*"),
-      path: String(path || "/"),
-      service,
-      port: Number(number) || named?.port,
-    };
-  };
-  const backend = at(ingress, "spec.defaultBackend");
-  return [
-    ...listAt(ingress, "spec.rules").flatMap((rule) =>
-      listAt(rule, "http.paths").map((one) => ruleOf(rule["host"], one)),
-    ),
-    ...(backend === undefined ? [] : [ruleOf("*", { backend })]),
-  ];
 }
 
 /** A generated certificate does not count: its CA is in other objects too, such as a webhook's `caBundle`. */

@@ -1,9 +1,10 @@
 import type { Site } from "../../../inventory/site";
-import { traefik } from "../../kubernetes/ingress-class";
+import { loginMiddlewares, traefik } from "../../kubernetes/ingress-class";
 import type { Release } from "../schema";
-import { type Audience, isPublicWebApp, isRoutePath } from "../schema/page";
+import { type Audience, isPublicWebApp, isRoutePath, type Login } from "../schema/page";
 import type { IngressRule } from "./rendering";
 import type { ChartEdits } from "./post-render";
+import { bypassesLogin, type Logins } from "./routing";
 
 /** A host name of a chart's own Ingresses, with its shortest path. */
 export interface ChartRoute extends Pick<IngressRule, "host" | "service" | "port"> {
@@ -11,24 +12,71 @@ export interface ChartRoute extends Pick<IngressRule, "host" | "service" | "port
   /** @default absent: it is "/", or a pattern */
   readonly path?: string;
   readonly from: Audience;
+  /** @default absent: it has none */
+  readonly login?: Login;
   /** Whether it is directly below `web.domain`, so that it gets a DNS record and a certificate. */
   readonly isNamed: boolean;
 }
 
-const otherClassesOf = ({ releases }: Site) =>
+export const otherClassesOf = ({ releases }: Site) =>
   releases.flatMap(({ rendering }) => rendering?.facts?.ingressClasses ?? []).sort();
 
-export function ingressEdits(
-  site: Site,
-  { ingressFrom = "home" }: Release,
-): Pick<ChartEdits, "ingress"> {
-  return site.web?.chartIngresses
-    ? { ingress: { from: ingressFrom, otherClasses: otherClassesOf(site) } }
-    : {};
+export function ingressEdits(site: Site, release: Release): Pick<ChartEdits, "ingress"> {
+  const { web } = site;
+  if (!web?.chartIngresses) return {};
+  const logins = loginsAround(site, release);
+  // New edits are a new revision, which a chart is spared if it is known not to need them.
+  const mayBypass =
+    (release.rendering?.facts ? bypassingRules(site, release) : logins.backends).length > 0;
+  return {
+    ingress: {
+      from: release.ingressFrom ?? "home",
+      otherClasses: otherClassesOf(site),
+      ...(web.chartLogins &&
+        mayBypass && { logins: { ...logins, middlewares: loginMiddlewares(web.authentication) } }),
+    },
+  };
 }
 
+/** An Ingress can lead to any Service of its namespace. */
+export function loginsAround({ web, releases }: Site, { namespace }: Release): Logins {
+  const pages = releases
+    .filter((one) => one.namespace === namespace)
+    .sort((one, other) => (one.name < other.name ? -1 : 1))
+    .flatMap((one) => one.pages);
+  return {
+    backends: pages.filter(({ login }) => login).map(({ service, port }) => ({ service, port })),
+    outranking: pages
+      .filter((page) => page.login || !isPublicWebApp(web, page))
+      .map(({ name, path = "" }) => `${name}.${web?.domain}${path}/`),
+  };
+}
+
+/** The rules that lead past a login, as the chart writes them. */
+export function bypassingRules(site: Site, release: Release): IngressRule[] {
+  const { rules = [], services = [] } = release.rendering?.facts ?? {};
+  const logins = loginsAround(site, release);
+  return rules.filter((rule) => bypassesLogin(rule, logins, services));
+}
+
+/** Whether the post-renderer adds the login. Middlewares apply to all rules of an Ingress. */
+export const getsLogin = (
+  site: Site,
+  release: Release,
+  { ingress, isHook, className }: IngressRule,
+): boolean =>
+  site.web?.chartLogins === true &&
+  !isHook &&
+  !otherClassesOf(site).includes(className) &&
+  bypassingRules(site, release).some((other) => other.ingress === ingress);
+
+/** Whether Traefik has a route for it. */
+export const isServed = (site: Site, { className, isHook }: IngressRule): boolean =>
+  className === traefik ||
+  (site.web?.chartIngresses === true && !isHook && !otherClassesOf(site).includes(className));
+
 /** The `page` of any release that has all requests of this rule too. */
-function pageOver({ web, releases }: Site, { host, path }: IngressRule) {
+export function pageOver({ web, releases }: Site, { host, path }: IngressRule) {
   return releases
     .flatMap(({ pages }) => pages)
     .find(
@@ -54,13 +102,15 @@ export function chartRoutes(site: Site, release: Release): ChartRoute[] {
     .filter((rule) => !pageOver(site, rule))
     .sort((one, other) => one.path.length - other.path.length)
     .filter((rule, index, all) => all.findIndex(({ host }) => host === rule.host) === index)
-    .map(({ host, service, port, ...rule }) => {
+    .map((rule): ChartRoute => {
+      const { host, service, port } = rule;
       const path = rule.path.replace(/\/$/, "");
       return {
         ...{ release: release.name, host, service, port },
         ...(isRoutePath(path) && { path }),
-        from: release.ingressFrom ?? "home",
-        isNamed: /^[a-z0-9-]+\.(.*)/.exec(host)?.[1] === web.domain,
+        from: rule.isHook && isServed(site, rule) ? "internet" : (release.ingressFrom ?? "home"),
+        ...(getsLogin(site, release, rule) && { login: {} }),
+        isNamed: /^[a-z0-9-]+\.(.*)$/.exec(host)?.[1] === web.domain,
       };
     });
 }
@@ -91,6 +141,12 @@ export function ingressWarnings(site: Site, release: Release): string[] {
     ];
   }
   return [
+    ...about(
+      rules.filter(
+        (rule) => rule.isHook && isServed(site, rule) && release.ingressFrom !== "internet",
+      ),
+      "is a Helm hook, which Croft cannot make private; disable it in `values`, or add `ingressFrom: internet`",
+    ),
     ...about(
       chartRoutes(site, release).filter(({ isNamed }) => !isNamed),
       `gets no DNS record and no certificate; set its host to a name like ${release.name}.${web.domain}`,

@@ -8,15 +8,18 @@ import {
   fieldsOf,
   without,
 } from "../../kubernetes/live/api/fields";
-import type { Released } from "../kinds/release-objects/manifest";
+import { type Released, releasedObjects } from "../kinds/release-objects/manifest";
 import type { Audience } from "../schema/page";
 import {
   containerLists,
   ingressClassOf,
   legacyClassAnnotation,
+  ofKind,
   podPathOf,
   podSpecOf,
 } from "./objects";
+import type { ChartService } from "./rendering";
+import { bypassesLogin, type Logins, rulesOf, serviceOf } from "./routing";
 
 /** What Croft changes in a chart's output. */
 export interface ChartEdits {
@@ -29,6 +32,8 @@ export interface ChartEdits {
     readonly from: Audience;
     /** The classes of ingress controllers that the owner has installed. Their Ingresses stay too. */
     readonly otherClasses: readonly string[];
+    /** @default absent: none of them gets a login */
+    readonly logins?: Logins & { readonly middlewares: readonly string[] };
   };
 }
 
@@ -40,8 +45,11 @@ type Splice = readonly [start: number, end: number, text: string];
 /** All text that is not edited stays byte for byte, so that it cannot change its meaning. */
 export function postRender(manifest: string, edits: ChartEdits): string {
   if (!hasEdits(edits)) return manifest;
+  const services = edits.ingress?.logins
+    ? ofKind(releasedObjects(manifest, "", ""), "Service").map(serviceOf)
+    : [];
   return [...parseAllDocuments(manifest, helmYaml)]
-    .flatMap((document) => splicesOf(document.contents, document, edits))
+    .flatMap((document) => splicesOf(document.contents, document, edits, services))
     .sort(([one], [other]) => other - one)
     .reduce((all, [start, end, text]) => {
       // The range of a block includes its last line break.
@@ -49,7 +57,12 @@ export function postRender(manifest: string, edits: ChartEdits): string {
     }, manifest);
 }
 
-function splicesOf(node: unknown, document: Document, edits: ChartEdits): Splice[] {
+function splicesOf(
+  node: unknown,
+  document: Document,
+  edits: ChartEdits,
+  services: readonly ChartService[],
+): Splice[] {
   if (!isMap(node)) return [];
   const itemsAt = (path: string) => {
     const list = node.getIn(path.split("."));
@@ -57,11 +70,18 @@ function splicesOf(node: unknown, document: Document, edits: ChartEdits): Splice
   };
   const kind = String(node.get("kind"));
   if (kind.endsWith("List"))
-    return itemsAt("items").flatMap((one) => splicesOf(one, document, edits));
+    return itemsAt("items").flatMap((one) => splicesOf(one, document, edits, services));
   if (kind === "Ingress" && edits.ingress) {
-    const ingress = node.toJS(document) as Fields;
-    if (edits.ingress.otherClasses.includes(ingressClassOf(ingress))) return [];
-    return [[node.range![0], node.range![1], JSON.stringify(served(ingress, edits.ingress.from))]];
+    const ingress = node.toJS(document) as Released;
+    const { from, otherClasses, logins } = edits.ingress;
+    if (otherClasses.includes(ingressClassOf(ingress))) return [];
+    const needsLogin =
+      logins && rulesOf(ingress, services).some((rule) => bypassesLogin(rule, logins, services));
+    const guards = [
+      ...(from === "home" ? ["home"] : []),
+      ...(needsLogin ? logins.middlewares : []),
+    ];
+    return [[node.range![0], node.range![1], JSON.stringify(served(ingress, guards))]];
   }
   // The API would refuse the first pin of one that exists.
   if (kind === "Job") return [];
@@ -99,15 +119,17 @@ const choosesNodes = ({ nodeName, nodeSelector, affinity, topologySpreadConstrai
   );
 
 /** Traefik disables a router whose middleware it lacks, so a private Ingress is never served without it. */
-function served(ingress: Fields, from: Audience): Fields {
+function served(ingress: Fields, guards: readonly string[]): Fields {
   const own = without(annotationsOf(ingress), legacyClassAnnotation);
   const middlewares = `${routerAnnotation}.middlewares`;
   const annotations = {
     ...own,
     // Over plain HTTP, every client has a load balancer's address.
     [`${routerAnnotation}.entrypoints`]: "https",
-    ...(from === "home" && {
-      [middlewares]: ["home@file", own[middlewares] || []].flat().join(","),
+    ...(guards.length > 0 && {
+      [middlewares]: [guards.map((name) => `${name}@file`), own[middlewares] || []]
+        .flat()
+        .join(","),
     }),
   };
   return {

@@ -22,6 +22,12 @@ export interface ChartImage {
 
 /** One path of an Ingress. */
 export interface IngressRule {
+  /** The name of the Ingress. */
+  readonly ingress: string;
+  /** Helm gives no hook to a post-renderer. @default absent: it is none */
+  readonly isHook?: true;
+  /** An annotation with which another ingress controller would refuse clients. @default absent: it has none */
+  readonly foreignAuth?: string;
   /** Empty if it names none. */
   readonly className: string;
   /** "*" if it is for all host names. */
@@ -35,6 +41,8 @@ export interface IngressRule {
 export interface ChartService {
   readonly name: string;
   readonly selector: Readonly<Record<string, string>>;
+  /** Whether it is a NodePort or a LoadBalancer. @default absent: it is not */
+  readonly isPublished?: true;
   /** `target` is the number or the name of the pods' port. */
   readonly ports: readonly {
     readonly name: string;
@@ -65,6 +73,11 @@ export interface ChartFacts {
   readonly operated: readonly string[];
   /** Its workloads with no replicas, and its suspended CronJobs: "Deployment/web". */
   readonly stopped: readonly string[];
+  readonly usesHostNetwork: boolean;
+  /** Its NetworkPolicies with a rule that admits every source. */
+  readonly openPolicies: readonly string[];
+  /** What gives its pods power over their node: "DaemonSet agent mounts the host path /". */
+  readonly privileges: readonly string[];
   readonly generated: GeneratedKeys;
   /** A digest of each definition in its `crds/`, by name. */
   readonly crds: Readonly<Record<string, string>>;

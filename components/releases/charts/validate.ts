@@ -10,6 +10,7 @@ import { missingHelm } from "./helm";
 import { architectureProblems, unlockedImages } from "./images";
 import { ingressWarnings } from "./ingress";
 import { unservedWarnings } from "./unserved";
+import { ingressProblems } from "./validate-ingress";
 
 export const describeFailure = (failure: string): string =>
   `its chart cannot be rendered: ${failure}` +
@@ -26,13 +27,18 @@ const needsRendering = (
   [web?.chartIngresses, volumes?.localCharts, metrics, manifests, host, disk].some(Boolean) ||
   lock.some(({ ofChart }) => ofChart);
 
+const problemsOf = (site: Site, sources: ArtifactSources, release: Release) => [
+  ...architectureProblems(site, sources, release),
+  ...ingressProblems(site, release),
+];
+
 export function renderingFaults(site: Site, sources: ArtifactSources): ComponentFault[] {
   return site.releases.flatMap((release) => {
     const { failure } = release.rendering ?? {};
     const path = `releases.${release.name}`;
     if (failure !== undefined && needsRendering(site, sources, release))
       return { path, reason: release.manifests ? failure : describeFailure(failure) };
-    const reasons = architectureProblems(site, sources, release).flatMap(({ isFault, text }) =>
+    const reasons = problemsOf(site, sources, release).flatMap(({ isFault, text }) =>
       isFault ? text : [],
     );
     return [
@@ -80,9 +86,7 @@ export function renderingWarnings(site: Site, sources: ArtifactSources): string[
         ? []
         : [describeFailure(failure)]),
       ...ingressWarnings(site, release),
-      ...architectureProblems(site, sources, release).flatMap(({ isFault, text }) =>
-        isFault ? [] : text,
-      ),
+      ...problemsOf(site, sources, release).flatMap(({ isFault, text }) => (isFault ? [] : text)),
       ...unpinnedWarnings(site, sources, release),
       ...operatorWarnings(release),
       ...unservedWarnings(site, release),

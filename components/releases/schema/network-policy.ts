@@ -22,7 +22,7 @@ const networkPolicy = z.strictObject({
     .optional()
     .describe(
       "What a public release may connect to besides the internet and the releases that name it in `from`: IP " +
-        "addresses, networks (CIDR), and releases from charts.",
+        "addresses, networks (CIDR), and charts that are not isolated.",
     )
     .meta({ examples: [["192.168.1.5"]] }),
   toWebApps: z
@@ -37,7 +37,7 @@ const networkPolicy = z.strictObject({
     .optional()
     .describe(
       "Whether a public release may connect to everything that a private one may: the home network, the mesh, the web " +
-        "apps and the pods of charts.",
+        "apps and the charts that are not isolated.",
     )
     .meta({ default: false, examples: [true] }),
 });
@@ -47,6 +47,6 @@ export type NetworkPolicyConfig = Readonly<z.infer<typeof networkPolicy>>;
 export const networkPolicyField = networkPolicy
   .optional()
   .describe(
-    "Exceptions to the [isolation](network-policies.md) of a release from images, on a site with the experimental " +
+    "Exceptions to the [isolation](network-policies.md) of a release, on a site with " +
       "`kubernetes.networkPolicies`.",
   );

@@ -269,3 +269,44 @@ describe("readiness", () => {
     expect(alone(`healthcheck: { ${fields}`).release).toEqual({ ...plain, ...config }),
   );
 });
+
+describe("a network that Compose projects share", () => {
+  const into = (releases: object, fields: string, network = "{ external: true }") =>
+    imported(
+      `shop: { image: a:1, networks: [back], ${fields} }\nnetworks: { back: ${network} }`,
+      {},
+      { kubernetes: { ...kubernetes, networkPolicies: true }, releases },
+    );
+  const from = (release: string, ...clients: string[]) => [
+    [["releases", release, "networkPolicy", "from"], clients],
+  ];
+  const data = { programs: { postgres: plain } };
+  const client = "environment: { DB_HOST: postgres }";
+
+  test("the release whose container it names admits it, beside the former clients", () => {
+    const { admissions, said } = into(
+      { data: { ...data, networkPolicy: { from: ["wiki"] } }, wiki: plain },
+      client,
+    );
+    expect(admissions).toEqual(from("data", "wiki", "shop"));
+    expect(said).toContain("write postgres.data for postgres");
+  });
+
+  test("it admits a release that was imported before it", () => {
+    const wiki = { ...plain, environment: { URL: "http://store:80" } };
+    expect(into({ wiki, data }, "container_name: store", "{ name: back }").admissions).toEqual(
+      from("shop", "wiki"),
+    );
+  });
+
+  test("nothing is opened for a network of its own, a name that two releases have, or on a guess", () => {
+    const results = [
+      into({ data }, client, "{}"),
+      into({ data, more: data }, client),
+      into({ data }, ""),
+    ];
+    expect(results.flatMap(({ admissions }) => admissions)).toEqual([]);
+    expect(results[1]!.said).toContain("postgres.data or postgres.more");
+    expect(results[2]!.said).toContain("no other release is known to use its network back");
+  });
+});

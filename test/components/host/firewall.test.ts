@@ -180,3 +180,19 @@ test.each([
 ])("the URL of the API at %j", (first, url) =>
   expect(apiWorkstationUrl(twoBalancers(first))).toBe(url),
 );
+
+test("with `firewall`, a balancer at home closes only its private ports, and one that faces the internet keeps its rules", () => {
+  const site = { ...smallSite(), firewall: true };
+  const { firewall, homeFirewall } = planHost(
+    layers,
+    site,
+    site.hosts.find(({ name }) => name === "gate1")!,
+  );
+  expect([firewall, homeFirewall]).toMatchObject([
+    undefined,
+    { privatePorts: [6443], hasVxlan: false },
+  ]);
+  expect(planOf({ ...exposing("gate1"), firewall: true }, "gate1")).toEqual(
+    planOf(exposing("gate1"), "gate1"),
+  );
+});

@@ -149,7 +149,7 @@ export const cases = faultCases("keys and types", [
       ],
     ],
     faults: [
-      "site.yaml:45:1 kubernetes: must be a mapping; write its fields between { and } (version, containerd, podNetwork, serviceNetwork, address, serviceAddresses, metricsServer, networkPolicies, parallelReleases, hardened, apiServerArgs, kubeletConfig, corefile)",
+      "site.yaml:45:1 kubernetes: must be a mapping; write its fields between { and } (version, containerd, podNetwork, serviceNetwork, address, serviceAddresses, metricsServer, networkPolicies, chartPolicies, parallelReleases, hardened, apiServerArgs, kubeletConfig, corefile)",
     ],
   },
   {

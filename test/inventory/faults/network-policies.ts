@@ -77,7 +77,7 @@ export const cases = faultCases("network policies", [
     title: "exceptions for a chart",
     text: site("  shop: { chart: charts/visits, networkPolicy: { from: [db] } }"),
     faults: [
-      "site.yaml:15:33 releases.shop.networkPolicy: is for releases from images; remove this, and enable the chart's own NetworkPolicy in `values`",
+      "site.yaml:15:33 releases.shop.networkPolicy: has no effect on a chart; add `chartPolicies: true` to `kubernetes`, or remove this",
     ],
   },
   {
@@ -85,7 +85,7 @@ export const cases = faultCases("network policies", [
     text: site(blog("networkPolicy: { from: [db] }"), ""),
     faults: [],
     warnings: [
-      "site.yaml:19:5 releases.blog.networkPolicy: has no effect, since no release is isolated; add `networkPolicies: true` to `kubernetes` (experimental), or remove this",
+      "site.yaml:19:5 releases.blog.networkPolicy: has no effect, since no release is isolated; add `networkPolicies: true` to `kubernetes`, or remove this",
     ],
   },
   {

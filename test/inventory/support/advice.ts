@@ -51,7 +51,7 @@ const elsewhere: readonly Step[] = [
     (o) => o.set(o.read(), [...o.ownClass(String(o.path[1])), ...o.path.slice(2)]),
   ],
   [/^add (`serviceAddresses: .*?`) to/, (o, line) => o.copyLines(line, ["kubernetes"])],
-  [/^add (`networkPolicies: true`) to/, (o, line) => o.copyLines(line, ["kubernetes"])],
+  [/^add (`(?:network|chart)Policies: true`) to/, (o, line) => o.copyLines(line, ["kubernetes"])],
   [
     /^write `networkPolicy: (.*?)` in (\S+)/,
     (o, it, at) => o.type(it, [...at.split("."), "networkPolicy"]),

@@ -70,6 +70,7 @@ freeText:
 # These name nothing outside the twin, or do so only together with a field above.
 noOutsideAddress:
   - site
+  - firewall
   - classes.*.architecture
   - classes.*.roles
   - classes.*.user
@@ -114,6 +115,7 @@ noOutsideAddress:
   - kubernetes.hardened
   - kubernetes.metricsServer
   - kubernetes.networkPolicies
+  - kubernetes.chartPolicies
   - storage.version
   - storage.tiebreaker
   - storage.filesystem.name
@@ -194,6 +196,7 @@ noOutsideAddress:
   - web.domain
   - web.startPage
   - web.chartIngresses
+  - web.chartLogins
   - web.acme.authority
   - web.fromInternet
   - web.from

@@ -1,5 +1,6 @@
 import { expect } from "vitest";
 import type { LabSite } from "./site";
+import { askForRows } from "./rows";
 
 /** Works with the release `book`, a `guestbook`, on a small site whose control plane is the host `one`. */
 export function bookOn(site: () => LabSite, stack: string) {
@@ -26,13 +27,7 @@ export function bookOn(site: () => LabSite, stack: string) {
 
   /** The guestbook's rows, after adding this one. */
   async function rows(line?: string): Promise<string[]> {
-    const address = await kubectl("get service guestbook -o jsonpath={.spec.clusterIP}");
-    const curl = (more: string) =>
-      site().on("one", `curl -sf --noproxy '*' --max-time 30 ${more} http://${address}:8080/`);
-    const first = await curl("--retry 90 --retry-delay 2 --retry-all-errors");
-    return (line === undefined ? first : await curl(`--data-binary '${line}'`))
-      .split("\n")
-      .slice(1, -1);
+    return (await site().on("one", askForRows("book", "guestbook", line))).split("\n").slice(1, -1);
   }
 
   async function refusal(): Promise<string> {

@@ -16,6 +16,9 @@ export const addressesIn = (stack: string, last: number) => ({
 /** The section for a cluster with the versions that every lab has. */
 export const kubernetes = { version: "v1.36.8", containerd: "2.3.8" };
 
+/** The same for a lab that only provides the machines and the mirror for what `init` writes. */
+export const kubernetesOfInit = { ...kubernetes, networkPolicies: true };
+
 /**
  * An inventory with a mesh and these hosts, whose addresses end in 11, 12 and so on. Each storage host has one disk.
  * @param roles by host

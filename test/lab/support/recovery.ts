@@ -3,8 +3,9 @@ import { execFileSync } from "node:child_process";
 import { parseDocument } from "yaml";
 import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
 import { type Answer, asInstalled, NewUser, password } from "./new-user";
-import { addressIn, inventoryOf, kubernetes } from "./own-site";
+import { addressIn, inventoryOf, kubernetesOfInit as kubernetes } from "./own-site";
 import { LabSite } from "./site";
+import { askForRows } from "./rows";
 
 export const passphrase = "a passphrase of the test";
 export const unlock: Answer = ["Passphrase of the stack home:", passphrase];
@@ -160,10 +161,8 @@ export class RecoverySite {
   /** The rows of each of these Services, after adding one. @param services as "RELEASE/CONTAINER", or one name for both */
   async rows(services: readonly string[], line?: string): Promise<Record<string, string[]>> {
     const steps = services.map((service) => {
-      const [namespace, name = namespace] = service.split("/");
-      const curl = `curl -sf --noproxy '*' --max-time 30 "http://$address:8080/"`;
-      return `address=$(kubectl --kubeconfig /etc/kubernetes/admin.conf -n ${namespace} get service ${name} -o jsonpath={.spec.clusterIP})
-        ${curl} --retry 60 --retry-delay 2 --retry-all-errors >/dev/null; ${curl} ${line ? `--data-binary '${line}'` : ""}; printf =`;
+      const [namespace = "", name = namespace] = service.split("/");
+      return `${askForRows(namespace, name, line)}; printf =`;
     });
     const answers = (
       await this.machines.on(this.controlPlane, `set -e\n${steps.join("\n")}`)

@@ -46,7 +46,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/dns": "5-dns",
   "components/health": "4-patch 4-status",
   "components/host": `2-host-kinds 2-tampering-core 5-memory-and-old-state 6-32-bit-userland 6-lockout 7-firewall
-    9-debian-upgrade 9-ubuntu-userland kernel/only-host kernel/worker`,
+    7-isolation 9-debian-upgrade 9-ubuntu-userland kernel/only-host kernel/worker`,
   "components/kubernetes": `2-tampering-cluster 3-worker-join-leave 4-bulk-deletion 4-cluster-outage 4-dead-host
     4-lost-cluster-state 5-node-guards 8-certificate-renewal 8-cluster-options 8-expired-certificates 8-hardening
     9-kubernetes-upgrade kernel/arm64`,
@@ -57,7 +57,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/mesh": "6-lockout 7-access 7-ipv6-mesh 7-mesh-migration 7-mesh-relay",
   "components/metrics-server": "5-monitoring",
   "components/monitoring": "5-calls-for-help 5-logs-and-metrics 5-monitoring",
-  "components/network-policies": "kernel/network-policies",
+  "components/network-policies": "7-isolation kernel/network-policies",
   "components/nfs": "kernel/nas kernel/nfs",
   "components/ports": "5-ports",
   "components/power": power,
@@ -72,7 +72,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/volumes":
     "5-chart-volumes 9-growth 5-data-guards 5-local-and-shared 5-local-volumes 5-volumes",
   "components/web":
-    "5-acme 5-routes-and-clients 5-web 5-wildcard-certificate 7-access 7-foreign-ingress",
+    "5-acme 5-routes-and-clients 5-web 5-wildcard-certificate 7-access 7-foreign-ingress 7-isolation",
   devices: `4-maas ${power}`,
   inventory: "0-twin-isolation 1-first-up 9-first-site",
   lab: "0-twin 0-twin-isolation 1-first-up",

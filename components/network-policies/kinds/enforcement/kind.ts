@@ -1,25 +1,8 @@
 import type { HostAccess } from "../../../../provider/access";
 import type { Kind, Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
 import { rows } from "../../../../provider/text";
-import { enforcer } from "../../../kubernetes/policy-enforcer";
-import { linkLocalRule, ownNodeRule, queue, table, unit } from "../../node-rules";
+import { AWAIT, describeUnable, READ, timeoutSeconds } from "../../live/enforcement";
 import type { EnforcementInputs } from "./resource";
-
-/** For pulling the image, or for the kubelet's longest pause between two starts of a container, which is five minutes. */
-const timeoutSeconds = 600;
-
-const script = shellScripts(__dirname, "kind.sh", {
-  ENFORCER: enforcer.name,
-  ENFORCER_SECONDS: timeoutSeconds,
-  LINK_LOCAL_RULE: linkLocalRule,
-  OWN_NODE_RULE: ownNodeRule,
-  POLICY_QUEUE: queue,
-  POLICY_TABLE: table,
-  POLICY_UNIT: unit,
-});
-const READ = { text: script("read_enforcement") };
-const AWAIT = { text: script("await_enforcement") };
 
 export const kind: Kind<EnforcementInputs> = {
   type: "croft:network-policies:Enforcement",
@@ -42,10 +25,11 @@ export const kind: Kind<EnforcementInputs> = {
 
 async function observe(reader: Reader, access: HostAccess) {
   const { problems, unable } = (await reader.probe(access, READ)).facts;
-  const warning =
-    `${access.host}: its kernel ${unable} has no module nft_queue, so the pods on this node are not isolated; ` +
-    "boot a kernel that has it, such as Debian's";
-  return { problems: rows(problems), warnings: unable === undefined ? [] : [warning] };
+  const warnings = rows(unable).map(
+    (kernel) =>
+      `${access.host}: ${describeUnable(kernel)}; boot a kernel that has it, such as Debian's`,
+  );
+  return { problems: rows(problems), warnings };
 }
 
 async function enforce(session: Session, access: HostAccess): Promise<void> {

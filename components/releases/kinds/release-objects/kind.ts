@@ -71,6 +71,13 @@ export const kind: Kind<ReleaseObjectsInputs> = {
               `${object} ${text}; if nothing in it is needed, delete it, and Croft recreates it as released`,
           ),
 
+  warn: async (_reader, { release, chart }, live) =>
+    live === undefined && chart && chart.privileges.length > 0
+      ? [
+          `releases.${release}: this new chart gets access to its nodes: ${chart.privileges.join("; ")}`,
+        ]
+      : [],
+
   /** The release may be older than this state, and its objects may have been edited. */
   create: (session, inputs) => restore(session, inputs, inputs.values),
 

@@ -13,22 +13,12 @@ import {
   renderingFaults,
   renderingWarnings,
 } from "../../../../components/releases/charts/validate";
-import type { Released } from "../../../../components/releases/kinds/release-objects/manifest";
 import { hasClaims } from "../../../../components/releases/live/upgrade/record";
 import { planWeb, webAppUrls } from "../../../../components/web/plan";
 import { outsideApps } from "../../../../components/web/render";
-import type { Site } from "../../../../inventory/site";
 import { chartInventory, crd, deployment } from "../../../support/charts";
-import { hostKey, siteOf } from "../../../support/stacks";
-
-function siteWith(objects: readonly Released[], release: object = {}, sections: object = {}): Site {
-  const site = siteOf(chartInventory({ wiki: { chart: "charts/wiki", ...release } }, sections));
-  const rendering = {
-    source: { path: "", kubeVersion: "", apiVersions: [] },
-    facts: factsOf(objects, [], []),
-  };
-  return { ...site, releases: site.releases.map((one) => ({ ...one, rendering })) };
-}
+import { hostKey } from "../../../support/stacks";
+import { siteWith } from "./rendered-site";
 
 const locked = (...lock: LockRow[]) => ({ catalogue: [], lock });
 const backend = { service: { name: "wiki", port: { number: 80 } } };

@@ -1,7 +1,7 @@
 import { quote } from "../../../provider/shell-file";
-import type { LabSite } from "../../lab/support/site";
+import type { LabSite } from "./site";
 
-/** Answers HTTP on the ports in its arguments, at all addresses, with $STATUS or else 200. In Perl, which every Debian has. */
+/** Answers HTTP on the ports in its arguments, at all addresses, with $STATUS or else 200, which a request with a cookie always gets. In Perl, which every Debian has. */
 export const server = String.raw`use IO::Socket::IP;
 $SIG{PIPE} = "IGNORE";
 $SIG{TERM} = sub { exit };
@@ -9,8 +9,9 @@ for my $port (@ARGV) {
   next if fork;
   my $socket = IO::Socket::IP->new(LocalHost => "::", LocalPort => $port, V6Only => 0, GetAddrInfoFlags => 0, Listen => 50, ReuseAddr => 1) or die $@;
   while (my $client = $socket->accept) {
-    while (<$client>) { last if /^\r?$/ }
-    print $client "HTTP/1.0 ", $ENV{STATUS} // 200, " OK\r\n\r\nhello\n";
+    my $status = $ENV{STATUS} // 200;
+    while (<$client>) { last if /^\r?$/; $status = 200 if /^Cookie:/i }
+    print $client "HTTP/1.0 $status OK\r\n\r\nhello\n";
   }
 }
 sleep;

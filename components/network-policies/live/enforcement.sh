@@ -1,5 +1,5 @@
-. ../../../../provider/waiting.sh
-. ../../../kubernetes/live/pods/containers.sh
+. ../../../provider/waiting.sh
+. ../../kubernetes/live/pods/containers.sh
 
 # The enforcer opens its queue after it has tried to write its table.
 reads_queue() { grep -qs "^ *$POLICY_QUEUE " /proc/net/netfilter/nfnetlink_queue; }

@@ -1,0 +1,122 @@
+/** A chart's ways around a login. That Traefik asks for it is shown in test/lab/7-isolation. */
+import { expect, test } from "vitest";
+import { planExposure } from "../../../../components/exposure";
+import { factsOf } from "../../../../components/releases/charts/facts";
+import { planEdits } from "../../../../components/releases/charts/plan";
+import { postRender } from "../../../../components/releases/charts/post-render";
+import {
+  renderingFaults,
+  renderingWarnings,
+} from "../../../../components/releases/charts/validate";
+import type { Released } from "../../../../components/releases/kinds/release-objects/manifest";
+import { siteWith } from "./rendered-site";
+
+const sources = { catalogue: [], lock: [] };
+const service = (name: string, app: string, type?: string) => ({
+  ...{ apiVersion: "v1", kind: "Service", metadata: { name } },
+  spec: { type, selector: { app }, ports: [{ name: "web", port: 80 }, { port: 9000 }] },
+});
+const services = [service("wiki", "wiki"), service("headless", "wiki"), service("cache", "cache")];
+const to = (name: string, port: object = { number: 80 }) => ({ service: { name, port } });
+const ingress = (host: string | undefined, backend = to("wiki"), annotations = {}) => ({
+  ...{
+    apiVersion: "networking.k8s.io/v1",
+    kind: "Ingress",
+    metadata: { name: "own", annotations },
+  },
+  spec: { ingressClassName: "croft-web", rules: [{ host, http: { paths: [{ backend }] } }] },
+});
+const page = { name: "docs", service: "wiki", port: 80, login: {} };
+const second = "second.example.org";
+
+function examined(object: Released, release: object = { page }, chartLogins = true) {
+  const web = { domain: "example.org", certificates: "letsencrypt", from: "home", users: ["me"] };
+  const objects = [...services, object];
+  const site = siteWith(objects, release, { web: { ...web, chartIngresses: true, chartLogins } });
+  const manifest = objects.map((one) => JSON.stringify(one)).join("\n---\n");
+  return {
+    middlewares: /middlewares":"(.*?)"/.exec(
+      postRender(manifest, planEdits(site, sources, site.releases[0]!)),
+    )?.[1],
+    faults: renderingFaults(site, sources)
+      .map(({ reason }) => reason)
+      .join("\n"),
+    warnings: renderingWarnings(site, sources).join("\n"),
+    exposure: planExposure(site),
+  };
+}
+
+test.each([
+  ["a second host", ingress(second)],
+  ["a wildcard", ingress("*.example.org")],
+  ["a rule without a host", ingress(undefined)],
+  ["a default backend", { ...ingress(""), spec: { defaultBackend: to("wiki") } }],
+  ["a named port", ingress(second, to("wiki", { name: "web" }))],
+  ["a second Service of the same pods", ingress(second, to("headless"))],
+])("%s gets the login, or a warning names the setting", (_, object) => {
+  expect(examined(object)).toMatchObject({ middlewares: "home@file,login@file", faults: "" });
+  expect(examined(object).warnings).not.toContain("login");
+  expect(examined(object, { page }, false)).toMatchObject({
+    middlewares: "home@file",
+    faults: "",
+    warnings: expect.stringContaining("add `chartLogins: true` to `web`"),
+  });
+});
+
+test.each([
+  ["the host of the `page`", ingress("docs.example.org")],
+  ["another port", ingress(second, to("wiki", { number: 9000 }))],
+  ["other pods", ingress(second, to("cache"))],
+])("a rule for %s gets none", (_, object) =>
+  expect(examined(object)).toMatchObject({ middlewares: "home@file", warnings: "" }),
+);
+
+test("a public host is listed with its login", () =>
+  expect(examined(ingress(second), { page, ingressFrom: "internet" })).toMatchObject({
+    middlewares: "login@file",
+    exposure: { [`https://${second}/`]: { login: true } },
+  }));
+
+test("a hook is refused beside a login, and counts as public otherwise", () => {
+  const hook = ingress(second, to("wiki"), { "helm.sh/hook": "post-install" });
+  expect(examined(hook).faults).toContain("cannot add to a Helm hook");
+  expect(examined(hook, {})).toMatchObject({
+    faults: "",
+    exposure: { [`https://${second}/`]: { login: false } },
+  });
+});
+
+test("nginx's authentication is refused until the application has a login", () => {
+  const object = ingress("docs.example.org", to("wiki"), {
+    "nginx.ingress.kubernetes.io/auth-type": "basic",
+  });
+  expect(examined(object, {}).faults).toContain(
+    "add `page: { name: docs, service: wiki, port: 80, login: {} }`",
+  );
+  expect(examined(object)).toMatchObject({ faults: "", warnings: "" });
+  expect(examined(object, {}, false)).toMatchObject({
+    faults: "",
+    warnings: expect.stringContaining("which Traefik ignores"),
+  });
+});
+
+test("a NodePort behind a login is named", () =>
+  expect(examined(service("open", "wiki", "NodePort")).warnings).toContain(
+    "Service open is open to the home network",
+  ));
+
+test.each(["a.example.org\n# marker", "a.example.org\n", "A.example.org", "a..org", "a.*.org"])(
+  "the host %j is refused",
+  (host) => expect(examined(ingress(host), {}, false).faults).toMatch(/^.*is not a DNS name.*$/),
+);
+
+test("privileged containers and host paths are found", () => {
+  const spec = {
+    initContainers: [{ name: "tune", securityContext: { privileged: true } }],
+    containers: [{ name: "app", securityContext: { privileged: false } }],
+    volumes: [{ hostPath: { path: "/" } }, { emptyDir: {} }],
+  };
+  expect(
+    factsOf([{ apiVersion: "v1", kind: "Pod", metadata: { name: "a" }, spec }], [], []).privileges,
+  ).toEqual(["Pod a has the privileged container tune", "Pod a mounts the host path /"]);
+});

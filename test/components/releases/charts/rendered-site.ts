@@ -1,0 +1,19 @@
+import { factsOf } from "../../../../components/releases/charts/facts";
+import type { Released } from "../../../../components/releases/kinds/release-objects/manifest";
+import type { Site } from "../../../../inventory/site";
+import { chartInventory } from "../../../support/charts";
+import { siteOf } from "../../../support/stacks";
+
+/** A site whose release `wiki` is a chart that renders these objects. */
+export function siteWith(
+  objects: readonly Released[],
+  release: object = {},
+  sections: object = {},
+): Site {
+  const site = siteOf(chartInventory({ wiki: { chart: "charts/wiki", ...release } }, sections));
+  const rendering = {
+    source: { path: "", kubeVersion: "", apiVersions: [] },
+    facts: factsOf(objects, [], []),
+  };
+  return { ...site, releases: site.releases.map((one) => ({ ...one, rendering })) };
+}
