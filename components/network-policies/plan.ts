@@ -79,7 +79,7 @@ export function isIsolated(site: Site, release: Release): boolean {
 
 /** A chart need not label its pods, so its policy selects all pods of the namespace. */
 export const hasOwnNamespace = ({ releases }: Site, { name, namespace }: Release): boolean =>
-  !/^(default$|metallb-system$|kube-|croft-)/.test(namespace) &&
+  !/^(default$|kube-|croft-)/.test(namespace) &&
   !releases.some((other) => other.namespace === namespace && other.name !== name);
 
 const usesHostNetwork = (release: Release) =>

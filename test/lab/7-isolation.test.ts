@@ -3,7 +3,6 @@
  * protections, so that each way is seen open first. Each test continues where the one before has ended. Not proved here: a real NFS
  * server, in whose place a plain listener has its port, load balancers, IPv6 as the pod network, and UDP other than DNS and VXLAN.
  */
-import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { stderrProgress } from "../../lab/progress";
@@ -35,14 +34,6 @@ const nodes = { solo, guest };
 const visitor = new Visitor(stack);
 let site: LabSite;
 
-const pem = execFileSync(
-  "openssl",
-  "req -x509 -newkey ed25519 -noenc -keyout - -subj /CN=vault -addext subjectAltName=DNS:vault.vault.svc".split(
-    " ",
-  ),
-  { encoding: "utf8" },
-);
-
 /** @param isProtected whether it keeps the protections that `init` writes */
 function declare(isProtected: boolean, more: object = {}): void {
   const protections = [
@@ -56,7 +47,6 @@ function declare(isProtected: boolean, more: object = {}): void {
     page: { name: "vault", service: "vault", port: 8080, login: {} },
     values: {
       server,
-      pem,
       perl: labImage("flannel"),
       python: applicationRecipes.python.image,
       hosts: [`second.${domain}`, "*.wild.test"],
@@ -70,6 +60,7 @@ function declare(isProtected: boolean, more: object = {}): void {
       ...Object.fromEntries(isProtected ? [] : protections.map((path) => [path, false])),
       // `from: internet` needs a way in.
       "mesh.endpoint": "home.example.org",
+      "mesh.endpointHost": "guest",
       "kubernetes.serviceAddresses": [serviceAddress],
       "web.forwardAuth": forwardAuth,
       peers: { laptop: { mesh: "10.66.0.100" } },
@@ -253,7 +244,7 @@ test("the chart's webhook answers the API on another node, and its pod has the s
 test("a peer reaches the mesh", async () => {
   const roaming = await site.on("workstation", "pulumi stack output roaming --show-secrets --json");
   const configuration = (JSON.parse(roaming) as { laptop: string }).laptop
-    .replaceAll("home.example.org", solo)
+    .replaceAll("home.example.org", guest)
     .replace(/^(Address|DNS|MTU) .*\n/gm, "");
   await visitor.sh(`wireguard-go wg-visitor &>/dev/null; wg setconf wg-visitor <(printf %s ${quote(configuration)})
     ip address add 10.66.0.100/25 dev wg-visitor; ip link set wg-visitor up`);
@@ -296,7 +287,7 @@ test("after a power cut, the firewall is up before the network, and everything c
       await site.on("guest", `systemctl show --value -p ActiveEnterTimestampMonotonic ${unit}`),
     );
   expect(await since("croft-firewall")).toBeGreaterThan(0);
-  expect(await since("croft-firewall")).toBeLessThan(await since("network.target"));
+  expect(await since("croft-firewall")).toBeLessThan(await since("network-pre.target"));
   await arrange();
   await expectPublished();
   await expectSideDoors("dropped");

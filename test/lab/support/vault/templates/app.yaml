@@ -1,3 +1,4 @@
+{{- $tls := genSelfSignedCert "vault" nil (list "vault.vault.svc") 1 }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -8,6 +9,7 @@ spec:
   template:
     metadata:
       labels: { app: vault }
+      annotations: { checksum/tls: {{ sha256sum $tls.Cert | quote }} }
     spec:
       nodeSelector: { kubernetes.io/hostname: guest }
       terminationGracePeriodSeconds: 1
@@ -44,7 +46,7 @@ kind: Secret
 metadata:
   name: tls
 stringData:
-  pem: {{ .Values.pem | quote }}
+  pem: {{ print $tls.Cert $tls.Key | quote }}
 ---
 apiVersion: v1
 kind: Service
@@ -65,7 +67,7 @@ webhooks:
     admissionReviewVersions: [v1]
     sideEffects: None
     clientConfig:
-      caBundle: {{ .Values.pem | b64enc }}
+      caBundle: {{ b64enc $tls.Cert }}
       service: { name: vault, namespace: vault }
     rules:
       - { apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [resourcequotas] }
