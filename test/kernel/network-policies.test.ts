@@ -60,7 +60,12 @@ beforeAll(async () => {
   site = await LabSite.bare(stack);
   machine = await startMachine(stack, { name: "machine", number: 50 });
   declare(machine.hostKey);
-  await site.up();
+  // While its pods start, the emulated processor can miss a timeout, such as the ten seconds of haproxy's reload.
+  const first = await site.tryUp();
+  if (first.code !== 0) {
+    console.log(first.output.slice(-3000));
+    await site.up();
+  }
   // Writes the kubeconfig.
   await site.lab("env");
   await site.on("solo", surroundings(nodes).solo);
@@ -91,7 +96,7 @@ test("the next preview is empty, and names a kernel that cannot enforce", async 
 test("a deleted table shows in the preview, and the run restores it", async () => {
   await machine.sh("nft delete table inet kube-network-policies");
   expect(await site.preview()).toMatchObject([
-    { op: "update", name: "policies-machine", fields: ["problems"] },
+    { op: "update", name: "policies-machine", fields: ["problems[0]"] },
   ]);
   await site.up();
   await expectConnections(site, nodes, "dropped", /far/);
