@@ -18,7 +18,7 @@ import { web } from "./web";
 
 const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>> = {
   lab: () => lab(),
-  preview: () => preview(),
+  preview: ({ stack }) => preview(stack),
   status: () => status(),
   compare: ({ stack }) => compare(stack),
   mesh: () => mesh(),
@@ -37,7 +37,7 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
 const usage = `npm run bench -- [NAME]: measures one thing and prints its report
 
   lab                     from bare hosts to a running web app (the default); takes the lab down first
-  preview                 previews of the unchanged site, compared with the engine alone; on a lab that is up
+  preview [--stack NAME]  previews of the unchanged site, compared with the engine alone; on a lab that is up
   status                  the status of the site compared with a preview; on a lab that is up
   compare [--stack NAME]  Croft, Ansible and pyinfra on the hosts of a lab that is up
   mesh                    tinc and WireGuard on three hosts of their own
@@ -58,7 +58,7 @@ async function main(args: readonly string[]): Promise<void> {
   const line = parseCommandLine(args, "lab");
   const benchmark = BENCHMARKS[line.command];
   // Otherwise a stack would be named, but the lab taken down.
-  const strayStack = line.stack !== "lab" && line.command !== "compare";
+  const strayStack = line.stack !== "lab" && !["compare", "preview"].includes(line.command);
   if (benchmark === undefined || strayStack) {
     process.stdout.write(usage);
     process.exitCode = line.command === "help" ? 0 : 2;

@@ -1,5 +1,6 @@
 import { RunError } from "@pulumi/pulumi";
 import { byName, connectionOf } from "./lookup";
+import { withPlainStacks } from "../program/plain-stacks";
 import { declareStack } from "./stack";
 import type { Datacentre } from "./types";
 
@@ -18,7 +19,7 @@ export type { Connection, Datacentre, Host, Release, Site } from "./types";
  * @throws with all faults at once if the inventory is invalid or a secret is missing, before any resource is declared
  */
 export function datacentre(): Datacentre {
-  const { site, component } = declareStack();
+  const { site, component } = withPlainStacks(declareStack);
   const hosts = byName("host", Object.entries(component.hosts));
   return {
     site,

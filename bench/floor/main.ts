@@ -18,8 +18,8 @@ const OWN = 2;
  * `npm run bench -- preview`: previews of the unchanged lab, in turns with those of a stack of the same size whose provider
  * answers at once. What the engine itself needs depends on the machine and its load, and the ratio hardly does.
  */
-export async function preview(): Promise<void> {
-  const site = await LabSite.open();
+export async function preview(stack = "lab"): Promise<void> {
+  const site = await LabSite.open(stack);
   const resources = (await site.resources()).length;
   const folder = mkdtempSync(join(tmpdir(), "croft-bench-"));
   try {
@@ -30,7 +30,7 @@ export async function preview(): Promise<void> {
       costs.push({ croft, floor: (await floor.quietPreview()).cost });
       say(`preview ${croft.wall.toFixed(1)} s, floor ${costs.at(-1)!.floor.wall.toFixed(1)} s`);
     }
-    const allLayers = await withAllLayers(site, folder);
+    const allLayers = stack === "lab" ? await withAllLayers(site, folder) : undefined;
     reportFigures(
       "An unchanged site",
       renderFloor({ machine: machine(), resources, costs, allLayers }),

@@ -13,13 +13,15 @@ export interface Floor {
   readonly resources: number;
   /** One entry for each pair of previews. */
   readonly costs: readonly { readonly croft: PreviewCost; readonly floor: Cost }[];
-  /** The lab with all layers. */
-  readonly allLayers: { readonly resources: number; readonly costs: readonly PreviewCost[] };
+  /** The lab with all layers; undefined for another stack. */
+  readonly allLayers:
+    { readonly resources: number; readonly costs: readonly PreviewCost[] } | undefined;
 }
 
 /** What a preview without changes costs, in relation to the engine's own part. */
 export function renderFloor({ machine, resources, costs, allLayers }: Floor): string {
-  const ofAllLayers = (of: keyof PreviewCost) => spread(allLayers.costs.map((cost) => cost[of]));
+  const ofAllLayers = (of: keyof PreviewCost) =>
+    allLayers ? spread(allLayers.costs.map((cost) => cost[of])) : "";
   const row = (title: string, of: "wall" | "cpu") => {
     const [croft, floor] = (["croft", "floor"] as const).map((who) =>
       costs.map((pair) => pair[who][of]),
@@ -31,7 +33,7 @@ export function renderFloor({ machine, resources, costs, allLayers }: Floor): st
 
 This is \`pulumi preview\` of the unchanged lab, which has ${resources} resources. The floor is the time that the engine itself needs: a
 preview of as many resources whose provider answers immediately. The two ran alternately, ${costs.length} times each, and the lab's hosts share
-the cores. With all layers, the lab also has web, monitoring, backups and a virtual IP, and ${allLayers.resources} resources.
+the cores.${allLayers ? ` With all layers, the lab also has web, monitoring, backups and a virtual IP, and ${allLayers.resources} resources.` : ""}
 
 | median (range) | Croft | floor | ratio | with all layers |
 | --- | --- | --- | --- | --- |
