@@ -27,6 +27,7 @@ const allowed = {
   "commands/*": [...site, "commands/*$"],
   "program/croft": ["program", "commands/run"],
   "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],
+  "program/cli-reference": ["program", "commands/secret/names"],
   "program/start": ["program"],
   program: [],
   sdk: [...site, "program"],

@@ -18,7 +18,7 @@ export function loginsOfStacks(workspace: Workspace): Logins {
       const username = registries?.[host]?.username;
       if (typeof username !== "string") continue;
       const ifMissing = (reason: string) =>
-        `the password of ${host} cannot be read (${reason}); set it with "pulumi config set --secret --stack ${stack} ${key}"`;
+        `the password of ${host} cannot be read (${reason}); set it with "npx croft secret set ${key} --stack ${stack}"`;
       try {
         return { username, password: await readStackSecret(stack, key, workspace, ifMissing) };
       } catch (error) {

@@ -15,7 +15,7 @@ const rules: readonly UpgradeRule[] = [
   {
     subject: /\/(goauthentik\/(server|proxy|ldap|radius|rac)|authentik(\/server)?)$/,
     majorLength: 2,
-    warning: "authentik refuses to skip a release, so run `pulumi up` for each one",
+    warning: "authentik refuses to skip a release, so run `npx croft up` for each one",
   },
   {
     subject: /^image .*\/meilisearch$/,
@@ -23,7 +23,7 @@ const rules: readonly UpgradeRule[] = [
     majorLength: 3,
     skippable: /./,
     warning:
-      "Meilisearch refuses the data of another version; before `pulumi up`, follow its guide to updating, which migrates them",
+      "Meilisearch refuses the data of another version; before `npx croft up`, follow its guide to updating, which migrates them",
   },
   {
     subject: /^image .*\/mongo(db|db-community-server)?$/,
@@ -31,7 +31,7 @@ const rules: readonly UpgradeRule[] = [
     // Development versions.
     skippable: /^[2-4]\.[13579]$/,
     warning:
-      "MongoDB cannot skip a major version; before `pulumi up`, run `setFeatureCompatibilityVersion` with the present one",
+      "MongoDB cannot skip a major version; before `npx croft up`, run `setFeatureCompatibilityVersion` with the present one",
   },
   {
     subject: /^image .*\/mysql(-server)?$/,

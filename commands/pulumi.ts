@@ -34,7 +34,7 @@ const serially = "--parallel=1";
 
 /** The command that builds a release's images, and leaves the release alone. */
 export const buildOnly = (release: string, stack: string) =>
-  `pulumi up --stack ${stack} ${serially} --target '**:BuiltImages::releases-${release}'`;
+  `npx croft up --stack ${stack} -- ${serially} --target '**:BuiltImages::releases-${release}'`;
 
 export const upInParallel = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
 export const up = [...upInParallel, serially];

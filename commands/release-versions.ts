@@ -71,7 +71,7 @@ export function partsNamed({ releases }: Site, names: readonly string[]): Releas
     );
     if (built !== undefined && (container !== undefined || all.length === 0))
       throw new UsageError(
-        `${name} is built from ${built.build!.context}, so there is no published version; edit that folder, and run \`pulumi up\``,
+        `${name} is built from ${built.build!.context}, so there is no published version; edit that folder, and run \`npx croft up\``,
       );
     if (all.length === 0)
       throw new UsageError(

@@ -5,14 +5,16 @@ import { projectFolder } from "../inventory/project";
 import { UsageError } from "./command-line";
 
 /** What `command.ts` in a command's folder exports. */
-export interface Command<Args> {
+export interface Command<Args, Result extends boolean | number = boolean> {
   readonly usage: string;
   /** It never asks, so it leaves the terminal to others. @default absent: it may ask */
   readonly unattended?: true;
+  /** The arguments that are not passed on to another program. @default all */
+  ownArguments?(line: readonly string[]): readonly string[];
   /** @param line what follows the command's name @throws UsageError */
   parse(line: readonly string[]): Args;
-  /** @returns whether everything asked for was done, which decides the exit code */
-  work(args: Args, context: CommandContext): Promise<boolean>;
+  /** @returns whether everything asked for was done, or the exit code itself */
+  work(args: Args, context: CommandContext): Promise<Result>;
 }
 
 /** With the person who started a command. */
@@ -42,11 +44,12 @@ export interface CommandContext extends Dialogue {
 /** Runs a command in the process's own folder and terminal. @returns the exit code */
 export async function runCommand<Args>(
   name: string,
-  command: Command<Args>,
+  command: Command<Args, boolean | number>,
   line: readonly string[],
 ): Promise<number> {
   const say = (text: string): void => void process.stdout.write(`${text}\n`);
-  if (line.includes("--help") || line.includes("-h")) {
+  const own = command.ownArguments?.(line) ?? line;
+  if (own.includes("--help") || own.includes("-h")) {
     say(command.usage);
     return 0;
   }
@@ -57,7 +60,8 @@ export async function runCommand<Args>(
     if (process.stdin.isTTY && !command.unattended) terminal = new Terminal();
     const project = projectFolder(process.cwd());
     const context = { project, env: process.env, say, ...terminal?.questions };
-    return (await command.work(args, context)) ? 0 : 1;
+    const result = await command.work(args, context);
+    return typeof result === "number" ? result : Number(!result);
   } catch (error) {
     const said = error instanceof Error ? error.message : String(error);
     const plain = error instanceof UsageError || error instanceof InventoryError;

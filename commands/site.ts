@@ -4,8 +4,9 @@ import { heldLeases } from "../components/lifecycle/operation";
 import { stallSeconds } from "../components/lifecycle/watchdog";
 import { withRenderedCharts } from "../components/releases/charts/prerender";
 import { duration } from "../components/units";
-import { loadSite, type SiteFiles } from "../inventory/load";
+import { loadSite, type SiteFiles, textsOf } from "../inventory/load";
 import { inventoryOf, readInventory } from "../inventory/project";
+import { readSite } from "../inventory/read";
 import type { Site } from "../inventory/site";
 import type { Session } from "../provider/kind";
 import { HostSession } from "../provider/ssh/host-session";
@@ -30,6 +31,10 @@ export function filesOf(stack: string, { project, env }: CommandContext): SiteFi
 /** With what is known about its charts. One that cannot be rendered is reported by the preview. */
 export const siteOfStack = (stack: string, context: CommandContext): Site =>
   withRenderedCharts(loadSite(layers, filesOf(stack, context)), context.project);
+
+/** Without its charts, since a published one may not be in the project yet. */
+export const siteBeforeLock = (stack: string, context: CommandContext): Site =>
+  readSite(layers, { ...textsOf(filesOf(stack, context)), chartAt: () => "chart" });
 
 /** Gives a command's work the stack's site, and connections to its hosts that end with it. */
 export function onSite<Args extends { readonly stack: string }>(

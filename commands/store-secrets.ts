@@ -3,9 +3,18 @@ import { configFileOf, pulumiOutput, type Workspace } from "../inventory/pulumi-
 import { command } from "../inventory/suggest";
 import { UsageError } from "./command-line";
 
+/** The stack's configuration by key, without the values of secrets. */
+export async function readConfig(stack: string, workspace: Workspace) {
+  const text = await pulumiOutput(stack, ["config", "--json"], workspace);
+  return JSON.parse(text) as Record<string, { readonly secret: boolean }>;
+}
+
+/** A name without a namespace is Croft's. */
+export const configKeyOf = (name: string) => (/^[\w-]+:/.test(name) ? name : `croft:${name}`);
+
 /**
  * Stores secrets in a stack's configuration with `pulumi config set`: either all of them, or none.
- * @param secrets values by their name after "croft:"
+ * @param secrets values by name
  * @throws UsageError with Pulumi's error message
  */
 export async function storeSecrets(
@@ -17,7 +26,7 @@ export async function storeSecrets(
   const before = existsSync(file) ? readFileSync(file, "utf8") : undefined;
   try {
     for (const [name, value] of secrets) {
-      const args = ["config", "set", "--secret", `croft:${name}`, "--config-file", file];
+      const args = ["config", "set", "--secret", configKeyOf(name), "--config-file", file];
       // Pulumi strips one trailing newline, which must not be the value's own.
       await pulumiOutput(stack, args, workspace, { input: `${value}\n` });
     }

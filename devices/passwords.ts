@@ -47,5 +47,5 @@ export async function knownPassword(
 
 function missingMessage(secret: string, variable: string): string {
   const what = secret === "maasKey" ? "MaaS API key" : "password";
-  return `there is no ${what}: set ${variable}, or run \`pulumi config set --secret ${secret}\``;
+  return `there is no ${what}: set ${variable}, or run \`npx croft secret set ${secret}\``;
 }

@@ -32,6 +32,38 @@ const ofReleases: typeof ofContainers = [
   ["manifests", "chart", "manifests/wiki"],
 ];
 
+const ofPages: typeof ofContainers = [
+  ["host hosts hostname domain subdomain url", "name", "wiki"],
+  ["targetPort containerPort servicePort app_port", "port", "8080"],
+  ["container program backend serviceName", "service", "wiki"],
+  ["prefix pathPrefix paths", "path", "/api"],
+  ["auth basicAuth forwardAuth middlewares", "login", "{}"],
+  ["public private internal whitelist", "from", "home"],
+];
+
+/** The other tools' sections, and what to do with them. */
+const ofSites: readonly (readonly [string, string])[] = [
+  [
+    "services containers apps applications deployments accessories charts helm",
+    "its equivalent is `releases`; move its entries there, or convert a Compose file with `npx croft import`",
+  ],
+  ["nodes servers machines", "its equivalent is `hosts`; move its entries there"],
+  [
+    "ingress proxy traefik caddy domain tls",
+    "its equivalents are `web` and each release's `page`; move its settings there",
+  ],
+  ["secrets", "each release has its own `secrets`; move its entries there"],
+  ["env environment", "each container has its own `environment`; move its entries there"],
+  ["configs", "each container has its own `files`; move its entries there"],
+  ["networks", "a release's `networkPolicy` says who may connect to it; remove it"],
+];
+
+/** Why a section of another tool is refused. */
+export function foreignSection(key: string): string | undefined {
+  const [, advice] = ofSites.find(([names]) => names.split(" ").includes(key)) ?? [];
+  return advice && `is unknown here, and ${advice}`;
+}
+
 const remarks = new Map([
   ["manifests", "`chart` also takes a folder of plain manifests"],
   ["resources", "a container has `memory`, `memoryRequest` and `cpu` itself"],
@@ -58,9 +90,36 @@ const needless = new Map([
 const isContainer = ([section, ...rest]: Path) =>
   section === "releases" && (rest.length === 1 || (rest.length === 3 && rest[1] === "programs"));
 
+const isPage = ([section, , field, ...rest]: Path) =>
+  section === "releases" && field === "page" && rest.every((key) => typeof key === "number");
+
+function foreignPageKey(path: Path, page: Readonly<Record<string, unknown>>): Finding | undefined {
+  const key = String(path.at(-1));
+  if (["tls", "ssl", "https", "certificate"].includes(key))
+    return {
+      path,
+      reason: "is not needed, since `web.certificates` gives every web app HTTPS; remove it",
+    };
+  const [, field, example] = ofPages.find(([names]) => names.split(" ").includes(key)) ?? [];
+  // That may be the release's own `host`, indented too far.
+  if (
+    field === undefined ||
+    (key.startsWith("host") && field in page && !String(page[key]).includes("."))
+  )
+    return undefined;
+  const equivalent = `its equivalent is \`${field}\`${field === "name" ? ", the label before `web.domain`" : ""}`;
+  if (field in page) return { path, reason: `is not needed, since ${equivalent}; remove it` };
+  const reason = `is unknown here, and ${equivalent}; replace it with a line like \`${field}: ${example}\``;
+  return { path, reason, meant: [...path.slice(0, -1), field] };
+}
+
 /** The finding for an unknown key that another tool has. @param mapping the one that has the key */
-export function foreignKey(path: Path, mapping: object): Finding | undefined {
+export function foreignKey(
+  path: Path,
+  mapping: Readonly<Record<string, unknown>>,
+): Finding | undefined {
   const [around, key] = [path.slice(0, -1), String(path.at(-1))];
+  if (isPage(around)) return foreignPageKey(path, mapping);
   if (!isContainer(around)) return undefined;
   const among = (table: typeof ofContainers) =>
     table.find(([names]) => names.split(" ").includes(key));

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type Finding, type Path, pathText } from "./fault";
-import { foreignKey } from "./foreign-fields";
+import { foreignKey, foreignSection } from "./foreign-fields";
 import { schemaAt, shapeAt } from "./schema-at";
 import { inventory } from "./schema/inventory";
 import { isMapping } from "./source";
@@ -30,6 +30,8 @@ export function unknownKey(path: Path, mapping: Readonly<Record<string, unknown>
   const outside = overIndented(path, mapping[key]);
   if (outside?.meant && (!isTypo || shapeAt(outside.meant.slice(0, -1)))) return outside;
   const meant = similar ?? byValue(path, mapping[key], absent);
+  const ofSection = meant === undefined && path.length === 1 && foreignSection(key);
+  if (ofSection) return { path, reason: ofSection };
   return meant === undefined
     ? { path, reason: `is unknown here; remove it (known here: ${known.sort().join(", ")})` }
     : { path, reason: `is unknown; did you mean ${meant}?`, meant: [...around, meant] };

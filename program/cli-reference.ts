@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { stackSecrets } from "../commands/secret/names";
 import { SUBCOMMANDS } from "./subcommands";
 
 /** What users can set in the environment of `pulumi` and `npx croft`. A test compares the names with the source. */
@@ -19,33 +20,6 @@ export const environmentVariables = {
   CROFT_CACHE:
     "Folder for the binaries and images of the [lab](lab.md) and the tests. The default is `~/.cache/croft`.",
   CROFT_LAB_DEBIAN: "`trixie` gives new lab hosts Debian 13 instead of Debian 12.",
-};
-
-const stackSecrets = {
-  backupPassphrase: "Encrypts the [backups](backups.md). Keep a copy outside the site.",
-  bucketKeyId:
-    "Key ID for the bucket with the [copy of the backups](backup-copy.md). Keep a copy outside the site.",
-  bucketSecretKey: "The secret key that belongs to `bucketKeyId`. Keep a copy outside the site.",
-  secretSeed:
-    "The seed of all [`generated` secrets](applications.md#secrets) of releases. Never change it.",
-  "croft:RELEASE.NAME": "The value of a release's [`given` secret](applications.md#secrets).",
-  "croft:registryPassword.HOST":
-    "Password or access token of a [private registry](applications.md#private-registries).",
-  "croft:webPassword.USER": "Password of one of [`web.users`](web.md#a-login).",
-  dynamicDnsPassword: "Password or token for [dynamic DNS](web.md#dynamic-dns).",
-  alertWebhookUrl: "URL of the [alerts' webhook](monitoring.md#receivers), with `webhook: secret`.",
-  alertMailPassword: "Password of the SMTP account that [sends alerts](monitoring.md#receivers).",
-  alertTelegramToken: "Token of the Telegram bot that [sends alerts](monitoring.md#receivers).",
-  alertDiscordUrl: "URL of the Discord webhook that [receives alerts](monitoring.md#receivers).",
-  alertHeartbeatUrl:
-    "URL of the [heartbeat](monitoring.md#the-heartbeat), with `heartbeat: secret`.",
-  grafanaPassword: "Password of the user `admin` in [Grafana](monitoring.md).",
-  "lego:VARIABLE":
-    "A credential of the [DNS provider](web.md#wildcard-certificates-with-dns-01) for ACME's DNS-01 challenge.",
-  upsPassword: "Password of the NUT server of the [UPS](power.md#ups).",
-  maasKey: "API key of [MaaS](maas.md).",
-  ipmiPassword: "Password of all [IPMI controllers](power.md#passwords).",
-  digitalLoggersPassword: "Password of all [Digital Loggers power switches](power.md#passwords).",
 };
 
 const table = (head: string, rows: Readonly<Record<string, string>>) =>
@@ -85,7 +59,7 @@ ${table("variable", environmentVariables)}
 
 ## Stack secrets
 
-Set each with \`pulumi config set --secret NAME\`. A site needs only those of the features that it uses. \`npx croft up\`
+Set each with \`npx croft secret set NAME\`. A site needs only those of the features that it uses. \`npx croft up\`
 generates \`backupPassphrase\`, \`secretSeed\`, \`grafanaPassword\`, and \`upsPassword\` for a NUT server of the site's own. The one setting that is
 not secret is \`croft:inventory\`, the path of the stack's inventory. Its default is \`stacks/STACK.yaml\`.
 

@@ -1,14 +1,17 @@
 #!/usr/bin/env node
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { SUBCOMMANDS } from "./subcommands";
+import { SUBCOMMANDS, TASKS } from "./subcommands";
 
-const rows = Object.entries(SUBCOMMANDS).map(
-  ([name, { summary }]) => `  ${name.padEnd(12)}${summary}\n`,
-);
+const groups = Object.entries(TASKS).map(([task, subcommands]) => {
+  const rows = Object.entries(subcommands).map(
+    ([name, { summary }]) => `  ${name.padEnd(12)}${summary}\n`,
+  );
+  return `${task}:\n${rows.join("")}`;
+});
 const usage = `npx croft COMMAND [ARGUMENT...]
 
-${rows.join("")}
+${groups.join("\n")}
 \`npx croft COMMAND --help\` describes a command, and \`npx croft --version\` prints Croft's version.
 --stack is optional if the project has only one stack, or one is selected by \`pulumi stack select\` or PULUMI_STACK.
 `;

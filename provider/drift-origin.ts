@@ -6,6 +6,14 @@ import { sha256 } from "./text";
 
 type OnChangeByInput = Readonly<Record<string, OnChange>>;
 
+/** How the explanations begin. */
+export const originTexts = {
+  drift: "the machine has drifted",
+  declaration: "the declaration has changed",
+  unfinished: "left over from an unfinished run",
+  missing: "missing on the machine",
+};
+
 interface Applied {
   readonly inputs: Properties;
   /** Inputs that are not in the state yet. */
@@ -123,15 +131,14 @@ export class DriftOrigins {
     declared: Properties,
     paths: readonly string[],
   ): string[] {
-    if (!isFinished(applied, onChange))
-      return [`left over from an unfinished run: ${paths.join(", ")}`];
+    if (!isFinished(applied, onChange)) return [`${originTexts.unfinished}: ${paths.join(", ")}`];
     const drifted = [...differences(onChange, applied.inputs, live).keys()];
     const redeclared = [...differences(onChange, applied.inputs, declared).keys()];
     const among = (those: readonly string[]) =>
       paths.filter((path) => those.some((other) => related(path, other)));
     return [
-      ["the machine has drifted", among(drifted)] as const,
-      ["the declaration has changed", among(redeclared)] as const,
+      [originTexts.drift, among(drifted)] as const,
+      [originTexts.declaration, among(redeclared)] as const,
     ].flatMap(([cause, where]) => (where.length === 0 ? [] : [`${cause}: ${where.join(", ")}`]));
   }
 }
@@ -158,7 +165,7 @@ function sorted(value: unknown): unknown {
 }
 
 /** The same property, or one part of the other: an emptied list differs in each item that it had. */
-function related(one: string, other: string): boolean {
+export function related(one: string, other: string): boolean {
   return one === other || within(one, other) || within(other, one);
 }
 

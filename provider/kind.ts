@@ -129,7 +129,7 @@ export interface Kind<I extends object> {
    * while the host is offline, and after a failed update. Not for secrets.
    */
   readonly entries?: keyof I;
-  /** True if it owns nothing on the hosts, so that there is nothing to adopt. */
+  /** True if its read only looks for faults, and so succeeds on a fresh machine, where there is nothing to adopt. */
   readonly onlyChecks?: true;
   /** Pure. What is wrong with the inputs themselves. Defaults are not filled in here: the resource class does that. */
   check?(inputs: I): InputFault[];

@@ -32,13 +32,17 @@ export async function checkStep(reader: Reader, step: Step): Promise<PreviewChec
 async function foundAlready(reader: Reader, { kind, declared }: Step): Promise<string | undefined> {
   if (kind.onlyChecks || containsUnknown(declared)) return undefined;
   const live = await kind.read(reader, declared);
-  if (live === undefined) return undefined;
+  // Kinds of Kubernetes objects report there that they could not look.
+  if (live === undefined || live.inputs["comparison"] !== declared["comparison"]) return undefined;
   const changed = changedInputs(kind.onChange, live.inputs, declared);
   const id = kind.id(declared);
   return changed.length === 0
     ? `${id} already exists as declared: will be adopted unchanged`
     : `${id} already exists: will be adopted, changing ${changed.join(", ")}`;
 }
+
+/** Whether a message is a `found`. */
+export const isAdoption = (message: string) => message.includes(": will be adopted");
 
 async function unlessMissing<T>(read: () => Promise<T>): Promise<T | undefined> {
   return read().catch((error: unknown) => {

@@ -32,7 +32,7 @@ export class RenamedHosts {
       if (await this.book.has(urn, former)) continue;
       throw new Error(
         `${former} cannot be renamed to ${host} in one step: call it ${former} again, or remove it from the inventory and ` +
-          `run "pulumi up", so that it leaves; then add it as ${host}`,
+          `run "npx croft up", so that it leaves; then add it as ${host}`,
       );
     }
   }

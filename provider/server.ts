@@ -1,7 +1,7 @@
 import { AddressBook } from "./address-book";
 import { checkInputs, withKeptInputs } from "./check";
 import { changedInputs, differences } from "./difference";
-import { appliedDigest, DriftOrigins } from "./drift-origin";
+import { appliedDigest, DriftOrigins, originTexts } from "./drift-origin";
 import type { DiffAnswer, OperationCall, ResourceHandlers } from "./grpc/handlers";
 import { containsUnknown } from "./grpc/sentinels";
 import { withoutOffline } from "./host-parts";
@@ -66,7 +66,7 @@ export function croftHandlers(
       .catch(unlessReported<PreviewCheck>({ refusals: [], warnings: [] }));
     if (!origins.isApplied(call.urn, kind.onChange, declared)) requireNone(refusals, step);
     for (const refusal of refusals)
-      call.log("warning", `\`pulumi up\` will refuse this: ${refusal}`);
+      call.log("warning", `\`npx croft up\` will refuse this: ${refusal}`);
     for (const message of warnings) warn(call, message);
     if (found !== undefined) call.log("info", found);
   };
@@ -163,7 +163,7 @@ export function croftHandlers(
       const declared = await book.beforehand(call.urn, call.inputs);
       if (Object.keys(declared).length === 0) {
         throw new Error(
-          `${call.type} cannot be imported: declare it, and \`pulumi up\` adopts what exists`,
+          `${call.type} cannot be imported: declare it, and \`npx croft up\` adopts what exists`,
         );
       }
       const kept = {
@@ -200,7 +200,7 @@ export function croftHandlers(
         const { onChange } = kind;
         const applied = origins.remember(call.urn, onChange, declared, live?.inputs, former);
         if (live === undefined) {
-          call.log("info", "missing on the machine");
+          call.log("info", originTexts.missing);
           return undefined;
         }
         // Outputs that the read does not return keep their values.

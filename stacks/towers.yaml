@@ -60,7 +60,7 @@ peers:
   laptop:
     mesh: 10.69.0.100
 
-# What runs here today. To move to WireGuard without losing a connection, write `both`, run `pulumi up`, write
+# What runs here today. To move to WireGuard without losing a connection, write `both`, run `npx croft up`, write
 # `wireguard`, and run it again (docs/mesh.md).
 mesh:
   kind: tinc

@@ -62,7 +62,7 @@ function advice(receivers: Receivers, { receiver }: Result): string {
   const secret = secretReceivers(receivers).includes(receiver)
     ? ` and the secret ${receiverSettings[receiver]}`
     : "";
-  return `Check monitoring.alerts.${receiver}${secret}, and run \`pulumi up\` after a change.`;
+  return `Check monitoring.alerts.${receiver}${secret}, and run \`npx croft up\` after a change.`;
 }
 
 async function sendTest({ site, session, say }: SiteContext): Promise<boolean> {
@@ -90,7 +90,7 @@ async function sendTest({ site, session, say }: SiteContext): Promise<boolean> {
   });
   if (facts["outdated"])
     throw new UsageError(
-      `${host.name} does not have the inventory's receivers; run \`pulumi up\` first`,
+      `${host.name} does not have the inventory's receivers; run \`npx croft up\` first`,
     );
   const results = resultsOf(receivers, facts);
   const lines = results.map(({ receiver, accepted, answer }) => [
@@ -102,7 +102,7 @@ async function sendTest({ site, session, say }: SiteContext): Promise<boolean> {
   for (const line of [...table(lines), ...failed.map((one) => advice(receivers, one))]) say(line);
   if (!facts["running"])
     say(
-      `Alertmanager does not run on ${host.name}, so real alerts are not sent; \`pulumi up\` starts it.`,
+      `Alertmanager does not run on ${host.name}, so real alerts are not sent; \`npx croft up\` starts it.`,
     );
   return failed.length === 0 && "running" in facts;
 }

@@ -15,7 +15,7 @@ export async function backUpRelease(
   const plan = planReleaseBackups(site);
   if (!plan?.releases.some(({ name }) => name === release))
     throw new UsageError(
-      `${release} has no backups of its own; add \`releases: { ${release}: {} }\` to \`backups\`, and run \`pulumi up\``,
+      `${release} has no backups of its own; add \`releases: { ${release}: {} }\` to \`backups\`, and run \`npx croft up\``,
     );
   say(`The backup runs on ${plan.by.host.name}, and continues there if this command ends.`);
   const { stdout, facts } = await session.run(
@@ -24,7 +24,9 @@ export async function backUpRelease(
     { timeoutSeconds: unlimitedSeconds, onProgress: say },
   );
   if ("missing" in facts)
-    throw new UsageError(`the backups of ${release} are not set up yet; run \`pulumi up\` first`);
+    throw new UsageError(
+      `the backups of ${release} are not set up yet; run \`npx croft up\` first`,
+    );
   say(stdout.trim());
   return true;
 }

@@ -23,7 +23,7 @@ export async function backUpState(
     throw new UsageError(`${name} has no backups: its inventory has no \`backups\` section`);
   const last_up = lastUpOf(state);
   if (last_up === "")
-    throw new UsageError(`the backups of ${name} are not set up yet; run \`pulumi up\` first`);
+    throw new UsageError(`the backups of ${name} are not set up yet; run \`npx croft up\` first`);
   const { host, repository } = plan;
   const { daily, weekly, monthly } = site.backups!.keep;
   const vars = {

@@ -86,7 +86,7 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
   say(`${renderSummary(site)}\n`);
   say(
     isNew
-      ? `${files.inventory} is valid. Before the first \`pulumi up\`, run \`${command("trust", `--stack ${stack}`)}\` and \`${command("lock")}\`.`
+      ? `${files.inventory} is valid. Before the first \`npx croft up\`, run \`${command("trust", `--stack ${stack}`)}\` and \`${command("lock")}\`.`
       : awaitsFirstUp
         ? `${files.inventory} is valid. \`${command("up")}\` will write ${lock}.`
         : `${files.inventory} and ${lock} are valid.`,

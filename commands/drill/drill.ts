@@ -162,14 +162,14 @@ async function readOriginal(
   const { name, namespace } = release;
   const newest = await newestRevision(cluster, { release: name, namespace });
   if (newest === undefined)
-    throw new UsageError(`${name} is not installed; run \`pulumi up\` first`);
+    throw new UsageError(`${name} is not installed; run \`npx croft up\` first`);
   const values = renderContainers(release.programs!, surroundingsOf(site, sources));
   const secrets = fieldsOf(newest.config?.["secrets"]) as Readonly<Record<string, string>>;
   const unknown = mentionsIn(values["texts"]).filter((one) => !(one in secrets));
   if (unknown.length > 0)
     throw new UsageError(
       `a copy gets its secrets from the running ${name}, which does not use ${unknown.join(", ")} yet; ` +
-        "apply that edit with `pulumi up` first, without the new images",
+        "apply that edit with `npx croft up` first, without the new images",
     );
   const path = `/api/v1/namespaces/${namespace}/secrets/${pullSecretOf(name)}`;
   const logins = (await cluster.get(path, "application/json")) as

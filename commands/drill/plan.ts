@@ -28,7 +28,7 @@ function startedContainers({ programs = [] }: Release): Container[] {
 export function refusalOf(release: Release): string | undefined {
   const { name, chart } = release;
   const cannot = `${name} cannot be isolated`;
-  const instead = "`pulumi up` still backs it up before an upgrade";
+  const instead = "`npx croft up` still backs it up before an upgrade";
   if (chart !== undefined)
     return `${cannot}, since a chart may create anything in the cluster; a drill needs a release from \`image\` or \`programs\`. ${instead}`;
   const containers = startedContainers(release);

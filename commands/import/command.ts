@@ -13,7 +13,8 @@ stack secrets. It lists what it leaves out, and changes no host.
 
   --release NAME        name of the release; by default that of the Compose project
   --env-file FILE       read this file instead of the .env next to the Compose file
-  --from HOST:/FOLDER   folder of the Compose file on the old machine; used in the --data commands that are printed
+  --from HOST:/FOLDER   folder of the Compose file on the old machine. If HOST is a worker's name or address,
+                        the folders outside that one stay where they are
 
 The second form copies a folder from the old machine into the volume mounted at PATH. The release is stopped during the
 copy, and a second run copies only what has changed. HOST is any destination that your own ssh accepts. If several

@@ -1,8 +1,30 @@
 import { posix } from "node:path";
 import { isWithin } from "../../components/releases/containers/containers";
-import type { Site } from "../../inventory/site";
+import { type Site, withRole } from "../../inventory/site";
 import type { ReadPath } from "./compose/files";
 import { isRelative } from "./compose/service";
+
+/** Where a Compose file is on the old machine. */
+export interface OldPlace {
+  readonly host: string;
+  readonly folder: string;
+}
+
+/** The old machine's name, if it is one of the site's workers. */
+export function workerAt(old: OldPlace | undefined, site: Site): string | undefined {
+  const written = old?.host.replace(/^.*@/, "");
+  return withRole(site, "worker").find(
+    ({ name, address }) => name === written || address === written,
+  )?.name;
+}
+
+/** Whether a folder belongs neither to Docker nor to the Compose project. */
+export function isOutside(source: string, old: OldPlace | undefined): boolean {
+  if (isRelative(source)) return /^\.\.(\/|$)/.test(source);
+  return (
+    !source.startsWith("/var/lib/docker/") && !(old && isWithin(source, posix.resolve(old.folder)))
+  );
+}
 
 /** One mount of a folder of the old machine. */
 export interface Use {
@@ -50,7 +72,13 @@ export function userOf(folder: string, { releases }: Site) {
  * Whether something outside the container fills or reads a folder, so that a copy in a volume would be cut off from it.
  * Containers that share a folder beside the Compose file can share a volume instead.
  */
-export function staysInPlace(source: string, uses: readonly Use[], site: Site): boolean {
+export function staysInPlace(
+  source: string,
+  uses: readonly Use[],
+  site: Site,
+  old: OldPlace | undefined,
+): boolean {
+  if (isOutside(source, old) && workerAt(old, site)) return true;
   if (source.startsWith("/var/lib/docker/")) return false;
   const related = uses.filter((it) => overlap(it.source, source));
   if (related.every(({ readOnly }) => readOnly)) return true;

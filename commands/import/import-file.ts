@@ -13,7 +13,8 @@ import { storeSecrets } from "../store-secrets";
 import { readFromDisk, type ReadPath } from "./compose/files";
 import { loadProject } from "./compose/load";
 import { containerName, slug } from "./members";
-import type { OldPlace } from "./mounts";
+import { renderFates } from "./fates";
+import type { OldPlace } from "./folders";
 import { type ImportPlan, planImport } from "./plan";
 import { renderAdmissions, renderRelease } from "./render";
 import { renderReport } from "./report";
@@ -102,12 +103,21 @@ export function convert(
       ),
     );
   const text = withValues(inventory.text, [["releases", release], renderRelease(plan)]);
-  const { releases } = readSite(layers, { ...texts, inventory: { ...inventory, text } });
+  const after = readSite(layers, { ...texts, inventory: { ...inventory, text } });
   const needsBackups =
-    site.backups !== undefined && claimsVolumes(releases.find(({ name }) => name === release)!);
+    site.backups !== undefined &&
+    claimsVolumes(after.releases.find(({ name }) => name === release)!);
   const isBackedUp = needsBackups && !site.backups?.allReleases;
   const backups = isBackedUp ? "added" : needsBackups ? "covered" : undefined;
   const domain = site.web?.domain;
-  const report = renderReport(plan, { stack, old, inventory: inventory.file, domain, backups });
+  const fates = renderFates(plan, after, old);
+  const report = renderReport(plan, {
+    stack,
+    old,
+    inventory: inventory.file,
+    domain,
+    backups,
+    fates,
+  });
   return { plan, report, isBackedUp, admissions: renderAdmissions(plan, site) };
 }

@@ -8,7 +8,7 @@ import type { Port } from "./compose/service";
 import type { Variables } from "./environment";
 import { headerLoginOf } from "./logins";
 import type { Member } from "./members";
-import type { OldPlace } from "./mounts";
+import type { OldPlace } from "./folders";
 import { publishedBy, releaseAt } from "./ports";
 import { routesOf } from "./routes";
 import { mayBeHttp, routedPorts } from "./web-app";

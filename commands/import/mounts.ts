@@ -6,7 +6,7 @@ import { sharedFilesOf } from "../../components/shared-files";
 import { type Site, withRole } from "../../inventory/site";
 import type { Project } from "./compose/load";
 import { isPath, isRelative, type Mount, sizeOf } from "./compose/service";
-import { settingsIn, staysInPlace, type Use } from "./folders";
+import { type OldPlace, settingsIn, staysInPlace, type Use, workerAt } from "./folders";
 import { isDockerSocket, type Member } from "./members";
 import { isSecretFileName, type Secrets } from "./secrets";
 
@@ -18,10 +18,10 @@ export interface Copy {
   readonly mountPath: string;
 }
 
-/** Where a Compose file is on the old machine. */
-export interface OldPlace {
-  readonly host: string;
-  readonly folder: string;
+/** An entry of a service's `volumes`. */
+export interface ComposeMount extends Copy {
+  /** Its source as the Compose file has it. */
+  readonly written: string | undefined;
 }
 
 export interface MountsArgs {
@@ -54,6 +54,7 @@ const tidy = (path: string) => posix.normalize(path).replace(/(?<=.)\/$/, "");
 export class Mounts {
   /** One for each volume. */
   readonly copies: Copy[] = [];
+  readonly all: ComposeMount[] = [];
   private readonly uses: readonly Use[];
 
   constructor(
@@ -91,6 +92,12 @@ export class Mounts {
   private add(mount: Mount, config: MountConfig, member: Member): void {
     const { site, project } = this.args;
     const [source = "", target] = [this.sourceOf(mount), tidy(mount.target)];
+    this.all.push({
+      source: source || undefined,
+      written: mount.source,
+      program: member.name,
+      mountPath: target,
+    });
     const mode = mount.read_only ? { readOnly: true } : {};
     const without = (why: string, report = member.warn) =>
       report(`without ${mount.source ?? target}: ${why}`);
@@ -155,7 +162,7 @@ export class Mounts {
   /** The absolute path of a folder that has to stay where it is. */
   private pathOf(source: string, { note, warn }: Member): string | undefined {
     const { site, old } = this.args;
-    if (!staysInPlace(source, this.uses, site)) return undefined;
+    if (!staysInPlace(source, this.uses, site, old)) return undefined;
     const path = old && isRelative(source) ? posix.join(old.folder, source) : source;
     if (!path.startsWith("/") || path.includes("${")) {
       warn(
@@ -163,7 +170,8 @@ export class Mounts {
       );
       return undefined;
     }
-    note(`${path} stays a \`path\` and is not copied, so the worker must have this folder`);
+    if (!workerAt(old, site))
+      note(`${path} stays a \`path\` and is not copied, so the worker must have this folder`);
     return path;
   }
 

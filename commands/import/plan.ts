@@ -10,12 +10,12 @@ import { type BuildArgs, buildConfigOf, isBuilt } from "./build";
 import { keepLocal } from "./databases";
 import { aliasesOf, reportDockerNames, textsOf } from "./docker-names";
 import { variablesOf } from "./environment";
-import { userOf } from "./folders";
+import { userOf, workerAt } from "./folders";
 import { planWebPorts, type WebPort } from "./kept-ports";
 import { reportLeftOut } from "./left-out";
 import { reportHeaderLogin } from "./logins";
 import { type Member, membersOf } from "./members";
-import { type Copy, isShared, Mounts, type MountsArgs } from "./mounts";
+import { type ComposeMount, type Copy, isShared, Mounts, type MountsArgs } from "./mounts";
 import { reportShortNames } from "./nginx";
 import { type Note, shortList } from "./notes";
 import { reportOpenServices } from "./open-services";
@@ -45,6 +45,7 @@ export interface ImportPlan {
   /** By name. The value is undefined if the files do not contain it. */
   readonly secrets: ReadonlyMap<string, string | undefined>;
   readonly copies: readonly Copy[];
+  readonly mounts: readonly ComposeMount[];
   readonly notes: readonly Note[];
   /** Fields that are left out, and that applications do without. */
   readonly unneeded: readonly string[];
@@ -127,6 +128,7 @@ export function planImport(args: ImportArgs): ImportPlan {
     programs,
     secrets: secrets.taken,
     copies: mounts.copies,
+    mounts: mounts.all,
     notes: [...notes, ...variables.notes, ...ofNames],
     unneeded,
   };
@@ -175,9 +177,9 @@ function hostOf(
     ...(network === hostNetwork ? ["its network"] : []),
   ]);
   if (need === undefined || workers.length < 2) return undefined;
-  const known = userOf(need, site)?.host ?? old?.host.replace(/^.*@/, "");
+  const known = workerAt(old, site) ?? userOf(need, site)?.host;
   const { name } =
-    workers.find((it) => it.name === known || it.address === known) ??
+    workers.find((it) => it.name === known) ??
     workers.find((it) => it.name === site.volumes?.defaultHost) ??
     workers.find(({ facing, state }) => facing === "home" && state !== "offline") ??
     workers[0]!;

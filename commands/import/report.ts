@@ -2,7 +2,8 @@ import { posix } from "node:path";
 import { fullName } from "../../components/releases/secrets/secrets";
 import { command } from "../../inventory/suggest";
 import { isRelative } from "./compose/service";
-import type { Copy, OldPlace } from "./mounts";
+import type { OldPlace } from "./folders";
+import type { Copy } from "./mounts";
 import { renderNotes, shortList } from "./notes";
 import type { ImportPlan } from "./plan";
 
@@ -13,6 +14,8 @@ export interface ReportArgs {
   /** The domain of the site's web apps. */
   readonly domain: string | undefined;
   readonly old: OldPlace | undefined;
+  /** The table of the mounts. */
+  readonly fates: readonly string[];
   /** What has become of its entry in `backups.releases`. @default absent: it needs none */
   readonly backups?: "added" | "covered" | undefined;
 }
@@ -38,6 +41,7 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
       ...(set.length > 0 ? [`Stored as secrets of the stack: ${shortList(set)}.`] : []),
       ...(unneeded.length > 0 ? [`Not imported: ${shortList(unneeded)}.`] : []),
     ]),
+    ...(args.fates.length > 0 ? ["", "Where the data go:", ...indented(args.fates)] : []),
     ...(differences.length > 0 ? ["", "Different from Docker:", ...indented(differences)] : []),
     "",
     "Next:",
@@ -56,6 +60,8 @@ function addressLines(
   if (pages.length > 0)
     lines.push(
       "Only the home network and the mesh are admitted, until you write `from: internet` in a `page`.",
+      "A new domain can invalidate logins: passkeys, sessions and OAuth redirects are tied to it. To keep the old one, make it " +
+        "the `name` in `page` followed by `web.domain`.",
     );
   for (const port of webPorts)
     lines.push(
@@ -91,9 +97,7 @@ function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
   const hint = (applies: (source: string | undefined) => unknown, line: string) =>
     copies.some(({ source }) => applies(source)) ? [`# ${line}`] : [];
   return [
-    ...missing.map(
-      ([name]) => `pulumi config set --secret croft:${fullName(release, name)} --stack ${stack}`,
-    ),
+    ...missing.map(([name]) => `npx croft secret set ${fullName(release, name)} --stack ${stack}`),
     // A newer version may convert the data, or refuse to open them.
     command("lock") +
       (floating.length > 0
@@ -119,7 +123,7 @@ function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
       ),
     ),
     // Last, since many applications do not start without their settings, or run their initial setup again.
-    `pulumi up --stack ${stack}`,
+    `npx croft up --stack ${stack}`,
   ];
 }
 

@@ -4,6 +4,7 @@ import type { Site } from "../../inventory/site";
 import type { Project } from "./compose/load";
 import type { Port, Service } from "./compose/service";
 import { containerName, imageName, type Member, slug } from "./members";
+import { shortList } from "./notes";
 import { ownUrls, type UrlArgs } from "./own-url";
 import { publishedBy } from "./ports";
 import { type Route, routesOf } from "./routes";
@@ -98,6 +99,21 @@ function guessedPages(args: PagesArgs): Page[] {
       );
     pages.push(page);
   }
+  const others = args.members.flatMap(({ name, service }) =>
+    [
+      ...publishedBy(service),
+      ...candidatesOf(args).flatMap(({ member, port }) => (member.name === name ? port : [])),
+    ]
+      .filter(
+        ({ target, udp }) => !udp && !pages.some((it) => it.service === name && it.port === target),
+      )
+      .map(({ target }) => `${target} of ${name}`),
+  );
+  const backend = args.members.find(({ name }) => name === pages[0]?.service);
+  if (others.length > 0)
+    backend?.note(
+      `port ${pages[0]!.port} is a guess for the web app; if it is another (${shortList(others)}), correct \`port\` and \`service\` in \`page\``,
+    );
   return pages;
 }
 

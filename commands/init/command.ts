@@ -59,7 +59,7 @@ async function init(given: InitArgs | SwitchArgs, context: CommandContext): Prom
     say(
       written.length === 0
         ? "The project is in TypeScript already."
-        : `Written: ${written.join(", ")}\n\nNext:\n  npm install\n  pulumi preview    # shows no change`,
+        : `Written: ${written.join(", ")}\n\nNext:\n  npm install\n  npx croft preview    # shows no change`,
     );
     return true;
   }

@@ -12,10 +12,10 @@ import { type Source, sourcesOf } from "./sources";
 const defaults = { since: "1h", tail: "10000" };
 const POLL_SECONDS = 2;
 
-const usage = `${command("logs", "NAME [--stack STACK] [--since TIME] [--tail LINES] [--follow] [--direct]")}
+const usage = `${command("logs", "RELEASE[/CONTAINER]|HOST [--stack STACK] [--since TIME] [--tail LINES] [--follow] [--direct]")}
 
-Prints the logs of a release's pods, or the journal of a host, with times in UTC. They come from VictoriaLogs on a site with
-\`monitoring.logs\`, and otherwise from what the hosts still have.
+Prints the logs of a release or one of its containers, or the journal of a host, with times in UTC. They come from
+VictoriaLogs on a site with \`monitoring.logs\`, and otherwise from what the hosts still have.
 
   --since TIME   how far back to go, such as 90s, 30m, 12h or 2d; the default is ${defaults.since}
   --tail LINES   print only so many of the last lines; the default is ${defaults.tail}

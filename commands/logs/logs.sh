@@ -25,7 +25,7 @@ pod_logs() {
   period
   cd "$folder" 2>/dev/null || return 0
   first=$(date -d "@$from" +%FT%T) last=$(date -d "@$until" +%FT%T)
-  find . -path "./${namespace}_*" -type f -name '*.log*' ! -name '*.tmp' -newermt "@$((from - 1))" | while read -r file; do
+  find . -path "./${namespace}_*/${container:-*}/*" -type f -name '*.log*' ! -name '*.tmp' -newermt "@$((from - 1))" | while read -r file; do
     zcat -f "$file" | awk -v file="$file" -v first="$first" -v last="$last" \
       '{ time = substr($1, 1, 19) } time >= first && time < last { print file, $0 }' | tail -n "$limit"
   done | factf lines

@@ -19,8 +19,11 @@ export interface Source {
   readonly lagSeconds: number;
 }
 
-/** @param name of a release or a host, or with "release/" or "host/" in front @throws UsageError */
-function subjectOf(site: Site, name: string): { host: Host } | { namespace: string } {
+/** @param name of a host, a release or "RELEASE/CONTAINER", or with "release/" or "host/" in front @throws UsageError */
+function subjectOf(
+  site: Site,
+  name: string,
+): { host: Host } | { namespace: string; container?: string } {
   const host = site.hosts.find((one) => [one.name, `host/${one.name}`].includes(name));
   const release = site.releases.find((one) => [one.name, `release/${one.name}`].includes(name));
   if (host && release)
@@ -29,6 +32,15 @@ function subjectOf(site: Site, name: string): { host: Host } | { namespace: stri
     );
   if (host) return { host };
   if (release) return { namespace: release.namespace };
+  const [, owner, container] = /^(?:release\/)?([^/]+)\/([a-z\d-]+)$/.exec(name) ?? [];
+  const { namespace, programs } = site.releases.find((one) => one.name === owner) ?? {};
+  if (namespace && container) {
+    // The inventory names neither a chart's containers nor Croft's own.
+    const names = programs?.map((one) => `${owner}/${one.name}`);
+    if (!names || names.includes(`${owner}/${container}`) || container.includes("--"))
+      return { namespace, container };
+    throw new UsageError(`${name} is not a container; ${didYouMean(name, names)}`);
+  }
   const known = [...site.releases, ...site.hosts].map((one) => one.name);
   throw new UsageError(`${name} is neither a release nor a host; ${didYouMean(name, known)}`);
 }
@@ -45,7 +57,10 @@ export function sourcesOf(site: Site, name: string, direct: boolean): Source[] {
     const query =
       "host" in subject
         ? `remote_ip:=${JSON.stringify(subject.host.meshAddress)}`
-        : `kubernetes.pod_namespace:=${JSON.stringify(subject.namespace)}`;
+        : `kubernetes.pod_namespace:=${JSON.stringify(subject.namespace)}` +
+          (subject.container
+            ? ` kubernetes.container_name:=${JSON.stringify(subject.container)}`
+            : "");
     const vars = { url: logsUrl, query };
     return [
       {

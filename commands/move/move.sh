@@ -4,7 +4,7 @@
 
 check_host() {
   set -eu
-  command -v rsync >/dev/null || { echo "rsync is missing; run \`pulumi up\` without the edit first" >&2; exit 1; }
+  command -v rsync >/dev/null || { echo "rsync is missing; run \`npx croft up\` without the edit first" >&2; exit 1; }
   [ -z "$mount_point" ] || mountpoint -q "$mount_point/." || { echo "$mount_point is not mounted" >&2; exit 1; }
 }
 

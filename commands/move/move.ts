@@ -103,7 +103,7 @@ export async function move(
     if (problem !== undefined)
       throw new Error(`${one.release.name}: its data have moved, but ${problem}`);
   }
-  say("Done. Run `pulumi up` for whatever else the inventory changes.");
+  say("Done. Run `npx croft up` for whatever else the inventory changes.");
   return true;
 }
 

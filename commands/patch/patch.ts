@@ -71,7 +71,7 @@ function refuseNames(wanted: readonly string[], { hosts }: Site): void {
       throw new UsageError(`there is no host ${name}; ${didYouMean(name, names)}`);
     if (!isPresent(host))
       throw new UsageError(
-        `${name} is declared "state: ${host.state}"; remove that line and run \`pulumi up\` first`,
+        `${name} is declared "state: ${host.state}"; remove that line and run \`npx croft up\` first`,
       );
   }
 }

@@ -111,7 +111,7 @@ async function untilHealthy(
   const problems = await waitOut(counts, context.waitMinutes * 60, context, leaving);
   const left = textsOf(problems.filter(counts));
   if (left.length === 0) return problems;
-  const head = `The site is not healthy after ${context.waitMinutes} min; \`pulumi preview\` may say why:`;
+  const head = `The site is not healthy after ${context.waitMinutes} min; \`npx croft preview\` may say why:`;
   throw new Error([head, ...left].join("\n  "));
 }
 

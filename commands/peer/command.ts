@@ -10,7 +10,7 @@ import { type Outputs, type PeerArgs, planPeer } from "./plan";
 
 const usage = `${command("peer", "NAME [--stack STACK] [--qr] [--no-dns] [--tinc FOLDER] [--ceph FOLDER]")}
 
-Prints the WireGuard configuration of one of the inventory's peers, as the last \`pulumi up\` has made it. It contains the peer's
+Prints the WireGuard configuration of one of the inventory's peers, as the last \`npx croft up\` has made it. It contains the peer's
 private key. With --tinc or --ceph, it writes files instead.
 
   --qr            print it as a QR code, for the WireGuard app of a phone; needs qrencode

@@ -33,7 +33,7 @@ export interface PeerPlan {
 /** @throws UsageError if the stack lacks any of what is asked for, so that nothing is written */
 export function planPeer(args: PeerArgs, outputs: Outputs): PeerPlan {
   const { stack, name, tinc, ceph } = args;
-  const up = `run \`pulumi up --stack ${stack}\``;
+  const up = `run \`npx croft up --stack ${stack}\``;
   const known = Object.keys({ ...outputs.roaming, ...outputs.roamingTinc });
   if (!known.includes(name))
     throw new UsageError(

@@ -1,7 +1,6 @@
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { parseLine, UsageError, yesOption } from "../command-line";
-import { attachedPulumi } from "../pulumi";
 import type { Command, CommandContext } from "../run";
 import { lockedSite } from "../up/lock";
 import { logIn, offerToRemoveKeys } from "./logins";
@@ -15,6 +14,7 @@ import {
 } from "./project";
 import { parseSource, sourceForms } from "./source";
 import { fetchState, type RecoverArgs } from "./states";
+import { printSummary } from "../up/preview";
 
 const usage = `${command("recover", "BACKUPS [--at TIME] [--region REGION] [--yes]")}
 
@@ -82,7 +82,5 @@ async function recover(args: RecoverArgs, context: CommandContext): Promise<bool
     say(
       "If a host comes back, or has a new address, correct the inventory and run this command again.",
     );
-  return (
-    lost.size > 0 || attachedPulumi(stack, ["preview", "--diff", "--suppress-outputs"], context)
-  );
+  return lost.size > 0 || printSummary(stack, [], context);
 }

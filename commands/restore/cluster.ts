@@ -55,7 +55,7 @@ export async function restoreCluster(
   await Promise.all(members.map((member) => session.run(accessOf(member), { text: STOP })));
   await session.run(accessOf(host), { text: START, vars }, options);
   const restarted = await restartWatchers(context);
-  say(`The cluster is back on ${host.name}. Run \`pulumi up\` now: the others join it again.`);
+  say(`The cluster is back on ${host.name}. Run \`npx croft up\` now: the others join it again.`);
   return restarted;
 }
 

@@ -56,7 +56,7 @@ export async function fetchCopy(
   const { plan, restored, run, fetched, isSetUp } = await openCopy(stack, context);
   if (!isSetUp)
     throw new UsageError(
-      `${plan.host.name} has no keys for the bucket yet; run \`pulumi up\` first`,
+      `${plan.host.name} has no keys for the bucket yet; run \`npx croft up\` first`,
     );
   const wanted = chooseCopies(plan, parseCopies((await run("list_bucket")).stdout), at, say);
   say(`They are downloaded to ${plan.host.name}:${restored}, and replace earlier downloads there.`);

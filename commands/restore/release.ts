@@ -185,7 +185,7 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
       if (all.some(({ isNew }) => isNew)) {
         const but = gaps === undefined ? "" : `, but ${gaps}`;
         say(
-          `${name}: its data are restored${but}. Run \`pulumi up\` now, which starts it on them.`,
+          `${name}: its data are restored${but}. Run \`npx croft up\` now, which starts it on them.`,
         );
         return gaps === undefined;
       }
@@ -215,7 +215,7 @@ async function announce(
   const claims = kept.filter((claim) => present.includes(claim));
   if (claims.length === 0 && kept.length > 0)
     throw new UsageError(
-      `${name} has none of the volumes that it had on ${time} (${kept.join(", ")}); declare them, and run \`pulumi up\` first`,
+      `${name} has none of the volumes that it had on ${time} (${kept.join(", ")}); declare them, and run \`npx croft up\` first`,
     );
   const paths = (release.programs ?? []).flatMap(({ volumes }) =>
     volumes.flatMap((one) => ("path" in one ? one.path : [])),

@@ -43,7 +43,7 @@ export async function restoreState(
     say(`  cp ${folder}/${settings} .   # yours differs: compare them first`);
   say(`  pulumi stack select --create ${stack}`);
   say(`  pulumi stack import --file ${folder}/state.json`);
-  say("  pulumi preview");
+  say("  npx croft preview");
   return true;
 }
 

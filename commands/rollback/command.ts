@@ -15,7 +15,7 @@ import { rollback, type RollbackArgs } from "./rollback";
 
 const usage = `${command("rollback", "RELEASE [--stack STACK] [--at TIME] [--with-paths | --without-paths] [--yes]")}
 
-Brings back the versions and the data that a release had before its last upgrade. It restores the backup that \`pulumi up\` made
+Brings back the versions and the data that a release had before its last upgrade. It restores the backup that \`npx croft up\` made
 then, writes its versions into the inventory and the lock file, and runs \`pulumi up\` for that release alone. The newer data are
 kept beside the restored ones. If it is interrupted, run it again.
 

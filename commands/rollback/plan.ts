@@ -36,7 +36,7 @@ export function planVersions(
   if (edits.length === 0) return versions;
   throw new UsageError(
     [
-      `Nothing was changed. Do this first, without a \`pulumi up\`, and run this again:`,
+      `Nothing was changed. Do this first, without an \`npx croft up\`, and run this again:`,
       ...edits,
     ].join("\n  "),
   );

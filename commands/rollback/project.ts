@@ -174,10 +174,10 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
       const { succeeded, output } = await pulumi(up, [...routeTargets(release), ...sharedTargets]);
       if (!succeeded)
         throw new Error(
-          `${output}\n${release.name} runs its old versions again, but its routes are not updated. Run \`pulumi up --stack ${stack}\` for them.`,
+          `${output}\n${release.name} runs its old versions again, but its routes are not updated. Run \`npx croft up --stack ${stack}\` for them.`,
         );
       if (site.dns || site.monitoring)
-        say("  DNS records and monitoring follow with the next `pulumi up`.");
+        say("  DNS records and monitoring follow with the next `npx croft up`.");
     },
   };
 }

@@ -96,7 +96,7 @@ async function rollBack(
   const cluster = await Cluster.through(session, withRole(site, "control-plane").map(accessOf));
   const newest = await newestRevision(cluster, named);
   if (newest === undefined)
-    throw new UsageError(`${name} is not installed; run \`pulumi up\` first`);
+    throw new UsageError(`${name} is not installed; run \`npx croft up\` first`);
   const running = versionsIn(newest);
   const { record, images, isHeld, hasStarted } = await progressOf(cluster.get, named);
   // Run twice, it must not set aside what was written after the first time.
@@ -170,7 +170,7 @@ function chooseBackup({ release, stack, at }: RollbackArgs, archives: readonly K
   const times = archives.map(({ time }) => time).join(", ");
   throw new UsageError(
     archives.length === 0
-      ? `${release} has no backup yet, so there is nothing to go back to; \`pulumi up --stack ${stack}\` makes one before each upgrade`
+      ? `${release} has no backup yet, so there is nothing to go back to; \`npx croft up --stack ${stack}\` makes one before each upgrade`
       : `${release} has no backup from before an upgrade; choose one of its others with --at: ${times}`,
   );
 }
@@ -188,7 +188,7 @@ function refuseOlderBackup(
   if (Object.keys(worked).every((key) => worked[key] === recorded[key])) return;
   throw new UsageError(
     `the last upgrade of ${name} has made no backup, and that of ${time} is from before an earlier one. To cancel the last upgrade, ` +
-      `undo its edit of the inventory, and run \`pulumi up\`. To go back further, add --at "${time}"`,
+      `undo its edit of the inventory, and run \`npx croft up\`. To go back further, add --at "${time}"`,
   );
 }
 
@@ -218,7 +218,7 @@ async function reportWebApps(release: Release, cluster: Cluster, { site, say }: 
     failing.length === 0
       ? `${release.name}: rolled back`
       : `${release.name}: its versions and data are back, but ${failing.join(", and ")}. If other settings were changed with ` +
-          "the upgrade, undo them too, run `pulumi up`, and restore the backup again.",
+          "the upgrade, undo them too, run `npx croft up`, and restore the backup again.",
   );
   return failing.length === 0;
 }

@@ -2,25 +2,33 @@ import { command } from "../../inventory/suggest";
 import { testNewReceivers } from "../alert/command";
 import { readStack } from "../backup/stack";
 import { backUpState } from "../backup/state";
-import { attachedPulumi } from "../pulumi";
-import type { CommandContext } from "../run";
+import { attachedPulumi, upInParallel } from "../pulumi";
+import { agreed, type CommandContext } from "../run";
 import { onSite } from "../site";
 import { exportState, lastUpOf } from "../stack-state";
 import { apiOutage } from "./api";
 import { lastMile } from "./last-mile";
+import { printSummary } from "./preview";
 
 export interface UpArgs {
   readonly stack: string;
   /** For Pulumi. */
   readonly options: readonly string[];
+  /** Whether Croft's summary replaces Pulumi's preview. @default false */
+  readonly summary?: boolean;
 }
 
 /** Runs `pulumi up`, and once more if that has brought back the Kubernetes API. @returns whether everything is applied */
 export async function applyAll(
-  { stack, options }: UpArgs,
+  { stack, options, summary }: UpArgs,
   context: CommandContext,
 ): Promise<boolean> {
-  const run = () => attachedPulumi(stack, ["up", "--suppress-outputs", ...options], context);
+  const run = async () =>
+    summary
+      ? (await printSummary(stack, options, context)) &&
+        (options.includes("--yes") || (await agreed(context, "perform this update"))) &&
+        attachedPulumi(stack, [...upInParallel, ...options], context)
+      : attachedPulumi(stack, ["up", "--suppress-outputs", ...options], context);
   if ((await apiOutage(stack, context)) === undefined) return run();
   let isCancelled = false;
   const cancel = () => (isCancelled = true);

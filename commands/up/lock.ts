@@ -2,25 +2,21 @@ import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { loadArtifacts } from "../../artifacts/load";
 import { lockProject } from "../../artifacts/lock-project";
-import { layers } from "../../components/layers";
 import { missingHelm } from "../../components/releases/charts/helm";
 import { unlockedImages } from "../../components/releases/charts/images";
 import { chartImagesOfStacks } from "../../components/releases/charts/lock";
 import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { lockFaults } from "../../components/validate-lock";
 import { defaults } from "../../inventory/defaults";
-import { textsOf } from "../../inventory/load";
-import { readSite } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
-import { filesOf } from "../site";
+import { siteBeforeLock } from "../site";
 
 /** The stack's site, after locking what it needs. No registry is asked if nothing is missing. @throws InventoryError, UsageError */
 export async function lockedSite(stack: string, context: CommandContext): Promise<Site> {
   const { project, say } = context;
-  // A published chart may not be in the project yet.
-  const site = readSite(layers, { ...textsOf(filesOf(stack, context)), chartAt: () => "chart" });
+  const site = siteBeforeLock(stack, context);
   const file = relative(project, resolve(project, site.artifacts.lock));
   // A mirror with a lock file of its own, such as the lab's, serves other bytes than upstream.
   if (

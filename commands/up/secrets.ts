@@ -3,12 +3,11 @@ import { receiverSettings } from "../../components/monitoring/alerts-schema";
 import { secretKindOf, secretReceivers } from "../../components/monitoring/receivers";
 import { secretSettings, seedSetting } from "../../components/releases/secrets/secrets";
 import { upsPasswordSetting } from "../../components/ups/schema";
-import { pulumiOutput } from "../../inventory/pulumi-cli";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import { exportState } from "../stack-state";
-import { storeSecrets } from "../store-secrets";
+import { readConfig, storeSecrets } from "../store-secrets";
 import { renderRecoveryNote } from "./render";
 
 const backupSetting = "backupPassphrase";
@@ -35,14 +34,16 @@ export async function ensureSecrets(
   isWatched: boolean,
   context: CommandContext,
 ): Promise<string[]> {
-  const config = JSON.parse(await pulumiOutput(stack, ["config", "--json"], context)) as object;
+  const [config, state] = await Promise.all([
+    readConfig(stack, context),
+    exportState(stack, context),
+  ]);
   const missing = generableSecrets(site).filter((name) => !(`croft:${name}` in config));
-  const isFirst =
-    site.backups !== undefined && !(await exportState(stack, context)).includes(':HostBackup"');
+  const isFirst = site.backups !== undefined && !state.includes(':HostBackup"');
   if (missing.includes(backupSetting) && !isFirst)
     throw new UsageError(
       `the site has backups, but Pulumi.${stack}.yaml has lost their passphrase; bring back that file, or run ` +
-        `\`pulumi config set --secret ${backupSetting}\` with the one that you wrote down`,
+        `\`npx croft secret set ${backupSetting}\` with the one that you wrote down`,
     );
   const secrets = new Map(missing.map((name) => [name, randomBytes(16).toString("hex")]));
   for (const receiver of isWatched ? secretReceivers(site.monitoring ?? {}) : []) {
@@ -55,7 +56,8 @@ export async function ensureSecrets(
   }
   await storeSecrets(stack, [...secrets], context);
   const valueOf = (name: string) =>
-    (isWatched && secrets.get(name)) || `\`pulumi config get ${name} --stack ${stack}\` prints it`;
+    (isWatched && secrets.get(name)) ||
+    `\`npx croft secret show ${name} --stack ${stack}\` prints it`;
   const notes = [
     ...(missing.length > 0
       ? [

@@ -93,7 +93,7 @@ export async function choose(
 function warningsFor(part: ReleasePart, version: string): string[] {
   if (needsDump(part, version))
     return [
-      `warning: another major version of PostgreSQL cannot open the present data; before \`pulumi up\`, see ${dumpGuide}`,
+      `warning: another major version of PostgreSQL cannot open the present data; before \`npx croft up\`, see ${dumpGuide}`,
     ];
   if (isOlder(version, part.current))
     return [

@@ -28,7 +28,7 @@ import { writeVersions } from "./write-versions";
 const usage = `${command("update", "RELEASE[/CONTAINER]... [--stack STACK] [--major | --to VERSION]")}
 
 Writes the newest versions of the releases' images or published charts into the inventory, and locks them. It stays within the
-major version, and keeps the inventory's comments. It contacts no host of the site: \`pulumi up\` applies the change.
+major version, and keeps the inventory's comments. It contacts no host of the site: \`npx croft up\` applies the change.
 
   --major       go on to the next major version, or to the new image of a tag like \`latest\`; never for PostgreSQL
   --to VERSION  take exactly this tag or chart version
@@ -143,7 +143,7 @@ async function update(args: UpdateArgs, context: CommandContext): Promise<boolea
   for (const warning of warnings) say(`warning: ${warning}`);
   if (site.artifacts.mirror !== undefined && changes.some(({ version }) => "image" in version))
     say(`Hosts pull from ${site.artifacts.mirror.registry}, so it must serve the new images.`);
-  say(`Wrote ${written.join(" and ")}. \`pulumi up --stack ${args.stack}\` applies the change.`);
+  say(`Wrote ${written.join(" and ")}. \`npx croft up --stack ${args.stack}\` applies the change.`);
   return true;
 }
 

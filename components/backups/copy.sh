@@ -47,7 +47,7 @@ copy_repository() {
   repository=$folder/$host
   if [ ! -f "$repository/config" ]; then
     case " $offline " in *" $host "*) return 0 ;; esac
-    refuse_copy "it is missing, so its copy stays as it is; \`pulumi up\` creates a new one"
+    refuse_copy "it is missing, so its copy stays as it is; \`npx croft up\` creates a new one"
   fi
   stage_repository
   borg list --short "$stage" >"$scratch/archives" || refuse_damaged

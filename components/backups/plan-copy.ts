@@ -35,6 +35,6 @@ export function bucketKeyFaults({ backups }: Site, secret?: StackSecret): Compon
     .filter((setting) => secret?.(setting) === undefined)
     .map((setting) => ({
       path: "backups.copyTo",
-      reason: `needs the bucket's keys; run \`pulumi config set --secret ${setting}\`, and keep a copy of it outside this site`,
+      reason: `needs the bucket's keys; run \`npx croft secret set ${setting}\`, and keep a copy of it outside this site`,
     }));
 }

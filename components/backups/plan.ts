@@ -154,6 +154,6 @@ function firstPresent(hosts: readonly Host[]): Host | undefined {
 export function passphraseFaults({ backups }: Site, known: boolean): ComponentFault[] {
   if (backups === undefined || known) return [];
   const reason =
-    "there is no passphrase to encrypt them with; run `pulumi config set --secret backupPassphrase`, and keep a copy of it outside this site";
+    "there is no passphrase to encrypt them with; run `npx croft secret set backupPassphrase`, and keep a copy of it outside this site";
   return [{ path: "backups", reason }];
 }

@@ -25,7 +25,7 @@ export function chartVolumeFindings(draft: Draft, release: string): Finding[] {
     found(
       ["backups", "releases", release, "volumes", key],
       key.includes("/") &&
-        "is a path, but the volumes of a chart go by the names of their claims; rename it to a name from `kubectl get pvc -A`, like data",
+        "is a path, but the volumes of a chart go by the names of their claims; rename it to a name from `npx croft kubectl -- get pvc -A`, like data",
     ),
   );
 }

@@ -127,7 +127,7 @@ export const hasTimedOut = ({ answer }: { readonly answer: Answer | undefined })
 export function repairAdvice({ stack, unreachable }: Survey): string {
   return unreachable.length > 0
     ? `Bring back ${namesOf(unreachable)} first.`
-    : `\`pulumi preview --stack ${stack}\` says more, and what \`pulumi up\` would repair.`;
+    : `\`npx croft preview --stack ${stack}\` says more, and what \`npx croft up\` would repair.`;
 }
 
 export const namesOf = (some: readonly { readonly host: Host }[]): string =>

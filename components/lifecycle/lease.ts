@@ -74,6 +74,6 @@ export const inheritedHolder = (release: string): string | undefined =>
 export function refuseIfRunsPulumi(release: string, lease: Lease): void {
   if (["move", "rollback"].includes(operationOf(lease)))
     throw new Error(
-      `${describeOperation(lease)} of ${release} is running${describeOrigin(lease)}; run \`pulumi up\` again when it has ended`,
+      `${describeOperation(lease)} of ${release} is running${describeOrigin(lease)}; run \`npx croft up\` again when it has ended`,
     );
 }

@@ -26,7 +26,7 @@ export interface DynamicDnsArgs {
 /** @param known whether the stack's configuration has the password */
 export function dynamicDnsFaults({ mesh }: Site, known: boolean): ComponentFault[] {
   if (mesh.endpoint?.dynamicDns === undefined || known) return [];
-  const reason = `has no password or token in the stack's configuration; run "pulumi config set --secret ${dynamicDnsSetting}"`;
+  const reason = `has no password or token in the stack's configuration; run "npx croft secret set ${dynamicDnsSetting}"`;
   return [{ path: "mesh.dynamicDns", reason }];
 }
 

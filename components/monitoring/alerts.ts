@@ -39,7 +39,7 @@ const alerts: Readonly<Record<string, Alert>> = {
     for: "5m",
     summary: "The page {{ $labels.instance }} does not answer",
     description:
-      "`pulumi preview` says what is down. If the page's program is outside the cluster, look at its machine.",
+      "`npx croft preview` says what is down. If the page's program is outside the cluster, look at its machine.",
   },
   PodFailing: {
     // A pod that crashes may be ready for a moment after each start. One that is gone no longer counts.
@@ -47,7 +47,7 @@ const alerts: Readonly<Record<string, Alert>> = {
     for: "10m",
     summary: "The pod {{ $labels.namespace }}/{{ $labels.pod }} keeps failing",
     description:
-      "`kubectl -n {{ $labels.namespace }} describe pod {{ $labels.pod }}` says why, and `kubectl logs --previous` has its last words.",
+      "`npx croft kubectl -- -n {{ $labels.namespace }} describe pod {{ $labels.pod }}` says why, and `npx croft kubectl -- logs --previous` has its last words.",
   },
   DiskFull: {
     expr: `${free} < 0.03 or ${free} < 0.25 and predict_linear(node_filesystem_avail_bytes[6h], 86400) < 0 and ${hasHistory}`,
@@ -62,7 +62,7 @@ const alerts: Readonly<Record<string, Alert>> = {
     for: "20m",
     summary: "{{ $labels.disk }} of {{ $labels.instance }} says that it fails",
     description:
-      "Save what is on this disk only, and replace it. If it is Ceph's, remove it from the inventory first: `pulumi up` then moves its data to the others.",
+      "Save what is on this disk only, and replace it. If it is Ceph's, remove it from the inventory first: `npx croft up` then moves its data to the others.",
   },
   CephUnhealthy: {
     // Keys of an old type are no fault: the hosts' own clients support no other. Without a manager, there are no health
@@ -71,7 +71,7 @@ const alerts: Readonly<Record<string, Alert>> = {
     for: "1h",
     summary: "Ceph has not been healthy for an hour",
     description:
-      "`pulumi preview` says why, as does `cephadm shell ceph health detail` on a storage host.",
+      "`npx croft preview` says why, as does `cephadm shell ceph health detail` on a storage host.",
   },
   EtcdWithoutSpare: {
     // The quorum of three members is two, and so is that of two. A single one never had a spare.
@@ -85,13 +85,14 @@ const alerts: Readonly<Record<string, Alert>> = {
     expr: "min without (through) (probe_ssl_earliest_cert_expiry) - time() < 14 * 86400",
     for: "1h",
     summary: "The certificate of {{ $labels.instance }} ends in {{ humanizeDuration $value }}",
-    description: "`pulumi up` renews it.",
+    description: "`npx croft up` renews it.",
   },
   BackupOld: {
     expr: "time() - croft_backup_seconds > 2 * 86400",
     for: "5m",
     summary: "The last backup of {{ $labels.instance }} is {{ humanizeDuration $value }} old",
-    description: "`pulumi preview` says why. `systemctl start croft-backup` there makes one now.",
+    description:
+      "`npx croft preview` says why. `systemctl start croft-backup` there makes one now.",
   },
   TooHot: {
     // A Raspberry Pi throttles at 80 degrees.
@@ -136,7 +137,7 @@ const copyAlerts: Readonly<Record<string, Alert>> = {
     for: "5m",
     summary: "The backups have not been copied to the bucket for {{ humanizeDuration $value }}",
     description:
-      "`pulumi preview` says why. `systemctl start croft-backup-copy` on {{ $labels.instance }} copies them now.",
+      "`npx croft preview` says why. `systemctl start croft-backup-copy` on {{ $labels.instance }} copies them now.",
   },
 };
 
@@ -172,7 +173,7 @@ const jobAlerts: Readonly<Record<string, Alert>> = {
     for: "1m",
     summary: "The last run of the job {{ $labels.namespace }}/{{ $labels.cronjob }} has failed",
     description:
-      "`kubectl -n {{ $labels.namespace }} logs -l app.kubernetes.io/name={{ $labels.cronjob }}` shows its last log lines.",
+      "`npx croft kubectl -- -n {{ $labels.namespace }} logs -l app.kubernetes.io/name={{ $labels.cronjob }}` shows its last log lines.",
   },
   JobMissed: {
     expr: `time() - max by (namespace, cronjob) (croft_job_due_seconds) > ${graceSeconds}`,

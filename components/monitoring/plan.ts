@@ -126,7 +126,7 @@ function httpProbes(
 export function grafanaFaults({ monitoring }: Site, known: boolean): ComponentFault[] {
   if (!monitoring?.grafana || known) return [];
   const reason =
-    'there is no password for its user "admin"; run `pulumi config set --secret grafanaPassword`';
+    'there is no password for its user "admin"; run `npx croft secret set grafanaPassword`';
   return [{ path: "monitoring.grafana", reason }];
 }
 
@@ -139,6 +139,6 @@ export function receiverFaults(
     .filter((name) => !isSet(receiverSettings[name]))
     .map((name) => ({
       path: `monitoring.alerts.${name}`,
-      reason: `has no ${secretKindOf(name)} in the stack's configuration; run "pulumi config set --secret ${receiverSettings[name]}"`,
+      reason: `has no ${secretKindOf(name)} in the stack's configuration; run "npx croft secret set ${receiverSettings[name]}"`,
     }));
 }

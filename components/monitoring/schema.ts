@@ -75,7 +75,7 @@ const schema = z
       .optional()
       .describe(
         "Whether to install Grafana, from Grafana's package repository on the internet. It requires a password: " +
-          "`pulumi config set --secret grafanaPassword`.",
+          "`npx croft secret set grafanaPassword`.",
       )
       .meta({ default: defaults.grafana }),
   })

@@ -35,7 +35,7 @@ export interface UpsShutdownArgs {
 
 export function upsPasswordFaults({ ups }: Site, secret?: StackSecret): ComponentFault[] {
   if (ups === undefined || secret?.(upsPasswordSetting) !== undefined) return [];
-  const set = `pulumi config set --secret ${upsPasswordSetting}`;
+  const set = `npx croft secret set ${upsPasswordSetting}`;
   const reason =
     "server" in ups
       ? `has no password for the user ${ups.user} in the stack's configuration; run "${set}"`

@@ -71,7 +71,7 @@ const schema = z
       .array(claim)
       .optional()
       .describe(
-        "PersistentVolumeClaims whose data may be erased, as `NAMESPACE/NAME`. If the claim no longer exists, `pulumi " +
+        "PersistentVolumeClaims whose data may be erased, as `NAMESPACE/NAME`. If the claim no longer exists, `npx croft " +
           "up` erases its data. Otherwise, the data is erased when the claim is deleted.",
       )
       .meta({ examples: [["wiki/pages"]] }),

@@ -12,7 +12,7 @@ function usersOf({ web }: Site): readonly string[] {
 
 const lacksPassword = (user: string): ComponentFault => ({
   path: "web.users",
-  reason: `${user} has no password in the stack's configuration; run "pulumi config set --secret croft:${userPasswordSetting(user)}"`,
+  reason: `${user} has no password in the stack's configuration; run "npx croft secret set ${userPasswordSetting(user)}"`,
 });
 
 /** One for each user whose password the stack lacks. */

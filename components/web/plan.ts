@@ -225,7 +225,7 @@ export function dnsVariableFaults({ web }: Site, known: readonly string[]): Comp
       (name) =>
         `lego's variables have only A-Z, digits and _ in their names; run \`pulumi config rm lego:${name}\``,
     );
-  const set = (name: string) => `\`pulumi config set --secret lego:${name}\``;
+  const set = (name: string) => `\`npx croft secret set lego:${name}\``;
   const missing = logins[provider]?.map((login) => login.filter((name) => !known.includes(name)));
   if (missing?.every(({ length }) => length > 0))
     reasons.push(

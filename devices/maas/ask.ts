@@ -10,7 +10,7 @@ export async function askMaas(site: Site, stack: string, key?: string): Promise<
   const { maas } = site;
   if (maas === undefined) return [];
   try {
-    if (!key) throw new Error("set CROFT_MAAS_KEY, or run `pulumi config set --secret maasKey`");
+    if (!key) throw new Error("set CROFT_MAAS_KEY, or run `npx croft secret set maasKey`");
     const machines = await new MaasClient(maas.url, key).machines();
     return remarks({ ...site, maas }, machines, stack);
   } catch (error) {

@@ -156,7 +156,7 @@ export const host = z
       .describe(
         "`offline`: Croft skips the host for now. It keeps all its memberships, but nothing new can be created on it, " +
           "and on a site with `volumes` or `storage` its pods are rescheduled. Before you remove a dead machine, declare it offline " +
-          "and run `pulumi up`. `stopped`: `pulumi up` drains the host, shuts it down and cuts its " +
+          "and run `npx croft up`. `stopped`: `npx croft up` drains the host, shuts it down and cuts its " +
           "[power](power.md#one-host). Remove the field to have it powered on again.",
       )
       .meta({ default: defaults.state }),

@@ -90,11 +90,12 @@ function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** The top-level property of a path: `a` of `a.b[0]`, `a.b` of `["a.b"].c`. */
-export function topLevel(path: string): string {
-  const quoted = /^\["((?:[^"\\]|\\.)*)"\]/.exec(path);
-  if (quoted !== null) {
-    return JSON.parse(`"${quoted[1] ?? ""}"`) as string;
-  }
-  return /^[^.[]*/.exec(path)?.[0] ?? path;
+/** The keys of a path: `a`, `b.c` and `0` of `a["b.c"][0]`. */
+export function keysOfPath(path: string): string[] {
+  return [...path.matchAll(/\[("(?:[^"\\]|\\.)*")\]|[^.[\]]+/g)].map(([plain, quoted]) =>
+    quoted === undefined ? plain : (JSON.parse(quoted) as string),
+  );
 }
+
+/** The top-level property of a path: `a` of `a.b[0]`, `a.b` of `["a.b"].c`. */
+export const topLevel = (path: string): string => keysOfPath(path)[0] ?? path;

@@ -80,6 +80,22 @@ export function changeCommand(work: Work, turn: "new" | "again"): RemoteCommand 
   };
 }
 
+/** What a `streamCommand` prints before it reads its script. Earlier output is from the login shell's start-up files. */
+export const STREAM_BEGINS = "@croft-stream@";
+
+/** A script that has the channel's streams to itself. A terminal must neither echo nor edit the script's text. */
+export function streamCommand(script: string): RemoteCommand {
+  const input = Buffer.from(script);
+  const steps = [
+    "mode=$(stty -g 2>/dev/null) && stty raw -echo",
+    `printf ${STREAM_BEGINS}`,
+    `script=$(head -c ${input.length})`,
+    '[ -z "$mode" ] || stty "$mode"',
+    'eval "$script"',
+  ];
+  return { command: (user) => `${elevate(user)}sh -c '${steps.join("; ")}'`, input };
+}
+
 function elevate(user: string): string {
   return user === "root" ? "" : "sudo -n ";
 }

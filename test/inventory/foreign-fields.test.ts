@@ -56,3 +56,23 @@ test.each([
   "readOnlyRoot: True",
   "page: { name: app, port: 80 }, healthcheck: { path: /health }",
 ])("%s is meant", (fields) => expect(of(fields)).toEqual([]));
+
+test.each([
+  ["host: wiki.example.org", "port: 80", "name: wiki"],
+  ["targetPort: 80", "name: a", "port: 8080"],
+  ["basicAuth: true", "name: a, port: 80", "login: {}"],
+  ["pathPrefix: /a", "name: a, port: 80", "path: /api"],
+])("%s in a `page` gets its equivalent, which is known", (guess, rest, equivalent) => {
+  expect(of(`page: { ${rest}, ${guess} }`)).toEqual([expect.stringContaining(`\`${equivalent}\``)]);
+  expect(of(`page: { ${rest}, ${equivalent} }`).join()).not.toMatch(/unknown|missing/);
+});
+
+test("Compose's `services` lead to `releases`", () => {
+  const entries = '{ a: { image: "a:1", restart: always } }';
+  expect(remarksOn(`services: ${entries}`)).toEqual([
+    expect.stringMatching(/is `releases`; move its entries there.*croft import/),
+  ]);
+  expect(remarksOn(`releases: ${entries}`)).toEqual([
+    expect.stringContaining("always restarted; remove it"),
+  ]);
+});

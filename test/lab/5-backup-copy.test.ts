@@ -62,7 +62,7 @@ const idOf = () => site.on("one", "grep '^id' /srv/backups/one/config");
 const seriesInBucket = () => readdirSync(join(server!.folder, stack, "one"));
 
 test("a site copies its backups and its state to the bucket", long, async () => {
-  expect(await refusal()).toContain("run `pulumi config set --secret bucketKeyId`");
+  expect(await refusal()).toContain("run `npx croft secret set bucketKeyId`");
   await set("backupPassphrase", passphrase);
   await set("secretSeed", "a seed that only the backup of the state has");
   await set("bucketKeyId", keyId);

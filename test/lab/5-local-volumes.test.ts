@@ -126,7 +126,7 @@ test("after the loss of its host, the last backup restores to another", long, as
   );
   declare("one", withoutTwo);
   expect(await refusal()).toContain("run `npx croft restore --release book --stack pair` first");
-  expect(await must("restore", "--release", "book", "--yes")).toContain("Run `pulumi up` now");
+  expect(await must("restore", "--release", "book", "--yes")).toContain("Run `npx croft up` now");
   await site.up();
   expect([await rows(), await nodeOfDatabase()]).toEqual([expected, "one"]);
   expect(await site.on("one", `ls ${folder} | grep -v ^before-`)).toBe("data\n");

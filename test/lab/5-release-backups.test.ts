@@ -58,7 +58,7 @@ test("`pulumi up` waits for a backup, in which a container has time to save", as
   const backup = data.must("backup", "--release", "slow");
   await scaledTo("slow", "0");
   const { stdout } = await data.site.run("pulumi", ["preview", "--diff", "--non-interactive"]);
-  expect(stdout).toContain("a backup is running, and `pulumi up` waits for it");
+  expect(stdout).toContain("a backup is running, and `npx croft up` waits for it");
   expect(stdout).not.toContain("spec.replicas");
   await data.site.up();
   expect(await backup).toMatch(/slow is backed up; it was stopped for \d+ s/);
@@ -126,7 +126,7 @@ test("a release comes back as it was when it had ended, and the others go on", a
 });
 
 test.each(["is being deleted", "is missing"])(
-  "a claim that %s is not called unused, and one `pulumi up` repairs it",
+  "a claim that %s is not called unused, and one `npx croft up` repairs it",
   async (state) => {
     await data.kubectl("-n ledger delete pvc ledger-data --wait=false");
     if (state === "is missing") {
@@ -142,7 +142,7 @@ test.each(["is being deleted", "is missing"])(
     const { code, said } = await data.croft("backup", "--release", "ledger");
     expect([code, said, await pods()]).toEqual([
       1,
-      expect.stringMatching(/ledger-data was deleted.*Run `pulumi up`/),
+      expect.stringMatching(/ledger-data was deleted.*Run `npx croft up`/),
       before,
     ]);
     const status = (await data.croft("status")).said;

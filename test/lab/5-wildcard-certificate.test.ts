@@ -101,7 +101,7 @@ test("a provider without its login is refused", async () => {
   const { code, stdout, stderr } = await site.run("pulumi", ["preview", "--non-interactive"]);
   expect(code).not.toBe(0);
   expect(stdout + stderr).toContain(
-    "web.dnsProvider: there are no credentials for exec; run `pulumi config set --secret lego:EXEC_PATH`",
+    "web.dnsProvider: there are no credentials for exec; run `npx croft secret set lego:EXEC_PATH`",
   );
 });
 

@@ -4,7 +4,7 @@
  * registries and plugins, which the lab's mirror replaces, and a router's DHCP, for which the user's resolv.conf is edited.
  */
 import { X509Certificate } from "node:crypto";
-import { appendFileSync, readFileSync } from "node:fs";
+import { appendFileSync, readFileSync, statSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { machine, reportFigures } from "../../bench/figures";
@@ -34,7 +34,7 @@ function blocksOf(heading: string, language = "sh"): string[] {
 
 const passphrase = "a passphrase of the test";
 const unlock: Answer = ["Passphrase of the stack home:", passphrase];
-const confirmUpdate: Answer = ["Do you want to perform this update?", "y"];
+const confirmUpdate: Answer = ["Perform this update?", "y"];
 const yes: Answer = ["[yes, no]", "y"];
 
 let user: NewUser;
@@ -42,8 +42,6 @@ let machines: LabSite;
 const authority = () => user.read("datacentre/home-ca.crt");
 const browse = (use: (page: Page) => Promise<void>) =>
   withBrowser({ launcher: user.launcher, authority: authority() }, use);
-const kubectl = (args: string) =>
-  machines.on("nuc", `kubectl --kubeconfig /etc/kubernetes/admin.conf ${args}`);
 const api = (method: string, path: string, more = "") =>
   user.type(
     `curl -fsS --retry 10 -u 'me:${password}' -X ${method} ${gitea}/api/v1/${path} ${more}`,
@@ -106,6 +104,7 @@ test("up brings up the site, and its advice makes the start page open", long, as
     confirmUpdate,
   );
   expect(shown).toContain("Downloading Pulumi");
+  expect(shown).not.toContain("adopted");
   expect(shown).toContain("The state of home is in the backups of nas.");
   expect(shown).toContain("https://home.internal is ready. Two things are left on your side:");
   expect(shown).not.toContain(passphrase);
@@ -126,9 +125,12 @@ test("up brings up the site, and its advice makes the start page open", long, as
 });
 
 test("an application is added, and nothing is left to do", async () => {
-  const client = `  client: { image: "${applicationRecipes.python.image}", command: [sleep, infinity], trustSiteCa: true }\n`;
+  const client = `  client: { image: "${applicationRecipes.python.image}", command: [sleep, infinity], trustSiteCa: true, memory: 1Gi }\n`;
   appendFileSync(user.path("datacentre/stacks/home.yaml"), blocksOf("4.", "yaml")[0] + client);
   const shown = await user.type(blocksOf("4.")[0]!, unlock, confirmUpdate);
+  const [summary = ""] = /\+ release client[^]*?\nResources.*/.exec(shown) ?? [];
+  expect(summary).toContain("+ release git: install git (gitea:1.25.4-rootless)");
+  expect(summary.split("\n").length, summary).toBeLessThanOrEqual(10);
   expect(await user.type("npx croft check")).toContain("to nas:/srv/backups, with git");
   expect(shown).toContain("https://home.internal is ready.\n");
   expect(await user.type("npx croft status")).toMatch(
@@ -168,8 +170,8 @@ test("git pushes a repository", async () => {
 test("a container with trustSiteCa verifies the site's certificates", async () => {
   const code = `import ssl, urllib.request as r; print(r.urlopen("${gitea}").status, len(ssl.create_default_context().get_ca_certs()) > 50)`;
   const run = (before: string) =>
-    kubectl(`-n client exec deployment/client -- ${before} python3 -c '${code}'`);
-  expect(await run("")).toBe("200 True\n");
+    user.type(`npx croft exec client -- ${before} python3 -c '${code}' </dev/null`);
+  expect(await run("")).toContain("200 True\n");
   await expect(run("env -u SSL_CERT_FILE")).rejects.toThrow("CERTIFICATE_VERIFY_FAILED");
 });
 
@@ -183,7 +185,7 @@ test("an upgrade is rolled back", async () => {
 
 test("the repository is back after a restore", async () => {
   const [backup, restore] = blocksOf("6.");
-  await user.type(backup!);
+  expect(await user.type(backup!)).toMatch(/the cluster, git\n[^]*nuc: backed up/);
   await api("DELETE", "repos/me/notes");
   expect(await api("GET", "user/repos")).toBe("[]\n");
   await user.type(restore!, yes);
@@ -196,13 +198,41 @@ test("the repository is back after a restore", async () => {
   });
 });
 
+test("the daily commands need no other tool", async () => {
+  const typed = ["1.", "2.", "3.", "4.", "5.", "6.", "7."].flatMap((step) => blocksOf(step));
+  expect(typed.join("")).not.toMatch(/pulumi|(?<!croft )kubectl/);
+  expect(await user.type(blocksOf("7.")[0]!, unlock)).toMatch(
+    /git\/git +1.25.4-rootless +nuc +running +0 [^]*Z git-\S+\/git [^]*version 1.25.4[^]*backupPassphrase +set[^]*nuc +Ready/,
+  );
+  const shell = await user.type("npx croft exec client || echo status $?", [
+    "# ",
+    "sleep 1; stty size; exit 7",
+  ]);
+  expect(shell).toMatch(/50 160\n[^]*status 7/);
+});
+
+test("a dump of 100 MB is piped out and back in", async () => {
+  const python = (code: string) =>
+    `npx croft exec client -- python3 -c 'import hashlib, sqlite3, sys; db = sqlite3.connect(":memory:"); ${code}; ` +
+    `print("sum", hashlib.sha256(b"".join(hashlib.sha256(row).digest() for row, in db.execute("select * from t"))).hexdigest(), file=sys.stderr)'`;
+  const fill =
+    'db.executescript("create table t (b);" + "insert into t values (randomblob(1000000));" * 100)';
+  // A login shell that greets must not get into the dump, and a reader that is slow must get all of it.
+  await machines.on("nuc", "sed -i '1i echo Welcome' ~me/.bashrc");
+  const shown = await user.type(`set -o pipefail
+${python(`${fill}; sys.stdout.buffer.write(db.serialize())`)} | { head -c 90000000; sleep 8; cat; } >~/dump
+${python("db.deserialize(sys.stdin.buffer.read())")} <~/dump`);
+  const [before, after] = shown.match(/sum \w{64}/g)!;
+  expect(after).toBe(before);
+  expect(statSync(user.path("dump")).size).toBeGreaterThan(100_000_000);
+});
+
 test("plain Pulumi needs only the passphrase, and a preview in a pipe is short", async () => {
   user.environment["PULUMI_CONFIG_PASSPHRASE"] = passphrase;
   await user.type(`${blocksOf("Using Pulumi")[0]!.trim()} --expect-no-changes`);
   await user.type("pulumi up --yes --skip-preview --expect-no-changes; npx croft backup state");
-  for (const host of ["nuc", "nas"]) await machines.on(host, "systemctl start croft-backup");
   await user.type("npx croft preview >~/preview.txt 2>&1; cat ~/preview.txt; npx croft status");
-  expect(user.read("preview.txt")).toMatch(/^(.*\n){1,5}Resources:\n +\d+ unchanged\n$/);
+  expect(user.read("preview.txt")).toMatch(/^No changes. Resources: \d+ unchanged.\n$/);
 });
 
 suiteTest("the site fits on the machines that the README names", async () => {

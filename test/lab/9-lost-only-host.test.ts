@@ -260,7 +260,7 @@ test(
       "backups.copyTo": { endpoint: server.endpoint, bucket: S3Server.bucket },
     });
     await site.user.type(`export PULUMI_CONFIG_PASSPHRASE=${quote(passphrase)}
-    pulumi config set --secret bucketKeyId ${S3Server.keys.keyId}; pulumi config set --secret bucketSecretKey ${quote(S3Server.keys.secretKey)}
+    echo ${S3Server.keys.keyId} | npx croft secret set bucketKeyId; echo ${quote(S3Server.keys.secretKey)} | npx croft secret set bucketSecretKey
     npx croft up --yes`);
     for (const [row, step] of [
       ["whole", "head -c 4M /dev/urandom >"],

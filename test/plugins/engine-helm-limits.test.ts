@@ -134,9 +134,11 @@ describe.runIf(has("engine", "controlPlane"))("a published chart", { timeout: 30
   test("is neither edited nor added by a run that began without the API, and the run says so", async () => {
     const during = (values: Record<string, object>) => (write("outage", ""), up(values));
     expect(await during({ a: {} })).toBe("");
-    expect(await during({ a: {}, b: {} })).toMatch(/b was left as it is, .* run `pulumi up` again/);
+    expect(await during({ a: {}, b: {} })).toMatch(
+      /b was left as it is, .* run `npx croft up` again/,
+    );
     expect(await during({ a: { word: "hej" } })).toMatch(
-      /a was left as it is, .* run `pulumi up` again/,
+      /a was left as it is, .* run `npx croft up` again/,
     );
     expect(await up({ a: { word: "hej" }, b: { hook: true } })).toBe("");
     expect((await object())["data"]).toEqual({ word: "hej" });

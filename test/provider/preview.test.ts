@@ -69,8 +69,8 @@ describe("an impossible update", () => {
     expect(await refused(true, inputs)).toEqual({
       failure: undefined,
       said: [
-        "warning: `pulumi up` will refuse this: a has no disk",
-        "warning: `pulumi up` will refuse this: a is too small",
+        "warning: `npx croft up` will refuse this: a has no disk",
+        "warning: `npx croft up` will refuse this: a is too small",
       ],
     });
   });
@@ -90,7 +90,7 @@ test("if a missing object cannot be restored, the preview only warns", async () 
   await world.provider.read({ ...world.call(), inputs, outputs: {} });
   world.refusals = ["a has no disk"];
   await world.provider.create({ ...world.call(), inputs, preview: true });
-  expect(world.said).toContain("warning: `pulumi up` will refuse this: a has no disk");
+  expect(world.said).toContain("warning: `npx croft up` will refuse this: a has no disk");
 });
 
 test("a preview of Create is silent if a layer below is missing, and fails if the host is unreachable", async () => {

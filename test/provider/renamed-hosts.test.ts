@@ -38,7 +38,7 @@ async function renaming(hosts: readonly string[], port = access.port): Promise<u
 test("a machine whose old name has left the inventory gets no other in the same run", async () => {
   await expect(renaming(["b"])).rejects.toThrow(
     "a cannot be renamed to b in one step: call it a again, or remove it from the inventory and run " +
-      '"pulumi up", so that it leaves; then add it as b',
+      '"npx croft up", so that it leaves; then add it as b',
   );
 });
 

@@ -21,9 +21,14 @@ function readerOf(files: Files): ReadPath {
  * @param services lines below `services:`
  * @param sections in place of those of the site
  */
-export function imported(services: string, beside: Files = {}, sections: object = {}) {
+export function imported(
+  services: string,
+  beside: Files = {},
+  sections: object = {},
+  host = "old",
+) {
   const { plan, report, admissions } = convert(
-    { stack: "home", file: "compose.yml", old: { host: "old", folder: "/srv/shop" } },
+    { stack: "home", file: "compose.yml", old: { host, folder: "/srv/shop" } },
     { inventory: { file: "home.yaml", text: stringify({ ...stackDocument("pi"), ...sections }) } },
     readerOf({ "compose.yml": `services:\n  ${services.trim()}\n`, ...beside }),
   );
@@ -39,6 +44,7 @@ export function imported(services: string, beside: Files = {}, sections: object 
     admissions,
     said,
     breaking: section("Likely to break"),
+    fates: section("Where the data go").map((line) => line.replace(/  +/g, " | ")),
     different: section("Different from Docker"),
   };
 }

@@ -25,7 +25,7 @@ inspect_source() {
 inspect_target() {
   need_rsync
   if [ -n "$mount_point" ] && ! mountpoint -q "$mount_point/."; then
-    refuse "$mount_point is not mounted; run \`pulumi up\` first"
+    refuse "$mount_point is not mounted; run \`npx croft up\` first"
   fi
   fact identity "$(identity "$source" 2>/dev/null)"
   fact source "$(realpath -m "$source")"

@@ -138,7 +138,7 @@ function serverProblems(survey: Survey): Problem[] {
     .map(({ host }) => ({
       subject: host.name,
       problem: `has no repository in ${first.host.name}:${to.folder}`,
-      advice: `If its backups are elsewhere, put them there. Otherwise, \`pulumi up --stack ${stack}\` creates an empty one.`,
+      advice: `If its backups are elsewhere, put them there. Otherwise, \`npx croft up --stack ${stack}\` creates an empty one.`,
     }));
   return [...full, ...locked, ...missing];
 }

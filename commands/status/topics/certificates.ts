@@ -53,7 +53,7 @@ export const certificates: Topic = {
   },
 };
 
-const renewal = ({ stack }: Survey) => `\`pulumi up --stack ${stack}\` renews it.`;
+const renewal = ({ stack }: Survey) => `\`npx croft up --stack ${stack}\` renews it.`;
 
 function ofNodes(survey: Survey): Certificate[] {
   return askedFor(survey, "certificates").flatMap(({ host, facts }) =>

@@ -88,7 +88,7 @@ function failure(runs: readonly Listed[], survey: Survey) {
   const pod = clusterObjects(survey)?.find(
     (one) => one.namespace === namespace && one.owner === "Job" && one.namePrefix === `${name}-`,
   );
-  const kubectl = `kubectl -n ${namespace}`;
+  const kubectl = `npx croft kubectl -- -n ${namespace}`;
   return {
     problem: `its run of ${duration(secondsSince(created, survey))} ago has failed: ${pod ? troubleOf(pod) : end.message}`,
     advice: `\`${kubectl} ${pod ? "logs" : "describe"} job/${name}\` says more. This is reported until a run succeeds, or until \`${kubectl} delete job/${name}\`.`,
@@ -100,7 +100,7 @@ function miss(job: ScheduledJob, cronJob: Listed, runs: readonly Listed[], surve
   const late = secondsSince(due, survey);
   if (late <= graceSeconds) return undefined;
   const missed = `a run that was due ${duration(late)} ago has not started`;
-  const kubectl = `kubectl -n ${job.namespace}`;
+  const kubectl = `npx croft kubectl -- -n ${job.namespace}`;
   const running = runs.find((run) => !endOf(run));
   if (running)
     return {
@@ -110,7 +110,7 @@ function miss(job: ScheduledJob, cronJob: Listed, runs: readonly Listed[], surve
   if (cronJob.suspended)
     return {
       problem: `${missed}, since the job is suspended`,
-      advice: `Unless a backup or a restore is still running, \`pulumi up --stack ${survey.stack}\` resumes it.`,
+      advice: `Unless a backup or a restore is still running, \`npx croft up --stack ${survey.stack}\` resumes it.`,
     };
   return { problem: missed, advice: `\`${kubectl} describe cronjob ${job.name}\` says more.` };
 }

@@ -104,7 +104,7 @@ function evictionProblems(pods: readonly ClusterObject[], survey: Survey): Probl
       problem: `has evicted the pod ${pod} ${duration(age)} ago${more}: ${message.trim()}`,
       advice:
         "Free what it was short of, or give it less to do. Then delete the evicted pods, which " +
-        "`kubectl get pods -A --field-selector status.phase=Failed` lists.",
+        "`npx croft kubectl -- get pods -A --field-selector status.phase=Failed` lists.",
     };
   });
 }

@@ -45,8 +45,8 @@ export function oversized(used: readonly Volume[], survey: Survey): Problem[] {
     const enough = `${Math.ceil((1.5 * bytes) / 2 ** 30)}Gi`;
     // The API refuses another request for a claim that exists.
     const raise = ofInventory.has(name)
-      ? `raise its size in the inventory to ${enough} and run \`pulumi up --stack ${survey.stack}\``
-      : `run \`kubectl -n ${namespace} annotate --overwrite pvc ${claim} croft.internal/size=${enough}\``;
+      ? `raise its size in the inventory to ${enough} and run \`npx croft up --stack ${survey.stack}\``
+      : `run \`npx croft kubectl -- -n ${namespace} annotate --overwrite pvc ${claim} croft.internal/size=${enough}\``;
     return {
       subject: `volume ${name}`,
       problem: `has ${size(bytes)}, more than its declared size of ${size(declared)}`,

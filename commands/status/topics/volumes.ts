@@ -113,7 +113,7 @@ export const volumes: Topic = {
 
 function deletedClaim({ name, claimState }: Volume, { stack }: Survey): Problem[] {
   if (claimState === undefined) return [];
-  const advice = `Its data are intact. \`pulumi up --stack ${stack}\` creates the claim on them, and restarts its pods.`;
+  const advice = `Its data are intact. \`npx croft up --stack ${stack}\` creates the claim on them, and restarts its pods.`;
   return [
     { subject: `volume ${name}`, problem: `its PersistentVolumeClaim ${claimState}`, advice },
   ];

@@ -36,7 +36,7 @@ export const bucketConstants = {
   COPY_METRIC: "/var/lib/prometheus/node-exporter/croft-backup-copy.prom",
   COPY_PASSPHRASE: copyPassphrase,
   COPY_UNIT: copyUnit,
-  KEYS_ADVICE: `set the right ones with \`pulumi config set --secret ${keySettings.keyId}\` and \`pulumi config set --secret ${keySettings.secretKey}\`, and run \`pulumi up\``,
+  KEYS_ADVICE: `set the right ones with \`npx croft secret set ${keySettings.keyId}\` and \`npx croft secret set ${keySettings.secretKey}\`, and run \`npx croft up\``,
   RENAME_WORKAROUND: renameWorkaround,
   STATES_FOLDER: "_state",
 };

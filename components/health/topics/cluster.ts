@@ -135,10 +135,10 @@ function nodeProblems(nodes: readonly ClusterObject[], survey: Survey): Problem[
         {
           subject,
           problem: `has ${pressure.type}`,
-          advice: `Free some resources; \`kubectl describe node ${subject}\` says more.`,
+          advice: `Free some resources; \`npx croft kubectl -- describe node ${subject}\` says more.`,
         },
       ];
-    const advice = `Once the work on it is done, run \`kubectl uncordon ${subject}\`.`;
+    const advice = `Once the work on it is done, run \`npx croft kubectl -- uncordon ${subject}\`.`;
     return node.cordoned ? [{ subject, problem: "is cordoned", advice }] : [];
   });
 }
@@ -156,7 +156,7 @@ function podProblems(unready: readonly ClusterObject[], { site, now }: Survey): 
     return {
       subject: `pod ${namespace}/${metadata.name}`,
       problem: troubleOf(pod),
-      advice: `\`kubectl -n ${namespace} describe pod ${metadata.name}\` and its logs say more.${restart}`,
+      advice: `\`npx croft kubectl -- -n ${namespace} describe pod ${metadata.name}\` and its logs say more.${restart}`,
       // A Deployment's pod has another name after a drain.
       key: `pod ${namespace}/${owner === "ReplicaSet" ? `${namePrefix}*` : metadata.name} is not ready`,
       // Jobs come and go, so their pods say nothing about what maintenance has done.
@@ -168,7 +168,7 @@ function podProblems(unready: readonly ClusterObject[], { site, now }: Survey): 
   const problem = `${failing.length} pods in all are not ready`;
   return [
     ...problems,
-    { subject: "cluster", problem, advice: "`kubectl get pods -A` lists them." },
+    { subject: "cluster", problem, advice: "`npx croft kubectl -- get pods -A` lists them." },
   ];
 }
 

@@ -146,7 +146,7 @@ def serve(home: str, lock: str, unit: str, stall_seconds: float, checkpoint_seco
 
     repository = read_note(Path(home, "repository"))
     if not repository:
-        return send(error="Failure", text="the backups are not set up yet; run `pulumi up` first")
+        return send(error="Failure", text="the backups are not set up yet; run `npx croft up` first")
     threading.Thread(target=end_when_abandoned, daemon=True).start()
     # Both start at a fixed time, so without this, the same one would find the repository locked every night.
     if not is_idle():

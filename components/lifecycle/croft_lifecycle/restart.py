@@ -48,5 +48,5 @@ def replace_daemons(release: Release, lease: Lease, pods: list[Object], seconds:
     lease.renew()
     release.kubectl.run(release.namespace, "delete", *map(reference, pods), "--ignore-not-found", "--wait=false")
     if not wait_until(seconds, lambda: count_ready() >= len(old)):
-        advice = f"`kubectl -n {release.namespace} get pods` may say why"
+        advice = f"`npx croft kubectl -- -n {release.namespace} get pods` may say why"
         raise Failure(f"its DaemonSets have {count_ready()} of {len(old)} new pods ready after {seconds} s. {advice}")

@@ -79,7 +79,7 @@ def suspend_jobs(release: Release, lease: Lease, reason: str) -> None:
             release.kubectl.patch(release.namespace, f"job/{run}", {"spec": {"activeDeadlineSeconds": 1}})
     wait_until(3300, lambda: not open_runs(release))
     for run in open_runs(release):
-        advice = f"wait for it, or end it with `kubectl -n {release.namespace} delete job/{run}`"
+        advice = f"wait for it, or end it with `npx croft kubectl -- -n {release.namespace} delete job/{run}`"
         raise Failure(f"the run {run} of a job has not ended within an hour; {advice}")
 
 
@@ -143,7 +143,7 @@ def deleted_claim_problem(release: Release) -> str | None:
     return f"its PersistentVolumeClaim {claims[0]} was deleted, so it could not start again" if claims else None
 
 
-DELETED_CLAIM_ADVICE = "Run `pulumi up`, which recreates the claim with its data."
+DELETED_CLAIM_ADVICE = "Run `npx croft up`, which recreates the claim with its data."
 
 
 def refuse_deleted_claim(release: Release) -> None:
@@ -160,7 +160,7 @@ def stop_for_command(release: Release, lease: Lease, volumes: Collection[str]) -
                 and release.kubectl.get(release.namespace, other)["spec"]["replicas"]
             ):
                 advice = (
-                    f"run `kubectl -n {release.namespace} scale {other} --replicas 0` first, and scale it up afterwards"
+                    f"run `npx croft kubectl -- -n {release.namespace} scale {other} --replicas 0` first, and scale it up afterwards"
                 )
                 raise Failure(f"{release.name} was not stopped, since {other} also mounts its claim {name}; {advice}")
     suspend_jobs(release, lease, COMMAND)

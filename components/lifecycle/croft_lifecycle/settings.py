@@ -8,7 +8,7 @@ from pathlib import Path
 
 from .errors import Failure
 
-NOT_SET_UP = "its backups are not set up yet; run `pulumi up` first"
+NOT_SET_UP = "its backups are not set up yet; run `npx croft up` first"
 
 
 @dataclass(frozen=True)

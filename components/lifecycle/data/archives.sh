@@ -3,7 +3,7 @@
 . ../../backups/live/server.sh
 
 list_repositories() {
-  repository_names | grep . || { echo "$folder has no Borg repository; mount its disk, or run \`pulumi up\` first" >&2; exit 1; }
+  repository_names | grep . || { echo "$folder has no Borg repository; mount its disk, or run \`npx croft up\` first" >&2; exit 1; }
 }
 
 list_archives() {

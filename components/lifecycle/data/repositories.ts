@@ -122,7 +122,7 @@ export async function releaseArchives(
       firstReachable(readers, async (by) => {
         if (!hasPassphrase(context.site, by.host))
           throw new Error(
-            `only ${by.host.name} can reach it, and has no passphrase, since it backs nothing up; add /etc to \`backups.folders\`, and run \`pulumi up\``,
+            `only ${by.host.name} can reach it, and has no passphrase, since it backs nothing up; add /etc to \`backups.folders\`, and run \`npx croft up\``,
           );
         return allArchivesOf(by, context, by === unlikely);
       }).catch(({ message }: Error) => (unreadable.set(name, message.trim()), [])),

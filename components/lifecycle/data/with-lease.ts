@@ -41,10 +41,10 @@ export class LeasedRelease {
     if (operation === undefined) return work();
     if (programs?.some(({ schedule }) => schedule !== undefined))
       say(
-        `Suspending the jobs of ${name}, and waiting for their runs to end. \`kubectl -n ${namespace} get jobs\` lists them.`,
+        `Suspending the jobs of ${name}, and waiting for their runs to end. \`npx croft kubectl -- -n ${namespace} get jobs\` lists them.`,
       );
     const begun = Date.now();
-    const advice = "until this command has finished, or `pulumi up` starts it as it is";
+    const advice = "until this command has finished, or `npx croft up` starts it as it is";
     const start = () => operation.step("start", { reasons: ["command"] });
     let isStopped: boolean;
     try {
@@ -79,7 +79,7 @@ export class LeasedRelease {
     this.say(`Restarting ${name}. A container that hangs is killed after its stop timeout.`);
     if (!(await this.operation?.step("restart", { seconds: this.timeoutSeconds })))
       throw new UsageError(
-        `${name} has no running workload to restart; \`pulumi up\` starts what the inventory declares`,
+        `${name} has no running workload to restart; \`npx croft up\` starts what the inventory declares`,
       );
   }
 
@@ -95,7 +95,7 @@ export class LeasedRelease {
     const first = unready[0]?.split(" ")[0]!.toLowerCase();
     return (
       first &&
-      `it is not ready after ${seconds} s: ${unready.join(", ")}. \`kubectl -n ${namespace} logs ${first}\` may say why`
+      `it is not ready after ${seconds} s: ${unready.join(", ")}. \`npx croft kubectl -- -n ${namespace} logs ${first}\` may say why`
     );
   }
 }

@@ -34,7 +34,7 @@ export async function fixedAddressFaults(
     if (used === wanted || /^(127\.|::1$|0\.0\.0\.0$|::$|\*$)/.test(used)) return [];
     return [
       `${access.host}'s ${members[port]} has the address ${used}, which it cannot change to ${wanted}; keep the address, ` +
-        `or remove the host from the inventory, run \`pulumi up\`, and add it again with the new one`,
+        `or remove the host from the inventory, run \`npx croft up\`, and add it again with the new one`,
     ];
   });
 }

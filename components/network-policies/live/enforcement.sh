@@ -45,6 +45,6 @@ await_enforcement() {
   await $ENFORCER_SECONDS "$ENFORCER" enforces && return
   problems >&2
   words_of $ENFORCER >&2
-  echo "see why with \`kubectl -n kube-system describe pods -l app.kubernetes.io/name=$ENFORCER\`, and run \`pulumi up\` again" >&2
+  echo "see why with \`npx croft kubectl -- -n kube-system describe pods -l app.kubernetes.io/name=$ENFORCER\`, and run \`npx croft up\` again" >&2
   exit 1
 }

@@ -139,7 +139,9 @@ export function describeLeft({ from, to }: LeftVolume, size = "1Gi"): string {
     to.location === sharedStorage ? "" : `, local: true${disk ? `, disk: ${disk}` : ""}`;
   // Helm refuses a claim that another release still owns.
   const first =
-    to.release === from.release ? "" : `run \`pulumi up\` without either release first, and then `;
+    to.release === from.release
+      ? ""
+      : `run \`npx croft up\` without either release first, and then `;
   return (
     `${to.key} would start on the empty volume ${to.claim}, and leave the data of ${from.key} in ${from.claim}. To keep using ` +
     `them, ${first}write ${moved}\`${to.mountPath}: { size: ${size}, name: ${name}${local} }\`. To start empty on purpose, ${abandon}`

@@ -49,7 +49,7 @@ export async function finishDeletion(
   session.progress(`waiting for the deleted claim ${claim} to be gone; its data stay`);
   if (!(await poll(session, seconds, async () => !(await hasVolume()) || undefined)))
     throw new Error(
-      `waited ${seconds} s for the PersistentVolume of the deleted claim ${namespace}/${claim} to be gone; \`kubectl describe pv\` says why`,
+      `waited ${seconds} s for the PersistentVolume of the deleted claim ${namespace}/${claim} to be gone; \`npx croft kubectl -- describe pv\` says why`,
     );
 }
 
@@ -67,7 +67,7 @@ export async function deleteUsers(
   const bare = users.find(({ metadata }) => !metadata.ownerReferences?.length)?.metadata.name;
   if (bare !== undefined)
     throw new Error(
-      `the deleted claim ${namespace}/${claim} cannot be recreated while the pod ${bare} uses it; run \`kubectl -n ${namespace} delete pod ${bare}\`, and this again`,
+      `the deleted claim ${namespace}/${claim} cannot be recreated while the pod ${bare} uses it; run \`npx croft kubectl -- -n ${namespace} delete pod ${bare}\`, and this again`,
     );
   for (const { metadata } of users)
     await api.request({ method: "DELETE", path: `${pods}/${metadata.name}` });

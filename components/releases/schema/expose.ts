@@ -31,7 +31,7 @@ const exposure = z.strictObject({
     .optional()
     .describe(
       "A NodePort that the chart defines, instead of `service`. It must match the chart's values. To rename the " +
-        "release or move its port to another release, first remove it and run `pulumi up`, then add the new one.",
+        "release or move its port to another release, first remove it and run `npx croft up`, then add the new one.",
     )
     .meta({ examples: [30080] }),
   tlsNodePort: nodePort

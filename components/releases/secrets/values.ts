@@ -17,7 +17,7 @@ import {
 /** A secret of the stack by its name after "croft:"; undefined if it is not set. */
 export type StackSecret = (setting: string) => pulumi.Output<string> | undefined;
 
-const setCommand = (setting: string) => `pulumi config set --secret croft:${setting}`;
+const setCommand = (setting: string) => `npx croft secret set ${setting}`;
 
 /** One for each setting that the registries or the releases' secrets need and the stack lacks. */
 export function secretValueFaults(
@@ -36,7 +36,7 @@ export function secretValueFaults(
     const set = setCommand(setting);
     const reason =
       setting === seedSetting
-        ? `is generated from a secret that the stack lacks; run "openssl rand -hex 32 | ${set}", and never change it`
+        ? `is generated from a secret that the stack lacks; run "npx croft preview", which generates it`
         : `is not in the stack's configuration; run "${set}"`;
     faults.set(setting, { path: `releases.${name.replace(".", ".secrets.")}`, reason });
   }

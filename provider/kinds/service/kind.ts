@@ -72,16 +72,7 @@ export const kind: Kind<ServiceInputs> = {
     await apply(session, found?.inputs ?? inputs, inputs, "restart");
   },
 
-  update(session, olds, news, changed) {
-    // `active` is here because systemd reports a stopped or frozen process as active: a start would do nothing.
-    const restarting: (keyof ServiceInputs)[] = ["unitText", "dropIns", "restartOn", "active"];
-    const action = restarting.some((name) => changed.includes(name))
-      ? "restart"
-      : changed.includes("reloadOn")
-        ? "reload"
-        : "keep";
-    return apply(session, olds, news, action);
-  },
+  update: (session, olds, news, changed) => apply(session, olds, news, actionOf(changed)),
 
   async delete(session, { access, unit, unitText, dropIns, enablement }) {
     const vars = {
@@ -93,6 +84,14 @@ export const kind: Kind<ServiceInputs> = {
     await session.run(access, { text: REMOVE, vars });
   },
 };
+
+/** What an update of these inputs does to a running service. */
+export function actionOf(changed: readonly string[]): Action {
+  // `active` is here because systemd reports a stopped or frozen process as active: a start would do nothing.
+  const restarting: (keyof ServiceInputs)[] = ["unitText", "dropIns", "restartOn", "active"];
+  if (restarting.some((name) => changed.includes(name))) return "restart";
+  return changed.includes("reloadOn") ? "reload" : "keep";
+}
 
 async function apply(
   session: Session,

@@ -62,7 +62,7 @@ test("the state comes back as it was, with what its passphrase needs", async () 
     "  cp restored/home/Pulumi.home.yaml .",
     "  pulumi stack select --create home",
     "  pulumi stack import --file restored/home/state.json",
-    "  pulumi preview",
+    "  npx croft preview",
   ]);
   const text = (name: string) => readFileSync(join(project, "restored/home", name), "utf8");
   expect(["state.json", "Pulumi.home.yaml", "inventory.yaml"].map(text)).toEqual([
@@ -109,7 +109,7 @@ test("old ones go, and those of the host stay", async () => {
 
 test("a site whose backups were never set up is refused", async () => {
   const empty = { ...stack, state: '{"deployment":{"resources":null}}' };
-  await expect(backUp(new StandInHost(), empty)).rejects.toThrow(/run `pulumi up` first/);
+  await expect(backUp(new StandInHost(), empty)).rejects.toThrow(/run `npx croft up` first/);
 });
 
 test("a command line", () => {

@@ -39,7 +39,7 @@ test.each(inventories)("the example %s is valid as a new site", (name) => {
   const { status, stdout, stderr } = check(name);
   expect([status, stderr]).toEqual([0, ""]);
   expect(stdout).toContain(
-    `stacks/${name}.yaml is valid. Before the first \`pulumi up\`, run \`npx croft trust`,
+    `stacks/${name}.yaml is valid. Before the first \`npx croft up\`, run \`npx croft trust`,
   );
 });
 

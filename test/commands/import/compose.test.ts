@@ -165,7 +165,7 @@ volumes: { html: , kept: { external: true } }`);
     "  npx croft import --data 'old:/srv/shop/my one' shop/one:/config --stack home",
     "  npx croft import --data old:/var/lib/docker/volumes/shop_html/_data shop:/www --stack home",
     "  npx croft import --data old:/var/lib/docker/volumes/kept/_data shop/two:/config --stack home",
-    "  pulumi up --stack home",
+    "  npx croft up --stack home",
   ]);
 });
 
@@ -253,7 +253,7 @@ secrets: { pin: { file: ./pin }, gone: { file: ./gone } }`,
       "/b.ini": "$(secret:b-ini)",
     });
     expect(secrets).toEqual({ pin: "12\n", "b-ini": "password = hush\n" });
-    expect(said).toContain("pulumi config set --secret croft:shop.gone --stack home");
+    expect(said).toContain("npx croft secret set shop.gone --stack home");
   });
 });
 

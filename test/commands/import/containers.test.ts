@@ -223,7 +223,7 @@ describe("the report", () => {
       "",
       "Next:",
       "  npx croft lock",
-      "  pulumi up --stack home",
+      "  npx croft up --stack home",
     ]));
 
   test("what will break comes first", () =>

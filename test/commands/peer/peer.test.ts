@@ -51,7 +51,7 @@ test.each([
   ["", outputs, "name one peer"],
   ["phone --qr --tinc a", outputs, "--qr is for WireGuard"],
   ["phon", outputs, "the stack home has no peer phon; did you mean phone?"],
-  ["phone", {}, "has no peer phone; add it to `peers`, and run `pulumi up --stack home`"],
+  ["phone", {}, "has no peer phone; add it to `peers`, and run `npx croft up --stack home`"],
   ["phone", { ...outputs, roaming: {} }, "the mesh has no WireGuard; add --tinc FOLDER"],
   ["desk --tinc a", outputs, "the mesh has no tinc"],
   ["desk --ceph a", outputs, "desk may not mount the CephFS; add it to `storage.filesystem.peers`"],

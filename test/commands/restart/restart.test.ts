@@ -50,7 +50,7 @@ test("it fails if the release does not become ready", async () => {
 
 test("it fails if nothing runs", async () =>
   expect((await restarting({ restart: false })).result).toBe(
-    "page has no running workload to restart; `pulumi up` starts what the inventory declares",
+    "page has no running workload to restart; `npx croft up` starts what the inventory declares",
   ));
 
 test("it does not start a release on half-written data", async () =>

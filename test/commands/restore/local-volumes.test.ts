@@ -118,6 +118,6 @@ describe.runIf(has("sshd") && has("borg") && has("rsync"))("a backup", { timeout
   test("of a lost control plane is read from the backup server, and marks the new place", async () => {
     expect(await restore("a", "lost", "lost")).toBe(true);
     expect(await sh("a", `cd ${folder}; ls; cat data/table`)).toBe("data\nrestored\nby lost\n");
-    expect(said.at(-1)).toContain("Run `pulumi up` now");
+    expect(said.at(-1)).toContain("Run `npx croft up` now");
   });
 });

@@ -41,7 +41,7 @@ test("what Croft cannot write is listed, and following that is enough", () => {
   expect(() =>
     planVersions(own, recorded, { "chart.version": "2.0.0", "values.db.image": "db:2" }),
   ).toThrow(
-    `Nothing was changed. Do this first, without a \`pulumi up\`, and run this again:
+    `Nothing was changed. Do this first, without an \`npx croft up\`, and run this again:
   put version 1.0.0 of the chart back into charts/visits
   remove releases.page.values.db.image from the inventory
   set releases.page.values.image.tag to "1" in the inventory`,

@@ -22,6 +22,9 @@ import { pulumiOutput } from "../../../inventory/pulumi-cli";
 import { cacheFolder } from "../../../lab/paths";
 import { smallSite } from "../../inventory/support/small-site";
 import { needs } from "../../support/prerequisites";
+import { secretCommand } from "../../../commands/secret/command";
+import { generatedSecret } from "../../../components/releases/secrets/secrets";
+import { stackDocument } from "../../support/stacks";
 
 needs("engine");
 
@@ -144,4 +147,43 @@ test("a download of the CLI with another hash installs nothing", async () => {
   };
   await expect(installPulumi(folder, upstream)).rejects.toThrow("has the SHA-256");
   expect(readdirSync(folder)).toEqual([]);
+});
+
+test("`secret` sets a given secret, and only shows a generated one", async () => {
+  const project = newProject("it's $ecret");
+  const env = { ...project.env, PULUMI_CONFIG_PASSPHRASE: "sesame" };
+  const releases = {
+    a: {
+      image: "a:1",
+      secrets: { key: "generated", token: "given" },
+      environment: { A: "$(secret:key)$(secret:token)" },
+    },
+  };
+  writeFileSync(
+    project.at("stacks/home.yaml"),
+    JSON.stringify({ ...stackDocument("pi"), releases }),
+  );
+  await ensureStack("home", { ...project, env });
+  await ensureSecrets("home", site, false, { ...project, env });
+  const secret = async (...line: string[]) => {
+    let output = "";
+    await secretCommand.work(secretCommand.parse([...line, "--stack", "home"]), {
+      ...project,
+      env,
+      say: (text) => (output += text),
+    });
+    return output;
+  };
+  expect(await secret("list")).toMatch(/a.key +generated\na.token +missing\nbackupPassphrase +set/);
+  await expect(secret("show", "a.token")).rejects.toThrow("npx croft secret set a.token");
+  await expect(secret("set", "a.tokn")).rejects.toThrow("did you mean a.token?");
+  await expect(secret("set", "a.token", "value")).rejects.toThrow("process list");
+  await secret("set", "a.token");
+  expect(await secret("show", "a.token")).toBe("it's $ecret");
+  expect(readFileSync(project.at("Pulumi.home.yaml"), "utf8")).not.toContain("$ecret");
+  for (const name of ["a.key", "croft:secretSeed"])
+    await expect(secret("set", name)).rejects.toThrow("`given`");
+  expect(await secret("show", "a.key")).toBe(
+    generatedSecret(await secret("show", "secretSeed"), "a.key"),
+  );
 });

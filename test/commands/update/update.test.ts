@@ -10,7 +10,7 @@ import { PrivateRegistry } from "../../support/private-registry";
 import { imageRow, serve, VersionsProject } from "../../support/versions-project";
 
 const wrote = (files = "stacks/home.yaml and artifacts/lock.yaml") =>
-  `Wrote ${files}. \`pulumi up --stack home\` applies the change.`;
+  `Wrote ${files}. \`npx croft up --stack home\` applies the change.`;
 const dumpGuide = "docs/application-upgrades.md#postgresql";
 
 describe.runIf(has("registry"))("with a registry", () => {
@@ -156,7 +156,7 @@ describe.runIf(has("registry"))("with a registry", () => {
     const project = wikiProject();
     expect((await project.update("wiki/db", "--to", "18.1")).lines).toEqual([
       "wiki/db: postgres 17.5 -> 18.1",
-      `  warning: another major version of PostgreSQL cannot open the present data; before \`pulumi up\`, see ${dumpGuide}`,
+      `  warning: another major version of PostgreSQL cannot open the present data; before \`npx croft up\`, see ${dumpGuide}`,
       expect.stringContaining("18.1 declares the VOLUME /var/lib/postgresql, and db has no volume"),
       wrote(),
     ]);

@@ -67,7 +67,7 @@ test("without the bucket's keys, nothing is changed", async () => {
   const site = siteOf(lab({ to: "gate:/srv/kept", copyTo }));
   const args = { site, artifacts: everyArtifact(site), backupPassphrase: pulumi.secret("horse") };
   await expect(record(() => new Datacentre("lab", args).outputs)).rejects.toThrow(
-    /backups.copyTo: needs the bucket's keys; run `pulumi config set --secret bucketKeyId`.*\n.* bucketSecretKey`/,
+    /backups.copyTo: needs the bucket's keys; run `npx croft secret set bucketKeyId`.*\n.* bucketSecretKey`/,
   );
 });
 

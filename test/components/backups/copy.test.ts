@@ -131,7 +131,7 @@ describe.runIf(has("borg", "rclone", "s3Server"))("with a bucket", { timeout: 60
     expect(await kind.read(host, declared)).toBeUndefined();
     expect(await kind.refuse!(host, declared)).toEqual([]);
     await kind.create(host, declared);
-    const refusal = /the bucket refuses the keys.*`pulumi config set --secret bucketSecretKey`/;
+    const refusal = /the bucket refuses the keys.*`npx croft secret set bucketSecretKey`/;
     for (const wrong of [{ keyId: "another" }, { secretKey: "another" }])
       expect(await kind.refuse!(host, { ...declared, ...wrong })).toEqual([
         expect.stringMatching(refusal),

@@ -60,7 +60,7 @@ describe.runIf(has("borg"))("the real Borg", { timeout: 120_000 }, () => {
     const error: unknown = await change().catch((error: unknown) => error);
     await release();
     await backUp("first");
-    expect(String(error)).toMatch(/is locked .* keeps its passphrase; run `pulumi up` again/);
+    expect(String(error)).toMatch(/is locked .* keeps its passphrase; run `npx croft up` again/);
     expect((await kind.read(host, olds))?.inputs).toEqual(olds);
 
     await change();

@@ -62,9 +62,9 @@ describe.runIf(has("sshd", "engine"))("the last run", { timeout: 240_000 }, () =
     await save("new.json");
     await restore("old.json");
     expect(await warning()).toBe(
-      `this state is older than the site: the last \`pulumi up\` ran at 2026-12-11 10:00:00 UTC on ${hostname()}, but this state is ` +
+      `this state is older than the site: the last \`npx croft up\` ran at 2026-12-11 10:00:00 UTC on ${hostname()}, but this state is ` +
         "from 2026-12-10 10:00:00 UTC. Releases that only the newer state knows: shop. Update your checkout, and get the newer state " +
-        "with `pulumi stack export` there and `pulumi stack import` here. To go on with this state, run `pulumi up`: it may undo " +
+        "with `pulumi stack export` there and `pulumi stack import` here. To go on with this state, run `npx croft up`: it may undo " +
         "newer changes, and leaves releases that it does not know running unmanaged (docs/operating.md#an-older-state)",
     );
     await restore("new.json");

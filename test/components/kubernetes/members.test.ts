@@ -49,7 +49,7 @@ const faults = (hosts: Hosts) => joinFaults(new FakeSession(hosts), inputs, "a w
 test("a control plane cannot become a worker in the same run: clearing the one would remove the other", async () => {
   const other = { member: sha256(authority), role: "a control plane" };
   expect(await faults({ node1: {}, node2: {}, node3: other })).toEqual([
-    "node3 is still a control plane of this cluster: give it neither role and run `pulumi up`, so that it leaves, before it joins as a " +
+    "node3 is still a control plane of this cluster: give it neither role and run `npx croft up`, so that it leaves, before it joins as a " +
       "worker",
   ]);
   // If it was off when the cluster removed it, it does not know that yet, and clearing it removes nothing else.

@@ -54,7 +54,7 @@ const hardened = { ...controlPlaneInputs, configuration: kubeadm({ hardened: tru
 const plain = { ...controlPlaneInputs, configuration: kubeadm({ hardened: false }) };
 const oneOff = { ...hardened, peers: [access("node1"), access("node2", { offline: true })] };
 const refusal =
-  "node2 may be unable to decrypt Secrets; run `pulumi up` without `kubernetes.hardened` while all control planes are on, and then add it again";
+  "node2 may be unable to decrypt Secrets; run `npx croft up` without `kubernetes.hardened` while all control planes are on, and then add it again";
 
 test.each([
   ["begins to encrypt beside others with the key", hardened, plain, {}, []],

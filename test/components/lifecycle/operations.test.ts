@@ -112,7 +112,7 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
 
   test("a release whose claim was deleted is not stopped", async () => {
     const { site, cluster, stops, list } = await borgSite();
-    const message = /PersistentVolumeClaim db was deleted.*Run `pulumi up`/;
+    const message = /PersistentVolumeClaim db was deleted.*Run `npx croft up`/;
     cluster.deleted = { db: "terminating" };
     await expect(site.backUp()).rejects.toThrow(message);
     await expect(site.restore()).rejects.toThrow(message);

@@ -36,7 +36,7 @@ test.each<[string, string[], { carriers: string[]; unproven: string[] }, string 
     "directly from one carrier to the other",
     ["wireguard"],
     { carriers: ["tinc"], unproven: [] },
-    "tinc carries the mesh, but wireguard does not yet; write mesh.kind: both, run `pulumi up`, then repeat this change",
+    "tinc carries the mesh, but wireguard does not yet; write mesh.kind: both, run `npx croft up`, then repeat this change",
   ],
 ])("handover: %s", (_title, carriers, live, reason) =>
   expect(

@@ -90,7 +90,7 @@ test.runIf(has("promtool"))("a failed and a missed run fire, and a late one does
   const failed = alert(
     "broken",
     "The last run of the job wiki/broken has failed",
-    "`kubectl -n wiki logs -l app.kubernetes.io/name=broken` shows its last log lines.",
+    "`npx croft kubectl -- -n wiki logs -l app.kubernetes.io/name=broken` shows its last log lines.",
   );
   const missed = alert(
     "stuck",

@@ -232,6 +232,6 @@ test("Grafana comes from its own source, whose key is pinned, and comes with the
 
 test("without a password there is no Grafana", async () => {
   await expect(grafanaOf()).rejects.toThrow(
-    /monitoring.grafana: there is no password .* run `pulumi config set --secret grafanaPassword`/,
+    /monitoring.grafana: there is no password .* run `npx croft secret set grafanaPassword`/,
   );
 });

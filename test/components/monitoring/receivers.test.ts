@@ -59,8 +59,8 @@ test("receivers without their secrets are refused, all at once", async () => {
   await expect(recorded({ webhook, telegram, mail }, false)).rejects.toThrow(
     [
       "cannot be built:",
-      `  monitoring.alerts.webhook: has no URL in the stack's configuration; run "pulumi config set --secret alertWebhookUrl"`,
-      `  monitoring.alerts.telegram: has no bot token in the stack's configuration; run "pulumi config set --secret alertTelegramToken"`,
+      `  monitoring.alerts.webhook: has no URL in the stack's configuration; run "npx croft secret set alertWebhookUrl"`,
+      `  monitoring.alerts.telegram: has no bot token in the stack's configuration; run "npx croft secret set alertTelegramToken"`,
     ].join("\n"),
   );
 });

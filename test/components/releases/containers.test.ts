@@ -72,11 +72,11 @@ test("each missing setting is refused once, with the command that sets it", () =
   expect(secretValueFaults(siteWith({ wiki: { image, secrets } }))).toEqual([
     {
       path: "releases.wiki.secrets.db",
-      reason: expect.stringContaining('| pulumi config set --secret croft:secretSeed"'),
+      reason: expect.stringContaining('| npx croft secret set secretSeed"'),
     },
     {
       path: "releases.wiki.secrets.smtp",
-      reason: `is not in the stack's configuration; run "pulumi config set --secret croft:wiki.smtp"`,
+      reason: `is not in the stack's configuration; run "npx croft secret set wiki.smtp"`,
     },
   ]);
 });

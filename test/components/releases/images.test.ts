@@ -88,7 +88,7 @@ test("a registry without its password is refused with the command that sets it",
   ).toEqual(
     ["ghcr.io", "nas_5000"].map(
       (key) =>
-        `has no password in the stack's configuration; run "pulumi config set --secret croft:registryPassword.${key}"`,
+        `has no password in the stack's configuration; run "npx croft secret set registryPassword.${key}"`,
     ),
   ));
 

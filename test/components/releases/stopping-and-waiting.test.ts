@@ -165,7 +165,7 @@ describe("a Lease", () => {
   test("of a rollback fails every run but the rollback's own", async () => {
     const run = () => awaitForeignLease(new FakeSession({}), api("rollback", [0]), "wiki", 0);
     await expect(run()).rejects.toThrow(
-      "a rollback of wiki is running, started on laptop; run `pulumi up` again",
+      "a rollback of wiki is running, started on laptop; run `npx croft up` again",
     );
     vi.stubEnv("CROFT_LEASES", "wikis/other wiki/rollback");
     await expect(run().finally(() => vi.unstubAllEnvs())).resolves.toBeUndefined();

@@ -164,7 +164,7 @@ test("a downgrade gets a warning if the release has data, unless a rollback has 
   expect(said(upgraded, before, {}, { backups }).warnings).toEqual([
     "releases.wiki: this is a downgrade on existing data (db 12.1 -> 11.8), and the older version may be unable to read them. " +
       "If your checkout is out of date, update it. To go back together with the data, run `npx croft rollback wiki --stack home`. " +
-      "To downgrade on the present data, go on with `pulumi up`.",
+      "To downgrade on the present data, go on with `npx croft up`.",
   ]);
   expect(said({ ...upgraded, manifest: "" }, before).warnings).toEqual([]);
   expect(said(upgraded, before, {}, { backups }, before).warnings).toEqual([]);

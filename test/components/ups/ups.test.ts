@@ -130,7 +130,7 @@ test.each([
 );
 
 test.each([
-  [{ host: "opti4" }, 'run "openssl rand -hex 32 | pulumi config set --secret upsPassword"'],
+  [{ host: "opti4" }, 'run "openssl rand -hex 32 | npx croft secret set upsPassword"'],
   [{ server: "ups@nas" }, "no password for the user monuser"],
 ])("%j is refused without its secret", (ups, reason) =>
   expect(upsPasswordFaults(siteOf(documentWith(ups)), () => undefined)).toEqual([

@@ -111,7 +111,7 @@ test("a user without a password is refused", () => {
     {
       path: "web.users",
       reason:
-        'guest has no password in the stack\'s configuration; run "pulumi config set --secret croft:webPassword.guest"',
+        'guest has no password in the stack\'s configuration; run "npx croft secret set webPassword.guest"',
     },
   ]);
 });

@@ -83,9 +83,9 @@ test("Traefik has a memory limit", () =>
 test.each([
   ["cloudflare", ["CF_DNS_API_TOKEN"], undefined],
   ["ovh", ["OVH_ACCESS_TOKEN"], undefined],
-  ["cloudflare", [], "run `pulumi config set --secret lego:CLOUDFLARE_DNS_API_TOKEN`"],
-  ["porkbun", ["PORKBUN_API_KEY"], "run `pulumi config set --secret lego:PORKBUN_SECRET_API_KEY`"],
-  ["ovh", [], "run `pulumi config set --secret lego:VARIABLE` for each of those that"],
+  ["cloudflare", [], "run `npx croft secret set lego:CLOUDFLARE_DNS_API_TOKEN`"],
+  ["porkbun", ["PORKBUN_API_KEY"], "run `npx croft secret set lego:PORKBUN_SECRET_API_KEY`"],
+  ["ovh", [], "run `npx croft secret set lego:VARIABLE` for each of those that"],
   ["exec", ["EXEC_PATH", "my-token"], "run `pulumi config rm lego:my-token`"],
 ])("%s with the variables %j", (provider, known, advice) =>
   expect(dnsVariableFaults(siteWith("letsencrypt", provider), known)).toEqual(

@@ -296,7 +296,7 @@ export const cases = faultCases("backups", [
     title: "volumes in a backup: a path of a chart",
     edits: ofReleases("wiki: { volumes: { /data: live, any: none } }"),
     faults: [
-      "site.yaml:61:34 backups.releases.wiki.volumes./data: is a path, but the volumes of a chart go by the names of their claims; rename it to a name from `kubectl get pvc -A`, like data",
+      "site.yaml:61:34 backups.releases.wiki.volumes./data: is a path, but the volumes of a chart go by the names of their claims; rename it to a name from `npx croft kubectl -- get pvc -A`, like data",
     ],
   },
   {

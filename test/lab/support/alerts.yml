@@ -42,11 +42,11 @@ tests:
           - exp_labels: { instance: broken }
             exp_annotations:
               summary: The page broken does not answer
-              description: "`pulumi preview` says what is down. If the page's program is outside the cluster, look at its machine."
+              description: "`npx croft preview` says what is down. If the page's program is outside the cluster, look at its machine."
           - exp_labels: { instance: silent }
             exp_annotations:
               summary: The page silent does not answer
-              description: "`pulumi preview` says what is down. If the page's program is outside the cluster, look at its machine."
+              description: "`npx croft preview` says what is down. If the page's program is outside the cluster, look at its machine."
 
   - name: a pod that is hardly ever ready, and one that restarts every hour, until it is gone; not one that had a bad start
     interval: 1m
@@ -69,14 +69,14 @@ tests:
           - exp_labels: { namespace: home, pod: crashes }
             exp_annotations:
               summary: The pod home/crashes keeps failing
-              description: "`kubectl -n home describe pod crashes` says why, and `kubectl logs --previous` has its last words."
+              description: "`npx croft kubectl -- -n home describe pod crashes` says why, and `npx croft kubectl -- logs --previous` has its last words."
       - eval_time: 175m
         alertname: PodFailing
         exp_alerts:
           - exp_labels: { namespace: home, pod: leaks }
             exp_annotations:
               summary: The pod home/leaks keeps failing
-              description: "`kubectl -n home describe pod leaks` says why, and `kubectl logs --previous` has its last words."
+              description: "`npx croft kubectl -- -n home describe pod leaks` says why, and `npx croft kubectl -- logs --previous` has its last words."
       - { eval_time: 182m, alertname: PodFailing }
 
   - name: a disk that fills within a day, and one that is full; not one with space for days, nor a CD, nor another host's
@@ -148,7 +148,7 @@ tests:
           - exp_labels: { instance: a, disk: /dev/sda }
             exp_annotations:
               summary: /dev/sda of a says that it fails
-              description: &replace "Save what is on this disk only, and replace it. If it is Ceph's, remove it from the inventory first: `pulumi up` then moves its data to the others."
+              description: &replace "Save what is on this disk only, and replace it. If it is Ceph's, remove it from the inventory first: `npx croft up` then moves its data to the others."
           - exp_labels: { instance: a, disk: /dev/nvme0, type: nvme }
             exp_annotations:
               summary: /dev/nvme0 of a says that it fails
@@ -198,7 +198,7 @@ tests:
         exp_alerts:
           - exp_annotations:
               summary: Ceph has not been healthy for an hour
-              description: "`pulumi preview` says why, as does `cephadm shell ceph health detail` on a storage host."
+              description: "`npx croft preview` says why, as does `cephadm shell ceph health detail` on a storage host."
       - { eval_time: 4h, alertname: CephUnhealthy }
 
   - name: Ceph without a manager, which would tell its health
@@ -213,7 +213,7 @@ tests:
         exp_alerts:
           - exp_annotations:
               summary: Ceph has not been healthy for an hour
-              description: "`pulumi preview` says why, as does `cephadm shell ceph health detail` on a storage host."
+              description: "`npx croft preview` says why, as does `cephadm shell ceph health detail` on a storage host."
 
   - name: a single member of etcd has never had a spare
     interval: 1m
@@ -232,7 +232,7 @@ tests:
           - exp_labels: { job: host, instance: a }
             exp_annotations:
               summary: The last backup of a is 2d 0h 11m 40s old
-              description: "`pulumi preview` says why. `systemctl start croft-backup` there makes one now."
+              description: "`npx croft preview` says why. `systemctl start croft-backup` there makes one now."
 
   - name: a certificate that ends within 14 days
     interval: 5m
@@ -252,7 +252,7 @@ tests:
           - exp_labels: { job: certificate, instance: a }
             exp_annotations:
               summary: The certificate of a ends in 11d 11h 46m 40s
-              description: "`pulumi up` renews it."
+              description: "`npx croft up` renews it."
 
   - name: the hottest part of a host counts, once it stays hot
     interval: 1m

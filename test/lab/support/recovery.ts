@@ -9,7 +9,7 @@ import { askForRows } from "./rows";
 
 export const passphrase = "a passphrase of the test";
 export const unlock: Answer = ["Passphrase of the stack home:", passphrase];
-export const confirmUpdate: Answer = ["Do you want to perform this update?", "y"];
+export const confirmUpdate: Answer = ["Perform this update?", "y"];
 export const yesTo = (question: string): Answer => [question, "y"];
 export const login: Answer[] = [yesTo("Is it the same?"), ["'s password:", password]];
 export const sudo: Answer = ["[sudo] password for me:", password];

@@ -96,7 +96,9 @@ function origins(remarks: readonly Remark[]): string[] {
       .filter(({ kind }) => kind.startsWith("croft:"))
       .filter((remark) => !isSummary(remark))
       // Silence is reported once, by whichever resource comes first.
-      .filter(({ text }) => !/`pulumi up` will refuse this|showing the last known state/.test(text))
+      .filter(
+        ({ text }) => !/`npx croft up` will refuse this|showing the last known state/.test(text),
+      )
       // What a tampering brings down is warned of as soon as Ceph or Kubernetes has noticed it, perhaps not yet.
       .filter(({ text }) => !text.startsWith("warning: "))
       .map((remark) => `${key(remark)}: ${remark.text}`)

@@ -19,7 +19,7 @@ export const kind: Kind<BackupBucketInputs> = {
       .filter((property) => !isKey(inputs[property]))
       .map((property) => ({
         property,
-        reason: `is empty, or has blanks or quotes; set it again with \`pulumi config set --secret ${keySettings[property]}\``,
+        reason: `is empty, or has blanks or quotes; set it again with \`npx croft secret set ${keySettings[property]}\``,
       })),
 
   id: ({ access }) => access.host,

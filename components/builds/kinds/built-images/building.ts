@@ -30,7 +30,7 @@ export async function buildOn(
     const context = readContext(build, projectFolder(process.cwd()));
     if (context.tag === tag) return context;
     throw new Error(
-      `${build.context} has changed since this run began; run "pulumi up" again, and add files that keep changing to its .dockerignore`,
+      `${build.context} has changed since this run began; run "npx croft up" again, and add files that keep changing to its .dockerignore`,
     );
   };
   const context = unchanged();

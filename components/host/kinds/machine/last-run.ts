@@ -44,14 +44,14 @@ function describeMissed(record: RunRecord, run: Run | undefined): string {
   const hasDiverged = run !== undefined && record.overridden === run.startedAt;
   const releases = record.releases.filter((name) => !run?.releases.includes(name)).join(", ");
   return [
-    `this state is older than the site: the last \`pulumi up\` ran at ${timeOf(record)} on ${record.workstation}, ` +
+    `this state is older than the site: the last \`npx croft up\` ran at ${timeOf(record)} on ${record.workstation}, ` +
       (run ? `but this state is from ${timeOf(run)}.` : "and this state does not know it."),
     releases &&
       `${run ? "Releases that only the newer state knows" : "Releases of that run"}: ${releases}.`,
     hasDiverged
       ? "The state of that run lacked this one's last run too, so decide which of the two to keep."
       : "Update your checkout, and get the newer state with `pulumi stack export` there and `pulumi stack import` here.",
-    "To go on with this state, run `pulumi up`: it may undo newer changes, and leaves releases that it does not know " +
+    "To go on with this state, run `npx croft up`: it may undo newer changes, and leaves releases that it does not know " +
       "running unmanaged (docs/operating.md#an-older-state)",
   ]
     .filter(Boolean)

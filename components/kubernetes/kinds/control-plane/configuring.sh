@@ -47,7 +47,7 @@ undo_manifests() {
   progress "the API server does not start; restoring its former configuration"
   for file in "$tmp"/former/*; do put 600 "$etc/manifests/${file##*/}" <"$file"; done
   echo "the API server did not start with its new configuration, so the former one is restored, and no further node is" \
-    "changed. Correct kubernetes.apiServerArgs, and run \`pulumi up\` again. Its log says: $reason" >&2
+    "changed. Correct kubernetes.apiServerArgs, and run \`npx croft up\` again. Its log says: $reason" >&2
   await_pod kube-apiserver serves
 }
 

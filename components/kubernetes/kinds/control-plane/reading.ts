@@ -92,7 +92,7 @@ export function postponedRenewal(declared: ControlPlaneInputs, answer: Answer): 
   const absent = declared.peers.filter(({ offline }) => offline).map(({ host }) => host);
   return [
     `${declared.node}: its certificates expire on ${firstExpiry(expiries)}, and renewing them now would cost etcd its quorum; ` +
-      `bring back ${absent.join(" and ")}, and run \`pulumi up\` again`,
+      `bring back ${absent.join(" and ")}, and run \`npx croft up\` again`,
   ];
 }
 

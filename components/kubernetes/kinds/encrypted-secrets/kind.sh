@@ -26,7 +26,7 @@ rewrite_secrets() {
       kubectl patch -f - --type merge --patch '{}' >/dev/null 2>"$tmp/errors" || sleep 5
   done
   [ "$(stored_as)" != encrypted ] || return 0
-  echo "some Secrets are still not encrypted; remove the cause, and run \`pulumi up\` again:" >&2
+  echo "some Secrets are still not encrypted; remove the cause, and run \`npx croft up\` again:" >&2
   tail -n 5 "$tmp/errors" | cut -c1-300 >&2
   return 1
 }

@@ -33,6 +33,7 @@ async function encrypt(session: Session, { members }: EncryptedSecretsInputs): P
 export const kind: Kind<EncryptedSecretsInputs> = {
   type: "croft:kubernetes:EncryptedSecrets",
   onChange: { cluster: "silent", members: "silent", secrets: "update" },
+  onlyChecks: true,
   id: ({ cluster }) => cluster,
   sentence: (verb, { cluster }) =>
     verb === "delete"

@@ -69,7 +69,7 @@ export async function joinFaults(
   if (facts["role"] === role || (await wasTakenOut(reader, inputs))) return [];
   // The engine creates the new member before it deletes the old one, which would then clear both from the host.
   return [
-    `${node} is still ${facts["role"]} of this cluster: give it neither role and run \`pulumi up\`, so that it leaves, before it ` +
+    `${node} is still ${facts["role"]} of this cluster: give it neither role and run \`npx croft up\`, so that it leaves, before it ` +
       `joins as ${role}`,
   ];
 }
@@ -94,7 +94,7 @@ async function peerFaults(reader: Reader, { node, peers }: NodeInputs): Promise<
   if (unreachable.length > 0 || found.some(({ member }) => member)) return [];
   return [
     `none of the other declared control planes is in the cluster; declare ${node} beside the old one and run ` +
-      "`pulumi up`, then remove the old one and run it again",
+      "`npx croft up`, then remove the old one and run it again",
   ];
 }
 

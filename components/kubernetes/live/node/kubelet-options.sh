@@ -25,7 +25,7 @@ validate_kubelet_options() {
     "$(kubeadm version -o short)" "$options" >"$tmp/options.yaml"
   reason=$(kubeadm config validate --config "$tmp/options.yaml" 2>&1 | sed -n 's/.*error unmarshaling configuration [^}]*}: //p')
   [ -n "$reason" ] || return 0
-  echo "kubernetes.kubeletConfig is invalid, so no kubelet is changed: $reason. Correct it, and run \`pulumi up\` again." >&2
+  echo "kubernetes.kubeletConfig is invalid, so no kubelet is changed: $reason. Correct it, and run \`npx croft up\` again." >&2
   return 1
 }
 
@@ -41,7 +41,7 @@ configure_kubelet() {
   reason=$(last_log_lines kubelet.service | cut -c1-600)
   use_kubelet_options "$former"
   echo "the kubelet did not start with its new configuration, so the former one is restored, and no further node is changed." \
-    "Correct kubernetes.kubeletConfig, and run \`pulumi up\` again. Its log says: $reason" >&2
+    "Correct kubernetes.kubeletConfig, and run \`npx croft up\` again. Its log says: $reason" >&2
   return 1
 }
 

@@ -22,7 +22,7 @@ export async function fullNodeWarnings(
   return [
     `${node}: its pods request ${requested} MiB of memory, but only ${allocatable} MiB are allocatable once ${reservedMiB} MiB are ` +
       "reserved for the system. Pods that do not fit will stop, and wait for a node with room. Lower their requests, which " +
-      `\`kubectl describe node ${node}\` lists, or move a release to another node`,
+      `\`npx croft kubectl -- describe node ${node}\` lists, or move a release to another node`,
   ];
 }
 

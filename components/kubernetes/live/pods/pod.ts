@@ -25,8 +25,13 @@ interface Condition {
 interface Container {
   readonly name: string;
   readonly ready: boolean;
+  readonly containerID?: string;
   readonly restartCount?: number;
-  readonly state: { readonly waiting?: Reason; readonly terminated?: Ended };
+  readonly state: {
+    readonly running?: object;
+    readonly waiting?: Reason;
+    readonly terminated?: Ended;
+  };
   readonly lastState: { readonly terminated?: Ended };
 }
 

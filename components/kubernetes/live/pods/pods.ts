@@ -95,7 +95,7 @@ export async function rivalClasses(
       const claims = named("waiting", rival).join(", ");
       return (
         `the StorageClass ${rival} is the default beside ${own}${claims && `, and gives no volume to the claim ${claims}`}; ` +
-        `"kubectl annotate storageclass ${rival} storageclass.kubernetes.io/is-default-class-" makes ${own} the only default` +
+        `"npx croft kubectl -- annotate storageclass ${rival} storageclass.kubernetes.io/is-default-class-" makes ${own} the only default` +
         (claims && ", and a claim that waits then has to be recreated")
       );
     });

@@ -9,6 +9,7 @@ export const kind: Kind<MeshHandoverInputs> = {
   type: "croft:mesh:MeshHandover",
   onChange: { carriers: "update", members: "silent", unproven: "silent" },
 
+  onlyChecks: true,
   id: () => "mesh",
 
   sentence: (_verb, { carriers }) => `run the mesh over ${carriers.join(" and ")}`,
@@ -48,7 +49,7 @@ function handoverFaults(
   if (staying.length === 0) {
     return [
       `${leaving.join(" and ")} carries the mesh, but ${carriers.join(" and ")} does not yet; ` +
-        "write mesh.kind: both, run `pulumi up`, then repeat this change",
+        "write mesh.kind: both, run `npx croft up`, then repeat this change",
     ];
   }
   const pairs = live.unproven

@@ -130,7 +130,7 @@ async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
   });
   if (done === undefined)
     throw new Error(
-      `${left}; see \`kubectl -n ${namespace} get events\`, and the next preview for pods that do not run`,
+      `${left}; see \`npx croft kubectl -- -n ${namespace} get events\`, and the next preview for pods that do not run`,
     );
 }
 

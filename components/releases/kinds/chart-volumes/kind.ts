@@ -113,7 +113,7 @@ async function bind(
       holds(await api.request<Stored>({ method: "GET", path })) || undefined;
     if (!(await poll(session, seconds, check)))
       throw new Error(
-        `waited ${seconds} s for ${what}; \`kubectl -n ${namespace} describe pvc ${own}\` says why`,
+        `waited ${seconds} s for ${what}; \`npx croft kubectl -- -n ${namespace} describe pvc ${own}\` says why`,
       );
   };
   if (claim && bound) {

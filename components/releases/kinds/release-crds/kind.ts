@@ -197,7 +197,7 @@ async function applyAll(session: Session, inputs: ReleaseCrdsInputs): Promise<vo
   for (const [index, wanted] of all.entries()) {
     const { name } = wanted.metadata;
     session.progress(`CRD ${name}, ${index + 1}/${all.length}`);
-    let reason = `\`kubectl describe crd ${name}\` says why`;
+    let reason = `\`npx croft kubectl -- describe crd ${name}\` says why`;
     const attempt = () =>
       withApi(inputs.kubeconfig, (api) => apply(api, wanted, inputs), requestMilliseconds).catch(
         (error: unknown) => {

@@ -211,7 +211,7 @@ function duringWork(work: Lease | undefined, differences: Record<string, string>
   );
   return {
     ...Object.fromEntries(others),
-    busy: `${describeOperation(work)} is running, and \`pulumi up\` waits for it`,
+    busy: `${describeOperation(work)} is running, and \`npx croft up\` waits for it`,
   };
 }
 

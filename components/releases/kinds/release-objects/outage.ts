@@ -6,7 +6,7 @@ import type { ReleaseObjectsInputs } from "./resource";
  * fails, it skips all edits with a warning, even after the run has repaired the API.
  */
 export const skippedAfterOutage = (release: string): string =>
-  `${release} was left as it is, because the Kubernetes API was unavailable when this run began; run \`pulumi up\` again`;
+  `${release} was left as it is, because the Kubernetes API was unavailable when this run began; run \`npx croft up\` again`;
 
 /** The releases whose kubeconfig did not work in this run's refresh, each with that kubeconfig. */
 const unavailable = new Map<string, string>();

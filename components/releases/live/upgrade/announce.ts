@@ -69,7 +69,7 @@ function downgraded(
       : "";
   return [
     `releases.${release}: this is a downgrade on existing data (${downgrades.join(", ")}), and the older version may be unable to ` +
-      `read them. If your checkout is out of date, update it. ${rollback}To downgrade on the present data, go on with \`pulumi up\`.`,
+      `read them. If your checkout is out of date, update it. ${rollback}To downgrade on the present data, go on with \`npx croft up\`.`,
   ];
 }
 

@@ -165,7 +165,7 @@ async function beginRecord(
 }
 
 const notUpgraded = (release: string, reason: string) =>
-  `${release} was not upgraded and keeps its present version, because ${reason.trim()}\nRemove the cause, and run \`pulumi up\` again`;
+  `${release} was not upgraded and keeps its present version, because ${reason.trim()}\nRemove the cause, and run \`npx croft up\` again`;
 
 async function pull(session: Session, declared: Declared, known: Versions): Promise<void> {
   if (sameVersions(known, declared.versions)) return;

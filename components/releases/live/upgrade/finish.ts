@@ -70,7 +70,7 @@ async function failure(
     [
       `the upgrade of ${release}${which} has failed: ${problem}.`,
       ...(await lastLogLines(cluster, namespace, pods, inputs.secrets)),
-      `If it only needs more time, run \`pulumi up\` again. ${rollbackAdvice(release, upgrade)}`,
+      `If it only needs more time, run \`npx croft up\` again. ${rollbackAdvice(release, upgrade)}`,
     ].join("\n"),
   );
 }

@@ -48,5 +48,5 @@ export interface UpgradePlan {
 export function rollbackAdvice(release: string, { stack, backupHost }: UpgradePlan): string {
   return backupHost
     ? `To go back to the previous version and its data, run \`${command("rollback", `${release} --stack ${stack}`)}\``
-    : `No backup of ${release} was made first. To go back, write the previous version into the inventory, and run \`pulumi up\``;
+    : `No backup of ${release} was made first. To go back, write the previous version into the inventory, and run \`npx croft up\``;
 }

@@ -18,7 +18,7 @@ export async function erase(session: Session, inputs: CephClusterInputs): Promis
   if (!inputs.erase)
     throw new Error(
       `destroying the Ceph cluster of ${name} loses all its data; to allow that, add ${name} to ` +
-        "storage.erase in the inventory, run `pulumi up`, then destroy again",
+        "storage.erase in the inventory, run `npx croft up`, then destroy again",
     );
   clearClusterCache();
   await Promise.all(

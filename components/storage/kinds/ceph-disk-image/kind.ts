@@ -60,7 +60,7 @@ export const kind: Kind<CephDiskImageInputs> = {
     if (!erase)
       throw new Error(
         `deleting the virtual disk ${disk} loses its data; to allow that, add its name to storage.erase in the ` +
-          "inventory, run `pulumi up`, then delete again",
+          "inventory, run `npx croft up`, then delete again",
       );
     await onImages(session, "remove", inputs);
   },

@@ -176,7 +176,7 @@ export const kind: Kind<CephFilesystemInputs> = {
     if (!erase)
       throw new Error(
         `deleting CephFS ${filesystem} loses its data; to allow that, add the site's name to storage.erase ` +
-          "in the inventory, run `pulumi up`, then delete again",
+          "in the inventory, run `npx croft up`, then delete again",
       );
     const accept = [2];
     await ceph(session, members, [

@@ -16,7 +16,7 @@ export function purgeRefusal(facts: ClusterFacts, hostname: string): string | un
   if (running !== undefined)
     return (
       `${hostname} was removed while declared offline, but its osd.${running.id} is running: switch the host off, or add ` +
-      "it again without `state: offline`, run `pulumi up`, and remove it then"
+      "it again without `state: offline`, run `npx croft up`, and remove it then"
     );
   return osds.length === 0 ? undefined : drainRefusal(facts, osds);
 }

@@ -65,7 +65,7 @@ async function drainHost(
     const names = left.map(({ id }) => `osd.${id}`).join(", ");
     const disks = `hosts.${hostname}.disks`;
     throw new Error(
-      `${hostname} still has ${names}, which Croft does not manage: add its disk to ${disks} and run \`pulumi up\`, ` +
+      `${hostname} still has ${names}, which Croft does not manage: add its disk to ${disks} and run \`npx croft up\`, ` +
         "which adopts it; then remove the disk again, and its data is moved to other hosts first",
     );
   }

@@ -44,7 +44,7 @@ export const kind: Kind<CephObjectStoreInputs> = {
     if (!erase)
       throw new Error(
         `deleting the pools of ${store} loses all buckets; to allow that, add the site's name to storage.erase in the ` +
-          "inventory, run `pulumi up`, then delete again",
+          "inventory, run `npx croft up`, then delete again",
       );
     // A gateway that still runs would recreate them.
     await until(session, members, 300, ({ gateways }) =>

@@ -53,7 +53,7 @@ export const kind: Kind<CephRemountInputs> = {
     const names = namesOf(await outdatedMounts(reader, declared));
     if (names.length === 0) return [];
     return [
-      `${names.join(", ")}: ceph-fuse was started with a cache that can give databases and backups stale data. \`pulumi up\` drains ` +
+      `${names.join(", ")}: ceph-fuse was started with a cache that can give databases and backups stale data. \`npx croft up\` drains ` +
         `one host at a time and mounts ${declared.mountPoint} again. Afterwards, check your databases and make new backups, as ` +
         "docs/upgrading.md describes",
     ];
@@ -96,7 +96,7 @@ async function awaitOption(session: Session, access: HostAccess, unit: string) {
     throw new Error(
       `no host was drained, because a database could read stale data on ${access.host}; run ` +
         `\`systemctl restart ${unit}\` there, which also restarts its containers that use the CephFS, and run ` +
-        `\`pulumi up\` again: ${(error as Error).message}`,
+        `\`npx croft up\` again: ${(error as Error).message}`,
       { cause: error },
     );
   }
@@ -134,7 +134,7 @@ async function whileDrained(
     await changeNode(session, controlPlanes, "admit", node);
     throw new Error(
       `${node} cannot be drained; move that pod, or reboot ${node}, which gives it the new mount too, and run ` +
-        `\`pulumi up\` again: ${(error as Error).message}`,
+        `\`npx croft up\` again: ${(error as Error).message}`,
       { cause: error },
     );
   }

@@ -42,6 +42,7 @@ export const kind: Kind<LocalVolumesInputs> = {
   type: "croft:volumes:LocalVolumes",
   onChange: { hosts: "update", erased: "update", abandoned: "silent", workers: "silent" },
   optional: ["abandoned"],
+  onlyChecks: true,
   id: () => "local-volumes",
   sentence: (verb) => `${verb === "delete" ? "leave" : "prepare"} the folders of local volumes`,
 

@@ -71,7 +71,7 @@ class ScalingTest(ClusterTest):
     def test_a_run_that_cannot_start_is_made_to_fail_and_one_that_runs_is_not(self) -> None:
         jobs = [item("Job", name, status={"startTime": "then"}) for name in ("busy", "stuck")]
         self.kubectl.add(cron_job("tidy"), *jobs, run_pod("busy", "running"), run_pod("stuck", "waiting"))
-        self.assertRaisesRegex(Failure, "the run busy .* `kubectl -n web delete job/busy`", self.stop)
+        self.assertRaisesRegex(Failure, "the run busy .* `npx croft kubectl -- -n web delete job/busy`", self.stop)
         self.assertEqual([job["spec"] for job in jobs], [{}, {"activeDeadlineSeconds": 1}])
 
     def test_a_foreign_pod_on_a_volume_fails_the_stop_unless_its_node_is_offline(self) -> None:

@@ -1,0 +1,83 @@
+import { nodeConstants } from "../../components/kubernetes/live/shell";
+import { controlPlane } from "../../components/lifecycle/data/with-lease";
+import type { Site } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
+import { quote, shellScripts } from "../../provider/shell-file";
+import { UsageError } from "../command-line";
+import type { CommandContext } from "../run";
+import { withSession } from "../site";
+import { attach, hasTerminal } from "./attach";
+import { type Container, parseContainers } from "./list";
+
+const script = shellScripts(__dirname, "containers.sh", nodeConstants);
+const call = (name: string, args: readonly string[]) =>
+  `set -- ${args.map(quote).join(" ")}\n${script(`${name} "$@"`)}`;
+
+/** A site's cluster, through the kubectl of a control plane. */
+export interface ClusterShell {
+  /** Those of the releases. */
+  containers(): Promise<Container[]>;
+  /** Working sets in bytes, by "NAMESPACE/POD/CONTAINER". A node that does not answer is left out. */
+  memory(nodes: readonly string[]): Promise<Map<string, number | undefined>>;
+  /** With this process's standard streams. @returns its exit code */
+  kubectl(args: readonly string[]): Promise<number>;
+  /** Likewise, a command in a running container. */
+  exec(container: Container, args: readonly string[]): Promise<number>;
+}
+
+/** @see k8s.io/kubelet/pkg/apis/stats/v1alpha1 */
+interface Usage {
+  readonly pods?: readonly {
+    readonly podRef: { readonly namespace: string; readonly name: string };
+    readonly containers?: readonly { name: string; memory?: { workingSetBytes?: number } }[] | null;
+  }[];
+}
+
+/** @throws UsageError if there is no cluster */
+export function withCluster<T>(
+  site: Site,
+  { env, say }: CommandContext,
+  work: (cluster: ClusterShell) => Promise<T>,
+): Promise<T> {
+  return withSession(env, async (session, pool) => {
+    const access = await controlPlane({ site, session, say });
+    if (access === undefined)
+      throw new UsageError(
+        `${site.name} has no cluster yet; ${site.kubernetes ? "" : "add a `kubernetes` section, and "}run \`${command("up")}\``,
+      );
+    return work({
+      async containers() {
+        const { facts, stderr } = await session.probe(access, { text: script("list_workloads") });
+        if (facts["objects"] === undefined) throw new Error(`${access.host}: ${stderr.trim()}`);
+        return parseContainers(facts["objects"], site.releases);
+      },
+      async memory(nodes) {
+        const answers = await Promise.all(
+          nodes.map((node) =>
+            session.probe(access, { text: script("read_usage"), vars: { node } }),
+          ),
+        );
+        const pods = answers.flatMap(
+          ({ code, stdout }) => (code === 0 && (JSON.parse(stdout) as Usage).pods) || [],
+        );
+        return new Map(
+          pods.flatMap(({ podRef, containers }) =>
+            (containers ?? []).map(({ name, memory }) => [
+              `${podRef.namespace}/${podRef.name}/${name}`,
+              memory?.workingSetBytes,
+            ]),
+          ),
+        );
+      },
+      kubectl: (args) => attach(pool, access, call("own_kubectl", args)),
+      exec({ host, id }, args) {
+        const node = site.hosts.find(({ name }) => name === host);
+        if (node === undefined)
+          throw new UsageError(`it runs on ${host}, which is not in the inventory`);
+        const options = hasTerminal() ? ["--tty", "--env", "TERM=xterm"] : [];
+        return attach(pool, accessOf(node), call("exec_in_container", [...options, id!, ...args]));
+      },
+    });
+  });
+}

@@ -1,0 +1,62 @@
+import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
+import { command } from "../../inventory/suggest";
+import { parseStackLine } from "../command-line";
+import type { Command } from "../run";
+import { siteBeforeLock } from "../site";
+import { printable, table } from "../table";
+import { withCluster } from "./cluster";
+
+interface PsArgs {
+  readonly stack: string;
+  /** Empty for all. */
+  readonly releases: readonly string[];
+  readonly json: boolean;
+}
+
+export const psCommand: Command<PsArgs> = {
+  usage: `${command("ps", "[RELEASE...] [--stack STACK] [--json]")}
+
+Lists each container of the releases with its version, host, state, restarts and memory. The memory is the working set
+that the kubelet has last measured.
+
+  --json   print a list with the fields release, container, image, version, namespace, pod, id, host, state, restarts and
+           memoryBytes; what is unknown is null`,
+  unattended: true,
+  parse(line) {
+    const { stack, values, positionals } = parseStackLine(line, { json: { type: "boolean" } });
+    return { stack, releases: positionals, json: values.json ?? false };
+  },
+  async work({ stack, releases, json }, context) {
+    const site = siteBeforeLock(stack, context);
+    const wanted =
+      releases.length > 0 ? releases.map((name) => releaseNamed(site, name)) : site.releases;
+    const containers = await withCluster(site, context, async (cluster) => {
+      const found = (await cluster.containers()).filter((one) =>
+        wanted.some(({ name }) => name === one.release),
+      );
+      const memory = await cluster.memory([...new Set(found.flatMap(({ host }) => host ?? []))]);
+      return found.map((one) => ({
+        ...one,
+        memoryBytes: memory.get(`${one.namespace}/${one.pod}/${one.container}`) ?? null,
+      }));
+    });
+    const rows = [
+      ["CONTAINER", "VERSION", "HOST", "STATE", "RESTARTS", "MEMORY"],
+      ...containers.map(({ release, container, version, host, state, restarts, memoryBytes }) => [
+        `${release}/${container}`,
+        version,
+        host ?? "-",
+        state,
+        String(restarts),
+        memoryBytes === null ? "-" : `${Math.ceil(memoryBytes / 2 ** 20)} MiB`,
+      ]),
+      ...wanted
+        .filter(({ name }) => !containers.some(({ release }) => release === name))
+        .map(({ name }) => [name, "-", "-", "no containers", "-", "-"]),
+    ];
+    context.say(
+      json ? JSON.stringify(containers, undefined, 2) : table(rows).map(printable).join("\n"),
+    );
+    return true;
+  },
+};

@@ -1,0 +1,47 @@
+import { passphraseVariable, runPulumi } from "../../inventory/pulumi-cli";
+import { loadKinds } from "../../provider/kinds/registry";
+import { type CommandContext, onTerminal } from "../run";
+import { parsePreview } from "./summary/events";
+import { renderSummary } from "./summary/render";
+
+/** Pulumi's options that mean the same to `preview` and `up`, and are not about its output. */
+const selecting =
+  /^(-t|-p|--(yes|target|target-dependents|target-replace|exclude|exclude-dependents|replace|parallel|expect-no-changes))(=|$)/;
+
+/** Whether a run with these options of Pulumi begins with a summary. */
+export const allowsSummary = (options: readonly string[]) =>
+  options.every((option) => !option.startsWith("-") || selecting.test(option));
+
+/** Runs Pulumi's preview, and prints a summary of its events. @returns whether it has succeeded */
+export async function printSummary(
+  stack: string,
+  options: readonly string[],
+  context: CommandContext,
+): Promise<boolean> {
+  await passphraseVariable(stack, context);
+  const showProgress = (text: string) =>
+    process.stdout.isTTY && process.stdout.write(`\r\x1b[K${text}`);
+  let seconds = 0;
+  const timer = setInterval(
+    () => showProgress(`Comparing the machines with the inventory: ${++seconds} s`),
+    1000,
+  );
+  const args = [
+    "preview",
+    "--json",
+    "--color",
+    "never",
+    ...options.filter((one) => one !== "--yes"),
+  ];
+  const variables = { PULUMI_ENABLE_STREAMING_JSON_PREVIEW: "true" };
+  // Pulumi has to get Ctrl-C.
+  const { succeeded, stdout, stderr } = await onTerminal(context, () =>
+    runPulumi(stack, args, context, { variables }),
+  ).finally(() => clearInterval(timer));
+  showProgress("");
+  const preview = parsePreview(stdout);
+  const kinds = preview.steps.some(({ op }) => op !== "same") ? await loadKinds() : new Map();
+  for (const line of renderSummary(preview, kinds, succeeded)) context.say(line);
+  if (stderr !== "") process.stderr.write(`${stderr}\n`);
+  return succeeded;
+}
