@@ -87,7 +87,7 @@ const laterLayers = {
   // These steps start a backup first, or wait for one that is running.
   "kubernetes/live/membership/leaving": ["backups/live/places"],
   "kubernetes/live/upgrade/upgrading": ["backups/live/places"],
-  "releases/live/upgrade/begin": [
+  "releases/upgrade/begin": [
     "backups/live/places",
     "backups/live/archive-comment",
     "backups/live/borg",

@@ -4,12 +4,12 @@ import { nodeConstants } from "../../components/kubernetes/live/shell";
 import { runStep } from "../../components/lifecycle/steps";
 import { quotableLines } from "../../components/releases/install/crashes";
 import { SlowImages } from "../../components/releases/install/slow-images";
-import { type Cluster, itemsAt } from "../../components/releases/live/upgrade/cluster";
+import { type Cluster, itemsAt } from "../../components/releases/upgrade/cluster";
 import {
   awaitWebApps,
   describeResponse,
   isAnswer,
-} from "../../components/releases/live/upgrade/web-apps";
+} from "../../components/releases/upgrade/web-apps";
 import type { Release } from "../../components/releases/schema";
 import { backendsOf } from "../../components/releases/upgrade/plan";
 import { withRole } from "../../inventory/site";

@@ -1,9 +1,9 @@
 import type { DataContext } from "../../components/lifecycle/context";
-import type { Declared } from "../../components/releases/live/upgrade/announce";
-import { Cluster } from "../../components/releases/live/upgrade/cluster";
-import { pullImages } from "../../components/releases/live/upgrade/images";
-import { newestRevision } from "../../components/releases/live/upgrade/logs";
-import { progressOf, versionsOfData } from "../../components/releases/live/upgrade/record";
+import type { Declared } from "../../components/releases/upgrade/announce";
+import { Cluster } from "../../components/releases/upgrade/cluster";
+import { pullImages } from "../../components/releases/upgrade/images";
+import { newestRevision } from "../../components/releases/upgrade/logs";
+import { progressOf, versionsOfData } from "../../components/releases/upgrade/record";
 import type { Release } from "../../components/releases/schema";
 import { imageNodes } from "../../components/releases/upgrade/plan";
 import { differingKeys } from "../../components/releases/upgrade/versions";

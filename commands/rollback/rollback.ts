@@ -9,21 +9,21 @@ import {
 } from "../../components/lifecycle/data/repositories";
 import { catchUp, newerFiles, unpack } from "../../components/lifecycle/data/restore";
 import { type LeasedRelease, withLease } from "../../components/lifecycle/data/with-lease";
-import { Cluster } from "../../components/releases/live/upgrade/cluster";
-import { pullImages } from "../../components/releases/live/upgrade/images";
-import { newestRevision } from "../../components/releases/live/upgrade/logs";
+import { Cluster } from "../../components/releases/upgrade/cluster";
+import { pullImages } from "../../components/releases/upgrade/images";
+import { newestRevision } from "../../components/releases/upgrade/logs";
 import {
   halfRestored,
   progressOf,
   removeRecord,
   versionsIn,
   writeRecord,
-} from "../../components/releases/live/upgrade/record";
+} from "../../components/releases/upgrade/record";
 import {
   awaitWebApps,
   describeResponse,
   isAnswer,
-} from "../../components/releases/live/upgrade/web-apps";
+} from "../../components/releases/upgrade/web-apps";
 import type { Release } from "../../components/releases/schema";
 import { backendsOf, imageNodes } from "../../components/releases/upgrade/plan";
 import {

@@ -10,7 +10,7 @@ import {
   secretsFileName,
   unkept,
 } from "../../releases/live/chart/secrets";
-import { Cluster } from "../../releases/live/upgrade/cluster";
+import { Cluster } from "../../releases/upgrade/cluster";
 import type { Release } from "../../releases/schema";
 import type { DataContext } from "../context";
 import { fileIn } from "./contents";

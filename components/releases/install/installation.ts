@@ -7,8 +7,8 @@ import { awaitForeignLease, foreignLease, freeUpgradeLease } from "../kinds/rele
 import { skippedAfterOutage } from "../kinds/release-objects/outage";
 import { getFrom, recordsOf } from "../kinds/release-objects/record";
 import { unreadyPods } from "../kinds/release-objects/unready";
-import { rollbackAdvice, type UpgradePlan } from "../live/upgrade/plan";
-import { readRecord } from "../live/upgrade/record";
+import { rollbackAdvice, type UpgradePlan } from "../upgrade/inputs";
+import { readRecord } from "../upgrade/record";
 import { withApi } from "../live/with-api";
 import type { Revised } from "../upgrade/changes";
 import { prepareAdoption } from "./adoption";

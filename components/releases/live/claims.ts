@@ -2,7 +2,7 @@ import type { Session } from "../../../provider/kind";
 import { poll } from "../../../provider/poll";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { provisionerName } from "../../kubernetes/provisioner-name";
-import { itemsAt } from "./upgrade/cluster";
+import { itemsAt } from "../upgrade/cluster";
 import { getFrom } from "../kinds/release-objects/record";
 
 interface PersistentVolume {

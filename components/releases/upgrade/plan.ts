@@ -3,7 +3,7 @@ import { accessOf } from "../../../provider/access";
 import { chartRoutes } from "../charts/ingress";
 import { writablePaths } from "../data/host-folders";
 import { helmSecondsOf } from "../install/slow-images";
-import type { ImageNode, UpgradePlan, WebAppBackend } from "../live/upgrade/plan";
+import type { ImageNode, UpgradePlan, WebAppBackend } from "./inputs";
 import type { Release } from "../schema";
 import { allows } from "../schema/allowances";
 

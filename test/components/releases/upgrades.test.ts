@@ -7,13 +7,13 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import type { StoredRelease } from "../../../components/kubernetes/live/api/helm-records";
 import { surroundingsOf } from "../../../components/releases/artifacts";
 import { chartMetadata } from "../../../components/releases/charts/metadata";
-import { announce } from "../../../components/releases/live/upgrade/announce";
-import { describeDowngrades } from "../../../components/releases/live/upgrade/downgrade";
+import { announce } from "../../../components/releases/upgrade/announce";
+import { describeDowngrades } from "../../../components/releases/upgrade/downgrade";
 import {
   progressOf,
   versionsIn,
   versionsOfData,
-} from "../../../components/releases/live/upgrade/record";
+} from "../../../components/releases/upgrade/record";
 import { renderContainers } from "../../../components/releases/render";
 import { planUpgrade } from "../../../components/releases/upgrade/plan";
 import { versionsOf } from "../../../components/releases/upgrade/versions";

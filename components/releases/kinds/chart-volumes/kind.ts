@@ -2,7 +2,7 @@ import type { Kind, Session } from "../../../../provider/kind";
 import { poll } from "../../../../provider/poll";
 import { type KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
 import { deleteUsers } from "../../live/claims";
-import { itemsAt } from "../../live/upgrade/cluster";
+import { itemsAt } from "../../upgrade/cluster";
 import { withApi } from "../../live/with-api";
 import {
   type Binding,

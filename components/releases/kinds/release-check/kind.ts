@@ -1,6 +1,6 @@
 import type { Kind } from "../../../../provider/kind";
-import { finishUpgrade } from "../../live/upgrade/finish";
-import { readRecord } from "../../live/upgrade/record";
+import { finishUpgrade } from "../../upgrade/finish";
+import { readRecord } from "../../upgrade/record";
 import { withApi } from "../../live/with-api";
 import type { ReleaseCheckInputs } from "./resource";
 

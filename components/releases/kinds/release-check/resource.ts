@@ -1,5 +1,5 @@
 import { kindResource } from "../../../../provider/resource";
-import type { UpgradePlan } from "../../live/upgrade/plan";
+import type { UpgradePlan } from "../../upgrade/inputs";
 import type { Versions } from "../../upgrade/versions";
 
 export interface ReleaseCheckInputs {

@@ -8,7 +8,7 @@ import {
 import { describeOperation, type Lease } from "../../../lifecycle/lease";
 import { installationRefusals } from "../../live/chart/preview";
 import { recreateSecrets } from "../../live/chart/reinstall";
-import { beginUpgrade } from "../../live/upgrade/begin";
+import { beginUpgrade } from "../../upgrade/begin";
 import { awaitForeignLease } from "./busy";
 import { resetContainers } from "./containers";
 import { awaitNamespace } from "./namespace";
@@ -19,7 +19,7 @@ import { repair } from "./repair";
 import type { ReleaseObjectsInputs } from "./resource";
 import { addedValues, descriptionOf, insteadOf } from "./revision";
 import { lasting, type Surveyed } from "./survey";
-import { isWorkload, replacedRevision, withUpgrade } from "./upgrade";
+import { isWorkload, replacedRevision, withUpgrade } from "../../upgrade/read";
 
 export const kind: Kind<ReleaseObjectsInputs> = {
   type: "croft:releases:ReleaseObjects",

@@ -13,7 +13,7 @@ import { getFrom, type Records, recordsOf, wasApplied } from "./record";
 import type { ReleaseObjectsInputs } from "./resource";
 import { survey, type Surveyed } from "./survey";
 import { unreadyPods } from "./unready";
-import { versionsFound } from "./upgrade";
+import { versionsFound } from "../../upgrade/read";
 
 /** Seconds for the API to come up, since this run may have just repaired it. */
 const timeoutSeconds = 60;

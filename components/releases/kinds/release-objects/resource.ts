@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { kindResource } from "../../../../provider/resource";
 import type { ChartInputs } from "../../live/chart/render";
-import type { UpgradePlan } from "../../live/upgrade/plan";
+import type { UpgradePlan } from "../../upgrade/inputs";
 import type { Versions } from "../../upgrade/versions";
 
 export interface ReleaseObjectsInputs {

@@ -24,7 +24,7 @@ import { getFrom, lastDeployed, wasApplied } from "../../kinds/release-objects/r
 import type { ReleaseObjectsInputs } from "../../kinds/release-objects/resource";
 import { Resources, within } from "../../kinds/release-objects/resources";
 import { differingKeys, leavesOf, sameVersions } from "../../upgrade/versions";
-import { hasClaims, versionsIn } from "../upgrade/record";
+import { hasClaims, versionsIn } from "../../upgrade/record";
 import { withApi } from "../with-api";
 import { type DeclaredChart, masked, RenderError, renderNext } from "./render";
 

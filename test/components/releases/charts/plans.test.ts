@@ -13,7 +13,7 @@ import {
   renderingFaults,
   renderingWarnings,
 } from "../../../../components/releases/charts/validate";
-import { hasClaims } from "../../../../components/releases/live/upgrade/record";
+import { hasClaims } from "../../../../components/releases/upgrade/record";
 import { planWeb, webAppUrls } from "../../../../components/web/plan";
 import { outsideApps } from "../../../../components/web/render";
 import { chartInventory, crd, deployment } from "../../../support/charts";

@@ -1,11 +1,11 @@
-import { command } from "../../../../inventory/suggest";
-import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import type { Named } from "../../../lifecycle/steps";
-import { localDirectory } from "../../../volumes/live/local-disk";
-import { claimsOf } from "../../charts/objects";
-import { releasedObjects } from "../../kinds/release-objects/manifest";
-import { heldAnnotation } from "../../kinds/release-objects/survey";
-import { type Versions, versionsOf } from "../../upgrade/versions";
+import { command } from "../../../inventory/suggest";
+import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
+import type { Named } from "../../lifecycle/steps";
+import { localDirectory } from "../../volumes/live/local-disk";
+import { claimsOf } from "../charts/objects";
+import { releasedObjects } from "../kinds/release-objects/manifest";
+import { heldAnnotation } from "../kinds/release-objects/survey";
+import { type Versions, versionsOf } from "./versions";
 import { type Cluster, itemsAt, upgradeScript } from "./cluster";
 
 /**

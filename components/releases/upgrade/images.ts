@@ -1,13 +1,13 @@
-import { parseImage, registryOf, taggedImage } from "../../../../inventory/image-reference";
-import type { Session } from "../../../../provider/kind";
-import { fieldsOf } from "../../../kubernetes/live/api/fields";
-import { unlimitedSeconds } from "../../../lifecycle/watchdog";
-import type { Values } from "../../render/values";
-import { isBuiltImage } from "../../schema/build";
-import { containersIn, podsIn, type Versions } from "../../upgrade/versions";
-import type { ChartInputs } from "../chart/render";
+import { parseImage, registryOf, taggedImage } from "../../../inventory/image-reference";
+import type { Session } from "../../../provider/kind";
+import { fieldsOf } from "../../kubernetes/live/api/fields";
+import { unlimitedSeconds } from "../../lifecycle/watchdog";
+import type { Values } from "../render/values";
+import { isBuiltImage } from "../schema/build";
+import { containersIn, podsIn, type Versions } from "./versions";
+import type { ChartInputs } from "../live/chart/render";
 import { upgradeScript } from "./cluster";
-import type { ImageNode } from "./plan";
+import type { ImageNode } from "./inputs";
 
 /** A revision that is about to start. */
 export interface Upcoming {

@@ -1,7 +1,7 @@
-import { isOlder } from "../../../../artifacts/newer";
-import { parseImage } from "../../../../inventory/image-reference";
-import { isBuiltImage } from "../../schema/build";
-import { describeVersions, differingKeys, type Versions } from "../../upgrade/versions";
+import { isOlder } from "../../../artifacts/newer";
+import { parseImage } from "../../../inventory/image-reference";
+import { isBuiltImage } from "../schema/build";
+import { describeVersions, differingKeys, type Versions } from "./versions";
 
 /** "app 3.0.0 -> 2.0.21" for each version that goes down. Tags of different repositories have no order, nor have hashes. */
 export function describeDowngrades(from: Versions, to: Versions): string[] {

@@ -1,13 +1,13 @@
-import { command } from "../../../../inventory/suggest";
-import type { Announcement } from "../../../../provider/kind";
-import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import type { Named } from "../../../lifecycle/steps";
-import { allowAdvice } from "../../schema/allowances";
-import { describeChanges, type Revised } from "../../upgrade/changes";
-import { sameVersions, type Versions } from "../../upgrade/versions";
-import type { ChartInputs } from "../chart/render";
+import { command } from "../../../inventory/suggest";
+import type { Announcement } from "../../../provider/kind";
+import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
+import type { Named } from "../../lifecycle/steps";
+import { allowAdvice } from "../schema/allowances";
+import { describeChanges, type Revised } from "./changes";
+import { sameVersions, type Versions } from "./versions";
+import type { ChartInputs } from "../live/chart/render";
 import { describeDowngrades } from "./downgrade";
-import type { UpgradePlan } from "./plan";
+import type { UpgradePlan } from "./inputs";
 import { hasClaims, versionsIn } from "./record";
 
 /** A release as it is declared. */

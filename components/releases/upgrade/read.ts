@@ -1,13 +1,13 @@
-import type { Live } from "../../../../provider/kind";
-import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import { announceChart } from "../../live/chart/preview";
-import { announce } from "../../live/upgrade/announce";
-import { progressOf, versionsIn, versionsOfData } from "../../live/upgrade/record";
-import { sameVersions, type Versions } from "../../upgrade/versions";
-import type { Records } from "./record";
-import type { ReleaseObjectsInputs } from "./resource";
-import { insteadOf } from "./revision";
-import type { Surveyed } from "./survey";
+import type { Live } from "../../../provider/kind";
+import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
+import { announceChart } from "../live/chart/preview";
+import { announce } from "./announce";
+import { progressOf, versionsIn, versionsOfData } from "./record";
+import { sameVersions, type Versions } from "./versions";
+import type { Records } from "../kinds/release-objects/record";
+import type { ReleaseObjectsInputs } from "../kinds/release-objects/resource";
+import { insteadOf } from "../kinds/release-objects/revision";
+import type { Surveyed } from "../kinds/release-objects/survey";
 
 /** The versions that a release's data belong to. A release that is as Helm has left it needs no further request. */
 export async function versionsFound(

@@ -1,8 +1,8 @@
-import { listRevisions, storedRelease } from "../../../kubernetes/live/api/helm-records";
-import { type Pod, shouldRun } from "../../../kubernetes/live/pods/pod";
-import type { Named } from "../../../lifecycle/steps";
-import { quotableLines } from "../../install/crashes";
-import { podsByWorkload } from "../../kinds/release-objects/unready";
+import { listRevisions, storedRelease } from "../../kubernetes/live/api/helm-records";
+import { type Pod, shouldRun } from "../../kubernetes/live/pods/pod";
+import type { Named } from "../../lifecycle/steps";
+import { quotableLines } from "../install/crashes";
+import { podsByWorkload } from "../kinds/release-objects/unready";
 import type { Cluster } from "./cluster";
 
 const maxLines = 10;

@@ -1,6 +1,6 @@
 # What the upgrade of $release does on hosts, besides its backup.
 
-. ../../../kubernetes/live/node/node.sh
+. ../../kubernetes/live/node/node.sh
 
 get_path() {
   on_node

@@ -1,11 +1,11 @@
-import type { Session } from "../../../../provider/kind";
-import { inheritedHolder } from "../../../lifecycle/lease";
-import type { Named } from "../../../lifecycle/steps";
-import { describeVersions, type Versions } from "../../upgrade/versions";
+import type { Session } from "../../../provider/kind";
+import { inheritedHolder } from "../../lifecycle/lease";
+import type { Named } from "../../lifecycle/steps";
+import { describeVersions, type Versions } from "./versions";
 import { refuseUnfinishedRollback, upgradeOperation } from "./begin";
 import { Cluster } from "./cluster";
 import { lastLogLines, podsOfRelease } from "./logs";
-import { rollbackAdvice, type UpgradePlan } from "./plan";
+import { rollbackAdvice, type UpgradePlan } from "./inputs";
 import { progressOf, readRecord, removeRecord, type UpgradeRecord } from "./record";
 import { answerSeconds, awaitWebApps, describeResponse, isAnswer, urlOf } from "./web-apps";
 

@@ -1,5 +1,5 @@
-import { command } from "../../../../inventory/suggest";
-import type { HostAccess } from "../../../../provider/access";
+import { command } from "../../../inventory/suggest";
+import type { HostAccess } from "../../../provider/access";
 
 /** A route of a release, and the Service that answers it. */
 export interface WebAppBackend {

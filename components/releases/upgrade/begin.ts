@@ -1,18 +1,18 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
-import { versionLines } from "../../../backups/live/archive-comment";
-import { borgEnvironment } from "../../../backups/live/borg";
-import { releaseSettingsPath } from "../../../backups/live/places";
-import { fieldsOf } from "../../../kubernetes/live/api/fields";
-import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import { inheritedHolder } from "../../../lifecycle/lease";
-import { Operation } from "../../../lifecycle/operation";
-import { type Named, runStep } from "../../../lifecycle/steps";
-import { chartVersionKey, sameVersions, type Versions } from "../../upgrade/versions";
+import type { HostAccess } from "../../../provider/access";
+import type { Session } from "../../../provider/kind";
+import { versionLines } from "../../backups/live/archive-comment";
+import { borgEnvironment } from "../../backups/live/borg";
+import { releaseSettingsPath } from "../../backups/live/places";
+import { fieldsOf } from "../../kubernetes/live/api/fields";
+import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
+import { inheritedHolder } from "../../lifecycle/lease";
+import { Operation } from "../../lifecycle/operation";
+import { type Named, runStep } from "../../lifecycle/steps";
+import { chartVersionKey, sameVersions, type Versions } from "./versions";
 import { type Declared, needsOldVersion, withoutBackupAdvice } from "./announce";
 import { Cluster } from "./cluster";
 import { pullImages } from "./images";
-import type { UpgradePlan } from "./plan";
+import type { UpgradePlan } from "./inputs";
 import {
   halfRestored,
   hasClaims,

@@ -1,8 +1,8 @@
-import type { HostAccess } from "../../../../provider/access";
-import { poll } from "../../../../provider/poll";
-import { bracketed } from "../../../../provider/text";
+import type { HostAccess } from "../../../provider/access";
+import { poll } from "../../../provider/poll";
+import { bracketed } from "../../../provider/text";
 import { type Cluster, upgradeScript } from "./cluster";
-import type { WebAppBackend } from "./plan";
+import type { WebAppBackend } from "./inputs";
 
 export const urlOf = ({ hostname, path }: WebAppBackend) =>
   `https://${hostname}${path === "/" ? "" : path}`;
