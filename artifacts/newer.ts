@@ -109,13 +109,19 @@ export function isPostgres({ kind, source }: Versioned): boolean {
   return kind === "image" && (postgres.test(source) || postgresExtension.test(source));
 }
 
+/** The major version of PostgreSQL in an image; undefined for another image, and for a tag like `latest`. */
+export function postgresMajor(repository: string, tag: string): number | undefined {
+  // Before 10, a major version had two numbers.
+  const pattern = postgres.test(repository)
+    ? /^(?!alpine)\D*?(\d\.\d+|\d+)/
+    : postgresExtension.test(repository) && /pg(\d+)/;
+  return Number(pattern && pattern.exec(tag)?.[1]) || undefined;
+}
+
 /** Whether PostgreSQL cannot open the present data files in that version. */
 export function needsDump(subject: Versioned, version: string): boolean {
-  if (!isPostgres(subject)) return false;
-  // Before 10, a major version had two numbers.
-  const pattern = postgres.test(subject.source) ? /^\D*?(\d\.\d+|\d+)/ : /pg(\d+)/;
-  const [from, to] = [subject.current, version].map((tag) => pattern.exec(tag)?.[1]);
-  return from !== to;
+  const { source, current } = subject;
+  return isPostgres(subject) && postgresMajor(source, current) !== postgresMajor(source, version);
 }
 
 /**

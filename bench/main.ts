@@ -11,6 +11,7 @@ import { mesh } from "./mesh";
 import { monitoring } from "./monitoring";
 import { mounts } from "./mounts";
 import { ports } from "./ports";
+import { postgres } from "./postgres";
 import { scale } from "./scale/main";
 import { status } from "./status";
 import { volumes } from "./volumes";
@@ -29,6 +30,7 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
   mounts: () => mounts(),
   applications: ({ positionals }) => applications(...positionals),
   builds: () => builds(),
+  postgres: () => postgres(),
   library: ({ positionals }) => library(positionals),
   monitoring: () => monitoring(),
   scale: ({ positionals }) => scale(...positionals),
@@ -48,6 +50,7 @@ const usage = `npm run bench -- [NAME]: measures one thing and prints its report
   mounts                  options of ceph-fuse: what they read, and what they cost; on a lab that is up
   applications [COUNT]    one new release, COUNT (30) of them, and a database's commits; on a lab that is up
   builds                  from an edited line to the new answer, compared with BuildKit alone; on a node of its own
+  postgres                downtime of a major upgrade, compared with a dump by hand; on a site of its own
   library [node|cephfs] [FILES...]
                           backups of a database beside many files; on a node of its own
   monitoring              the monitoring host's daemons with many simulated hosts; needs no lab

@@ -22,7 +22,11 @@ import { versionsIn } from "../../components/releases/upgrade/record";
 import { renderContainers } from "../../components/releases/render";
 import type { Release } from "../../components/releases/schema";
 import { mentionsIn, pullSecretOf } from "../../components/releases/secrets/secrets";
-import { describeVersions, imagesOf } from "../../components/releases/upgrade/versions";
+import {
+  describeVersions,
+  imagesOf,
+  type Versions,
+} from "../../components/releases/upgrade/versions";
 import { sharedStorage } from "../../components/volumes/live/folders";
 import { volumesDirectory } from "../../components/volumes/plan";
 import { shown } from "../../inventory/one-line";
@@ -36,6 +40,7 @@ import type { SiteContext } from "../site";
 import { planCopy, refusalOf, scratchNamespace } from "./plan";
 import { type Copy, renderCopy } from "./render";
 import { askCopy, awaitPods, connectPods, drillScript, podsOf, runChecks } from "./steps";
+import { convertCopy } from "./postgres";
 
 export interface DrillArgs extends RepositoryChoice {
   readonly stack: string;
@@ -130,7 +135,13 @@ async function drillBackup(
     const incomplete = unpacked.find(({ unreadable }) => unreadable !== undefined);
     isUnpacked = damaged.length === 0 && incomplete === undefined;
     failure = isUnpacked
-      ? await tryCopy(cluster, release, restored, { ...original, sources }, context)
+      ? await tryCopy(
+          cluster,
+          release,
+          restored,
+          { ...original, sources, recorded: opened.versions },
+          context,
+        )
       : incomplete
         ? `the backup of ${incomplete.name} is incomplete`
         : `the backup cannot be unpacked: the repository has damaged data in ${shown(damaged[0]!)}`;
@@ -183,7 +194,12 @@ async function tryCopy(
   cluster: Cluster,
   release: Release,
   restored: readonly Destination[],
-  { secrets, logins, sources }: Pick<Copy, "secrets" | "logins"> & { sources: ArtifactSources },
+  {
+    secrets,
+    logins,
+    sources,
+    recorded,
+  }: Pick<Copy, "secrets" | "logins"> & { sources: ArtifactSources; recorded: Versions },
   context: SiteContext,
 ): Promise<string | undefined> {
   const { site, say } = context;
@@ -201,17 +217,23 @@ async function tryCopy(
   const around = surroundingsOf({ ...site, releases: [copy] }, sources);
   const values = renderContainers(copy.programs!, around);
   const { shell } = around;
-  await cluster.apply(
-    renderCopy({
-      release: release.name,
-      namespace,
-      values,
-      secrets,
-      logins,
-      shell,
-      folders: [...folders.values()],
-    }),
-  );
+  const objects = renderCopy({
+    release: release.name,
+    namespace,
+    values,
+    secrets,
+    logins,
+    shell,
+    folders: [...folders.values()],
+  });
+  const pods = objects.filter((one) => fieldsOf(one)["kind"] === "Pod");
+  await cluster.apply(objects.filter((one) => !pods.includes(one)));
+  try {
+    await convertCopy(cluster, release, values, recorded, context);
+  } catch (error) {
+    return (error as Error).message;
+  }
+  await cluster.apply(pods);
   const masked = Object.values(secrets);
   const failure =
     (await connectPods(cluster, copy)) ??

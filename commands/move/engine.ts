@@ -4,7 +4,8 @@ import { surroundingsOf } from "../../components/releases/artifacts";
 import { chartMetadata } from "../../components/releases/charts/metadata";
 import { planChart } from "../../components/releases/charts/plan";
 import { imageFaults } from "../../components/releases/containers/images";
-import { moveAdvice } from "../../components/releases/data/relocations";
+import { planDataPlaces } from "../../components/releases/data/places";
+import { type DataPlaces, dataRefusals } from "../../components/releases/data/refusals";
 import { renderContainers } from "../../components/releases/render";
 import type { Release } from "../../components/releases/schema";
 import { imagesOf, versionsOf } from "../../components/releases/upgrade/versions";
@@ -21,6 +22,8 @@ import {
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import { checkVersions } from "./prepare";
+import { runPulumi } from "../../inventory/pulumi-cli";
+import { exportState, resourcesIn } from "../stack-state";
 
 /** Pulumi, limited to some releases and to what records where their volumes are. */
 export interface Engine {
@@ -44,6 +47,22 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
     new UsageError(
       `${output}\nNothing was changed, since \`pulumi up\` would fail after the move.`,
     );
+  /**
+   * One at a time, Helm would wait in vain for a release that needs another stopped one, and does not say so in `after`. But a parallel
+   * run with targets can invalidate the state if that has undeclared resources.
+   */
+  let isParallel = false;
+  const deletesNothing = async () => {
+    const { succeeded, stdout } = await runPulumi(
+      stack,
+      ["preview", "--json", "--exclude", guardTarget],
+      context,
+    );
+    return (
+      succeeded &&
+      !(JSON.parse(stdout) as { changeSummary: { delete?: number } }).changeSummary.delete
+    );
+  };
   return {
     check(release) {
       // The lock file's path is relative to it. The preview reports the faults of builds.
@@ -63,21 +82,28 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
     },
     requireUnlocked: () => requireUnlocked(pulumi),
     async preview(releases) {
-      const guard = await pulumi(["preview"], [guardTarget]);
-      const onlyMoves =
-        guard.output.includes(moveAdvice(stack)) && !guard.output.includes("volumes.abandon");
-      if (!guard.succeeded && !onlyMoves) throw refusal(guard.output);
+      const guard = resourcesIn(await exportState(stack, context)).find(({ type }) =>
+        type.endsWith(":ReleaseData"),
+      );
+      const declared = planDataPlaces(context.site, stack);
+      const all = await dataRefusals(
+        context.session,
+        declared,
+        guard?.inputs as DataPlaces | undefined,
+      );
+      const others = all.flatMap(({ text, needsMove }) => (needsMove ? [] : text));
+      if (others.length > 0) throw refusal(others.join("\n"));
+      isParallel = releases.length > 1 && (await deletesNothing());
       const rest = await pulumi(["preview", "--diff", "--suppress-outputs"], targetsOf(releases));
       if (!rest.succeeded) throw refusal(rest.output);
       return rest.output;
     },
     async apply(releases) {
-      // Helm would wait in vain for a release that needs another stopped one, and does not say so in `after`.
-      const args = releases.length > 1 ? upInParallel : up;
+      const args = isParallel ? upInParallel : up;
       const { succeeded, output } = await pulumi(args, [guardTarget, ...targetsOf(releases)]);
       if (!succeeded)
         throw new Error(
-          `${output}\nThe data have moved, but \`pulumi up\` has failed. Remove the cause, and run this command again.`,
+          `${output}\nThe data have moved, but \`pulumi up\` has failed. Remove the cause, such as a missing \`after\` between two of the releases, and run this command again.`,
         );
     },
   };

@@ -3,7 +3,8 @@ import type { Declared } from "../../components/releases/upgrade/announce";
 import { Cluster } from "../../components/releases/upgrade/cluster";
 import { pullImages } from "../../components/releases/upgrade/images";
 import { newestRevision } from "../../components/releases/upgrade/logs";
-import { progressOf, versionsOfData } from "../../components/releases/upgrade/record";
+import { phaseOf } from "../../components/releases/upgrade/phase";
+import { progressOf } from "../../components/releases/upgrade/record";
 import type { Release } from "../../components/releases/schema";
 import { imageNodes } from "../../components/releases/upgrade/plan";
 import { differingKeys } from "../../components/releases/upgrade/versions";
@@ -27,7 +28,7 @@ export async function checkVersions(
   if (newest === undefined) return () => Promise.resolve();
   const { values, versions } = declared;
   const changed = differingKeys(
-    versionsOfData(newest, await progressOf(cluster.get, named)),
+    phaseOf(await progressOf(cluster.get, named), newest).versions,
     versions,
   );
   if (changed.length > 0)

@@ -35,7 +35,7 @@ import { partsOf } from "../release-versions";
 import type { CommandContext } from "../run";
 import { filesOf, type SiteContext } from "../site";
 import { lockChoice, type Locked } from "../update/lock-choice";
-import { writeVersions } from "../update/write-versions";
+import { type NewLayout, writeVersions } from "../update/write-versions";
 import { planChartPins, planImage } from "./plan";
 
 /** What a rollback does on the workstation. */
@@ -48,7 +48,11 @@ export interface Project {
    * @returns what writes them, and returns the files that changed
    * @throws UsageError
    */
-  prepare(release: Release, versions: Versions, recorded: Versions): Promise<() => string[]>;
+  prepare(
+    release: Release,
+    versions: Versions,
+    recorded: Versions,
+  ): Promise<(layouts: readonly NewLayout[]) => string[]>;
   /** @throws UsageError if another run of Pulumi has locked the stack */
   requireUnlocked(): Promise<void>;
   /** Runs `pulumi up` for the release, its Services and its network policies. @throws Error with Pulumi's output */
@@ -145,10 +149,10 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
       const { succeeded, output } = removedRoutes.length === 0 ? first : await preview();
       if (!succeeded)
         throw new UsageError(`${output}\nNothing was changed, since \`pulumi up\` would fail.`);
-      return () =>
+      return (layouts) =>
         writeVersions(
           filesOf(stack, context),
-          changes.map(({ version }) => version),
+          [...changes.map(({ version }) => version), ...layouts],
           [
             ...changes.flatMap(({ rows }) => rows),
             ...(release.chart ? planChartPins(site, recorded, sources) : []),

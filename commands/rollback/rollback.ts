@@ -44,6 +44,8 @@ import type { SiteContext } from "../site";
 import { type PathChoice, pathsToRestore } from "./paths";
 import { planVersions } from "./plan";
 import type { Project } from "./project";
+import { isUpgrading, phaseOf } from "../../components/releases/upgrade/phase";
+import { restoredLayouts } from "./postgres";
 
 export interface RollbackArgs extends RepositoryChoice, PathChoice {
   readonly stack: string;
@@ -64,11 +66,11 @@ export async function rollback(
 ): Promise<boolean> {
   const release = releaseNamed(context.site, args.release);
   return withLease({ name: "rollback", stack: args.stack }, release, context, (leased, fenced) =>
-    rollBack(args, leased, fenced, project),
+    restoreAndRevert(args, leased, fenced, project),
   );
 }
 
-async function rollBack(
+async function restoreAndRevert(
   args: RollbackArgs,
   leased: LeasedRelease,
   context: SiteContext,
@@ -98,18 +100,20 @@ async function rollBack(
   if (newest === undefined)
     throw new UsageError(`${name} is not installed; run \`npx croft up\` first`);
   const running = versionsIn(newest);
-  const { record, images, isHeld, hasStarted } = await progressOf(cluster.get, named);
+  const progress = await progressOf(cluster.get, named);
+  const { record, images } = progress;
+  const phase = phaseOf(progress, newest);
   // Run twice, it must not set aside what was written after the first time.
-  if (record === undefined && sameVersions(running, versions)) {
+  if (phase.name === "settled" && sameVersions(running, versions)) {
     say(`${name} already runs the versions of ${backup.time}, so nothing was changed.`);
     say(`To go back to the data of that time too, run \`${restoreIt}\`.`);
     return true;
   }
-  if (args.at === undefined && record !== undefined && record.restored === undefined)
-    refuseOlderBackup(name, backup, recorded, record.from);
+  if (args.at === undefined && isUpgrading(phase))
+    refuseOlderBackup(name, backup, recorded, record!.from);
   const isRestored =
     record?.restored === backup.name &&
-    (sameVersions(running, versions) || (isHeld && !hasStarted));
+    (phase.name === "restored" || sameVersions(phase.versions, versions));
 
   let restore: RestorePlan | undefined;
   if (isRestored) say(`An interrupted rollback has restored the data of ${backup.time}.`);
@@ -148,7 +152,7 @@ async function rollBack(
         await restore.swap(restored);
       }
       await note(backup.name);
-      const written = write();
+      const written = write(await restoredLayouts(release, running, versions, context));
       if (written.length > 0) say(`Wrote ${written.join(" and ")}.`);
       say(`Running \`pulumi up\` for ${name}.`);
       await project.apply(release);

@@ -27,8 +27,6 @@ export interface Choice {
   readonly notes: readonly string[];
 }
 
-const dumpGuide = "docs/application-upgrades.md#postgresql";
-
 /** The version that an image or chart gets. @throws Error if its registry cannot be asked */
 export async function choose(
   part: ReleasePart,
@@ -76,10 +74,7 @@ export async function choose(
     .map((offer) => {
       if (offer === nextMajor && staleSince)
         return `${offer.version} was built on ${staleSince.toISOString().slice(0, 10)}, so it may be older than ${part.current}; to take it anyway: ${again(`--to ${offer.version}`)}`;
-      const how =
-        offer.caveat === "dump-and-restore"
-          ? `see ${dumpGuide}`
-          : again(offer.caveat === "major" ? "--major" : `--to ${offer.version}`);
+      const how = again(offer.caveat === "major" ? "--major" : `--to ${offer.version}`);
       return `${describeOffers([offer])[0]}: ${how}`;
     });
   if (version !== undefined) notes.unshift(...warningsFor(part, version));
@@ -91,10 +86,8 @@ export async function choose(
 }
 
 function warningsFor(part: ReleasePart, version: string): string[] {
-  if (needsDump(part, version))
-    return [
-      `warning: another major version of PostgreSQL cannot open the present data; before \`npx croft up\`, see ${dumpGuide}`,
-    ];
+  // `planLayout` says what happens to the data.
+  if (needsDump(part, version)) return [];
   if (isOlder(version, part.current))
     return [
       `warning: this is a downgrade, and ${version} may not read what ${part.current} has written`,

@@ -24,6 +24,7 @@ import { type Choice, choose, type Wish } from "./choose";
 import { consequencesOf } from "./consequences";
 import { lockChoice, type Locked } from "./lock-choice";
 import { writeVersions } from "./write-versions";
+import { planLayout } from "./postgres";
 
 const usage = `${command("update", "RELEASE[/CONTAINER]... [--stack STACK] [--major | --to VERSION]")}
 
@@ -31,7 +32,7 @@ Writes the newest versions of the releases' images or published charts into the 
 major version, and keeps the inventory's comments. It contacts no host of the site: \`npx croft up\` applies the change.
 
   --major       go on to the next major version, or to the new image of a tag like \`latest\`; never for PostgreSQL
-  --to VERSION  take exactly this tag or chart version
+  --to VERSION  take exactly this tag or chart version; the data of PostgreSQL are converted for a higher major version
 
 If one version cannot be found or locked, the inventory and the lock file stay as they are.`;
 
@@ -122,8 +123,10 @@ async function update(args: UpdateArgs, context: CommandContext): Promise<boolea
               locking,
             );
       if (locked !== undefined) changes.push(locked);
+      const { edit, notes = [] } = locked ? planLayout(site, part, locked.version) : {};
+      if (edit !== undefined) changes.push({ version: edit, rows: [], notes });
       say(describeChoice(choice));
-      for (const note of [...(locked?.notes ?? []), ...choice.notes]) say(`  ${note}`);
+      for (const note of [...(locked?.notes ?? []), ...notes, ...choice.notes]) say(`  ${note}`);
     } catch (error) {
       errors.push(`${part.name}: ${withCause(error as Error)}`);
     }

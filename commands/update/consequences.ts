@@ -14,12 +14,21 @@ export function consequencesOf(
   const images = changes.flatMap(({ version }) => ("image" in version ? [version] : []));
   const newImage = (release: string, container: string) =>
     images.find((one) => one.release === release && one.container === container)?.image;
+  const layouts = changes.flatMap(({ version }) => ("layout" in version ? [version] : []));
+  const newPath = (release: string, container: string, path: string) =>
+    layouts.find(
+      (one) => one.release === release && one.container === container && one.layout.from === path,
+    )?.layout.to ?? path;
   const releases = site.releases.map((release) => ({
     ...release,
     ...(release.programs && {
       programs: release.programs.map((one) => ({
         ...one,
         image: newImage(release.name, one.name) ?? one.image,
+        volumes: one.volumes.map((volume) => ({
+          ...volume,
+          mountPath: newPath(release.name, one.name, volume.mountPath),
+        })),
       })),
     }),
   }));

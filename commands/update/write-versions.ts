@@ -12,6 +12,16 @@ import type { PublishedChart } from "../../inventory/published-chart";
 import { examine } from "../../inventory/read";
 import { isMapping, type SourceText, valueAt } from "../../inventory/source";
 import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
+import { without } from "../../components/kubernetes/live/api/fields";
+import { claimName } from "../../components/releases/containers/containers";
+import type { Layout } from "../../components/releases/upgrade/postgres/layout";
+
+/** Where a container of PostgreSQL is to find its data. */
+export interface NewLayout {
+  readonly release: string;
+  readonly container: string;
+  readonly layout: Layout;
+}
 
 /** What a release is to run. */
 export type NewVersion =
@@ -22,6 +32,7 @@ export type NewVersion =
       /** With `sha256`, the digest is written into the inventory too, where it concerns no other user of the tag. The tag of a built image becomes the `pin`. */
       readonly image: ImageReference;
     }
+  | NewLayout
   | { readonly release: string; readonly chart: PublishedChart };
 
 /**
@@ -74,6 +85,7 @@ function changesOf(texts: readonly SourceText[], version: NewVersion): Change[] 
     version.container === version.release &&
     ["image", "build"].some((field) => holderOf(texts, [...release, field]));
   const container = [...release, ...(isSingle ? [] : ["programs", version.container])];
+  if ("layout" in version) return layoutChanges(texts, container, version);
   const pinned = (build: unknown) => ({
     ...(isMapping(build) ? build : { context: build }),
     pin: version.image.tag,
@@ -81,6 +93,35 @@ function changesOf(texts: readonly SourceText[], version: NewVersion): Change[] 
   return holderOf(texts, [...container, "build"])
     ? [changeAt(texts, [...container, "build"], pinned)]
     : [changeAt(texts, [...container, "image"], (old) => spelled(version.image, String(old)))];
+}
+
+/** The volume keeps its name, whose default follows from the mount path. */
+function layoutChanges(
+  texts: readonly SourceText[],
+  at: Path,
+  { container, layout: { from, to, pgdata } }: NewLayout,
+): Change[] {
+  const holder = holderOf(texts, [...at, "volumes", from])!;
+  const mappingAt = (field: string) =>
+    (valueIn(holder, [...at, field]) ?? {}) as Record<string, unknown>;
+  const moved = (written: unknown) => {
+    const { name = claimName(container, from), ...rest } = isMapping(written)
+      ? written
+      : ({ size: written } as Record<string, unknown>);
+    if (!("path" in rest) && name !== claimName(container, to)) return { ...rest, name };
+    return Object.keys(rest).join() === "size" ? rest["size"] : rest;
+  };
+  const volumes = Object.entries(mappingAt("volumes")).map(([path, one]) =>
+    path === from ? [to, moved(one)] : [path, one],
+  );
+  const environment = mappingAt("environment");
+  const edits: Edit[] = from === to ? [] : [[[...at, "volumes"], Object.fromEntries(volumes)]];
+  if (environment["PGDATA"] !== pgdata)
+    edits.push([
+      [...at, "environment"],
+      { ...without(environment, "PGDATA"), ...(pgdata && { PGDATA: pgdata }) },
+    ]);
+  return edits.map((edit) => ({ holder, edit }));
 }
 
 const valueIn = ({ text, file }: SourceText, path: Path) =>

@@ -35,6 +35,7 @@ interface UpgradeBackup {
   readonly is_retry: boolean;
   readonly recorded: string;
   readonly needs_running: boolean;
+  readonly converts?: boolean;
   readonly staying: readonly string[];
 }
 

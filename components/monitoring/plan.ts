@@ -12,7 +12,7 @@ import { inMesh, ports } from "../metrics-ports";
 import { exposedPorts, entryHostsOf } from "../ports/exposed-ports";
 import type { ComponentFault } from "../refuse";
 import { planStorage } from "../storage/plan";
-import { probePathOf, webAppRoutes } from "../web/plan";
+import { probePathOf, runningRoutes } from "../web/plan";
 import { receiverSettings } from "./alerts-schema";
 import { secretKindOf, secretReceivers } from "./receivers";
 
@@ -92,7 +92,7 @@ export function planProbes(site: Site): readonly Probe[] {
     parameters: { module: "tls", target: inMesh(host, apiPort) },
   }));
   const proxies = webEntryHosts(site);
-  const apps = webAppRoutes(site).flatMap((route) =>
+  const apps = runningRoutes(site).flatMap((route) =>
     httpProbes(`${route.host}${route.path ?? ""}`, proxies, (proxy) => ({
       target: `https://${inMesh(proxy, 443)}${probePathOf(route)}`,
       hostname: route.host,

@@ -13,6 +13,7 @@ import { logins, providersManual } from "./dns-providers";
 import { isRestricted, priorityOf } from "./priority";
 import type { Acme, OutsideWebApp, Web } from "./schema";
 import { homeNetworks } from "../host/home-networks";
+import { isDeclaredStopped } from "../releases/containers/containers";
 
 /** What is needed to issue the certificate of a host name. */
 export interface CertifiedApp {
@@ -180,6 +181,16 @@ export function webAppRoutes(site: Site): Route[] {
     ...ofCharts.filter(({ isNamed }) => isNamed),
     ...(outside?.pages ?? []),
   ];
+}
+
+/** Those that are expected to answer. */
+export function runningRoutes(site: Site): Route[] {
+  const stopped = site.releases.flatMap((release) =>
+    release.pages
+      .filter(({ service }) => isDeclaredStopped(release, service))
+      .map((page) => urlOf({ ...page, host: `${page.name}.${site.web?.domain}` })),
+  );
+  return webAppRoutes(site).filter((route) => !stopped.includes(urlOf(route)));
 }
 
 /** Fully qualified names of all web apps, each once: "wiki.home.internal". */

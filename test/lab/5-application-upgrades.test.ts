@@ -433,7 +433,7 @@ test(
       /It sets aside the last \d+ \w+, in which \d+ files with .* changed.*app 1\.2\.0 -> 1\.1\.0.*Nothing was changed/s,
     );
     await kill("node", croftLine("rollback book --yes"), (said) =>
-      said.includes("Running `npx croft up`"),
+      said.includes("Running `pulumi up`"),
     );
     const said = await croft("rollback book --yes");
     expect(said).toMatch(/An interrupted rollback has restored the data.*book: rolled back/s);

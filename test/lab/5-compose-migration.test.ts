@@ -236,7 +236,7 @@ A web app with a MariaDB of ${figures.size}, on one host. Downloads come from th
 
 | downtime | time |
 | --- | --- |
-| on the same machine: from stopping the old containers until the app answers, including the first \`npx croft up\` | ${figures.migration} |
+| on the same machine: from stopping the old containers until the app answers, including the first \`pulumi up\` | ${figures.migration} |
 | of that, the second \`import --data\` | ${figures.secondCopy} |
 | on a running site: from the start of a repeated \`import --data\` until the app answers | ${since(begin)} |
 `,

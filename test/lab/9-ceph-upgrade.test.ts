@@ -119,7 +119,7 @@ test("Ceph goes on when the run that upgrades it is killed, and the next run fol
 
 From ${old} to ${today} on ${nodes.length} hosts, while files of 64 KiB were written one after another. The run was killed half-way and started again; the time covers both.
 
-| \`npx croft up\` | files written, all of them intact | longest time for one |
+| \`pulumi up\` | files written, all of them intact | longest time for one |
 | --- | --- | --- |
 | ${seconds.toFixed(0)} s | ${files} | ${longestSeconds.toFixed(1)} s |
 `,

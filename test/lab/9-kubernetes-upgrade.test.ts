@@ -71,7 +71,7 @@ test.each([
 
 From ${describeVersions(from)} to ${describeVersions(to)}, with three control planes that also run the pods. The web app was requested twice a second.
 
-| \`npx croft up\` | longest gap between two responses | failed requests |
+| \`pulumi up\` | longest gap between two responses | failed requests |
 | --- | --- | --- |
 | ${seconds.toFixed(0)} s | ${gap.toFixed(1)} s | ${lost} of ${loads} |
 `,

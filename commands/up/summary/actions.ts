@@ -155,6 +155,8 @@ export function actionsOf(step: Step, kinds: Kinds): Action[] {
         : say(detailed);
     case "croft:host:Files":
       return isUpdate && paths.length > 0 ? fileActions(step) : say(plain);
+    case "croft:host:Packages":
+      return say(isUpdate ? `change its packages${describeEdits(step)}` : plain);
     case "croft:host:Service":
       return say(isUpdate ? `${serviceAction(step)} ${String(inputs["unit"])}` : plain);
     case "croft:kubernetes:Addon":

@@ -106,7 +106,8 @@ export function parsePreview(log: string): Preview {
         inputs: state?.inputs ?? {},
         live: { ...old?.outputs, ...old?.inputs },
         paths,
-        drifted: paths.filter(
+        // A release announces its versions, which also differ from the state after a failed upgrade.
+        drifted: paths.filter((path) => !type.startsWith("croft:releases:") || !/^(versions|unfinished)/.test(path)).filter(
           (path) => isUnfinished || refreshed.get(urn)?.some((other) => related(path, other)),
         ),
         isMissing: op === "create" && refreshed.has(urn),

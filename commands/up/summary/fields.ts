@@ -31,15 +31,13 @@ export function renderDrift(step: Step): string[] {
     const [first, ...rest] = keysOfPath(path);
     // These entries are sentences, and none is ever declared.
     if (first === "differences" && rest.length > 0) return `${rest.join(" ")}: ${shown(live)}`;
-    const file =
-      first === "files"
-        ? rest[0]
-        : (step.inputs["path"] ?? step.inputs["unit"] ?? step.inputs["kind"]);
-    const label =
-      typeof file === "string"
-        ? [file, ...(first === "files" ? rest.slice(1) : [path])].join(" ")
-        : path;
-    if (first === "files" && live === undefined) return `${label}: missing`;
+    const isFile = step.type === "croft:host:Files";
+    const { path: file, unit, kind } = step.inputs;
+    const subject = step.type.startsWith("croft:host:") ? (file ?? unit) : kind;
+    const label = (isFile ? rest : [subject ?? step.type.split(":").at(-1), path])
+      .map(shown)
+      .join(" ");
+    if (isFile && live === undefined) return `${label}: missing`;
     const [from, to] = [live ?? "", declared ?? ""];
     if (
       typeof from !== "string" ||

@@ -1,6 +1,6 @@
 import { inMesh } from "../../metrics-ports";
 import { exposedPorts, entryHostsOf } from "../../ports/exposed-ports";
-import { probePathOf, type Route, urlOf, webAppRoutes } from "../../web/plan";
+import { probePathOf, type Route, urlOf, runningRoutes } from "../../web/plan";
 import { type Host, type Site, webEntryHosts } from "../../../inventory/site";
 import { bracketed, rows } from "../../../provider/text";
 import {
@@ -15,6 +15,7 @@ import {
   unknown,
 } from "../topic";
 import { counted } from "../../units";
+import { isDeclaredStopped } from "../../releases/containers/containers";
 
 const text = healthScript("report_web_apps");
 const QUESTION = "web apps";
@@ -44,7 +45,7 @@ function refusalsOf({ from, login }: Route) {
 }
 
 function webAppsOf(site: Site): WebApp[] {
-  const named = webAppRoutes(site).map((route): WebApp => ({
+  const named = runningRoutes(site).map((route): WebApp => ({
     name: urlOf(route),
     entries: webEntryHosts(site),
     url: () => probeUrlOf(route),
@@ -52,7 +53,11 @@ function webAppsOf(site: Site): WebApp[] {
     isRefusal: refusalsOf(route),
   }));
   const plain = site.releases
-    .flatMap((release) => exposedPorts(release.name, release))
+    .flatMap((release) =>
+      exposedPorts(release.name, release).filter(
+        ({ service }) => !isDeclaredStopped(release, service),
+      ),
+    )
     .filter(({ port }) => port === 80)
     .map((exposed): WebApp => ({
       name: `web app of ${exposed.release}`,

@@ -41,6 +41,8 @@ class Upgrade:
     needs_running: bool
     # The workloads that the new revision declares stopped.
     staying: list[str]
+    # Whether a conversion comes before Helm. The release then stays stopped for as long as the upgrade has its Lease.
+    converts: bool = False
 
 
 class Problem(NamedTuple):
@@ -214,7 +216,7 @@ class Backup:
                 raise Failure(f"a pod has started while its volumes were copied: {user}")
             if upgrade and not upgrade.needs_running and not self.problem:
                 scaling.hand_over(release, lease, upgrade.staying)
-                self.note.write(is_handed_over=True)
+                self.note.write(is_handed_over=not upgrade.converts)
                 is_handed_over = True
         finally:
             if not is_handed_over:

@@ -14,6 +14,8 @@ from .lease import Lease, annotation
 from .release import JOB_LABEL, Release, is_cron_job, labels_of, name_of, owners_of, reference, statuses
 
 ANNOTATION = "croft.internal/held"
+# See components/releases/upgrade/postgres/pod.ts.
+CONVERSION_LABEL = "croft.internal/conversion-of"
 
 # A command may have left the data half written, so nothing starts such a release unattended.
 COMMAND = "command"
@@ -121,6 +123,10 @@ def start(release: Release, lease: Lease, reasons: Collection[str]) -> None:
     if not stopped:
         return
     lease.renew()
+    # The server of an interrupted conversion would share its files with the one that starts.
+    for pod in release.live_pods() if any(reason_of(one) != BACKUP for one in stopped) else []:
+        if labels_of(pod).get(CONVERSION_LABEL) == release.name:
+            release.kubectl.run(release.namespace, "delete", f"pod/{name_of(pod)}", "--ignore-not-found", timeout=120)
     for one in stopped:
         if not is_cron_job(one):
             update(release, one, None, replicas=wanted_replicas(one))

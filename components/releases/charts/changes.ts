@@ -5,6 +5,8 @@ import { annotationsOf, type Fields, isFields } from "../../kubernetes/live/api/
 import type { Released } from "../kinds/release-objects/manifest";
 import type { GeneratedKeys } from "./rendering";
 import { claimsOf, containersOf, isCrd, nameOf, secretDataOf } from "./objects";
+import { majorOf } from "../upgrade/postgres/layout";
+import { unconvertedWarning } from "../upgrade/postgres/plan";
 
 /** It has no `old` if the object is added, and no `next` if it is removed. */
 export interface ObjectChange {
@@ -107,6 +109,20 @@ export function changesImages(changes: readonly ObjectChange[]): boolean {
     ({ old, next }) =>
       old && next && imagesOf(old).some((image) => !imagesOf(next).includes(image)),
   );
+}
+
+/** One for each server of PostgreSQL whose major version changes. A client has no claim. */
+export function postgresWarnings(changes: readonly ObjectChange[]): string[] {
+  const majorIn = (object: Released) =>
+    containersOf(object)
+      .map(({ image }) => majorOf(String(image)))
+      .findLast(Boolean);
+  return changes.flatMap(({ old, next }) => {
+    const [from, to] = [old && majorIn(old), next && majorIn(next)];
+    return from && to && from !== to && /Claim|hostPath/.test(JSON.stringify(old))
+      ? unconvertedWarning(nameOf(next!), from, to)
+      : [];
+  });
 }
 
 /** @see RFC 7386 */

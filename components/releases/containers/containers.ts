@@ -216,3 +216,12 @@ export function podLabels(
 export function isWithin(path: string, folder: string): boolean {
   return `${path}/`.startsWith(`${folder}/`);
 }
+
+/** Whether the pod of a release's container has `replicas: 0`. */
+export function isDeclaredStopped(
+  { programs = [] }: { readonly programs?: readonly Container[] | undefined },
+  container: string,
+): boolean {
+  const pod = programs.find(({ name }) => name === container)?.pod;
+  return programs.some(({ name, replicas }) => name === pod && replicas === 0);
+}

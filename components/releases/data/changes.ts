@@ -122,6 +122,10 @@ export function leftVolumes(before: DataVolumes, after: DataVolumes): LeftVolume
   return [...new Map(left.map((one) => [one.from.claim, one])).values()];
 }
 
+const keepSecretsAdvice = (former: string, next: string) =>
+  `Generated secrets change with a release's name, but a database keeps its first password. While the inventory has the former name, ` +
+  `print each with \`npx croft secret show ${former}.NAME\`; then declare it \`given\`, and run \`npx croft secret set ${next}.NAME\`.`;
+
 /** @param size of the new claim */
 export function describeLeft({ from, to }: LeftVolume, size = "1Gi"): string {
   const [namespace, name] = from.claim.split("/");
@@ -144,7 +148,7 @@ export function describeLeft({ from, to }: LeftVolume, size = "1Gi"): string {
       : `run \`npx croft up\` without either release first, and then `;
   return (
     `${to.key} would start on the empty volume ${to.claim}, and leave the data of ${from.key} in ${from.claim}. To keep using ` +
-    `them, ${first}write ${moved}\`${to.mountPath}: { size: ${size}, name: ${name}${local} }\`. To start empty on purpose, ${abandon}`
+    `them, ${first}write ${moved}\`${to.mountPath}: { size: ${size}, name: ${name}${local} }\`. ${first && `${keepSecretsAdvice(from.release, to.release)} `}To start empty on purpose, ${abandon}`
   );
 }
 
@@ -204,3 +208,18 @@ export function describeSecretChange({ key, sources, lost, gained }: SecretChang
     allowAdvice(releaseOf(key), "secret-changes")
   );
 }
+
+/** The claims of new releases with secrets, in a namespace of another name. A rename takes two runs, so the state cannot tell. */
+export function possibleHeirs(before: DataVolumes, { volumes, secrets }: Declared): ClaimMount[] {
+  const known = Object.keys(before).map(releaseOf);
+  return claimMounts(volumes).filter(
+    ({ key, release, claim }) =>
+      key in secrets &&
+      !known.includes(release) &&
+      !claim.startsWith(`${release}/`) &&
+      !claim.endsWith("*"),
+  );
+}
+
+export const describeHeir = ({ key, release, claim }: ClaimMount) =>
+  `${key} starts on the existing data of ${claim}, and needs the secrets that they were made with. ${keepSecretsAdvice("FORMER", release)}`;

@@ -42,15 +42,17 @@ export interface Circumstances {
   readonly abandoned: readonly string[];
 }
 
-/** In every refusal that `croft move` resolves. All other refusals of ReleaseData name `volumes.abandon`, and these do not. */
-export const moveAdvice = (stack: string) =>
-  `leave this edit in place and run \`${command("move", `--stack ${stack}`)}\``;
+export interface Refusal {
+  readonly text: string;
+  /** `croft move` resolves it. @default absent: only the user can */
+  readonly needsMove?: true;
+}
 
 /** Why a container would start on an empty or stale folder; undefined if it would not. */
 export function arrivalFault(
   { release, claim, from, to }: Arrival,
   { stack, folders, workers, abandoned }: Circumstances,
-): string | undefined {
+): Refusal | undefined {
   const start = `${release} would look for ${claim} on ${to}`;
   const isKnown = from !== undefined && folders.get(from)?.has(claim) === true;
   // Even an empty one that is in use may get its first file at any moment.
@@ -62,21 +64,25 @@ export function arrivalFault(
     const { host } = parseLocation(source);
     const keep =
       source === sharedStorage || workers.includes(host) ? "" : `Keep ${host} as a worker. `;
-    return `${start}, but its data are on ${source}. ${keep}To move them, ${moveAdvice(stack)}`;
+    const advice = `leave this edit in place and run \`${command("move", `--stack ${stack}`)}\``;
+    return {
+      text: `${start}, but its data are on ${source}. ${keep}To move them, ${advice}`,
+      needsMove: true,
+    };
   }
   if (from === undefined || abandoned.includes(claim)) return undefined;
   // A host that has no folder for it may have been reinstalled, or may lack a disk. Other copies may be stale.
   const hasArrived = isKnown ? hasData(folders, to, claim) : folders.get(to)?.get(claim)?.restored;
   if (hasArrived) return undefined;
   const { host: former } = parseLocation(from);
-  return (
+  const text =
     `${start}, but its data were on ${from}, where they cannot be found now. Bring them back, so that they can be moved. ` +
     `If they are lost, run \`${command("restore", `--release ${release} --stack ${stack}`)}\` first. ` +
     (from === sharedStorage || former === parseLocation(to).host
       ? ""
       : `If a new machine takes the place of ${former}, undo your edits instead, and run ${replaceCommand(former)}. `) +
-    `To go on without them, add ${claim} to \`volumes.abandon\``
-  );
+    `To go on without them, add ${claim} to \`volumes.abandon\``;
+  return { text };
 }
 
 /** Why these former workers cannot leave. @param reported claims that another refusal is about */

@@ -9,6 +9,8 @@ import type { ChartInputs } from "../live/chart/render";
 import { describeDowngrades } from "./downgrade";
 import type { UpgradePlan } from "./inputs";
 import { hasClaims, versionsIn } from "./record";
+import { inheritedHolder } from "../../lifecycle/lease";
+import { planConversions } from "./postgres/plan";
 
 /** A release as it is declared. */
 export interface Declared extends Named, Revised {
@@ -36,21 +38,35 @@ export function announce(newest: StoredRelease, from: Versions, declared: Declar
     (hasClaims(newest) || upgrade.savedPaths !== undefined);
   const before = { versions: isUpgrade ? from : versionsIn(newest), values: newest.config ?? {} };
   const hook = needsOldVersion(newest) ? ", and then started again for its pre-upgrade hook" : "";
+  const postgres = planConversions(
+    release,
+    isUpgrade ? before.values : {},
+    declared.values,
+    isBackedUp,
+  );
+  const converted = postgres.conversions
+    .filter((one) => one.from.folder !== one.to.folder)
+    .map(({ to }) => to.container);
+  // A rollback corrects the inventory after its preview.
+  const refusals = inheritedHolder(release) === undefined ? postgres.refusals : [];
   const parts = [
-    ...describeChanges(before, declared, isBackedUp),
+    ...describeChanges(before, declared, isBackedUp, converted),
+    ...(converted.length > 0 ? ["its data are converted", `${release} stops meanwhile`] : []),
     ...(isBackedUp
       ? [upgrade.backupObstacle ? "CANNOT be backed up first" : `backed up first${hook}`]
       : []),
   ];
   return {
     lines: parts.length === 0 ? [] : [`${release}: ${parts.join("; ")}`],
+    ...(refusals.length > 0 && { refusals }),
     warnings: [
+      ...postgres.warnings.map((text) => `releases.${release}: ${text}`),
       ...(isBackedUp && upgrade.backupObstacle
         ? [
             `releases.${release}: its upgrade will be refused, since ${upgrade.backupObstacle}. Bring that host back, or undo the edit. ${withoutBackupAdvice(release)}.`,
           ]
         : []),
-      ...downgraded(newest, from, declared),
+      ...(refusals.length > 0 ? [] : downgraded(newest, from, declared)),
       ...(isUpgrade && upgrade.warns ? unprotected(newest, declared) : []),
     ],
   };

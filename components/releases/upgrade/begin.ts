@@ -14,16 +14,17 @@ import { Cluster } from "./cluster";
 import { pullImages } from "./images";
 import type { UpgradePlan } from "./inputs";
 import {
-  halfRestored,
   hasClaims,
   type Progress,
   progressOf,
   unfinishedRollback,
   versionsIn,
-  versionsOfData,
   writeRecord,
 } from "./record";
 import { askWebApps, isAnswer } from "./web-apps";
+import { phaseOf } from "./phase";
+import { removeConversions } from "./postgres/pod";
+import { conversionsOf, convertStopped, keyOf, requireConvertible } from "./postgres/steps";
 
 /** What `pulumi up` does to an installed release in any case. */
 export interface Reconciliation {
@@ -87,11 +88,12 @@ export async function beginUpgrade(
 
 /** @throws Error if the release would start on half of a backup, or on the data of other versions */
 export function refuseUnfinishedRollback(
-  { record, isHeld }: Progress,
+  progress: Progress,
   { release, versions, upgrade }: Pick<Declared, "release" | "versions" | "upgrade">,
 ): void {
-  if (record?.restored === undefined || !isHeld) return;
-  if (record.restored === halfRestored || !sameVersions(record.from, versions))
+  const { name, versions: restored } = phaseOf(progress, undefined);
+  const isForOthers = ["restored", "reverting"].includes(name) && !sameVersions(restored, versions);
+  if (name === "restoring" || isForOthers)
     throw new Error(unfinishedRollback(release, upgrade.stack));
 }
 
@@ -102,35 +104,74 @@ async function prepare(
   declared: Declared,
   { read, repair }: Reconciliation,
 ): Promise<boolean> {
-  const { versions, upgrade } = declared;
   const before = await read();
   const progress = await noteAttempt(cluster, declared, before);
-  const { record, isHeld, hasStarted } = progress;
   refuseUnfinishedRollback(progress, declared);
-  if (before !== undefined) await pull(cluster.session, declared, versionsOfData(before, progress));
+  if (before !== undefined)
+    await pull(cluster.session, declared, phaseOf(progress, before).versions);
+  // A killed run may have left a server on the data that the repair starts another one on.
+  if (progress.isHeld) await removeConversions(cluster, declared);
   const repaired = await repair();
   const newest = before ?? repaired;
   if (newest === undefined) return false;
 
-  const from = versionsOfData(newest, progress);
-  if (sameVersions(from, versions)) {
-    // The repair has set only what the chart declares, which need not include the number of replicas.
-    if (isHeld && record === undefined && !operation.isInherited)
-      await operation.step("start", { reasons: ["backup", "upgrade", "restart", "command"] });
-    return record !== undefined;
+  const phase = phaseOf(progress, newest);
+  if (!sameVersions(phase.versions, declared.versions)) {
+    await prepareData(operation, cluster, declared, newest, progress);
+    return true;
   }
+  // The repair has set only what the chart declares, which need not include the number of replicas.
+  if (progress.isHeld && phase.name === "settled" && !operation.isInherited)
+    await operation.step("start", { reasons: ["backup", "upgrade", "restart", "command"] });
+  return phase.name !== "settled";
+}
+
+/** Records the upgrade, backs the release up, and converts its databases. */
+async function prepareData(
+  operation: Operation,
+  cluster: Cluster,
+  declared: Declared,
+  newest: StoredRelease,
+  progress: Progress,
+): Promise<void> {
+  const { release, upgrade } = declared;
+  const refuse = ({ message }: Error) => Promise.reject(new Error(notUpgraded(release, message)));
+  const { name: phase, versions: from } = phaseOf(progress, newest);
+  const planned = await conversionsOf(cluster, declared, newest, from, progress);
+  if (phase === "converted" && progress.record!.converted === keyOf(planned)) return;
   const backupHost = (hasClaims(newest) || upgrade.savedPaths) && upgrade.backupHost;
   if (backupHost && upgrade.backupObstacle)
     throw new Error(
-      `${notUpgraded(declared.release, upgrade.backupObstacle)}. ${withoutBackupAdvice(declared.release)}`,
+      `${notUpgraded(release, upgrade.backupObstacle)}. ${withoutBackupAdvice(release)}`,
     );
+  // The checks ask the old server, which a killed run has stopped.
+  if (phase === "converted" || (planned.length > 0 && progress.isHeld)) {
+    const isOwnStop = phase === "converted" || (!backupHost && phase !== "settled");
+    await operation.step("start", {
+      reasons: ["backup", "upgrade", ...(isOwnStop ? (["command"] as const) : [])],
+    });
+    await operation.step("await_ready", { seconds: 120 });
+  }
+  const conversions = await requireConvertible(cluster, declared, planned).catch(refuse);
+
   // A further attempt has to reach the state before the first one, and keeps its backup.
-  const isRetry = record?.restored === undefined && (hasStarted || record?.attempted === true);
-  if (!isRetry) await beginRecord(cluster, declared, from, progress);
+  const reached = phaseOf({ ...progress, staysStopped: false }, newest).name;
+  const isRetry = reached === "attempted" || reached === "started";
   // Even if the old images return, the data are no longer theirs.
-  else if (hasStarted) await writeRecord(cluster, declared, { ...record!, images: "" });
-  if (backupHost) await backUp(operation, backupHost, declared, { newest, from, isRetry });
-  return true;
+  const record = isRetry
+    ? { ...progress.record!, converted: undefined, ...(reached === "started" && { images: "" }) }
+    : await newRecord(cluster, declared, from, progress);
+  await writeRecord(cluster, declared, record);
+  const converts = conversions.length > 0;
+  if (backupHost)
+    await backUp(operation, backupHost, declared, { newest, from, isRetry, converts });
+  if (!converts) return;
+  await convertStopped(operation, cluster, declared, conversions, Boolean(backupHost)).catch(
+    refuse,
+  );
+  await writeRecord(cluster, declared, { ...record, converted: keyOf(planned) });
+  // If the old version returned by itself from now on, the new one would lack its writes.
+  await operation.step("stop", { volumes: [] });
 }
 
 /**
@@ -143,15 +184,14 @@ async function noteAttempt(
   newest: StoredRelease | undefined,
 ): Promise<Progress> {
   const progress = await progressOf(cluster.get, named);
-  const { record } = progress;
-  if (record === undefined || record.restored !== undefined || record.attempted) return progress;
-  if (newest === undefined || sameVersions(versionsIn(newest), record.from)) return progress;
-  const attempted = { ...record, attempted: true } as const;
-  await writeRecord(cluster, named, attempted);
-  return { ...progress, record: attempted };
+  const { name } = phaseOf(progress, newest);
+  if (!["attempted", "started"].includes(name) || progress.record!.attempted) return progress;
+  const record = { ...progress.record!, attempted: true } as const;
+  await writeRecord(cluster, named, record);
+  return { ...progress, record };
 }
 
-async function beginRecord(
+async function newRecord(
   cluster: Cluster,
   declared: Declared,
   from: Versions,
@@ -161,7 +201,7 @@ async function beginRecord(
   const responses = await askWebApps(cluster, workers, declared.namespace, webApps);
   const answering = responses.filter(isAnswer).map(({ url }) => url);
   const answered = isHeld && record !== undefined ? record.answered : answering;
-  await writeRecord(cluster, declared, { from, images, answered });
+  return { from, images, answered };
 }
 
 const notUpgraded = (release: string, reason: string) =>
@@ -180,7 +220,12 @@ async function backUp(
   { session, holder }: Operation,
   access: HostAccess,
   { release, namespace, values, chart }: Declared,
-  { newest, from, isRetry }: { newest: StoredRelease; from: Versions; isRetry: boolean },
+  {
+    newest,
+    from,
+    isRetry,
+    converts,
+  }: { newest: StoredRelease; from: Versions; isRetry: boolean; converts: boolean },
 ): Promise<void> {
   const stoppedOf = (kind: string, pods: unknown) =>
     Object.entries(fieldsOf(pods)).flatMap(([name, pod]) =>
@@ -188,6 +233,7 @@ async function backUp(
     );
   const upgrade = {
     is_retry: isRetry,
+    converts,
     // The backup itself records the images.
     recorded: chartVersionKey in from ? versionLines(from) : "",
     needs_running: needsOldVersion(newest),

@@ -23,8 +23,14 @@ export interface Revised {
  * What changes in a release, in the inventory's terms: ["db 11.8 -> 12.1", "db restarts"]. It quotes versions and names, and no
  * other value, since any of them may be a secret.
  * @param isStopped whether the whole release is stopped in between
+ * @param converted the containers whose data are converted, which implies a stop, and may move their volume
  */
-export function describeChanges(from: Revised, to: Revised, isStopped: boolean): string[] {
+export function describeChanges(
+  from: Revised,
+  to: Revised,
+  isStopped: boolean,
+  converted: readonly string[] = [],
+): string[] {
   const versions = describeVersions(from.versions, to.versions);
   if (chartVersionKey in to.versions || chartVersionKey in from.versions)
     return [...versions, ...chartChanges(from, to), ...(isStopped ? ["all pods restart"] : [])];
@@ -36,6 +42,8 @@ export function describeChanges(from: Revised, to: Revised, isStopped: boolean):
   if (changes.length === 0 && differ(without(olds, "global"), without(news, "global")))
     changes.push("its settings change");
   if (isChartNew) changes.push("Croft's own chart is updated");
+  if (converted.length > 0)
+    return changes.filter((text) => !converted.some((name) => text === `${name} changes volumes`));
   if (restarts.length > 0) changes.push(`${restarts.join(", ")} ${verb("restart", restarts)}`);
   else if (changes.length > 0 && members.length === 0 && !isChartNew)
     changes.push("nothing restarts");

@@ -34,7 +34,7 @@ export interface UpgradePlan {
   readonly savedPaths?: readonly string[];
   /** They are asked before and after. */
   readonly webApps: readonly WebAppBackend[];
-  /** The control planes. Empty if there is neither a backup nor a web app, and so nothing to record. */
+  /** The control planes. Empty if there is no backup, web app or PostgreSQL, and so nothing to record. */
   readonly members: readonly HostAccess[];
   /** The hosts that ask the web apps. */
   readonly workers: readonly HostAccess[];

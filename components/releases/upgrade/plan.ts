@@ -6,6 +6,8 @@ import { helmSecondsOf } from "../install/slow-images";
 import type { ImageNode, UpgradePlan, WebAppBackend } from "./inputs";
 import type { Release } from "../schema";
 import { allows } from "../schema/allowances";
+import { isDeclaredStopped } from "../containers/containers";
+import { majorOf } from "./postgres/layout";
 
 /**
  * What surrounds a change of a release's versions.
@@ -29,7 +31,15 @@ export function planUpgrade(
   const webApps = release === undefined ? [] : backendsOf(site, release);
   // Helm does not start what a backup has stopped, unless the chart declares `replicas` or `suspend`.
   const isStoppedChart = isListed && release?.chart !== undefined;
-  const isWatched = backupAccess !== false || isStoppedChart || webApps.length > 0;
+  const hasPostgres = release?.programs?.some(
+    ({ image, volumes }) => majorOf(image) && volumes.length > 0,
+  );
+  const isWatched =
+    backupAccess !== false ||
+    hasPostgres ||
+    isStoppedChart ||
+    webApps.length > 0 ||
+    Boolean(release?.pages.length);
   const to = site.backups?.to;
   const away = site.hosts.find(
     (host) => to && "folder" in to && to.host === host.name && host.state !== "present",
@@ -57,17 +67,19 @@ export const imageNodes = (site: Site): ImageNode[] =>
     isTainted: isTainted(host),
   }));
 
-/** The backends of a release's routes that serve plain HTTP. */
+/** The backends of a release's routes that serve plain HTTP, and are meant to run. */
 export function backendsOf(site: Site, release: Release): WebAppBackend[] {
   const ofChart = chartRoutes(site, release).flatMap(
     ({ host, path = "/", service, port, isNamed }) =>
       isNamed && port !== undefined && port !== 443 ? { hostname: host, path, service, port } : [],
   );
-  const ofPages = release.pages.map(({ name, path = "/", service, port }) => ({
-    hostname: `${name}.${site.web!.domain}`,
-    path,
-    service,
-    port,
-  }));
+  const ofPages = release.pages
+    .filter(({ service }) => !isDeclaredStopped(release, service))
+    .map(({ name, path = "/", service, port }) => ({
+      hostname: `${name}.${site.web!.domain}`,
+      path,
+      service,
+      port,
+    }));
   return [...ofPages, ...ofChart];
 }

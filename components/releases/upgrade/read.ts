@@ -2,12 +2,13 @@ import type { Live } from "../../../provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { announceChart } from "../live/chart/preview";
 import { announce } from "./announce";
-import { progressOf, versionsIn, versionsOfData } from "./record";
+import { progressOf, versionsIn } from "./record";
 import { sameVersions, type Versions } from "./versions";
 import type { Records } from "../kinds/release-objects/record";
 import type { ReleaseObjectsInputs } from "../kinds/release-objects/resource";
 import { insteadOf } from "../kinds/release-objects/revision";
 import type { Surveyed } from "../kinds/release-objects/survey";
+import { phaseOf } from "./phase";
 
 /** The versions that a release's data belong to. A release that is as Helm has left it needs no further request. */
 export async function versionsFound(
@@ -19,7 +20,7 @@ export async function versionsFound(
   if (deployed && surveyed.every(({ differences }) => Object.keys(differences).length === 0))
     return versionsIn(newest);
   const named = { release: newest.name, namespace: newest.namespace };
-  return versionsOfData(newest, await progressOf(get, named));
+  return phaseOf(await progressOf(get, named), newest).versions;
 }
 
 /** The first of these revisions that has other versions. */

@@ -23,6 +23,8 @@ export interface UpgradeRecord {
   readonly restored?: string;
   /** Helm has begun a revision with other versions. @default absent: no run has seen one */
   readonly attempted?: true;
+  /** The conversions of PostgreSQL that are complete, as long as nothing has run since. @default absent: none */
+  readonly converted?: string | undefined;
 }
 
 /** The value of `restored` while a rollback exchanges the data. */
@@ -73,7 +75,7 @@ const containersOf = ({ spec }: Workload) =>
 const isStopped = ({ spec }: Workload) =>
   "jobTemplate" in spec ? spec.suspend === true : spec.replicas === 0;
 
-/** How far a release is with an upgrade. */
+/** What the cluster shows of an upgrade. `phaseOf` interprets it. */
 export interface Progress {
   readonly record: UpgradeRecord | undefined;
   /** Of its workloads now. */
@@ -82,6 +84,8 @@ export interface Progress {
   readonly isHeld: boolean;
   /** Whether the workloads have changed since the record was written, so that the data may be converted. */
   readonly hasStarted: boolean;
+  /** Whether all of it is stopped, in a way that only a person's next command or run ends. */
+  readonly staysStopped: boolean;
 }
 
 export async function progressOf(get: Get, named: Named): Promise<Progress> {
@@ -107,22 +111,20 @@ export async function progressOf(get: Get, named: Named): Promise<Progress> {
     .sort()
     .join(" ");
   const isHeld = own.some((one) => isStopped(one) && heldAnnotation in one.metadata.annotations!);
-  return { record, images, isHeld, hasStarted: record !== undefined && record.images !== images };
+  const staysStopped =
+    own.every(isStopped) &&
+    own.some(({ metadata }) => metadata.annotations![heldAnnotation]?.endsWith("command"));
+  return {
+    record,
+    images,
+    isHeld,
+    staysStopped,
+    hasStarted: record !== undefined && record.images !== images,
+  };
 }
 
 export const versionsIn = ({ chart, config }: StoredRelease): Versions =>
   versionsOf(chart.metadata, config);
-
-/**
- * The versions that a release's data belong to. Those are its newest revision's, unless that revision has failed before it
- * changed a workload, or a rollback has exchanged the data.
- */
-export function versionsOfData(newest: StoredRelease, progress: Progress): Versions {
-  const { record, hasStarted, isHeld } = progress;
-  if (record === undefined || hasStarted) return versionsIn(newest);
-  const isRecordRight = record.restored ? isHeld : newest.info.status !== "deployed";
-  return isRecordRight ? record.from : versionsIn(newest);
-}
 
 /** Whether a revision has volumes of the kinds that a release's backup copies. */
 export function hasClaims({ manifest, name, namespace }: StoredRelease): boolean {

@@ -114,6 +114,7 @@ test("a site whose backups were never set up is refused", async () => {
 
 test("a command line", () => {
   expect(parseBackup(["state", "--stack", "home"])).toEqual({ stack: "home" });
-  expect(() => parseBackup(["--stack", "home"])).toThrow(/what to back up/);
+  expect(parseBackup(["--stack", "home"])).toEqual({ stack: "home", everything: true });
+  expect(() => parseBackup(["wiki", "--stack", "home"])).toThrow(/what to back up/);
   expect(() => parseBackup(["state"])).toThrow(/--stack is missing/);
 });

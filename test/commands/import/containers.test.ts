@@ -216,6 +216,7 @@ describe("the report", () => {
       "home.yaml now has the release shop, with shop, db.",
       "  https://shop.pi.internal leads to port 80 of shop.",
       "  Only the home network and the mesh are admitted, until you write `from: internet` in a `page`.",
+      expect.stringContaining("  A new domain can invalidate logins"),
       "  The published port 8090 is kept for the home network, at http://192.168.1.21:8090. Do not let your router forward it.",
       "  The application's address changes. The old one may also be stored in a volume or in the database, and must be changed there, and in its clients.",
       "  Stored as secrets of the stack: db-password.",

@@ -61,7 +61,7 @@ describe.runIf(has("registry"))("with a registry", () => {
         "wiki/app: app 6.8.1 -> 6.9.0",
         "  7.1.0 is a major upgrade: `npx croft update wiki/app --stack home --major`",
         "wiki/db: postgres 17.5 -> 17.7",
-        `  18.1 needs a dump and restore: see ${dumpGuide}`,
+        "  18.1 needs a dump and restore: `npx croft update wiki/db --stack home --to 18.1`",
         wrote(),
       ],
     });

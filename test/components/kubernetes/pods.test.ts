@@ -129,7 +129,7 @@ PersistentVolumeClaim|web/new||||Pending|longhorn|`;
   expect(await rivals("false")).toEqual([]);
   expect(await rivals("true")).toEqual([
     expect.stringMatching(
-      /longhorn is the default beside shared, and gives no volume to the claim web\/new; "kubectl annotate/,
+      /longhorn is the default beside shared, and gives no volume to the claim web\/new; "npx croft kubectl -- annotate/,
     ),
   ]);
 });

@@ -132,6 +132,18 @@ describe("a secret", () => {
       ],
     }));
 
+  test("is named in the advice for a renamed release, and in the second of its two runs", async () => {
+    const { wiki: release } = using("old");
+    expect((await change({ wiki: release }, { notes: release }, data)).refusals[0]).toContain(
+      "`npx croft secret show wiki.NAME`",
+    );
+    const [between, renamed] = [{ other: { image } }, { notes: { ...release, namespace: "wiki" } }];
+    expect((await change(between, renamed, data)).warnings).toEqual([
+      expect.stringMatching(/^notes\/db starts on the existing data of wiki\/db-data/),
+    ]);
+    expect((await change(between, renamed, [])).warnings).toEqual([]);
+  });
+
   test("with another value is warned of, also for a chart", async () => {
     expect((await change(using("old"), using("old", "given"), data)).warnings).toEqual([
       expect.stringMatching(/^wiki\/db gets a new value of the secret wiki.old\./),

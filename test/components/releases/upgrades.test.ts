@@ -9,17 +9,16 @@ import { surroundingsOf } from "../../../components/releases/artifacts";
 import { chartMetadata } from "../../../components/releases/charts/metadata";
 import { announce } from "../../../components/releases/upgrade/announce";
 import { describeDowngrades } from "../../../components/releases/upgrade/downgrade";
-import {
-  progressOf,
-  versionsIn,
-  versionsOfData,
-} from "../../../components/releases/upgrade/record";
+import { progressOf, versionsIn } from "../../../components/releases/upgrade/record";
 import { renderContainers } from "../../../components/releases/render";
 import { planUpgrade } from "../../../components/releases/upgrade/plan";
 import { versionsOf } from "../../../components/releases/upgrade/versions";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
+import { phaseOf } from "../../../components/releases/upgrade/phase";
+import { postgresWarnings } from "../../../components/releases/charts/changes";
+import { layoutOf } from "../../../components/releases/upgrade/postgres/layout";
 
 const app = { image: "wordpress:6.8", ports: [80] };
 const db = {
@@ -227,29 +226,50 @@ describe("a chart", () => {
 
 // Broken by: a backup of converted data in place of the good one; no backup before the second attempt.
 test.each([
-  ["Helm has deployed it", "deployed", { hasStarted: true }, "new"],
-  ["Helm was killed after it changed a workload", "pending-upgrade", { hasStarted: true }, "new"],
-  ["Helm has failed before it changed one", "failed", {}, "old"],
-  ["a rollback has exchanged the data", "deployed", { restored: "archive", isHeld: true }, "old"],
-  ["somebody has started it on the data of a rollback", "deployed", { restored: "archive" }, "new"],
-])("if %s (%s, %j), the data are the %s version's", (_, status, fields, expected) => {
-  const { restored, ...flags } = fields as { restored?: string };
-  const record = {
-    from: versionsIn(before),
-    images: "",
-    answered: [],
-    ...(restored && { restored }),
-  };
-  const progress = { record, images: "", isHeld: false, hasStarted: false, ...flags };
-  expect(versionsOfData({ ...upgraded, info: { status } }, progress)).toEqual(
-    versionsIn(expected === "old" ? before : upgraded),
-  );
-});
+  ["settled", "new", "deployed", undefined, {}],
+  ["prepared", "old", "not begun", {}, { isHeld: true }],
+  ["prepared", "old", "not begun", { converted: "db" }, { isHeld: true }],
+  ["converted", "old", "not begun", { converted: "db" }, { isHeld: true, staysStopped: true }],
+  [
+    "converted",
+    "old",
+    "pending-upgrade",
+    { converted: "db" },
+    { isHeld: true, staysStopped: true },
+  ],
+  ["attempted", "old", "failed", {}, {}],
+  ["attempted", "old", "not begun", { attempted: true }, {}],
+  ["attempted", "new", "deployed", {}, {}],
+  ["started", "new", "deployed", {}, { hasStarted: true }],
+  ["started", "new", "pending-upgrade", { converted: "db" }, { hasStarted: true }],
+  ["restoring", "old", "deployed", { restored: "unfinished" }, { isHeld: true }],
+  ["restored", "old", "deployed", { restored: "archive" }, { isHeld: true }],
+  ["reverting", "old", "not begun", { restored: "archive" }, { isHeld: true, hasStarted: true }],
+  ["resumed", "new", "deployed", { restored: "archive" }, {}],
+] as const)(
+  "it is %s, with the %s version's data, if Helm's upgrade is %s: %j %j",
+  (name, owner, status, fields, flags) => {
+    const record = fields && { from: versionsIn(before), images: "", answered: [], ...fields };
+    const progress = {
+      record,
+      images: "",
+      isHeld: false,
+      hasStarted: false,
+      staysStopped: false,
+      ...flags,
+    };
+    const newest = status === "not begun" ? before : { ...upgraded, info: { status } };
+    expect(phaseOf(progress, newest)).toEqual({
+      name,
+      versions: versionsIn(owner === "old" ? before : upgraded),
+    });
+  },
+);
 
 // Broken by: listing only Deployments. A rollback would then back up the restored data as those of the newer version.
 test.each([
-  ["job:2", true, { isHeld: true, hasStarted: false }],
-  ["job:1", false, { isHeld: false, hasStarted: true }],
+  ["job:2", true, { isHeld: true, hasStarted: false, staysStopped: true }],
+  ["job:1", false, { isHeld: false, hasStarted: true, staysStopped: false }],
 ])("a release that is only a job with %s, suspended: %s, is %j", async (image, suspend, flags) => {
   const annotations = { "meta.helm.sh/release-name": "wiki", "croft.internal/held": "command" };
   const jobTemplate = { spec: { template: { spec: { containers: [{ image }] } } } };
@@ -284,4 +304,71 @@ test("an upgrade waits for the backups, and the next release for its check", asy
   expect(checks.map(({ name, secrets }) => [name, secrets])).toEqual([
     ["releases-wiki", ["kubeconfig", "secrets"]],
   ]);
+});
+
+describe("another major version of PostgreSQL", () => {
+  const home = "/var/lib/postgresql";
+  const on = (tag: string, path: string, environment = {}, name = "data") =>
+    ofImages({
+      app: { ...app, environment: db.environment },
+      db: {
+        image: `postgres:${tag}`,
+        environment,
+        volumes: { [home + path]: { size: "1Gi", name } },
+      },
+    });
+
+  test.each<[string, Parameters<typeof on>, "lines" | "warnings" | "refusals", string]>([
+    [
+      "as `update` writes it",
+      ["18", ""],
+      "lines",
+      "wiki: db 16 -> 18; its data are converted; wiki stops meanwhile; backed up first",
+    ],
+    [
+      "with a PGDATA of its own",
+      ["17-alpine", "/data", { PGDATA: `${home}/data/17/docker` }],
+      "lines",
+      "its data are converted",
+    ],
+    [
+      "in the same folder",
+      ["17", "/data"],
+      "warnings",
+      "unless you have converted its data yourself",
+    ],
+    ["at the old path", ["18", "/data"], "refusals", "npx croft update wiki/db --to 18"],
+    ["on another volume", ["18", "", {}, "other"], "warnings", "Croft does not convert these"],
+    ["backwards", ["15", "/data"], "refusals", "npx croft rollback wiki"],
+    ["is none within 16", ["16.9", "/data"], "lines", "db 16 -> 16.9; app, db restart"],
+  ])("%s", (_, next, part, text) =>
+    expect(said(on("16", "/data"), on(...next), {}, { backups })[part]).toEqual([
+      expect.stringContaining(text),
+    ]),
+  );
+
+  test.each([
+    [18, `${home}/data`, "18/docker", home, undefined],
+    [17, home, ".", `${home}/data`, undefined],
+    [17, `${home}/data`, "17/docker", `${home}/data`, `${home}/data/17/docker`],
+    [17, home, "./pgdata", `${home}/data`, `${home}/data/pgdata`],
+    [19, "/db", "19/docker", "/db", "/db/19/docker"],
+  ])("%i finds the volume at %s with its data in %s", (major, from, folder, to, pgdata) =>
+    expect(layoutOf(major, from, folder)).toEqual({ from, to, pgdata }),
+  );
+
+  test("in a chart gets a warning", () => {
+    const [old, next] = ["17.5.0-debian-12", "18.0.0-debian-12"].map((tag) => ({
+      apiVersion: "apps/v1",
+      kind: "StatefulSet",
+      metadata: { name: "db" },
+      spec: {
+        volumeClaimTemplates: [],
+        template: { spec: { containers: [{ image: `bitnami/postgresql:${tag}` }] } },
+      },
+    }));
+    expect(postgresWarnings([{ old, next }, { old, next: old }, { next }])).toEqual([
+      expect.stringContaining("from PostgreSQL 17 to 18"),
+    ]);
+  });
 });

@@ -3,7 +3,8 @@ import { namesIn, type SuiteFile } from "./files";
 import { isShared, ownPaths } from "./fingerprint";
 import { git } from "./git";
 
-const upgrades = "1-application-life 5-application-upgrades 5-chart-life 5-operation-pairs";
+const upgrades =
+  "1-application-life 5-application-upgrades 5-chart-life 5-operation-pairs 5-postgres-upgrade";
 const backups =
   "5-backup-copy 5-backups 5-bad-days 5-database-restore 5-large-volumes 5-local-volumes 5-release-backups";
 const migrations = "5-compose-migration 5-docker-migration";
@@ -21,7 +22,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/backup": backups,
   "commands/check": "9-first-site",
   "commands/containers": "9-first-site",
-  "commands/drill": "1-application-life 5-application-upgrades",
+  "commands/drill": "1-application-life 5-application-upgrades 5-postgres-upgrade",
   "commands/host": recovery,
   "commands/import": migrations,
   "commands/init": "9-first-site 9-fresh-machines",
@@ -41,7 +42,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/status": "4-hazards 4-status 5-data-guards 5-hung-applications",
   "commands/trust": "9-fresh-machines",
   "commands/up": "5-builds 9-first-site 9-recovery",
-  "commands/update": "5-application-upgrades 9-first-site",
+  "commands/update": "5-application-upgrades 5-postgres-upgrade 9-first-site",
   components: "1-first-up 2-preview-matches-up 3-rollback 9-destroy 9-first-site",
   "components/backups": `${backups} ${takeovers}`,
   "components/builds": "5-builder 5-builds 5-dockerfiles 9-released-builds",

@@ -42,7 +42,7 @@ const table: Record<Needs, { preloaded?: string; bare: string }> = {
   own: {
     preloaded: `0-twin-isolation 1-application-life 5-application-upgrades 5-bad-days 5-builder 5-builds 5-chart-life
       5-container-fields 5-data-guards 5-dockerfiles 5-hung-applications 5-large-volumes 5-library-and-jobs
-      5-local-volumes 5-logs-and-metrics 5-memory-and-old-state 5-operation-pairs 5-release-backups 5-scripts 7-access
+      5-local-volumes 5-logs-and-metrics 5-memory-and-old-state 5-operation-pairs 5-postgres-upgrade 5-release-backups 5-scripts 7-access
       7-foreign-ingress 7-isolation 7-mesh-migration 8-hardening`,
     bare: `2-host-kinds 4-maas 5-backup-copy 5-compose-migration 5-docker-migration 5-parallel-releases
       5-routes-and-clients 5-single-node 5-slow-images 6-lockout 6-transient-units 7-ipv6-mesh 8-expired-certificates

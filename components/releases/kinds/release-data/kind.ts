@@ -1,17 +1,16 @@
 import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
-import { findFolders, type Folders, sharedStorage } from "../../../volumes/live/folders";
+import { sharedStorage } from "../../../volumes/live/folders";
 import { directoryOn, parseLocation } from "../../../volumes/live/local-disk";
 import {
-  type ClaimMount,
-  claimMounts,
-  describeLeft,
+  describeHeir,
   describeSecretChange,
-  leftVolumes,
+  possibleHeirs,
   secretChanges,
 } from "../../data/changes";
 import { unmountedProbe, unmountedProblems } from "../../live/unmounted";
-import { arrivalFault, arrivals, departureFaults } from "../../data/relocations";
+import { dataRefusals, foldersOf, hasFiles } from "../../data/refusals";
+import { arrivals } from "../../data/relocations";
 import type { ReleaseDataInputs } from "./resource";
 
 const REMOVE_MARKS = shellScripts(__dirname, "kind.sh")("remove_marks");
@@ -40,37 +39,14 @@ export const kind: Kind<ReleaseDataInputs> = {
     warnings: await unmountedWarnings(reader, declared),
   }),
 
-  async refuse(reader, declared, live) {
-    const before = live?.volumes ?? {};
-    const left = leftVolumes(before, declared.volumes).filter(
-      ({ from }) => !declared.abandoned.includes(from.claim),
-    );
-    const arriving = arrivals(before, declared.volumes);
-    const workers = declared.workers.map(({ host }) => host);
-    const leaving = (live?.localHosts ?? []).filter((host) => !workers.includes(host));
-    if (left.length + arriving.length + leaving.length === 0) return [];
-    const folders = await foldersOf(reader, declared, live);
-    const circumstances = { ...declared, folders, workers };
-    // If the new claim already has data, the release is returning to an earlier volume.
-    const stranded = left.filter(
-      ({ from, to }) => (hasFiles(folders, from) ?? true) && !(to && hasFiles(folders, to)),
-    );
-    const misled = arriving.flatMap((one) => {
-      const fault = arrivalFault(one, circumstances);
-      return fault === undefined ? [] : { claim: one.claim, fault };
-    });
-    const reported = [...stranded.map(({ from }) => from), ...misled].map(({ claim }) => claim);
-    return [
-      ...stranded.map((one) => describeLeft(one, one.to && declared.sizes[one.to.claim])),
-      ...misled.map(({ fault }) => fault),
-      ...departureFaults(leaving, reported, circumstances),
-    ];
-  },
+  refuse: async (reader, declared, live) =>
+    (await dataRefusals(reader, declared, live)).map(({ text }) => text),
 
   async warn(reader, declared, live) {
     const unmounted = await unmountedWarnings(reader, declared);
     const changes = live === undefined ? [] : secretChanges(live, declared);
-    if (live === undefined || changes.length === 0) return unmounted;
+    const heirs = possibleHeirs(live?.volumes ?? {}, declared);
+    if (changes.length + heirs.length === 0) return unmounted;
     const folders = await foldersOf(reader, declared, live);
     const withData = changes.flatMap((change) => {
       const sources = change.sources.filter(
@@ -80,29 +56,17 @@ export const kind: Kind<ReleaseDataInputs> = {
       );
       return sources.length === 0 ? [] : describeSecretChange({ ...change, sources });
     });
-    return [...unmounted, ...withData];
+    return [
+      ...unmounted,
+      ...withData,
+      ...heirs.filter((one) => hasFiles(folders, one)).map(describeHeir),
+    ];
   },
 
   create: () => Promise.resolve(),
   update: (session, olds, news) => removeMarks(session, news, olds),
   delete: () => Promise.resolve(),
 };
-
-/** Of the former and the declared claims. It also asks the workers that leave in this run. */
-function foldersOf(reader: Reader, declared: ReleaseDataInputs, live = declared): Promise<Folders> {
-  const claims = [live, declared].flatMap(({ volumes }) => claimMounts(volumes));
-  const workers = new Map([...live.workers, ...declared.workers].map((one) => [one.host, one]));
-  return findFolders(reader, { ...declared, workers: [...workers.values()] }, [
-    ...new Set(claims.map(({ claim }) => claim)),
-  ]);
-}
-
-/** Undefined if no host can check. The claim of a chart stands for all of its namespace. */
-function hasFiles(folders: Folders, { claim, location }: Pick<ClaimMount, "claim" | "location">) {
-  const there = folders.get(location);
-  const matches = (name: string) => name === claim || name.replace(/\/.*/, "/*") === claim;
-  return there && [...there].some(([name, { content }]) => matches(name) && content === "files");
-}
 
 async function removeMarks(session: Session, news: ReleaseDataInputs, olds: ReleaseDataInputs) {
   for (const { claim, from, to } of arrivals(olds.volumes, news.volumes)) {

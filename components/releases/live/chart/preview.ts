@@ -13,6 +13,7 @@ import {
   mergePatch,
   type ObjectChange,
   objectChanges,
+  postgresWarnings,
 } from "../../charts/changes";
 import { helmBinary } from "../../charts/helm";
 import { hookEventsOf, isCustomResource, nameOf } from "../../charts/objects";
@@ -148,6 +149,7 @@ async function announceRevision(
     changesImages(changes) &&
     hasClaims(base);
   const warnings = [
+    ...postgresWarnings(changes),
     ...dataWarnings(changes, olds, objects, chart.generated),
     ...(isUnnoticedUpgrade
       ? [

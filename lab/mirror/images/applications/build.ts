@@ -14,15 +14,16 @@ import { cacheEntry } from "../../../toolchain/cache-entry";
 import { goBinary } from "../../../toolchain/go-binaries";
 import { ensureGoBinary, goBinaryKey } from "../../../toolchain/go-build";
 import { sha256OfTexts } from "../../../toolchain/hash";
-import { debianSources } from "../../../twin/debian-sources";
+import { debianSources, expirySetting } from "../../../twin/debian-sources";
+import { expiryHooks } from "../../../twin/recipe";
 import { run } from "../../../twin/run";
 import { searchPath, writeLayout } from "../layout";
 import { type ApplicationRecipe, recipeFile } from "./recipe";
 
-const release = "trixie";
+const usualRelease = "trixie";
 
 /** Packages are only unpacked: these need no maintainer scripts, and so none of the tools that those would call. */
-const rootfsArguments = ({ packages }: ApplicationRecipe): string[] => [
+const rootfsArguments = ({ packages, release = usualRelease }: ApplicationRecipe): string[] => [
   "--variant=extract",
   `--include=${["base-files", "busybox", ...packages].join(",")}`,
   '--extract-hook=chroot "$1" /usr/bin/busybox --install -s /usr/bin',
@@ -43,7 +44,11 @@ export function applicationKey(recipe: ApplicationRecipe): string {
 }
 
 /** Where the image came from, for the lock file. */
-export const applicationOrigin = ({ goBinaries = {}, downloads }: ApplicationRecipe): string =>
+export const applicationOrigin = ({
+  goBinaries = {},
+  downloads,
+  release = usualRelease,
+}: ApplicationRecipe): string =>
   [
     `built from the packages of Debian ${release}`,
     ...Object.values(goBinaries).map((name) => goBinary(name).origin),
@@ -59,11 +64,11 @@ export async function buildApplication(
   layout: string,
   progress: Progress,
 ): Promise<void> {
-  const { downloads, start } = recipe;
+  const { downloads, start, release = usualRelease } = recipe;
   const args = rootfsArguments(recipe);
   const cached = [
-    await cachedLayer(args, (tar) =>
-      run("mmdebstrap", [...args, tar, "-"], {
+    await cachedLayer(args, async (tar) =>
+      run("mmdebstrap", [...expiryHooks(await expirySetting()), ...args, tar, "-"], {
         env: { ...process.env, SOURCE_DATE_EPOCH: "0" },
         input: debianSources(release),
         timeoutSeconds: 1200,

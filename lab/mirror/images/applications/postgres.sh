@@ -29,6 +29,13 @@ if [ ! -s "$PGDATA/PG_VERSION" ]; then
     echo "a new database needs POSTGRES_PASSWORD" >&2
     exit 1
   fi
+  # Since 18, the official image makes no new database in its default place beside an older one, or an unused volume.
+  home=/var/lib/postgresql
+  if [ "$PGDATA" = "$home/$PG_MAJOR/docker" ] &&
+    { cat $home/PG_VERSION $home/data/PG_VERSION "$home"/*/docker/PG_VERSION 2>/dev/null | grep -q . || mountpoint -q $home/data; }; then
+    echo "$home has the data or the volume of another version" >&2
+    exit 1
+  fi
   # Clients inside the container need no password.
   printf '%s\n' "$password" |
     initdb --username="$user" --pwfile=/dev/stdin --auth=trust --set=listen_addresses='*'

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { packageRoot } from "../../../paths";
 import type { ImageConfig } from "../layout";
+import type { DebianRelease } from "../../../twin/recipe";
 
 /** How to build a substitute for an application's image. */
 export interface ApplicationRecipe {
@@ -8,6 +9,8 @@ export interface ApplicationRecipe {
   readonly image: string;
   /** Debian's, beside BusyBox. Images with the same list share a layer. */
   readonly packages: readonly string[];
+  /** Where they come from. @default "trixie" */
+  readonly release?: DebianRelease;
   /** Maps the path of an executable in the image to its source file in this folder. */
   readonly programs: Readonly<Record<string, string>>;
   /** Maps the path of an executable in the image to the name of a Go binary that the lab builds. @default none */

@@ -8,10 +8,41 @@ import { searchPath } from "../layout";
 import { conformanceRecipes } from "./conformance";
 import { condaPackages, jars, wheels } from "./downloads";
 import type { ApplicationRecipe } from "./recipe";
+import { TESTING } from "../../../twin/recipe";
 
 const java = ["openjdk-21-jre-headless", "kcat"];
 const python = ["python3", "python3-pymysql", "libstdc++6"];
-const postgresData = "/var/lib/postgresql/data";
+
+function postgres(name: string, major: 17 | 18, extension?: string): ApplicationRecipe {
+  const home = "/var/lib/postgresql";
+  const [volume, pgdata] =
+    major < 18 ? [`${home}/data`, `${home}/data`] : [home, `${home}/${major}/docker`];
+  return {
+    image: `docker.io/${name}`,
+    packages: [
+      `postgresql-${major}`,
+      "util-linux",
+      ...(extension ? [`postgresql-${major}-${extension}`] : []),
+    ],
+    ...(major === 18 && { release: TESTING }),
+    programs: { "usr/local/bin/docker-entrypoint.sh": "postgres.sh" },
+    user: { name: "postgres", id: 999, folders: [home, volume, "/var/run/postgresql"] },
+    start: {
+      entrypoint: ["docker-entrypoint.sh"],
+      cmd: ["postgres"],
+      env: [
+        // The clients in /usr/bin are Debian's wrappers, which need a configured package.
+        searchPath.replace("=", `=/usr/lib/postgresql/${major}/bin:`),
+        "LANG=C.UTF-8",
+        `PG_MAJOR=${major}`,
+        `PGDATA=${pgdata}`,
+      ],
+      volumes: [volume],
+      // After SIGTERM, the server would wait until its clients disconnect.
+      stopSignal: "SIGINT",
+    },
+  };
+}
 
 const gitea = (version: string): ApplicationRecipe => ({
   image: `docker.gitea.com/gitea:${version}-rootless`,
@@ -57,29 +88,10 @@ export const applicationRecipes = {
     },
     start: { entrypoint: ["docker-entrypoint.sh"], cmd: ["mariadbd"] },
   },
-  postgres: {
-    image: "docker.io/library/postgres:17",
-    packages: ["postgresql-17", "util-linux"],
-    programs: { "usr/local/bin/docker-entrypoint.sh": "postgres.sh" },
-    user: {
-      name: "postgres",
-      id: 999,
-      folders: ["var/lib/postgresql", "var/lib/postgresql/data", "var/run/postgresql"],
-    },
-    start: {
-      entrypoint: ["docker-entrypoint.sh"],
-      cmd: ["postgres"],
-      env: [
-        // The clients in /usr/bin are Debian's wrappers, which need a configured package.
-        searchPath.replace("=", "=/usr/lib/postgresql/17/bin:"),
-        "LANG=C.UTF-8",
-        `PGDATA=${postgresData}`,
-      ],
-      volumes: [postgresData],
-      // After SIGTERM, the server would wait until its clients disconnect.
-      stopSignal: "SIGINT",
-    },
-  },
+  postgres: postgres("library/postgres:17", 17),
+  newerPostgres: postgres("library/postgres:18", 18),
+  pgvector: postgres("pgvector/pgvector:pg17", 17, "pgvector"),
+  newerPgvector: postgres("pgvector/pgvector:pg18", 18, "pgvector"),
   miniflux: {
     image: `docker.io/miniflux/miniflux:${goBinary("miniflux").version}`,
     packages: ["tzdata"],

@@ -1,0 +1,53 @@
+import { applicationRecipes } from "../lab/mirror/images/applications/recipes";
+import { bulk, database, feeds, FeedsSite } from "../test/lab/support/feeds";
+import { declareInitSite } from "../test/lab/support/init-site";
+import { LabSite } from "../test/lab/support/site";
+import { machine, reportFigures, say } from "./figures";
+
+const stack = "bench-postgres";
+
+/** `npm run bench -- postgres`: the downtime of a major upgrade, compared with a dump by hand and a restart. */
+export async function postgres(): Promise<void> {
+  try {
+    say("creating a site with Miniflux and 1 GB of data");
+    const site = await FeedsSite.raise(stack);
+    await site.sql(bulk);
+    const spare = {
+      ...database,
+      image: applicationRecipes.newerPgvector.image,
+      secrets: feeds.secrets,
+      volumes: { "/var/lib/postgresql": "10Gi" },
+    };
+    declareInitSite(stack, { edits: { releases: { feeds, spare } } });
+    await site.up();
+    await site.sql("vacuum; checkpoint;");
+
+    say("by hand, into a server that is running already");
+    const begun = Date.now();
+    await site.onNode(
+      "k exec deployment/db -- pg_dumpall -U miniflux | k -n spare exec -i deployment/spare -- psql -qU miniflux postgres",
+    );
+    const dump = (Date.now() - begun) / 1000;
+    const count = "checkpoint; select count(*) from articles";
+    if ((await site.sql(count, "spare")) !== (await site.sql(count)))
+      throw new Error("the dump is incomplete");
+    await site.sql("drop table articles", "spare");
+    const restart = await site.downtime(() => site.croft("restart feeds"));
+
+    say("with Croft");
+    await site.croft("update feeds/db --to pg18");
+    const croft = await site.downtime(() => site.up());
+    const cells = [croft, dump, restart].map((seconds) => `${seconds.toFixed(0)} s`);
+    reportFigures(
+      "PostgreSQL 17 to 18",
+      `Measured by \`npm run bench -- postgres\` on ${machine()}.
+
+| Croft's downtime | dump by hand | restart | ratio |
+| --- | --- | --- | --- |
+| ${cells.join(" | ")} | ${(croft / (dump + restart)).toFixed(2)} |
+`,
+    );
+  } finally {
+    await LabSite.remove(stack);
+  }
+}

@@ -1,0 +1,153 @@
+import { poll } from "../../../../provider/poll";
+import { shellScripts } from "../../../../provider/shell-file";
+import { renderVars } from "../../../../provider/ssh/script";
+import { rows } from "../../../../provider/text";
+import { type Pod, troubleOf } from "../../../kubernetes/live/pods/pod";
+import { nodeConstants } from "../../../kubernetes/live/shell";
+import type { Named } from "../../../lifecycle/steps";
+import { filled, literally, type Values } from "../../render/values";
+import { pullSecretOf } from "../../secrets/secrets";
+import { type Cluster, itemsAt } from "../cluster";
+import type { Database } from "./plan";
+
+export const convertScript = shellScripts(__dirname, "convert.sh");
+export const hostScript = shellScripts(__dirname, "host.sh", nodeConstants);
+
+/** croft_lifecycle/scaling.py deletes such a pod before it starts the release. */
+const label = "croft.internal/conversion-of";
+/** A drill may have to pull both images. */
+const startSeconds = 900;
+
+/** Functions of convert.sh that run together on a database's volume. */
+export interface Task {
+  readonly database: Database;
+  /** The image of each. The task is done when the last has ended. */
+  readonly images: Readonly<Record<string, string>>;
+  readonly vars: Readonly<Record<string, string>>;
+  /** The user and group of the data, for a task that starts servers. @default absent: it runs as the container does */
+  readonly owner?: readonly number[];
+}
+
+const containerOf = (name: string) => name.replace("_", "-");
+
+function renderPod({ release, namespace }: Named, { database, images, vars, owner }: Task) {
+  const { pod, volume, securityContext } = database;
+  const [runAsUser, runAsGroup] = owner ?? [
+    securityContext["runAsUser"],
+    securityContext["runAsGroup"],
+  ];
+  // initdb needs a name for its user.
+  const files = {
+    empty: "",
+    hba: "local all all trust\n",
+    passwd: `postgres:x:${owner?.join(":")}::/work:/bin/sh\n`,
+  };
+  const claims = owner ? ((pod["ownClaims"] ?? []) as string[]) : [];
+  // The scheduler holds back the database's own pod while another has these.
+  const writer = Object.fromEntries(
+    claims.map((claim) => [`volume.croft.internal/${claim}`, "writer"]),
+  );
+  const containers = Object.entries(images).map(([name, image]): Values => ({
+    name: containerOf(name),
+    image,
+    command: ["sh", "-c", literally(renderVars({ text: "", vars }) + convertScript(name))],
+    resources: { requests: { memory: "16Mi" } },
+    volumeMounts: [
+      ...["volume", "work", "croft"].map((one) => ({ name: one, mountPath: `/${one}` })),
+      ...(owner ? [{ name: "croft", mountPath: "/etc/passwd", subPath: "passwd" }] : []),
+    ],
+  }));
+  const items = Object.keys(files).map((path) => ({
+    path,
+    fieldRef: { fieldPath: `metadata.annotations['${path}']` },
+  }));
+  return {
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: {
+      name: `convert--${release}`,
+      namespace,
+      labels: { [label]: release, ...writer },
+      annotations: files,
+    },
+    spec: {
+      restartPolicy: "Never",
+      automountServiceAccountToken: false,
+      enableServiceLinks: false,
+      terminationGracePeriodSeconds: 10,
+      securityContext: { runAsUser, runAsGroup, seccompProfile: { type: "RuntimeDefault" } },
+      ...filled({
+        nodeSelector: filled({
+          "kubernetes.io/hostname": pod["host"],
+          "kubernetes.io/arch": pod["architecture"],
+        }),
+        tolerations: pod["tolerations"],
+        imagePullSecrets: pod["private"] === true && [{ name: pullSecretOf(release) }],
+      }),
+      containers,
+      volumes: [
+        { name: "volume", ...volume },
+        { name: "work", emptyDir: { medium: "Memory" } },
+        { name: "croft", downwardAPI: { items } },
+      ],
+    },
+  };
+}
+
+/** Returns when no pod of a conversion is left. */
+export async function removeConversions(
+  { session, access, get }: Cluster,
+  { release, namespace }: Named,
+) {
+  const selector = `${label}=${release}`;
+  const pods = await itemsAt(
+    get,
+    `/api/v1/namespaces/${namespace}/pods?labelSelector=${encodeURIComponent(selector)}`,
+  );
+  if (pods.length > 0)
+    await session.run(access, { text: hostScript("remove_pods"), vars: { namespace, selector } });
+}
+
+/** The lines of a script's output that begin with this word, without it. */
+export const linesOf = (word: string, output: string) =>
+  rows(output).flatMap((line) => (line.startsWith(`${word} `) ? line.slice(word.length + 1) : []));
+
+/** Runs a task in a pod, and removes that. @returns the output of its last function @throws Error with the cause */
+export async function runTask(
+  cluster: Cluster,
+  named: Named,
+  task: Task,
+  onStep: (text: string) => void,
+): Promise<string> {
+  const manifest = renderPod(named, task);
+  const path = `/api/v1/namespaces/${named.namespace}/pods/${manifest.metadata.name}`;
+  const main = containerOf(Object.keys(task.images).at(-1)!);
+  const logOf = async (container: string) =>
+    (await cluster.text(`${path}/log?container=${container}`)) ?? "";
+  const begun = Date.now();
+  let [polls, shown] = [0, ""];
+  const findEnded = async () => {
+    const pod = (await cluster.get(path, "application/json")) as Pod | undefined;
+    if (pod === undefined || pod.metadata.deletionTimestamp) throw new Error("its pod was deleted");
+    const { phase, message, containerStatuses = [] } = pod.status ?? {};
+    if (phase === "Failed" && message) throw new Error(message);
+    if (phase === "Pending" && Date.now() > begun + startSeconds * 1000)
+      throw new Error(troubleOf(pod));
+    const step =
+      phase === "Running" && ++polls % 5 === 0 && linesOf("step", await logOf(main)).at(-1);
+    if (step && step !== shown) onStep((shown = step));
+    return containerStatuses.find(({ name, state }) => (name === main ? state.terminated : state.terminated?.exitCode));
+  };
+  await cluster.apply([manifest]);
+  try {
+    const { name, state } = (await poll(cluster.session, Infinity, findEnded))!;
+    const [output, { exitCode }] = [await logOf(name), state.terminated!];
+    if (exitCode === 0) return output;
+    throw new Error(
+      linesOf("error", output)[0] ??
+        `${name} exited with ${exitCode}: ${rows(output).slice(-4).join("; ")}`,
+    );
+  } finally {
+    await removeConversions(cluster, named);
+  }
+}
