@@ -25,6 +25,7 @@ import { sharedStorage } from "../../components/volumes/live/folders";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
+import { otherMajorProblem } from "../restore/databases";
 import { describeGaps, listDamaged } from "../restore/gaps";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
@@ -119,6 +120,11 @@ async function restoreVolumes(
   }
   await exchange(unpacked, context);
   await restoreSecrets(release, await secretsIn(backup, release, context), context);
+  const problem = otherMajorProblem(release, backup, unpacked);
+  if (problem !== undefined) {
+    context.say(`  warning: ${problem}.`);
+    journal.write({ gaps: [...journal.read().gaps, `${release.name}: ${problem}`] });
+  }
   return unpacked;
 }
 

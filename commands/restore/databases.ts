@@ -8,6 +8,8 @@ import { runStep } from "../../components/lifecycle/steps";
 import type { Release } from "../../components/releases/schema";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
+import { dataMountOf, majorOf } from "../../components/releases/upgrade/postgres/layout";
+import { command } from "../../inventory/suggest";
 
 /** As `SQLITE_SUFFIXES` in croft_lifecycle/listing.py. */
 const sqliteJournal = /-(wal|shm|journal)$/;
@@ -57,4 +59,26 @@ export async function refusePartOfDatabase(
     throw new UsageError(
       `${path} fits only the SQLite database of its time; restore ${main}, which includes it, ${copy}`,
     );
+}
+
+/** Why PostgreSQL would not find its data in these volumes of a backup: each major version has a folder of its own. */
+export function otherMajorProblem(
+  { name: release, programs = [] }: Release,
+  { versions, time }: OpenBackup,
+  restored: readonly { readonly name: string }[],
+): string | undefined {
+  for (const { name, image, environment, volumes } of programs) {
+    const [saved, declared] = [majorOf(versions[name]), majorOf(image)];
+    const volume =
+      saved && declared && saved !== declared && dataMountOf(declared, environment, volumes)?.mount;
+    if (
+      volume &&
+      restored.some((one) => one.name === ("claim" in volume ? volume.claim : volume.path))
+    )
+      return (
+        `the backup is of PostgreSQL ${saved}, and ${name} is declared with ${declared}. If that edit is not applied yet, undo it. ` +
+        `Otherwise \`${command("rollback", `${release} --at "${time}"`)}\` brings back the data together with their version`
+      );
+  }
+  return undefined;
 }

@@ -26,7 +26,7 @@ import type { Release } from "../../components/releases/schema";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
-import { refusePartOfDatabase } from "./databases";
+import { otherMajorProblem, refusePartOfDatabase } from "./databases";
 import { acceptsDamage, describeGaps, refuseIncomplete } from "./gaps";
 
 /** What is restored. `swap` puts it in place once it is unpacked. */
@@ -171,6 +171,10 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
         ? planRestore(release, backup, stack, context)
         : planPart(release, backup, path, stack, context));
       for (const line of backup.description) say(`  ${line}`);
+      const otherMajor = otherMajorProblem(release, backup, all);
+      // A rollback needs a release that is installed on its volumes.
+      if (otherMajor && !all.some(({ isNew }) => isNew))
+        throw new UsageError(`Nothing was changed, since ${otherMajor}.`);
       if (!args.yes && !(await agreed(context, "restore it"))) return false;
 
       let restored = await unpack(all, context);
@@ -181,7 +185,7 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
         leased.beginChange();
         return swap(restored);
       });
-      const gaps = describeGaps(restored);
+      const gaps = describeGaps(restored) ?? otherMajor;
       if (all.some(({ isNew }) => isNew)) {
         const but = gaps === undefined ? "" : `, but ${gaps}`;
         say(

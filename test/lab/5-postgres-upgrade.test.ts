@@ -195,6 +195,9 @@ test("it arrives with equal checksums, after a kill in each later phase", async 
 
 test("only a rollback goes back, also after a kill in each of its phases", async () => {
   await site.sql("insert into notes (text) values ('written to 18')");
+  expect(await site.croft("restore --release feeds --yes", 1)).toContain(
+    "npx croft rollback feeds --at",
+  );
   const upgraded = inventory();
   declare({ feeds });
   expect(await site.croft("preview", 1)).toContain("run `npx croft rollback feeds`");
@@ -217,4 +220,27 @@ test("an upgrade does not ask an application that is declared stopped, and neith
   declare({ feeds: { ...feeds, programs: { app, db: database, added: app } } });
   await site.up();
   expect(await site.croft("status || :")).toMatch(/pages +ok +1 of 1/);
+});
+
+test("two databases with the same volume name move together beside a pending removal, and the state stays valid", async () => {
+  const on = (host: string, more = {}) => {
+    const volumes = { "/var/lib/postgresql": { size: "1Gi", name: "db-var-lib-postgresql-data" } };
+    const release = {
+      secrets: feeds.secrets,
+      programs: { db: { ...database, image: newerPostgres.image, host, volumes } },
+    };
+    declare({ first: { ...release, ...more }, second: release });
+  };
+  on("one", { expose: { port: 5432, service: "db" } });
+  await site.up();
+  for (const name of ["first", "second"])
+    await site.sql(`create table t as select '${name}'`, name);
+  // The second move has no removal beside it, and so runs in parallel.
+  for (const host of ["two", "one"]) {
+    on(host);
+    expect(await site.croft("move --yes")).toContain("Done.");
+    await site.up();
+    for (const name of ["first", "second"])
+      expect(await site.sql("table t", name)).toBe(`${name}\n`);
+  }
 });

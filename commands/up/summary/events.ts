@@ -107,9 +107,13 @@ export function parsePreview(log: string): Preview {
         live: { ...old?.outputs, ...old?.inputs },
         paths,
         // A release announces its versions, which also differ from the state after a failed upgrade.
-        drifted: paths.filter((path) => !type.startsWith("croft:releases:") || !/^(versions|unfinished)/.test(path)).filter(
-          (path) => isUnfinished || refreshed.get(urn)?.some((other) => related(path, other)),
-        ),
+        drifted: paths
+          .filter(
+            (path) => !type.startsWith("croft:releases:") || !/^(versions|unfinished)/.test(path),
+          )
+          .filter(
+            (path) => isUnfinished || refreshed.get(urn)?.some((other) => related(path, other)),
+          ),
         isMissing: op === "create" && refreshed.has(urn),
       };
     });

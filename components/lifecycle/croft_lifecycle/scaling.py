@@ -124,7 +124,8 @@ def start(release: Release, lease: Lease, reasons: Collection[str]) -> None:
         return
     lease.renew()
     # The server of an interrupted conversion would share its files with the one that starts.
-    for pod in release.live_pods() if any(reason_of(one) != BACKUP for one in stopped) else []:
+    may_convert = any(reason_of(one) in (UPGRADE, COMMAND) for one in stopped)
+    for pod in release.kubectl.items(release.namespace, "pods") if may_convert else []:
         if labels_of(pod).get(CONVERSION_LABEL) == release.name:
             release.kubectl.run(release.namespace, "delete", f"pod/{name_of(pod)}", "--ignore-not-found", timeout=120)
     for one in stopped:
@@ -165,9 +166,8 @@ def stop_for_command(release: Release, lease: Lease, volumes: Collection[str]) -
                 other.startswith(("Deployment/", "StatefulSet/"))
                 and release.kubectl.get(release.namespace, other)["spec"]["replicas"]
             ):
-                advice = (
-                    f"run `npx croft kubectl -- -n {release.namespace} scale {other} --replicas 0` first, and scale it up afterwards"
-                )
+                scale = f"npx croft kubectl -- -n {release.namespace} scale {other} --replicas 0"
+                advice = f"run `{scale}` first, and scale it up afterwards"
                 raise Failure(f"{release.name} was not stopped, since {other} also mounts its claim {name}; {advice}")
     suspend_jobs(release, lease, COMMAND)
     scale_down(release, lease, COMMAND)

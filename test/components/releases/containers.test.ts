@@ -72,7 +72,7 @@ test("each missing setting is refused once, with the command that sets it", () =
   expect(secretValueFaults(siteWith({ wiki: { image, secrets } }))).toEqual([
     {
       path: "releases.wiki.secrets.db",
-      reason: expect.stringContaining('| npx croft secret set secretSeed"'),
+      reason: expect.stringContaining('run "npx croft preview", which generates it'),
     },
     {
       path: "releases.wiki.secrets.smtp",

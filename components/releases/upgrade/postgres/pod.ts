@@ -136,7 +136,9 @@ export async function runTask(
     const step =
       phase === "Running" && ++polls % 5 === 0 && linesOf("step", await logOf(main)).at(-1);
     if (step && step !== shown) onStep((shown = step));
-    return containerStatuses.find(({ name, state }) => (name === main ? state.terminated : state.terminated?.exitCode));
+    return containerStatuses.find(({ name, state }) =>
+      name === main ? state.terminated : state.terminated?.exitCode,
+    );
   };
   await cluster.apply([manifest]);
   try {
