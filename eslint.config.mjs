@@ -21,6 +21,8 @@ const allowed = {
   "commands/rollback": [...site, "commands/*$", "commands/restore", "commands/update"],
   // It backs up the state, and tests new receivers of alerts.
   "commands/up": [...site, "commands/*$", "commands/backup", "commands/alert"],
+  // It creates the stack if that is missing.
+  "commands/secret": [...site, "commands/*$", "commands/up"],
   // These two are built from the steps of other commands.
   "commands/host": [...site, "commands/*$", "commands/(init|trust|up|restore)"],
   "commands/recover": [...site, "commands/*$", "commands/(init|trust|up|restore)"],

@@ -15,6 +15,8 @@ import type { Command, CommandContext } from "../run";
 import { siteBeforeLock } from "../site";
 import { configKeyOf, readConfig, storeSecrets } from "../store-secrets";
 import { table } from "../table";
+import { ensurePulumi } from "../up/cli";
+import { ensureStack } from "../up/stack";
 import { stackSecrets } from "./names";
 
 const usage = `${command("secret", "list [--stack STACK]")}
@@ -65,10 +67,10 @@ async function readValue(name: string, { askSecretly }: CommandContext): Promise
   return String(bytes).replace(/\n$/, "");
 }
 
-async function work(
-  { stack, action, name }: SecretArgs,
-  context: CommandContext,
-): Promise<boolean> {
+async function work({ stack, action, name }: SecretArgs, given: CommandContext): Promise<boolean> {
+  // A secret may be needed before the first preview.
+  if (action === "set") await ensurePulumi(given);
+  const context = action === "set" ? { ...given, env: await ensureStack(stack, given) } : given;
   const declared = declaredIn(siteBeforeLock(stack, context));
   const config = await readConfig(stack, context);
   const stored = Object.keys(config).flatMap((key) =>

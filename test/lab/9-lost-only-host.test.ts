@@ -148,7 +148,7 @@ test(
     ).toContain("not the passphrase of the stack");
     await killAt(/Installing the project's packages/, line);
     expect(await site.user.type(line, unlock, yesTo("Remove them?"))).toMatch(
-      /Resources:\n +\d+ unchanged\n/,
+      /No changes. Resources: \d+ unchanged/,
     );
   },
 );

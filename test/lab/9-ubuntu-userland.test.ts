@@ -130,6 +130,6 @@ test("a clone of the project is refused until it has the state from the backups"
   expect(await user.type("cd ~/clone; ! npx croft up --yes")).toContain("npx croft restore state");
   const advice = await user.type("cd ~/clone; npx croft restore state");
   await user.type(
-    `cd ~/clone\n${advice.match(/^ {2}pulumi .*/gm)!.join("\n")} --expect-no-changes`,
+    `cd ~/clone\n${advice.match(/^ {2}(pulumi|npx) .*/gm)!.join("\n")} -- --expect-no-changes`,
   );
 });

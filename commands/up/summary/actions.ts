@@ -82,10 +82,17 @@ function volumeActions({ op, live, inputs }: Step): Action[] {
 const erasures = (claims: readonly string[], gone: readonly string[] = []): Action[] =>
   claims.filter((one) => !gone.includes(one)).map((one) => ({ text: `ERASE the data of ${one}` }));
 
-function fileActions({ paths, inputs }: Step): Action[] {
+const scriptsFolder = "/usr/local/lib/croft/";
+
+/** For an input with files or packages by name. @param verb for an entry that is declared */
+function entryActions({ paths, inputs }: Step, verb: string): Action[] {
   return paths.map((path) => {
     const keys = keysOfPath(path).slice(0, 2);
-    return { text: `${valueIn(inputs, keys) === undefined ? "remove" : "write"} ${keys.at(-1)}` };
+    const name = keys.at(-1)!;
+    if (name.startsWith(scriptsFolder)) return { text: `update Croft's files in ${scriptsFolder}` };
+    // Packages stay installed.
+    const removal = keys[0] === "files" ? "remove" : "stop managing";
+    return { text: `${valueIn(inputs, keys) === undefined ? removal : verb} ${name}` };
   });
 }
 
@@ -154,9 +161,11 @@ export function actionsOf(step: Step, kinds: Kinds): Action[] {
         ? erasures(["the claims in `volumes.erase`"])
         : say(detailed);
     case "croft:host:Files":
-      return isUpdate && paths.length > 0 ? fileActions(step) : say(plain);
+      return isUpdate && paths.length > 0 ? entryActions(step, "write") : say(plain);
     case "croft:host:Packages":
-      return say(isUpdate ? `change its packages${describeEdits(step)}` : plain);
+      return isUpdate && paths.length > 0 && paths.every((path) => topLevel(path) === "packages")
+        ? entryActions(step, "install")
+        : say(detailed);
     case "croft:host:Service":
       return say(isUpdate ? `${serviceAction(step)} ${String(inputs["unit"])}` : plain);
     case "croft:kubernetes:Addon":
