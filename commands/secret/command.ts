@@ -1,5 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { buffer } from "node:stream/consumers";
+import { layers } from "../../components/layers";
 import { passwordSetting } from "../../components/registries/schema";
 import {
   generatedSecret,
@@ -7,12 +8,15 @@ import {
   seedSetting,
 } from "../../components/releases/secrets/secrets";
 import { userPasswordSetting } from "../../components/web/access-schema";
+import { textsOf } from "../../inventory/load";
 import { readStackSecret } from "../../inventory/pulumi-cli";
+import { examine } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { command, didYouMean } from "../../inventory/suggest";
+import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
-import { siteBeforeLock } from "../site";
+import { filesOf } from "../site";
 import { configKeyOf, readConfig, storeSecrets } from "../store-secrets";
 import { table } from "../table";
 import { ensurePulumi } from "../up/cli";
@@ -71,7 +75,9 @@ async function work({ stack, action, name }: SecretArgs, given: CommandContext):
   // A secret may be needed before the first preview.
   if (action === "set") await ensurePulumi(given);
   const context = action === "set" ? { ...given, env: await ensureStack(stack, given) } : given;
-  const declared = declaredIn(siteBeforeLock(stack, context));
+  // Locking a chart, and getting host keys from MaaS, may need the secret first.
+  const texts = { ...textsOf(filesOf(stack, context)), chartAt: () => "chart" as const };
+  const declared = declaredIn(siteWithoutHostKeys(examine(layers, texts)));
   const config = await readConfig(stack, context);
   const stored = Object.keys(config).flatMap((key) =>
     config[key]!.secret ? key.replace(/^croft:/, "") : [],

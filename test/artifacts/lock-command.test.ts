@@ -157,13 +157,22 @@ describe.runIf(has("registry", "engine"))("with a registry", () => {
 
     declare({ releases, registries: { [host]: { username: login.username } } });
     const key = `croft:registryPassword.${host.replace(":", "_")}`;
-    const set = ["config", "set", "--secret", "--stack", "home", key];
-    expect(await croft("lock")).toEqual(refusal(`set it with "pulumi ${set.join(" ")}"`));
+    const set = ["secret", "set", key, "--stack", "home"];
+    const type = (value: string) =>
+      run(
+        "sh",
+        "-c",
+        'printf %s "$0" | node "$@"',
+        value,
+        join(projectRoot(), "dist/program/croft.js"),
+        ...set,
+      );
+    expect(await croft("lock")).toEqual(refusal(`set it with "npx croft ${set.join(" ")}"`));
 
-    await run("pulumi", ...set, "wrong");
+    await type("wrong");
     expect(await croft("lock")).toEqual(refusal(`${host} refuses the user owner`));
 
-    await run("pulumi", ...set, login.password);
+    await type(login.password);
     const { code, said } = await croft("lock");
     expect(code, said).toBe(0);
     expect(locked().map(({ name, sha256 }) => [name, sha256])).toEqual([

@@ -111,7 +111,7 @@ test(
     expect(new Set(first).size).toBe(3);
     expect(owned()).toEqual(first);
 
-    expect(await maas("reset", "opti3", "--yes")).toMatch(/\nnpx croft up --yes .*--stack maas\n$/);
+    expect(await maas("reset", "opti3", "--yes")).toMatch(/\npulumi up --yes .*--stack maas\n$/);
     expect(pinned().map((key, n) => key === first[n])).toEqual([true, true, false]);
     expect(owned()).toEqual(pinned());
     expect(read(".lab/maas/ssh/known_hosts")).toContain(pinned()[2]);
