@@ -47,7 +47,7 @@ const alerts: Readonly<Record<string, Alert>> = {
     for: "10m",
     summary: "The pod {{ $labels.namespace }}/{{ $labels.pod }} keeps failing",
     description:
-      "`npx croft kubectl -- -n {{ $labels.namespace }} describe pod {{ $labels.pod }}` says why, and `npx croft kubectl -- logs --previous` has its last words.",
+      "`npx croft kubectl -- -n {{ $labels.namespace }} describe pod {{ $labels.pod }}` says why, and `npx croft logs RELEASE` has its last log lines.",
   },
   DiskFull: {
     expr: `${free} < 0.03 or ${free} < 0.25 and predict_linear(node_filesystem_avail_bytes[6h], 86400) < 0 and ${hasHistory}`,

@@ -69,14 +69,14 @@ tests:
           - exp_labels: { namespace: home, pod: crashes }
             exp_annotations:
               summary: The pod home/crashes keeps failing
-              description: "`npx croft kubectl -- -n home describe pod crashes` says why, and `npx croft kubectl -- logs --previous` has its last words."
+              description: "`npx croft kubectl -- -n home describe pod crashes` says why, and `npx croft logs RELEASE` has its last log lines."
       - eval_time: 175m
         alertname: PodFailing
         exp_alerts:
           - exp_labels: { namespace: home, pod: leaks }
             exp_annotations:
               summary: The pod home/leaks keeps failing
-              description: "`npx croft kubectl -- -n home describe pod leaks` says why, and `npx croft kubectl -- logs --previous` has its last words."
+              description: "`npx croft kubectl -- -n home describe pod leaks` says why, and `npx croft logs RELEASE` has its last log lines."
       - { eval_time: 182m, alertname: PodFailing }
 
   - name: a disk that fills within a day, and one that is full; not one with space for days, nor a CD, nor another host's
