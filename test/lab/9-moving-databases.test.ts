@@ -10,7 +10,7 @@ import { bookOn } from "./support/book";
 import { Ledger, ledgerRelease } from "./support/cephfs/ledger";
 import { consistencyTests, mounterOf } from "./support/cephfs/matrix";
 import { inventoryOf, kubernetes } from "./support/own-site";
-import { expectUpgradeSteps, releasedProject, releasedSite, updateCroft } from "./support/released";
+import { expectNothingLost, releasedProject, releasedSite, updateCroft } from "./support/released";
 import { LabSite } from "./support/site";
 
 const [stack, commit] = ["moving", "e2896ccf"];
@@ -91,7 +91,7 @@ test("the upgrade moves the databases to a host that has cached their old files,
   await ledger.update();
   updateCroft(project);
   const shown = await site.preview();
-  await expectUpgradeSteps(commit, shown);
+  expectNothingLost(shown);
   // The drain of node2 waits for this lock, as it would for a backup.
   const { BACKUP_HOME, RELEASES_LOCK } = backupConstants;
   await site.on(

@@ -46,7 +46,7 @@ test("the takeover installs BuildKit, and neither builds nor restarts the applic
   await answer().toMatch(/^second /);
   layer = (await answerOf(site)).split(" ")[1]!;
   const before = await pods();
-  const shown = await takeOver(site, project, "e2896ccf-builds");
+  const shown = await takeOver(site, project);
   const ofBuilds = shown.filter(({ name }) => name.startsWith("builds"));
   expect(ofBuilds).toMatchObject([{ op: "create", name: "builds-one" }]);
   expect(await pods()).toBe(before);

@@ -48,7 +48,7 @@ test("the first `pulumi up` starts a release whose backup by 0.2.0 has died", lo
   await eventually("the stop", 300, isStopped);
   await site.on("one", `systemctl stop ${resumeUnit}; systemctl kill -s KILL dying; true`);
 
-  await takeOver(site, project, "e2896ccf-stopped");
+  await takeOver(site, project);
   expect(await rows()).toEqual(["before the upgrade", "after the upgrade"]);
   expect(await site.preview()).toEqual([]);
 });

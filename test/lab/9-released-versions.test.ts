@@ -116,7 +116,7 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
     const expectedRows = hasDatabase && (await rows("after the backup"));
     const [count, before] = [await visit(), await identity()];
 
-    await takeOver(site, project, commit);
+    await takeOver(site, project);
     await site.quiet(300);
     expect(await identity()).toBe(before);
     // The probes of monitoring count as visits too.

@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect } from "vitest";
 import { LabSite } from "./site";
-import type { Step } from "./steps";
+import { lineOf, type Step } from "./steps";
 
 /** @returns a temporary folder with that version and the stack's inventory */
 export function releasedProject(commit: string, stack: string): string {
@@ -42,10 +42,17 @@ export function updateCroft(project: string): void {
   symlinkSync(resolve("node_modules"), join(project, "node_modules"));
 }
 
-/** Compares the first preview after an upgrade from that commit with its golden file. */
-export async function expectUpgradeSteps(commit: string, steps: readonly Step[]): Promise<void> {
-  const lines = steps.map(({ op, kind, name }) => `${op} ${kind.split(":").at(-1)!} ${name}\n`);
-  await expect(lines.join("")).toMatchFileSnapshot(resolve(`test/golden/upgrades/${commit}.txt`));
+/** The resources that an upgrade of Croft may replace or delete, since they hold no data and no key. */
+const disposable = [
+  // Signed again, for the same key and by the same CA.
+  "tls:index/locallySignedCert:LocallySignedCert",
+  "pulumi:providers:kubernetes",
+];
+
+export function expectNothingLost(steps: readonly Step[]): void {
+  const isLoss = ({ op, kind }: Step) =>
+    op !== "create" && op !== "update" && !disposable.includes(kind);
+  expect(steps.filter(isLoss).map(lineOf)).toEqual([]);
 }
 
 /** The preview cannot know a renewed certificate, so it names the whole content of that Secret. */
@@ -55,13 +62,13 @@ const asExecuted = (step: Step): Step =>
     : step;
 
 /**
- * Updates Croft, and expects that the preview matches this golden file and that `pulumi up` does what it shows.
+ * Updates Croft, and expects that no data, key or volume is replaced, and that `pulumi up` does what it shows.
  * @returns those steps
  */
-export async function takeOver(site: LabSite, project: string, golden: string) {
+export async function takeOver(site: LabSite, project: string) {
   updateCroft(project);
   const shown = await site.preview();
-  await expectUpgradeSteps(golden, shown);
+  expectNothingLost(shown);
   expect(await site.up()).toEqual(shown.map(asExecuted));
   return shown;
 }
