@@ -34,8 +34,8 @@ const allowed = {
   program: [],
   sdk: [...site, "program"],
   index: ["program", "sdk"],
-  lab: [...site, "commands/command-line", "program/late"],
-  bench: [...site, "lab", "program/start", "test/support", "test/lab/support"],
+  lab: [...site, "commands/(command-line|table)", "program/late"],
+  bench: [...site, "lab", "commands/table", "program/start", "test/support", "test/lab/support"],
   test: ["*"],
 };
 

@@ -3,8 +3,7 @@ import { parseDocument } from "yaml";
 import { backupConstants } from "../components/backups/live/places";
 import { shellScripts } from "../provider/shell-file";
 import { LabSite } from "../test/lab/support/site";
-import { type Figures, renderBackups } from "./backups-report";
-import { machine, reportFigures, say } from "./figures";
+import { printFigures, say } from "./figures";
 
 const borgScript = shellScripts(__dirname, "../components/backups/live/borg.sh", backupConstants);
 
@@ -47,8 +46,13 @@ export async function backups(): Promise<void> {
       }
 
     say("restoring the cluster");
-    const shape = { files, changed, first, nightly, cluster: await restoreCluster(site) };
-    reportFigures("Backups", renderBackups(machine(), shape));
+    const { restore, up } = await restoreCluster(site);
+    printFigures(`Backups of ${files} files, in seconds`, [
+      ["the first", first],
+      [`with ${changed} changed files, against borg create`, nightly.croft, nightly.borg],
+      ["croft restore --cluster", restore],
+      ["rejoining the other control planes", up],
+    ]);
   } finally {
     writeFileSync(inventory, before);
     await site.up();
@@ -57,7 +61,7 @@ export async function backups(): Promise<void> {
   }
 }
 
-async function restoreCluster(site: LabSite): Promise<Figures["cluster"]> {
+async function restoreCluster(site: LabSite) {
   await site.on("node1", "systemctl start croft-backup");
   const started = performance.now();
   const args = ["dist/program/croft.js", "restore", "--stack", "lab", "--cluster", "--yes"];

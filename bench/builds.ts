@@ -8,8 +8,7 @@ import { renderRegistries } from "../components/builds/kinds/built-images/option
 import { buildkitFolder } from "../components/builds/live/places";
 import { LabSite } from "../test/lab/support/site";
 import { answerOf, baseImage, toyApp, toyDockerfile, toyInventory } from "../test/lab/support/toy";
-import { type Edit, renderBuilds } from "./builds-report";
-import { machine, reportFigures, say } from "./figures";
+import { column, printFigures, say } from "./figures";
 
 const stack = "bench-builds";
 const rounds = 3;
@@ -30,7 +29,7 @@ export async function builds(): Promise<void> {
     await deploy(site, context, "first");
     await startDaemon(site);
     await buildByHand(site, "first");
-    const edits: Edit[] = [];
+    const edits: Record<"answer" | "up" | "buildkit", number>[] = [];
     for (let round = 1; round <= rounds; round++) {
       const text = `edit-${round}`;
       edits.push({
@@ -39,7 +38,10 @@ export async function builds(): Promise<void> {
       });
       say(JSON.stringify(edits.at(-1)));
     }
-    reportFigures("Builds", renderBuilds(machine(), edits));
+    printFigures("Seconds from an edited line, against buildctl build", [
+      ["to the new answer", column(edits, "answer"), column(edits, "buildkit")],
+      ["to the end of the run", column(edits, "up"), column(edits, "buildkit")],
+    ]);
   } finally {
     rmSync(context, { recursive: true });
     await LabSite.remove(stack);

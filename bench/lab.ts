@@ -3,9 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { eventually, LabSite } from "../test/lab/support/site";
 import { withWorker } from "../test/lab/support/worker";
-import { machine, reportFigures, say } from "./figures";
+import { column, printFigures, say } from "./figures";
 import { preview } from "./floor/main";
-import { renderReport, type Figures } from "./lab-report";
 import { traffic } from "./traffic";
 
 const inventory = "stacks/lab.yaml";
@@ -42,11 +41,15 @@ export async function lab(): Promise<void> {
   await site.up();
   await site.lab("hosts");
 
-  const figures: Figures = { machine: machine(), firstUp, hosts, addWorker };
-  reportFigures("The lab", renderReport(figures));
+  printFigures("The lab", [
+    ["seconds from bare hosts to a web app", firstUp],
+    ["seconds to add a worker", addWorker],
+    ["SSH connections per host in a preview", column(hosts, "connections")],
+    ["their round trips", column(hosts, "roundTrips")],
+  ]);
 }
 
-async function tracedPreview(site: LabSite): Promise<Figures["hosts"]> {
+async function tracedPreview(site: LabSite) {
   const directory = mkdtempSync(join(tmpdir(), "croft-bench-"));
   const file = join(directory, "trace.jsonl");
   try {

@@ -14,8 +14,6 @@ import { ports } from "./ports";
 import { postgres } from "./postgres";
 import { scale } from "./scale/main";
 import { status } from "./status";
-import { volumes } from "./volumes";
-import { web } from "./web";
 
 const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>> = {
   lab: () => lab(),
@@ -24,9 +22,7 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
   compare: ({ stack }) => compare(stack),
   mesh: () => mesh(),
   backups: () => backups(),
-  web: () => web(),
   ports: () => ports(),
-  volumes: () => volumes(),
   mounts: () => mounts(),
   applications: ({ positionals }) => applications(...positionals),
   builds: () => builds(),
@@ -44,9 +40,7 @@ const usage = `npm run bench -- [NAME]: measures one thing and prints its report
   compare [--stack NAME]  Croft, Ansible and pyinfra on the hosts of a lab that is up
   mesh                    tinc and WireGuard on three hosts of their own
   backups                 backups of a host, compared with plain borg, and a restore of the cluster; on a lab that is up
-  web                     latency of the ingress, and failover of the virtual IP; on a lab that is up
   ports                   failover of a release's address when its node is lost; on a lab that is up
-  volumes                 from a claim to its volume, and writing to it; on a lab that is up
   mounts                  options of ceph-fuse: what they read, and what they cost; on a lab that is up
   applications [COUNT]    one new release, COUNT (30) of them, and a database's commits; on a lab that is up
   builds                  from an edited line to the new answer, compared with BuildKit alone; on a node of its own

@@ -1,7 +1,14 @@
 import { meshInterfaces } from "../components/mesh/live/names";
 import { MeshSite } from "../test/lab/support/mesh-site";
-import { machine, reportFigures, say } from "./figures";
-import { type CarrierRun, renderMesh } from "./mesh-report";
+import { column, printFigures, say } from "./figures";
+
+interface CarrierRun {
+  readonly megabits: number;
+  /** CPU seconds that the daemons of both ends used for 10^9 bytes. */
+  readonly cpuPerGigabyte: number;
+}
+
+type Carrier = "tinc" | "wireguard";
 
 const seconds = 10;
 const rounds = 3;
@@ -13,19 +20,24 @@ export async function mesh(): Promise<void> {
   try {
     const site = await MeshSite.make({ kind: "both" });
     await site.site.up();
-    const runs: CarrierRun[] = [];
+    const runs: Record<Carrier, CarrierRun[]> = { tinc: [], wireguard: [] };
     for (let round = 0; round < rounds; round++)
       for (const carrier of ["tinc", "wireguard"] as const) {
-        runs.push(await run(site, carrier));
-        say(JSON.stringify(runs.at(-1)));
+        runs[carrier].push(await run(site, carrier));
+        say(`${carrier}: ${JSON.stringify(runs[carrier].at(-1))}`);
       }
-    reportFigures("tinc and WireGuard", renderMesh(machine(), seconds, runs));
+    const both = (field: keyof CarrierRun) =>
+      [column(runs.tinc, field), column(runs.wireguard, field)] as const;
+    printFigures("One TCP connection over tinc, against wireguard-go", [
+      ["Mbit/s", ...both("megabits")],
+      ["CPU seconds per gigabyte", ...both("cpuPerGigabyte")],
+    ]);
   } finally {
     await MeshSite.remove();
   }
 }
 
-async function run(site: MeshSite, carrier: CarrierRun["carrier"]): Promise<CarrierRun> {
+async function run(site: MeshSite, carrier: Carrier): Promise<CarrierRun> {
   const device = meshInterfaces[carrier];
   const address = site.addressOf(to);
   const spent = async () => {
@@ -40,7 +52,7 @@ async function run(site: MeshSite, carrier: CarrierRun["carrier"]): Promise<Carr
       await site.on(from, `python3 -c '${source}' ${address} ${device} ${seconds}`),
     );
     const cpu = (await spent()) - before;
-    return { carrier, megabits: (bytes * 8) / seconds / 1e6, cpuPerGigabyte: cpu / (bytes / 1e9) };
+    return { megabits: (bytes * 8) / seconds / 1e6, cpuPerGigabyte: cpu / (bytes / 1e9) };
   } finally {
     await site.on(to, "systemctl stop croft-bench || true");
   }

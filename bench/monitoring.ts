@@ -17,15 +17,9 @@ import { daemonsOf } from "../components/monitoring/daemons";
 import { run } from "../lab/twin/run";
 import { eventually } from "../test/lab/support/site";
 import { host, smallSite } from "../test/support/site";
-import { machine, reportFigures, say } from "./figures";
+import { printFigures, say } from "./figures";
 import { proportionalKiB } from "./memory";
-import {
-  bytesPerValue,
-  interval,
-  type Load,
-  renderMonitoring,
-  type Written,
-} from "./monitoring-report";
+import { bytesPerValue, interval, type Load, figuresOf, type Written } from "./monitoring-load";
 
 const sizes = [10, 100];
 /** How long each size is measured, once the daemons have started and every host has been scraped a few times. */
@@ -51,7 +45,9 @@ export async function monitoring(): Promise<void> {
       say(`${size} hosts, for ${settling + seconds} s`);
       loads.push(await watch(folder, size));
     }
-    reportFigures("Monitoring", renderMonitoring(machine(), loads));
+    // All hosts repeat the samples of one. With fewer hosts, fewer scrapes are late, and late samples are larger.
+    for (const load of loads)
+      printFigures(`Monitoring of ${load.hosts} hosts`, figuresOf(load, loads[0]!.bytesPerValue));
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -1,6 +1,6 @@
 import { fuseArguments, invalidateCallback } from "../components/storage/live/fuse-options";
 import { LabSite } from "../test/lab/support/site";
-import { machine, median, reportFigures, say } from "./figures";
+import { type Figure, printFigures, say } from "./figures";
 
 const ROUNDS = 3;
 const host = "node1";
@@ -53,34 +53,19 @@ export async function mounts(): Promise<void> {
     }
   const first = Object.keys(checks).length;
   const seconds = (option: string, job: number) =>
-    median(lines.get(option)!.map((line) => Number(line[first + job])));
-  const rows = candidates.map((option) => [
-    `\`${option}\``,
-    ...Object.keys(checks).map((_, at) =>
-      lines.get(option)!.every((line) => line[at] === "new") ? "correct" : "**stale**",
-    ),
-    ...Object.keys(jobs).map((_, job) => {
-      const [own, usual] = [seconds(option, job), seconds(candidates[0]!, job)];
-      return `${(own / usual).toFixed(1)} (${own.toFixed(1)} s)`;
-    }),
-  ]);
-  const head = [
-    "option",
-    ...Object.keys(checks).map((name) => `read ${name}`),
-    ...Object.keys(jobs),
-  ];
-  const table = [head, head.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`);
-  reportFigures(
-    "ceph-fuse",
-    `Measured by \`npm run bench -- mounts\` on ${machine()}.
-
-One host mounts the CephFS with each option in turn, ${ROUNDS} times. Times are medians, relative to Ceph's default in the first row.
-A job that writes ends when the OSDs have its data; commits and appends have 4 KiB each. The last job opens and reads the 100 files
-five times. Croft uses \`${fuseArguments}\`.
-
-${table.join("\n")}
-`,
-  );
+    lines.get(option)!.map((line) => Number(line[first + job]));
+  for (const [option, runs] of lines)
+    printFigures(`ceph-fuse ${option}, against Ceph's default`, [
+      ...Object.keys(checks).map((name, at): Figure => [
+        `stale reads ${name}`,
+        runs.filter((line) => line[at] !== "new").length,
+      ]),
+      ...Object.keys(jobs).map((name, job): Figure => [
+        `seconds for ${name}`,
+        seconds(option, job),
+        seconds(candidates[0]!, job),
+      ]),
+    ]);
 }
 
 /** Prints a line for each check, and then the seconds of each job. */

@@ -1,8 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { longestGap, withBroker } from "../test/lab/support/broker";
 import { LabSite } from "../test/lab/support/site";
-import { machine, reportFigures, say } from "./figures";
-import { renderPorts } from "./ports-report";
+import { printFigures, say } from "./figures";
 
 const inventory = "stacks/lab.yaml";
 const moves = 2;
@@ -21,7 +20,7 @@ export async function ports(): Promise<void> {
       gaps.push(await longestGap(site));
       say(`the address moved: ${gaps.at(-1)!.toFixed(1)} s without an answer`);
     }
-    reportFigures("Service addresses", renderPorts(machine(), gaps));
+    printFigures("A service address whose node is lost", [["seconds without an answer", gaps]]);
   } finally {
     writeFileSync(inventory, before);
     await site.up();

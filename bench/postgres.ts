@@ -2,7 +2,7 @@ import { applicationRecipes } from "../lab/mirror/images/applications/recipes";
 import { bulk, database, feeds, FeedsSite } from "../test/lab/support/feeds";
 import { declareInitSite } from "../test/lab/support/init-site";
 import { LabSite } from "../test/lab/support/site";
-import { machine, reportFigures, say } from "./figures";
+import { printFigures, say } from "./figures";
 
 const stack = "bench-postgres";
 
@@ -37,16 +37,11 @@ export async function postgres(): Promise<void> {
     say("with Croft");
     await site.croft("update feeds/db --to pg18");
     const croft = await site.downtime(() => site.up());
-    const cells = [croft, dump, restart].map((seconds) => `${seconds.toFixed(0)} s`);
-    reportFigures(
-      "PostgreSQL 17 to 18",
-      `Measured by \`npm run bench -- postgres\` on ${machine()}.
-
-| Croft's downtime | dump by hand | restart | ratio |
-| --- | --- | --- | --- |
-| ${cells.join(" | ")} | ${(croft / (dump + restart)).toFixed(2)} |
-`,
-    );
+    printFigures("PostgreSQL 17 to 18, in seconds", [
+      ["a dump by hand", dump],
+      ["a restart", restart],
+      ["Croft's downtime, against their sum", croft, dump + restart],
+    ]);
   } finally {
     await LabSite.remove(stack);
   }

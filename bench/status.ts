@@ -1,5 +1,5 @@
 import { LabSite } from "../test/lab/support/site";
-import { machine, median, reportFigures, say, spread } from "./figures";
+import { printFigures, say } from "./figures";
 import { timed } from "./timed";
 
 const RUNS = 5;
@@ -21,18 +21,5 @@ export async function status(): Promise<void> {
     times.status.push(cost.wall);
     say(`status ${cost.wall} s, preview ${preview.cost.wall} s`);
   }
-  const ratio = median(times.status) / median(times.preview);
-  reportFigures(
-    "Status",
-    `Measured by \`npm run bench -- status\` on ${machine()}.
-
-The two take turns on the lab's site, ${RUNS} times. The status takes **${ratio.toFixed(2)}** of the preview's time; the aim is at most 0.5.
-All hosts share this machine's cores. The start of \`npx\` is not counted.
-
-| command | seconds, median (range) |
-| --- | --- |
-| \`croft status\` | ${spread(times.status, 2)} |
-| \`pulumi preview\` | ${spread(times.preview, 2)} |
-`,
-  );
+  printFigures("croft status, against a preview", [["seconds", times.status, times.preview]]);
 }

@@ -3,14 +3,22 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { counter, pageOf, withReleases } from "../../test/lab/support/images";
 import { eventually, LabSite } from "../../test/lab/support/site";
-import { machine, reportFigures, say } from "../figures";
+import { column, type Figure, printFigures, say } from "../figures";
 import { layFloor, quietPreview } from "../floor/main";
-import { measureCommits } from "./commits";
+import { commitCount, measureCommits } from "./commits";
 import { applyPlainly, manifestsOf, removeLeftovers } from "./plain";
-import { type Change, type Many, renderMany, renderOne } from "./report";
+import type { Cost } from "../timed";
 
 const inventory = "stacks/lab.yaml";
 const rounds = 3;
+
+/** Seconds from an edited inventory to the web app's response, and to the end of the run. */
+type Change = Record<"page" | "up", number>;
+
+const figuresOf = (changes: readonly Change[]): Figure[] => [
+  ["from an edit to the response", column(changes, "page")],
+  ["from an edit to the end of the run", column(changes, "up")],
+];
 
 /** Writes the lab's inventory with a `web` section and these releases. */
 type Declare = (releases: object) => void;
@@ -25,12 +33,18 @@ export async function applications(count = "30"): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "croft-bench-"));
   try {
     await clear(site, declare);
-    reportFigures("Applications", renderOne(machine(), await addOneByOne(site, declare)));
+    printFigures("A new release, in seconds", figuresOf(await addOneByOne(site, declare)));
     await clear(site, declare);
-    const many = await measureMany(site, declare, Number(count), folder);
+    printFigures(
+      `${count} releases, in seconds`,
+      await measureMany(site, declare, Number(count), folder),
+    );
     await clear(site, declare);
-    const commits = await measureCommits(site, declare);
-    reportFigures("Many applications", renderMany(machine(), many, commits));
+    const { local, shared, disk } = await measureCommits(site, declare);
+    printFigures(`${commitCount} commits of MariaDB, in seconds, against a plain folder`, [
+      ["local volume", local, disk],
+      ["shared volume", shared, disk],
+    ]);
   } finally {
     rmSync(folder, { recursive: true });
     writeFileSync(inventory, before);
@@ -71,7 +85,7 @@ async function measureMany(
   declare: Declare,
   count: number,
   folder: string,
-): Promise<Many> {
+): Promise<Figure[]> {
   const names = namesOf(count);
   declare(releasesOf(names));
   const up = await secondsOf(() => site.up());
@@ -81,12 +95,12 @@ async function measureMany(
   await site.quiet(300);
   const resources = (await site.resources()).length;
   const floor = await layFloor(folder, resources);
-  const previews: Many["previews"][number][] = [];
-  for (let round = 0; round < rounds; round++)
-    previews.push({
-      croft: await quietPreview(site, folder),
-      floor: (await floor.quietPreview()).cost,
-    });
+  const previews: Cost[] = [];
+  const engine: Cost[] = [];
+  for (let round = 0; round < rounds; round++) {
+    previews.push(await quietPreview(site, folder));
+    engine.push((await floor.quietPreview()).cost);
+  }
 
   const edits: Change[] = [];
   for (let round = 1; round <= rounds; round++) {
@@ -99,7 +113,16 @@ async function measureMany(
   writeFileSync(file, manifests);
   const apply = await secondsOf(() => applyPlainly(site, file));
   say(`kubectl apply of the same: ${apply.toFixed(0)} s`);
-  return { count, up, apply, resources, previews, edits };
+  return [
+    ["the installation, against kubectl apply", up, apply],
+    [
+      `a preview of ${resources} resources, against the engine alone`,
+      column(previews, "wall"),
+      column(engine, "wall"),
+    ],
+    ["its CPU time", column(previews, "cpu"), column(engine, "cpu")],
+    ...figuresOf(edits),
+  ];
 }
 
 /** Applies the inventory, while it waits for a web app to respond with this text. */

@@ -7,9 +7,8 @@ import { projectRoot, stackPaths, type StackPaths } from "../../lab/paths";
 import { run } from "../../lab/twin/run";
 import { sshArguments } from "../../lab/twin/ssh";
 import { accessOf, type HostAccess } from "../../provider/access";
-import { machine, reportFigures, say } from "../figures";
+import { column, printFigures, say } from "../figures";
 import type { Cost } from "../timed";
-import { renderComparison } from "./report";
 import { itemCount, FOLDER, managedHost } from "./state";
 import { ansible, croft, ensurePythonTools, pyinfra, type Tool } from "./tools";
 
@@ -62,9 +61,11 @@ export async function compare(stack: string): Promise<void> {
         list.push(result.cost);
         say(`round ${round}: ${tool.name} ${result.cost.wall.toFixed(1)} s`);
       }
-    const rows = [...costs].map(([{ name, command }, list]) => ({ name, command, costs: list }));
-    const shape = { hosts: hosts.length, items: itemCount(hosts[0]!), rows };
-    reportFigures("Croft, Ansible and pyinfra", renderComparison({ machine: machine(), ...shape }));
+    const seconds = (tool: Tool) => column(costs.get(tool)!, "wall");
+    printFigures(
+      `Seconds to check ${itemCount(hosts[0]!)} items on each of ${hosts.length} hosts, against Croft`,
+      tools.map((tool) => [tool.name, seconds(tool), seconds(tools[0]!)]),
+    );
   } finally {
     await Promise.all(accesses.map((access) => on(access, `rm -rf ${FOLDER}`)));
     rmSync(folder, { recursive: true });

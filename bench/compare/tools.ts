@@ -15,8 +15,6 @@ const PINNED = { "ansible-core": "2.19.14", pyinfra: "3.10.0" } as const;
 /** A tool that checks whether hosts match their declaration. */
 export interface Tool {
   readonly name: string;
-  /** As you would type it. */
-  readonly command: string;
   /** Brings the hosts into the declared state. */
   apply(): Promise<void>;
   /** Only checks the hosts. */
@@ -54,7 +52,6 @@ export function croft(hosts: readonly ManagedHost[], keys: Keys, folder: string)
   const project = new BenchProject(folder, "bench/compare/program.js", env);
   return {
     name: "Croft",
-    command: "pulumi preview --diff",
     async apply() {
       await project.init();
       await project.up();
@@ -78,7 +75,6 @@ export function ansible(
     timed([join(bin, "ansible-playbook"), ...args, "playbook.yaml"], { cwd: folder, env });
   return {
     name: `Ansible (ansible-core ${PINNED["ansible-core"]})`,
-    command: "ansible-playbook --check --diff playbook.yaml",
     async apply() {
       judged("Ansible", await play());
     },
@@ -101,7 +97,6 @@ export function pyinfra(
     timed([join(bin, "pyinfra"), ...args, "inventory.py", "deploy.py"], { cwd: folder, env });
   return {
     name: `pyinfra ${PINNED.pyinfra}`,
-    command: "pyinfra --dry --diff inventory.py deploy.py",
     async apply() {
       judged("pyinfra", await deploy("--yes"));
     },

@@ -1,14 +1,17 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseDocument } from "yaml";
 import { packageRoot } from "../../lab/paths";
 import { LabSite } from "../../test/lab/support/site";
-import { machine, reportFigures, say } from "../figures";
+import { column, printFigures, say } from "../figures";
 import { BenchProject } from "../project";
 import { type Cost, timed } from "../timed";
 import { hostSeconds } from "../traffic";
-import { type Floor, type PreviewCost, renderFloor } from "./report";
+
+interface PreviewCost extends Cost {
+  /** CPU seconds of the probes on all hosts together, without the daemons that they query. */
+  readonly hosts: number;
+}
 
 const RUNS = 5;
 /** The stack and its provider are resources too. */
@@ -24,17 +27,18 @@ export async function preview(stack = "lab"): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "croft-bench-"));
   try {
     const floor = await layFloor(folder, resources);
-    const costs: { croft: PreviewCost; floor: Cost }[] = [];
+    const previews: PreviewCost[] = [];
+    const engine: Cost[] = [];
     for (let run = 0; run < RUNS; run++) {
-      const croft = await quietPreview(site, folder);
-      costs.push({ croft, floor: (await floor.quietPreview()).cost });
-      say(`preview ${croft.wall.toFixed(1)} s, floor ${costs.at(-1)!.floor.wall.toFixed(1)} s`);
+      previews.push(await quietPreview(site, folder));
+      engine.push((await floor.quietPreview()).cost);
+      say(`preview ${previews[run]!.wall} s, the engine alone ${engine[run]!.wall} s`);
     }
-    const allLayers = stack === "lab" ? await withAllLayers(site, folder) : undefined;
-    reportFigures(
-      "An unchanged site",
-      renderFloor({ machine: machine(), resources, costs, allLayers }),
-    );
+    printFigures(`A preview of ${resources} resources, against the engine alone`, [
+      ["seconds", column(previews, "wall"), column(engine, "wall")],
+      ["CPU seconds on the workstation", column(previews, "cpu"), column(engine, "cpu")],
+      ["CPU seconds on the hosts", column(previews, "hosts")],
+    ]);
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -52,32 +56,6 @@ export async function quietPreview(site: LabSite, folder: string): Promise<Previ
   );
   if (code !== 0) throw new Error(`the preview should be empty\n${stdout}${stderr}`);
   return { ...cost, hosts: hostSeconds(readFileSync(trace, "utf8")) };
-}
-
-/** Previews of the lab with web, monitoring, backups and a virtual IP, which are removed again afterwards. */
-async function withAllLayers(site: LabSite, folder: string): Promise<Floor["allLayers"]> {
-  const inventory = "stacks/lab.yaml";
-  const before = readFileSync(inventory, "utf8");
-  const document = parseDocument(before);
-  document.set("web", { domain: "lab.internal", certificates: "own" });
-  document.deleteIn(["releases", "visits", "expose"]);
-  document.setIn(["releases", "visits", "page"], { name: "visits", service: "visits", port: 80 });
-  document.setIn(["classes", "gate", "roles"], ["load-balancer", "monitoring"]);
-  document.set("monitoring", { keep: "1d" });
-  document.set("backups", { to: "gate:/srv/bench-backups", folders: ["/etc"] });
-  document.setIn(["kubernetes", "address"], "10.77.0.5");
-  try {
-    say("adding the other layers");
-    writeFileSync(inventory, document.toString());
-    await site.up();
-    await site.quiet(300);
-    const costs: PreviewCost[] = [];
-    for (let run = 0; run < RUNS; run++) costs.push(await quietPreview(site, folder));
-    return { resources: (await site.resources()).length, costs };
-  } finally {
-    writeFileSync(inventory, before);
-    await site.up();
-  }
 }
 
 /** @param resources in its state after the first `up` */

@@ -3,10 +3,10 @@ import { libraryBook, sumBytes, writeFiles } from "../../test/lab/support/librar
 import { inventoryOf, kubernetes } from "../../test/lab/support/own-site";
 import { LabSite } from "../../test/lab/support/site";
 import { newImage, oldImage } from "../../test/lab/support/versioned-book";
-import { machine, reportFigures, say } from "../figures";
+import { printFigures, say } from "../figures";
 import { kubectl, observe } from "./observe";
 import { fileBytes, newFiles, type Part, planParts } from "./plan";
-import { type Night, type Observed, renderLibrary, type Size } from "./report";
+import { figuresOf, type Night, type Observed } from "./report";
 
 const stack = "bench-library";
 const database = "/srv/croft-local/book/rows";
@@ -28,7 +28,7 @@ const restart = `set -e; ${kubectl} scale deployment --all --replicas=0
 export async function library(args: readonly string[]): Promise<void> {
   for (const part of planParts(args)) {
     try {
-      reportFigures(part.title, await measure(part));
+      await measure(part);
     } finally {
       await LabSite.remove(stack);
     }
@@ -50,7 +50,7 @@ function declare({ name }: Part, image: string, fields: object = {}): void {
   LabSite.declare(stack, inventoryOf(stack, { one }, sections));
 }
 
-async function measure(part: Part): Promise<string> {
+async function measure(part: Part): Promise<void> {
   const withoutBackup = { allow: ["upgrade-without-backup"] };
   say(`creating the site for "${part.title}"`);
   declare(part, oldImage, withoutBackup);
@@ -78,7 +78,6 @@ async function measure(part: Part): Promise<string> {
     hand: await onNode(`${title}, by hand`, createByHand(database, part.library)),
   });
 
-  const sizes: Size[] = [];
   for (const files of part.sizes) {
     say(`growing the library to ${files} files`);
     await add(Math.max(0, files - present));
@@ -94,9 +93,9 @@ async function measure(part: Part): Promise<string> {
     const status = await observe(site, "status", () => croft(site, ["status"], /backups/));
     declare(part, newImage);
     const upgrade = await observe(site, "upgrade", () => site.up());
-    sizes.push({ files, first, nights, walk, status, upgrade, ...(await rollBack(site, part)) });
+    const size = { files, first, nights, walk, status, upgrade, ...(await rollBack(site, part)) };
+    printFigures(`${part.title}, ${files} files, in seconds`, figuresOf(size, restarts, upgrades));
   }
-  return renderLibrary(machine(), part.name, { restarts, upgrades, sizes });
 }
 
 async function rollBack(site: LabSite, part: Part) {

@@ -3,11 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
 import type { HostAccess } from "../../provider/access";
-import { machine, reportFigures, say } from "../figures";
+import { column, type Figure, printFigures, say } from "../figures";
 import { peakMemory } from "../memory";
 import { BenchProject } from "../project";
 import { traffic } from "../traffic";
-import { renderScale, type Size } from "./report";
 import { Simulator } from "./simulator";
 
 /** The first size has as many resources as the lab, but its hosts do not compete for the cores. */
@@ -19,12 +18,13 @@ export async function scale(...args: string[]): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "croft-bench-"));
   const simulator = new Simulator(join(folder, "hosts"));
   try {
-    const sizes: Size[] = [];
     for (const count of args.length > 0 ? args.map(Number) : SIZES) {
       const hosts = await simulator.grow(count);
-      sizes.push(await measure(hosts, simulator.sshKey, join(folder, String(count))));
+      printFigures(
+        `${count} simulated hosts`,
+        await measure(hosts, simulator.sshKey, join(folder, String(count))),
+      );
     }
-    reportFigures("Many hosts", renderScale({ machine: machine(), sizes }));
   } finally {
     simulator.close();
     rmSync(folder, { recursive: true });
@@ -35,7 +35,7 @@ async function measure(
   hosts: readonly HostAccess[],
   sshKey: string,
   folder: string,
-): Promise<Size> {
+): Promise<Figure[]> {
   const count = hosts.length;
   mkdirSync(join(folder, "stacks"), { recursive: true });
   writeFileSync(join(folder, "stacks", "bench.yaml"), renderInventory(hosts));
@@ -48,7 +48,7 @@ async function measure(
   say(`${count} hosts: first up`);
   // Each file needs a shell. With more of them at a time, the machine would mostly be busy starting shells.
   const first = await project.up({ PULUMI_SKIP_CHECKPOINTS: "true", PULUMI_PARALLEL: "32" });
-  const previews: Size["previews"][number][] = [];
+  const previews: Record<"wall" | "cpu" | "peakMiB", number>[] = [];
   // The first preview fills the simulator's cache.
   await project.quietPreview();
   for (let run = 1; run <= PREVIEWS; run++) {
@@ -60,15 +60,15 @@ async function measure(
   }
   await project.quietPreview({ CROFT_TRACE: trace });
   const seen = traffic(readFileSync(trace, "utf8"));
-  const most = (of: "connections" | "roundTrips") => Math.max(...seen.map((one) => one[of]));
-  return {
-    hosts: count,
-    resources: await project.resources(),
-    firstUp: first.cost.wall,
-    previews,
-    connections: most("connections"),
-    roundTrips: most("roundTrips"),
-  };
+  return [
+    ["resources", await project.resources()],
+    ["seconds of the first run", first.cost.wall],
+    ["seconds of a preview", column(previews, "wall")],
+    ["its CPU seconds", column(previews, "cpu")],
+    ["its peak MiB", column(previews, "peakMiB")],
+    ["its SSH connections per host", column(seen, "connections")],
+    ["their round trips", column(seen, "roundTrips")],
+  ];
 }
 
 /** An inventory of hosts without roles. */

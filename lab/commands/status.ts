@@ -8,6 +8,7 @@ import { run } from "../twin/run";
 import { sshArguments } from "../twin/ssh";
 import { Twin } from "../twin/twin";
 import type { Command } from "./command";
+import { table } from "../../commands/table";
 
 /** Shows the current state of hosts, mirror and engine; nothing is cached. */
 export const status: Command = {
@@ -65,16 +66,4 @@ async function probeSsh(twin: Twin, name: string): Promise<string> {
   const args = [...sshArguments(twin.paths, twin.host(name)), "true"];
   const answer = await run("ssh", args, { allowFailure: true, timeoutSeconds: 10 });
   return answer.code === 0 ? "answers" : "no answer";
-}
-
-/** Columns two spaces apart. */
-function table(rows: readonly (readonly string[])[]): string[] {
-  const widths =
-    rows[0]?.map((_, i) => Math.max(...rows.map((row) => (row[i] ?? "").length))) ?? [];
-  return rows.map((row) =>
-    row
-      .map((cell, i) => cell.padEnd(widths[i] ?? 0))
-      .join("  ")
-      .trimEnd(),
-  );
 }

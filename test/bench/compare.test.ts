@@ -3,7 +3,6 @@ import { parse } from "yaml";
 import { renderInventory, renderPlaybook } from "../../bench/compare/ansible";
 import { ansibleDiffers, croftDiffers, pyinfraDiffers } from "../../bench/compare/answers";
 import { DEPLOY, renderHosts } from "../../bench/compare/pyinfra";
-import { renderComparison } from "../../bench/compare/report";
 import { itemCount, managedHost } from "../../bench/compare/state";
 
 const access = { host: "one", address: "192.0.2.1", port: 2222, user: "admin", hostKey: "k" };
@@ -48,17 +47,6 @@ test("Ansible and pyinfra both check files, packages and services", () => {
   );
   for (const part of ['user="root"', 'mode="644"', "apt.packages(", "systemd.service("])
     expect(DEPLOY).toContain(part);
-});
-
-test("costs are given relative to the first row", () => {
-  const cost = (wall: number) => ({ wall, cpu: wall / 2 });
-  const rows = [
-    { name: "A", command: "a", costs: [cost(2), cost(3), cost(1)] },
-    { name: "B", command: "b --dry", costs: [cost(50), cost(30), cost(40)] },
-  ];
-  const text = renderComparison({ machine: "m", hosts: 3, items: 107, rows });
-  expect(text).toContain("| A | 2.0 (1.0 to 3.0) | 1.0 | 1.0 | `a` |");
-  expect(text).toContain("| B | 40.0 (30.0 to 50.0) | 20.0 | 20.0 | `b --dry` |");
 });
 
 // Lines as pulumi 3.259.0, ansible-core 2.19.14 and pyinfra 3.10.0 print them.

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { planParts } from "../../bench/library/plan";
-import { renderLibrary } from "../../bench/library/report";
+import { figuresOf } from "../../bench/library/report";
 
 test("a part runs alone if it is named, and numbers replace its sizes", () => {
   const planned = (...args: string[]) =>
@@ -25,12 +25,11 @@ test("each job stands in relation to its own baseline", () => {
     rollback: { ...took(70, 25), space: [1_024_000, 7] },
     written: [512_000, 5],
   };
-  const figures = { restarts: [took(4, 8)], upgrades: [took(20, 11)], sizes: [size] };
-  expect(renderLibrary("a machine", "node", figures).match(/(?<=\*\*)[\d.]+/g)).toEqual([
-    "1.50",
-    "1.10",
-    "1.30",
-    "0.25",
-    "0.50",
+  const figures = figuresOf(size, [took(4, 8)], [took(20, 11)]);
+  expect(figures.slice(0, 4).map(([, ...values]) => values.flat())).toEqual([
+    [12, 8],
+    [44, 11],
+    [33, 30],
+    [52, 40],
   ]);
 });

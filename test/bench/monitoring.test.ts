@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bytesPerValue } from "../../bench/monitoring-report";
+import { bytesPerValue } from "../../bench/monitoring-load";
 
 // 50 chunks: 20 bytes for the beginning of each, and two for every value.
 const chunks = { numChunks: 50 };

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { machine, reportFigures } from "../../bench/figures";
+import { type Figure, printFigures } from "../../bench/figures";
 import { DataSite } from "./support/data-site";
 import {
   awaitFailover,
@@ -24,7 +24,7 @@ import { eventually } from "./support/site";
 import { RowWriter } from "./support/soak/writer";
 
 const metrics = "/var/lib/prometheus/node-exporter";
-const figures: string[] = [];
+const figures: Figure[] = [];
 
 let data: DataSite;
 let writer: RowWriter;
@@ -38,15 +38,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await writer.stop();
-  reportFigures(
-    "Failover",
-    `Measured by \`npm run test:lab -- 4-failover\` on ${machine()}.
-
-Seconds from the failure of a node until a web app with MariaDB acknowledges a row on another one. The node also has an
-API server, a monitor, an OSD and the active metadata server. Each was measured once, with all four hosts on these cores.
-
-| failure | \`afterSeconds\` | seconds |\n| - | - | - |\n${figures.join("\n")}\n`,
-  );
+  printFigures("Seconds from the failure of a node until MariaDB commits on another", figures);
   await data.close("book");
 });
 
@@ -84,7 +76,7 @@ async function failOver(failure: Failure, title: string, delay: number): Promise
   await failure.begin(data.site, node);
   await awaitFailover(data, node);
   await awaitRow();
-  figures.push(`| ${title} | ${delay} | ${Math.round((Date.now() - began) / 1000)} |`);
+  figures.push([`${title}, afterSeconds: ${delay}`, (Date.now() - began) / 1000]);
   await expectIntact();
   expect(await data.site.on(otherThan(node), `cat ${metrics}/croft-failover.prom`)).toContain(
     `croft_host_fenced{fenced_host="${node}"} 1`,

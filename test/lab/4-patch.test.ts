@@ -7,7 +7,7 @@ import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { parseDocument } from "yaml";
-import { machine, reportFigures } from "../../bench/figures";
+import { printFigures } from "../../bench/figures";
 import { MAKE_ARCHIVE } from "../commands/patch/archive";
 import { Machines } from "./support/machines";
 import { nodes, theWebApp } from "./support/served";
@@ -163,18 +163,11 @@ test("it stops at a host that does not come back, continues there, and the web a
     const gaps = answers.map(({ at, during }, n) =>
       during.startsWith("gate") === ofBalancer ? at - (answers[n - 1]?.at ?? began) : 0,
     );
-    return `${(Math.max(...gaps) / 1000).toFixed(1)} s`;
+    return Math.max(...gaps) / 1000;
   };
-  reportFigures(
-    "Patching",
-    `Measured by \`npm run test:lab -- 4-patch\` on ${machine()}.
-
-${hosts.length} hosts got a few small packages and rebooted, while a web app was requested twice a second. The time includes more than a
-minute for which the first host stayed off. Containers boot faster than physical machines.
-
-| \`npx croft patch\` | longest gap while a node reboots | while the only load balancer reboots |
-| --- | --- | --- |
-| ${seconds.toFixed(0)} s | ${longestGap(false)} | ${longestGap(true)} |
-`,
-  );
+  printFigures(`Patching ${hosts.length} hosts, in seconds`, [
+    ["croft patch", seconds],
+    ["longest gap while a node reboots", longestGap(false)],
+    ["while the only load balancer reboots", longestGap(true)],
+  ]);
 });

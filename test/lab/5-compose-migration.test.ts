@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { parseDocument, stringify } from "yaml";
-import { machine, reportFigures } from "../../bench/figures";
+import { printFigures } from "../../bench/figures";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { projectRoot, stackPaths } from "../../lab/paths";
 import { declareInitSite } from "./support/init-site";
@@ -98,7 +98,7 @@ beforeEach(({ skip, onTestFailed }) => {
 });
 
 const on = (text: string) => site.on("solo", `set -e; ${text}`);
-const since = (begin: number) => `${((Date.now() - begin) / 1000).toFixed(0)} s`;
+const since = (begin: number) => (Date.now() - begin) / 1000;
 
 /** Everything that a command prints. It must exit as `outcome` says. */
 async function said(outcome: "done" | "refused", program: string, ...args: readonly string[]) {
@@ -181,7 +181,7 @@ test("data larger than the free space are refused", async () => {
   expect(await on("ls -A /srv/croft-local; umount /srv/croft-local")).toBe("");
 });
 
-const figures = { size: "", secondCopy: "", migration: "" };
+const figures = { size: "", secondCopy: 0, migration: 0 };
 
 test("the application is migrated, with what was written after the first copy", long, async () => {
   const first = await croft("done", ...copy);
@@ -228,19 +228,11 @@ test("a copy into the running release asks first, and holds it still", long, asy
   const begin = Date.now();
   expect(await croft("done", ...copy, "--yes")).toMatch(/is stopped[^]*Copied[^]*starts again/);
   await expectWebApp(newPage, "early", "late");
-  reportFigures(
-    "Migrating from Docker Compose",
-    `Measured by \`npm run test:lab -- 5-compose-migration\` on ${machine()}.
-
-A web app with a MariaDB of ${figures.size}, on one host. Downloads come from the lab's mirror.
-
-| downtime | time |
-| --- | --- |
-| on the same machine: from stopping the old containers until the app answers, including the first \`pulumi up\` | ${figures.migration} |
-| of that, the second \`import --data\` | ${figures.secondCopy} |
-| on a running site: from the start of a repeated \`import --data\` until the app answers | ${since(begin)} |
-`,
-  );
+  printFigures(`Seconds of downtime, with ${figures.size} in MariaDB`, [
+    ["a migration on the same machine", figures.migration],
+    ["of that, the second copy", figures.secondCopy],
+    ["a repeated copy on a running site", since(begin)],
+  ]);
   await sign(newPage, "moved");
 });
 

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { machine, reportFigures } from "../../bench/figures";
+import { type Figure, printFigures } from "../../bench/figures";
 import { traffic } from "../../bench/traffic";
 import { twinNetwork } from "../../lab/twin/plan";
 import { alertServices, botToken } from "../support/alert-services";
@@ -222,7 +222,7 @@ test("what a host logs while the server is away arrives afterwards", async () =>
 });
 
 /** Of the host's processes with this name, in MiB: anonymous memory, and the proportional set size. */
-async function memoryOf(host: string, pattern: string): Promise<string> {
+async function memoryOf(host: string, pattern: string): Promise<Figure[]> {
   const rollups = await site.on(
     host,
     `for pid in $(pgrep -f '${pattern}'); do cat /proc/$pid/smaps_rollup; done`,
@@ -233,7 +233,7 @@ async function memoryOf(host: string, pattern: string): Promise<string> {
       0,
     );
   expect(sum("Pss")).toBeGreaterThan(0);
-  return ["Pss_Anon", "Pss"].map((field) => (sum(field) / 1024).toFixed(0)).join(" | ");
+  return ["Pss_Anon", "Pss"].map((field) => [`${host}: ${field}`, sum(field) / 1024]);
 }
 
 test("logs add no round trip to a preview", async () => {
@@ -244,20 +244,10 @@ test("logs add no round trip to a preview", async () => {
   rmSync(folder, { recursive: true });
   expect(trips).toEqual(["solo", "watch"].map((host) => ({ host, connections: 1, roundTrips: 1 })));
   const upload = "^/lib/systemd/systemd-journal-upload";
-  reportFigures(
-    "Logs",
-    `Measured by \`npm run test:lab -- 5-logs-and-metrics\` on ${machine()}.
-
-The site has one node and a monitoring host, and has run for about ten minutes; one pod writes a line each second. A preview takes
-one round trip to each host, as without logs. The proportional set size includes the pages of binaries and journal files, which
-the kernel can drop. The node's figure leaves out containerd's shim, which every pod has.
-
-| host | processes | anonymous memory, MiB | proportional set size, MiB | budget, MiB |
-| --- | --- | --- | --- | --- |
-| the monitoring host | VictoriaLogs, vlagent, systemd-journal-upload | ${await memoryOf("watch", `^/usr/local/lib/croft/victoria-logs/|${upload}`)} | 150 |
-| a node | vlagent, systemd-journal-upload | ${await memoryOf("solo", `^/vlagent-prod -kubernetesCollector|${upload}`)} | 40 |
-`,
-  );
+  printFigures("MiB of memory for logs", [
+    ...(await memoryOf("watch", `^/usr/local/lib/croft/victoria-logs/|${upload}`)),
+    ...(await memoryOf("solo", `^/vlagent-prod -kubernetesCollector|${upload}`)),
+  ]);
 });
 
 test("without the section, its services stop and the logs stay on the disk", async () => {

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { machine, reportFigures } from "../../bench/figures";
+import { type Figure, printFigures } from "../../bench/figures";
 import { addressesIn } from "./support/own-site";
 import { LabSite } from "./support/site";
 import { startWriting } from "./support/writing";
@@ -111,7 +111,7 @@ test(
   "files are written without any one of the three, and the server never leads",
   long,
   async () => {
-    const rows: string[] = [];
+    const rows: Figure[] = [];
     for (const [gone, writer, reader] of [
       ["a8", "i7", "a8"],
       ["i7", "a8", "i7"],
@@ -136,21 +136,9 @@ test(
       const { files, longestSeconds } = await writing.stop();
       await site.quiet(240);
       await writing.checkOn(reader);
-      rows.push(`| ${gone} | ${files} | ${longestSeconds.toFixed(1)} s |`);
+      rows.push([`without ${gone}, in ${files} writes`, longestSeconds]);
     }
-    reportFigures(
-      "Two storage hosts",
-      `Measured by \`npm run test:lab -- 7-two-storage-hosts\` on ${machine()}.
-
-The hosts a8 and i7 have the disks, and edge has the third monitor, with a latency of 12 ms each way. Each host loses power once,
-without a shutdown, and starts again. Meanwhile a storage host writes files of 64 KiB one after another. The longest wait is
-for the host that ran the active metadata server.
-
-| lost host | files written, all of them intact | file access blocked for |
-| --- | --- | --- |
-${rows.join("\n")}
-`,
-    );
+    printFigures("Seconds for which the CephFS was blocked", rows);
   },
 );
 

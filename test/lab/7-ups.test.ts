@@ -7,7 +7,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { machine, reportFigures } from "../../bench/figures";
+import { type Figure, printFigures } from "../../bench/figures";
 import type { Report } from "../../commands/status/report";
 import { upsDashboard } from "../../components/monitoring/ups";
 import { guestbook } from "./support/applications";
@@ -168,7 +168,7 @@ async function goOff(...order: readonly string[]): Promise<number[]> {
   return times;
 }
 
-const figures: string[] = [];
+const figures: Figure[] = [];
 
 /** Does what the UPS and the firmware would, and expects the site back with all its rows. */
 async function recovers(
@@ -192,7 +192,7 @@ async function recovers(
   const steps = `journalctl --since @${Math.floor(signal / 1000) - 1} -o cat -u croft-ups-shutdown`;
   expect(await site.on("store", steps)).toContain("Ceph leaves all data where they are");
   await site.quiet(600);
-  figures.push(`| ${outage} | ${seconds.join(" | ")} | ${confirmed.length} |`);
+  figures.push([`${outage}: shutdown`, seconds[0]!], [`${outage}: recovery`, seconds[1]!]);
 }
 
 test("a long outage that ends during the shutdown, with one host dead", long, async () => {
@@ -287,18 +287,5 @@ test("somebody else's NUT server shuts the site down at low battery", long, asyn
   await site.on("spare", `${reports("OL")}; sleep 5; systemctl restart nut-server`);
   await recovers("low battery at another NUT server", [began, one!], "one", "store", "watch");
 
-  reportFigures(
-    "Power outages",
-    `Measured by \`npm run test:lab -- 7-ups\` on ${machine()}.
-
-One host has Kubernetes with a web app and MariaDB, one has Ceph with the database's files, and one has the monitoring. A fourth is
-dead in the first outage, and is the NUT server in the second. The shutdown lasts from NUT's signal until the last host is off, and
-the recovery from the start of the hosts until the web app answers from its database. The hosts are containers, so the recovery
-includes no firmware and no kernel.
-
-| outage | shutdown | recovery | rows committed, all of them intact |
-| --- | --- | --- | --- |
-${figures.join("\n")}
-`,
-  );
+  printFigures("Power outages, in seconds", figures);
 });

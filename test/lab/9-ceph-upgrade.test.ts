@@ -9,7 +9,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { machine, reportFigures } from "../../bench/figures";
+import { printFigures } from "../../bench/figures";
 import { expectLockedCeph } from "./support/ceph-images";
 import { nodes } from "./support/served";
 import { eventually, LabSite } from "./support/site";
@@ -113,17 +113,10 @@ test("Ceph goes on when the run that upgrades it is killed, and the next run fol
   await expectLockedCeph(site);
 
   await writing.checkOn("node3");
-  reportFigures(
-    "Upgrading Ceph",
-    `Measured by \`npm run test:lab -- 9-ceph-upgrade\` on ${machine()}.
-
-From ${old} to ${today} on ${nodes.length} hosts, while files of 64 KiB were written one after another. The run was killed half-way and started again; the time covers both.
-
-| \`pulumi up\` | files written, all of them intact | longest time for one |
-| --- | --- | --- |
-| ${seconds.toFixed(0)} s | ${files} | ${longestSeconds.toFixed(1)} s |
-`,
-  );
+  printFigures(`Ceph ${old} to ${today}, in seconds`, [
+    ["both runs", seconds],
+    [`the slowest of ${files} writes`, longestSeconds],
+  ]);
 }, 3_600_000);
 
 test("the version before is refused", async () => {

@@ -7,7 +7,7 @@ import { X509Certificate } from "node:crypto";
 import { appendFileSync, readFileSync, statSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { machine, reportFigures } from "../../bench/figures";
+import { type Figure, printFigures } from "../../bench/figures";
 import { applicationRecipes } from "../../lab/mirror/images/applications/recipes";
 import { stderrProgress } from "../../lab/progress";
 import { ensureWorkstation } from "../../lab/toolchain/workstation";
@@ -238,7 +238,7 @@ test("plain Pulumi needs only the passphrase, and a preview in a pipe is short",
 suiteTest("the site fits on the machines that the README names", async () => {
   const script = `cat /proc/[0-9]*/smaps_rollup 2>/dev/null | awk '/^Pss:/ { sum += $2 } END { printf "%d ", sum / 1024 }'
 du -smxc / /var 2>/dev/null | tail -n 1 | cut -f 1`;
-  const rows = [];
+  const rows: Figure[] = [];
   for (const [host, what, mebibytes] of [
     ["nuc", "control plane and worker, with Gitea", 4096],
     ["nas", "worker, with the backups", 1024],
@@ -246,20 +246,9 @@ du -smxc / /var 2>/dev/null | tail -n 1 | cut -f 1`;
     const [memory, disk] = (await machines.on(host, script)).split(" ").map(Number);
     expect(memory).toBeLessThan(mebibytes);
     expect(disk).toBeLessThan(16_000);
-    rows.push(`| ${what} | ${memory} | ${disk} |`);
+    rows.push([`${what}: memory`, memory], [`${what}: disk`, disk]);
   }
-  reportFigures(
-    "A first site",
-    `Measured by \`npm run test:lab -- 9-first-site\` on ${machine()}.
-
-The two hosts of [Your first site](first-site.md) at its end. Memory is the proportional set size of all processes, and disk is \`du\`. The hosts
-are containers with the lab's images, so neither includes a kernel.
-
-| host | MiB of memory | MiB of disk |
-| --- | --- | --- |
-${rows.join("\n")}
-`,
-  );
+  printFigures("A first site, in MiB", rows);
 });
 
 suiteTest("the site is rehearsed in the lab", async () => {

@@ -7,7 +7,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { clusterImagesOf } from "../../artifacts/versions";
-import { machine, reportFigures } from "../../bench/figures";
+import { printFigures } from "../../bench/figures";
 import { nodes } from "./support/served";
 import { LabSite } from "./support/site";
 
@@ -65,17 +65,11 @@ test.each([
     const { seconds, gap, lost, loads, away, cordoned } = await watched(() => site.up());
     const summary = `${step}: ${seconds.toFixed(0)} s, longest gap ${gap.toFixed(1)} s, ${lost} of ${loads} loads lost, pods away for ${away.toFixed(1)} s`;
     process.stderr.write(`${summary}\n`);
-    reportFigures(
-      `Upgrading Kubernetes to ${step}`,
-      `Measured by \`npm run test:lab -- 9-kubernetes-upgrade\` on ${machine()}.
-
-From ${describeVersions(from)} to ${describeVersions(to)}, with three control planes that also run the pods. The web app was requested twice a second.
-
-| \`pulumi up\` | longest gap between two responses | failed requests |
-| --- | --- | --- |
-| ${seconds.toFixed(0)} s | ${gap.toFixed(1)} s | ${lost} of ${loads} |
-`,
-    );
+    printFigures(`Kubernetes ${from.version} to ${to.version}`, [
+      ["seconds", seconds],
+      ["longest gap between two responses", gap],
+      ["failed requests, against all", lost, loads],
+    ]);
     expect(cordoned).toBe(1);
     expect(away, summary).toBeLessThan(5);
 
@@ -91,9 +85,6 @@ From ${describeVersions(from)} to ${describeVersions(to)}, with three control pl
   },
   3_600_000,
 );
-
-const describeVersions = ({ version, containerd = "2.2.0" }: Stated) =>
-  `${version} with containerd ${containerd}`;
 
 test("the previous version is refused before anything is changed", async () => {
   declare(today);

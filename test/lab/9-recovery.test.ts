@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { machine, reportFigures } from "../../bench/figures";
+import { printFigures } from "../../bench/figures";
 import { guestbook } from "./support/applications";
 import { suiteTest } from "./support/gate";
 import {
@@ -144,11 +144,11 @@ test("after the second command, every row of the last backup is there", long, as
   await site.user.type("npx croft backup --release split");
   await site.expectEmptyPreview();
   const { up, extract, replace } = seconds;
-  reportFigures(
-    "Replacing a host",
-    `Measured by \`npm run test:lab -- 9-recovery\` on ${machine()}: the first \`up\` ${up} s, \`borg extract\` ${extract} s, ` +
-      `\`host replace\` ${replace} s, which is ${(replace / (up + extract)).toFixed(2)} times their sum.`,
-  );
+  printFigures("Replacing a host, in seconds", [
+    ["the first up", up],
+    ["borg extract", extract],
+    ["host replace, against their sum", replace, up + extract],
+  ]);
 });
 
 suiteTest("the dead machine comes back, and reaches neither the mesh nor the backups", async () => {
