@@ -1,6 +1,6 @@
 /**
  * `pulumi up` shares a folder over the mesh between two machines with Debian's own kernel. The test creates a twin for its
- * network, and removes it. Not proved here: a cluster with its volumes on that folder.
+ * network, and removes it. kernel/nfs-volumes has a cluster with its volumes on NFS.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { VirtualMachine } from "../../lab/machine/machine";

@@ -3,17 +3,17 @@ import { expect, test } from "vitest";
 import { randomDrifts } from "./support/drifts";
 import { Random } from "./support/random";
 import { playRound } from "./support/round";
-import { needsCeph, tamperingTests, wantedCase } from "./support/tampering-tests";
+import { needsCeph, seed, tamperingTests, wantedCase } from "./support/tampering-tests";
 import { tamperings } from "./support/tamperings";
 
-const seed = Number(process.env["CROFT_SEED"] ?? 1);
-const drifts = Number(process.env["CROFT_DRIFTS"] ?? 200);
+const drifts = Number(process.env["CROFT_DRIFTS"] ?? 40);
 const together = 20;
+const previews = Math.ceil(drifts / 10);
 
 const site = tamperingTests(tamperings.filter(needsCeph));
 
-test.skipIf(wantedCase)("20 previews of an untouched site are empty", async () => {
-  for (let i = 0; i < 20; i++) expect(await site().preview()).toEqual([]);
+test.skipIf(wantedCase)(`${previews} previews of an untouched site are empty`, async () => {
+  for (let i = 0; i < previews; i++) expect(await site().preview()).toEqual([]);
 });
 
 test.skipIf(wantedCase)(

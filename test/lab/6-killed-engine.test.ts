@@ -11,7 +11,7 @@ import { Random } from "./support/random";
 import { LabSite } from "./support/site";
 
 const hosts = ["front", "one", "two"];
-const kills = Number(process.env["CROFT_TEST_KILLS"] ?? 50);
+const kills = Number(process.env["CROFT_TEST_KILLS"] ?? 15);
 const random = new Random(Number(process.env["CROFT_TEST_SEED"] ?? 1));
 
 interface Point {

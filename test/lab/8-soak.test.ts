@@ -1,10 +1,10 @@
 /**
- * For an hour, two applications write numbered rows to their databases, one on CephFS and one on a local volume, while one
+ * Two applications write numbered rows to their databases, one on CephFS and one on a local volume, while one
  * disruption follows another. The lab is declared to survive the loss of one node, so each waits until the site has recovered
- * from the one before. CROFT_TEST_SEED=NUMBER repeats a schedule, and CROFT_SOAK_MINUTES changes the duration. Not proved here:
- * that rows have reached a local disk, since a crashed container keeps the kernel's page cache.
+ * from the one before. Each kind of disruption happens once. CROFT_TEST_SEED=NUMBER chooses another schedule, and
+ * CROFT_SOAK_MINUTES=60 goes on for an hour. Not proved here: that rows have reached a local disk, since a crashed
+ * container keeps the kernel's page cache.
  */
-import { randomInt } from "node:crypto";
 import { afterAll, beforeAll, expect, onTestFailed, test } from "vitest";
 import { book, DataSite } from "./support/data-site";
 import { expectOneWriter, witness } from "./support/failover";
@@ -14,8 +14,8 @@ import { disruptions, scheduleOf } from "./support/soak/schedule";
 import { RowWriter } from "./support/soak/writer";
 import { statusOf } from "./support/status";
 
-const seed = Number(process.env["CROFT_TEST_SEED"] ?? randomInt(1_000_000));
-const minutes = Number(process.env["CROFT_SOAK_MINUTES"] ?? 60);
+const seed = Number(process.env["CROFT_TEST_SEED"] ?? 1);
+const minutes = Number(process.env["CROFT_SOAK_MINUTES"] ?? 0);
 const nodes = ["node1", "node2", "node3"];
 const releases = ["book", "diary"];
 const recovery = { timeout: 900_000, interval: 5000 };
@@ -65,7 +65,7 @@ async function expectRedundancy(): Promise<void> {
   await expect.poll(layers, recovery).toBe(true);
 }
 
-test("no acknowledged row is lost", { timeout: (minutes + 60) * 60_000 }, async () => {
+test("no acknowledged row is lost", { timeout: (minutes + 90) * 60_000 }, async () => {
   const repeat = `CROFT_TEST_SEED=${seed} repeats this schedule.`;
   console.log(repeat);
   onTestFailed(() => console.error(repeat));

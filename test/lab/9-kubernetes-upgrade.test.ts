@@ -1,5 +1,5 @@
 /**
- * A site on old versions is taken to those of new sites, and then to the next minor version of Kubernetes, by edits of its
+ * A hardened site on old versions is taken to those of new sites, and then to the next minor version of Kubernetes, by edits of its
  * inventory alone. Each preview shows the steps, and the web app is loaded twice a second all the while. Run this by itself,
  * without a lab or on one with the old versions, and take the lab down afterwards: Kubernetes cannot be downgraded. Each step
  * prints figures for docs/benchmarks.md. Not proved here: an interrupted upgrade.
@@ -8,6 +8,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { clusterImagesOf } from "../../artifacts/versions";
 import { printFigures } from "../../bench/figures";
+import { expectAllEncrypted, flagsOf } from "./support/hardening";
 import { nodes } from "./support/served";
 import { LabSite } from "./support/site";
 
@@ -81,6 +82,18 @@ test.each([
         `:${clusterImagesOf(to.version)!.etcdImage}`,
         ...Array<string>(3).fill(`:${to.version}`),
       ]);
+    // kubeadm has written each manifest anew.
+    for (const node of nodes)
+      expect(await flagsOf(site, node, "kube-apiserver")).toMatchObject({
+        profiling: "false",
+        "audit-log-path": expect.stringContaining("/"),
+        "encryption-provider-config": expect.stringContaining("/"),
+      });
+    await site.on(
+      "workstation",
+      `kubectl create secret generic after-${to.version} --from-literal a=b`,
+    );
+    await expectAllEncrypted(site, "node1");
     expect(await site.preview()).toEqual([]);
   },
   3_600_000,

@@ -61,7 +61,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/metrics-server": "5-monitoring",
   "components/monitoring": "5-calls-for-help 5-logs-and-metrics 5-monitoring",
   "components/network-policies": "7-isolation kernel/network-policies",
-  "components/nfs": "kernel/nas kernel/nfs",
+  "components/nfs": "kernel/nas kernel/nfs kernel/nfs-volumes",
   "components/ports": "5-ports",
   "components/power": power,
   "components/registries": "5-container-fields",

@@ -53,7 +53,7 @@ const table: Record<Needs, { preloaded?: string; bare: string }> = {
     preloaded: "7-ups",
     bare: `5-local-and-shared 7-mesh-relay 7-two-storage-hosts 9-ceph-upgrade 9-kubernetes-upgrade 9-moving-databases
       9-growth 9-released-versions kernel/arm64 kernel/cephfs-consistency kernel/nas kernel/network-policies kernel/nfs
-      kernel/only-host kernel/virtual-disk kernel/worker kernel/workstation`,
+      kernel/nfs-volumes kernel/only-host kernel/virtual-disk kernel/worker kernel/workstation`,
   },
 };
 
