@@ -63,9 +63,9 @@ export async function runCommand<Args>(
     const result = await command.work(args, context);
     return typeof result === "number" ? result : Number(!result);
   } catch (error) {
-    const said = error instanceof Error ? error.message : String(error);
+    const message = error instanceof Error ? error.message : String(error);
     const plain = error instanceof UsageError || error instanceof InventoryError;
-    process.stderr.write(plain ? `${said}\n` : `${name}: ${said}\n`);
+    process.stderr.write(plain ? `${message}\n` : `${name}: ${message}\n`);
     if (args === undefined) process.stderr.write(`\n${command.usage}\n`);
     return 1;
   } finally {

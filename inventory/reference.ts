@@ -111,7 +111,9 @@ function valueText(field: JsonSchema): string {
     case "array":
       return `list of ${valueText(field.items ?? {})}`;
     case "integer":
-      return field.minimum === undefined ? "integer" : `${field.minimum} to ${field.maximum}`;
+      return (field.minimum ?? -Infinity) <= Number.MIN_SAFE_INTEGER
+        ? "integer"
+        : `${field.minimum} to ${field.maximum}`;
     case "object":
       return field.properties === undefined ? "mapping" : "section";
     default:

@@ -22,3 +22,14 @@ export async function poll<T>(
     await pause(every * 1000, undefined, { signal }).catch(() => signal.throwIfAborted());
   }
 }
+
+/** Polls until a condition holds. @returns false after the timeout */
+export async function pollUntil(
+  session: Pick<Session, "signal">,
+  seconds: number,
+  holds: () => Promise<boolean>,
+  every = 1,
+): Promise<boolean> {
+  const check = async () => ((await holds()) ? true : undefined);
+  return (await poll(session, seconds, check, every)) === true;
+}

@@ -63,25 +63,25 @@ wake_unit() {
 # about the unit count only if the unit itself has logged nothing, and the lines of a stack trace never do.
 last_log_lines() (
   for whose in "_SYSTEMD_UNIT=$1" "UNIT=$1"; do
-    said=$(journalctl -q -n 100 --no-pager -o cat "$whose" | grep -vE '^[[:space:]]|^goroutine |[[:alnum:]][(].*[)]$') ||
+    output=$(journalctl -q -n 100 --no-pager -o cat "$whose" | grep -vE '^[[:space:]]|^goroutine |[[:alnum:]][(].*[)]$') ||
       continue
-    printf '%s\n' "$said" | grep -iE 'error|fail|fatal|panic|cannot|denied|no space' | tail -n 1 | grep . ||
-      printf '%s\n' "$said" | tail -n 1
+    printf '%s\n' "$output" | grep -iE 'error|fail|fatal|panic|cannot|denied|no space' | tail -n 1 | grep . ||
+      printf '%s\n' "$output" | tail -n 1
     return
   done
 )
 
-# `steadily ACTION UNIT`: has systemctl start, restart or reload a unit, and fails with the end of its log if it does
+# `start_and_verify ACTION UNIT`: has systemctl start, restart or reload a unit, and fails with the end of its log if it does
 # not stay up. Many daemons notify systemd when they are ready. Others count as started before they have read a line of
 # their configuration, so they are watched for some seconds: in case they exit or are restarted.
-steadily() (
-  life() { systemctl show -p InvocationID --value -- "$1"; }
+start_and_verify() (
+  invocation_id() { systemctl show -p InvocationID --value -- "$1"; }
   if systemctl "$1" -- "$2"; then
-    case $(systemctl show -p Type --value -- "$2") in simple | exec | idle) looks=10 ;; *) looks=1 ;; esac
-    first=$(life "$2")
-    while sleep 0.4 && systemctl --quiet is-active -- "$2" && [ "$(life "$2")" = "$first" ]; do
-      looks=$((looks - 1))
-      [ "$looks" -gt 0 ] || return 0
+    case $(systemctl show -p Type --value -- "$2") in simple | exec | idle) polls=10 ;; *) polls=1 ;; esac
+    first=$(invocation_id "$2")
+    while sleep 0.4 && systemctl --quiet is-active -- "$2" && [ "$(invocation_id "$2")" = "$first" ]; do
+      polls=$((polls - 1))
+      [ "$polls" -gt 0 ] || return 0
     done
   fi
   echo "$2 is not running; last log lines:" >&2

@@ -14,7 +14,7 @@ import type { Restored } from "../../components/lifecycle/data/restore";
 import { unpack } from "../../components/lifecycle/data/restore";
 import { withLease } from "../../components/lifecycle/data/with-lease";
 import { hasStalled, runWatched } from "../../components/lifecycle/watchdog";
-import { surroundingsOf } from "../../components/releases/artifacts";
+import { renderContextOf } from "../../components/releases/artifacts";
 import { imageFaults } from "../../components/releases/containers/images";
 import { Cluster } from "../../components/releases/upgrade/cluster";
 import { lastLogLines, newestRevision } from "../../components/releases/upgrade/logs";
@@ -64,15 +64,15 @@ export async function drill(
   const refusal =
     refusalOf(release) ?? imageFaults({ ...site, releases: [release] }, sources)[0]?.reason;
   if (refusal !== undefined) throw new UsageError(refusal);
-  const images = imagesOf(renderContainers(release.programs!, surroundingsOf(site, sources)));
+  const images = imagesOf(renderContainers(release.programs!, renderContextOf(site, sources)));
   const [missing] = await missingBuilds(session, site, sources, name, images);
   if (missing !== undefined)
     throw new UsageError(
       `${missing}, and a drill builds nothing; build it first with \`${buildOnly(name, args.stack)}\`, which leaves ${name} alone`,
     );
   // It stops nothing, but a backup renames and prunes archives, and a second drill would remove the copy.
-  return withLease({ name: "drill", stack: args.stack }, release, context, (_, fenced) =>
-    drillBackup(args, release, sources, fenced),
+  return withLease({ name: "drill", stack: args.stack }, release, context, (_, leasedContext) =>
+    drillBackup(args, release, sources, leasedContext),
   );
 }
 
@@ -174,7 +174,7 @@ async function readOriginal(
   const newest = await newestRevision(cluster, { release: name, namespace });
   if (newest === undefined)
     throw new UsageError(`${name} is not installed; run \`npx croft up\` first`);
-  const values = renderContainers(release.programs!, surroundingsOf(site, sources));
+  const values = renderContainers(release.programs!, renderContextOf(site, sources));
   const secrets = fieldsOf(newest.config?.["secrets"]) as Readonly<Record<string, string>>;
   const unknown = mentionsIn(values["texts"]).filter((one) => !(one in secrets));
   if (unknown.length > 0)
@@ -214,9 +214,9 @@ async function tryCopy(
   const { copy, notes } = planCopy(site, release, folders);
   say(`Starting the copy in the namespace ${namespace}.`);
   for (const line of notes) say(`  ${line}`);
-  const around = surroundingsOf({ ...site, releases: [copy] }, sources);
-  const values = renderContainers(copy.programs!, around);
-  const { shell } = around;
+  const renderContext = renderContextOf({ ...site, releases: [copy] }, sources);
+  const values = renderContainers(copy.programs!, renderContext);
+  const { shell } = renderContext;
   const objects = renderCopy({
     release: release.name,
     namespace,

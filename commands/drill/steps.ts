@@ -14,7 +14,7 @@ import type { Release } from "../../components/releases/schema";
 import { backendsOf } from "../../components/releases/upgrade/plan";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
-import { poll } from "../../provider/poll";
+import { pollUntil } from "../../provider/poll";
 import { shellScripts } from "../../provider/shell-file";
 import type { SiteContext } from "../site";
 import { drillLabel, peersAnnotation } from "./render";
@@ -48,13 +48,13 @@ const describePods = (pods: readonly Pod[]) =>
 export async function connectPods(cluster: Cluster, copy: Release): Promise<string | undefined> {
   const { session, access } = cluster;
   let pods: readonly CopyPod[] = [];
-  const lacking = () => pods.filter(({ status }) => !status?.podIPs?.length);
+  const withoutAddress = () => pods.filter(({ status }) => !status?.podIPs?.length);
   const check = async () => {
     pods = await podsOf(cluster, copy);
-    return lacking().length === 0 || undefined;
+    return withoutAddress().length === 0;
   };
-  if (!(await poll(session, readySeconds, check, 2)))
-    return `the copy does not start: ${describePods(lacking())}`;
+  if (!(await pollUntil(session, readySeconds, check, 2)))
+    return `the copy does not start: ${describePods(withoutAddress())}`;
   const peers = pods.flatMap(({ status }) => status!.podIPs!.map(({ ip }) => ip)).join(" ");
   const vars = { namespace: copy.namespace, peers };
   await session.run(access, { text: drillScript("annotate_pods"), vars });
@@ -76,12 +76,12 @@ export async function awaitPods(cluster: Cluster, copy: Release, { say }: SiteCo
   let since = Date.now();
   const check = async () => {
     unready = (await podsOf(cluster, copy)).filter((pod) => !isReady(pod));
-    if (unready.length === 0) return Date.now() - since > steadySeconds * 1000 || undefined;
+    if (unready.length === 0) return Date.now() - since > steadySeconds * 1000;
     since = Date.now();
-    return unready.every(isStuck) || undefined;
+    return unready.every(isStuck);
   };
   const images = new SlowImages(copy.namespace, readySeconds, (text) => say(`  ${text}`), 30);
-  while (!(await poll(cluster.session, readySeconds, check, 3)))
+  while (!(await pollUntil(cluster.session, readySeconds, check, 3)))
     if (!(await images.shouldRetry(cluster.get))) break;
   if (unready.length > 0) return `the copy is not ready: ${describePods(unready)}`;
   say("  All pods are ready.");

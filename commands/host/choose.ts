@@ -7,7 +7,7 @@ import { declaredLocations } from "../../components/lifecycle/data/locations";
 import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import {
   archivesOfOwner,
-  type Kept,
+  type StoredBackup,
   readableArchives,
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
@@ -114,10 +114,10 @@ export function goesBack(
 /** The newest backup, or the last one without a mark if the user prefers that. @param all oldest first */
 async function chooseAmong(
   release: string,
-  all: readonly Kept[],
+  all: readonly StoredBackup[],
   context: SiteContext,
-): Promise<Kept | undefined> {
-  const doubtOf = ({ incompleteMark, hasShrunk }: Kept) =>
+): Promise<StoredBackup | undefined> {
+  const doubtOf = ({ incompleteMark, hasShrunk }: StoredBackup) =>
     hasShrunk ? "has shrunk to less than half" : incompleteMark && "is incomplete";
   const [newest, sound] = [all.at(-1), all.findLast((one) => !doubtOf(one))];
   if (newest === undefined || newest === sound) return newest;

@@ -6,7 +6,7 @@ import {
   unfinishedReplacement,
 } from "../../inventory/replacement";
 import { command } from "../../inventory/suggest";
-import { poll } from "../../provider/poll";
+import { pollUntil } from "../../provider/poll";
 import { UsageError } from "../command-line";
 import { attachedPulumi, upInParallel } from "../pulumi";
 import { fetchCopy, withFetchedCopy } from "../restore/copy";
@@ -148,8 +148,8 @@ async function awaitApplications(stack: string, context: CommandContext): Promis
   const check = async () => {
     const all = await checkHealth(stack, site, context.env);
     problems = textsOf(all.filter(({ topic }) => topic === "cluster" || topic === "pages"));
-    return problems.length === 0 || undefined;
+    return problems.length === 0;
   };
-  await poll(new AbortController(), READY_SECONDS, check, 3);
+  await pollUntil(new AbortController(), READY_SECONDS, check, 3);
   return problems;
 }

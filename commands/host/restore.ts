@@ -14,7 +14,7 @@ import { declaredLocations } from "../../components/lifecycle/data/locations";
 import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import {
   archivesOfOwner,
-  type Kept,
+  type StoredBackup,
   readableArchives,
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
@@ -103,7 +103,7 @@ async function restoreFolders({ folders }: Choice, journal: Journal, context: Si
 
 async function restoreVolumes(
   choice: Choice,
-  kept: Kept,
+  kept: StoredBackup,
   journal: Journal,
   context: SiteContext,
 ): Promise<Restored[]> {

@@ -51,6 +51,8 @@ const urlParts: readonly (readonly [name: RegExp, old: RegExp, needed: string])[
   [/(^|-)url-port$/, /^(?!443$)\d+$/, "443"],
 ];
 
+type Url = NonNullable<ReturnType<typeof parseUrl>>;
+
 /** The parts of "https://wiki.example.org:8443/x", or of a host name. Undefined for any other value. */
 function parseUrl(value: string) {
   const [, scheme, host, port, rest = ""] =
@@ -89,73 +91,97 @@ export function ownUrls(member: Member, { release, members, variables }: UrlArgs
   });
 }
 
-/** Names each variable that has to change because the application is now behind the site's reverse proxy. */
-export function reportOwnUrls(pages: readonly Page[], args: UrlArgs): void {
-  const { release, members, site, variables } = args;
-  if (pages.length === 0) return;
-  const podNetwork = site.kubernetes?.podNetwork;
+/** Which web app an old URL has led to. */
+function webAppsOf(pages: readonly Page[], args: UrlArgs) {
+  const { members, site } = args;
   const backend = ({ service }: Page) => members.find(({ name }) => name === service)!;
   const hostOf = ({ name }: Page) => `${name}.${site.web!.domain}`;
-  const oldHosts = (page: Page) =>
-    [...routesOf(backend(page).service), ...ownUrls(backend(page), args)]
-      .map(({ host }) => host)
-      .filter((host) => /\.[a-z]+$/i.test(host));
-  const hadPort = (page: Page, port: number | undefined) =>
+  const hadHost = (page: Page, { host }: Url) =>
+    /\.[a-z]+$/i.test(host) &&
+    [...routesOf(backend(page).service), ...ownUrls(backend(page), args)].some(
+      (old) => old.host === host,
+    );
+  const hadPort = (page: Page, { port }: Url) =>
     publishedBy(backend(page).service).some(
       (it) => port && it.published === port && it.target === page.port,
     );
-  const stillOpen = members.flatMap(({ service }) =>
-    publishedBy(service).map((it) => it.published),
-  );
+  const published = members.flatMap(({ service }) => publishedBy(service));
+  return {
+    hostOf,
+    inPodOf: (member: Member) => pages.find((page) => backend(page).pod === member.pod),
+    targetOf(url: Url | undefined): Page | undefined {
+      if (!url?.scheme || members.some(({ name }) => name === url.host)) return undefined;
+      const isAddress = /^(localhost|[\d.]+)$/.test(url.host);
+      return pages.find((page) => hadHost(page, url) || (isAddress && hadPort(page, url)));
+    },
+    /** @returns undefined for the URL of a published port that is not a web app's */
+    rewrite(url: Url, host: string): string | undefined {
+      const isPublished = url.port && published.some((it) => it.published === url.port);
+      if (isPublished && !pages.some((page) => hadPort(page, url))) return undefined;
+      const isCurrent = pages.some((page) => hostOf(page) === url.host);
+      return `${url.scheme ? "https://" : ""}${isCurrent ? url.host : host}${url.rest}`;
+    },
+  };
+}
+
+/** What a variable must do, as in "become https"; undefined if it can stay. The first rule that applies decides. */
+function adviceOn(
+  [variable, value]: readonly [string, string],
+  member: Member,
+  { host, newUrl }: { readonly host: string; readonly newUrl: string | undefined },
+  { release, site, variables }: UrlArgs,
+): string | undefined {
+  // Trusting the pod network would let every pod log in as any user.
+  if (isOfHeaderLogin(variable)) return undefined;
+  const stem = unprefixed(variable, member, release);
+  const isSet = variable in variables.environments.get(member)!;
+  const part = urlParts.find(([name, old]) => name.test(slug(variable)) && old.test(value));
+  if (part && !otherSystem.test(stem)) return `become ${part[2]}`;
+  if (isSet && proxyList.test(slug(variable))) {
+    const podNetwork = `${site.kubernetes?.podNetwork}`;
+    const trustsPods = /^(\*+|true|\d)$|0\.0\.0\.0\/0/i.test(value) || value.includes(podNetwork);
+    if (trustsPods || headerLoginOf(member, variables)) return undefined;
+    return `include ${podNetwork}, where the reverse proxy now runs`;
+  }
+  if (isSet && isAllowList(variable, value)) {
+    const entry = /origin/i.test(variable) || value.includes("://") ? `https://${host}` : host;
+    const isAllowed = value === "*" || value.includes(entry);
+    return isAllowed || otherSystem.test(stem) ? undefined : `include ${entry}`;
+  }
+  if (value === "" && ownName.test(stem) && /(url|uri|origin)$/.test(stem))
+    return `become https://${host}`;
+  return newUrl === undefined || newUrl === value ? undefined : `become ${newUrl}`;
+}
+
+/** Names each variable that has to change because the application is now behind the site's reverse proxy. */
+export function reportOwnUrls(pages: readonly Page[], args: UrlArgs): void {
+  const { members, site, variables } = args;
+  if (pages.length === 0) return;
+  const podNetwork = site.kubernetes?.podNetwork;
+  const webApps = webAppsOf(pages, args);
   for (const member of members) {
-    const usual = pages.find((page) => backend(page).pod === member.pod);
+    const ownApp = webApps.inPodOf(member);
+    const defaultHost = webApps.hostOf(ownApp ?? pages[0]!);
     const own = ownUrls(member, args).map(({ variable }) => variable);
     for (const [variable, value] of shownVariables(member, variables)) {
-      const [url, stem] = [parseUrl(value), unprefixed(variable, member, release)];
-      const isInternal = members.some(({ name }) => name === url?.host);
-      const meant = pages.find(
-        (page) =>
-          url?.scheme &&
-          !isInternal &&
-          (oldHosts(page).includes(url.host) ||
-            (/^(localhost|[\d.]+)$/.test(url.host) && hadPort(page, url.port))),
-      );
-      const host = hostOf(meant ?? usual ?? pages[0]!);
-      const isSet = variable in variables.environments.get(member)!;
-      const part = urlParts.find(([name, old]) => name.test(slug(variable)) && old.test(value));
-      // Trusting the pod network would let every pod log in as any user.
-      if (isOfHeaderLogin(variable)) continue;
-      if (part && !otherSystem.test(stem)) member.warn(`${variable} must become ${part[2]}`);
-      else if (isSet && proxyList.test(slug(variable))) {
-        if (headerLoginOf(member, variables)) continue;
-        if (!/^(\*+|true|\d)$|0\.0\.0\.0\/0/i.test(value) && !value.includes(`${podNetwork}`))
-          member.warn(`${variable} must include ${podNetwork}, where the reverse proxy now runs`);
-      } else if (isSet && isAllowList(variable, value)) {
-        const entry = /origin/i.test(variable) || value.includes("://") ? `https://${host}` : host;
-        if (value !== "*" && !value.includes(entry) && !otherSystem.test(stem))
-          member.warn(`${variable} must include ${entry}`);
-      } else if (value === "" && ownName.test(stem) && /(url|uri|origin)$/.test(stem))
-        member.warn(`${variable} must become https://${host}`);
-      else if (url && (meant || own.includes(variable))) {
-        const isCurrent = pages.some((page) => hostOf(page) === url.host);
-        const now = `${url.scheme ? "https://" : ""}${isCurrent ? url.host : host}${url.rest}`;
-        const isOtherPort =
-          url.port && stillOpen.includes(url.port) && !pages.some((it) => hadPort(it, url.port));
-        if (now !== value && !isOtherPort) member.warn(`${variable} must become ${now}`);
-      }
+      const url = parseUrl(value);
+      const target = webApps.targetOf(url);
+      const host = target ? webApps.hostOf(target) : defaultHost;
+      const newUrl =
+        url && (target || own.includes(variable)) ? webApps.rewrite(url, host) : undefined;
+      const advice = adviceOn([variable, value], member, { host, newUrl }, args);
+      if (advice !== undefined) member.warn(`${variable} must ${advice}`);
     }
     // HedgeDoc's default is http.
     if (own.includes("CMD_DOMAIN") && !variables.environments.get(member)!["CMD_PROTOCOL_USESSL"])
       member.warn("CMD_PROTOCOL_USESSL must become true");
     const { image = "" } = member.service;
     // These two refuse requests through an unknown proxy or name, and have the setting in a volume.
-    if (usual && /home-?assistant/.test(image))
+    if (ownApp && /home-?assistant/.test(image))
       member.warn(
         `in its configuration.yaml, \`http\` needs \`use_x_forwarded_for: true\` and \`trusted_proxies: [${podNetwork}]\``,
       );
     if (imageName(member.service) === "nextcloud")
-      member.warn(
-        `in its config.php, \`trusted_domains\` must include ${hostOf(usual ?? pages[0]!)}`,
-      );
+      member.warn(`in its config.php, \`trusted_domains\` must include ${defaultHost}`);
   }
 }

@@ -28,16 +28,16 @@ export async function prepare(
       changes: planChanges(machine.host, machine.facts),
     })),
   );
-  const lacking = all.filter(({ acceptsKey, changes }) => !acceptsKey || changes.length > 0);
-  if (lacking.length === 0) return true;
+  const unprepared = all.filter(({ acceptsKey, changes }) => !acceptsKey || changes.length > 0);
+  if (unprepared.length === 0) return true;
   const ownKey = ownKeyPath(env);
   say("");
-  if (lacking.some(({ identity }) => identity === undefined))
+  if (unprepared.some(({ identity }) => identity === undefined))
     say(
       `On this workstation:\n  - create the SSH key ${ownKey}, without a passphrase\n` +
         "    (Croft cannot use a FIDO key. To use a key with a passphrase instead, answer no and run ssh-add.)",
     );
-  for (const { host, acceptsKey, identity, changes } of lacking) {
+  for (const { host, acceptsKey, identity, changes } of unprepared) {
     const key = acceptsKey
       ? []
       : [`let the key ${identity?.name ?? ownKey} log in as ${host.user}`];
@@ -51,8 +51,8 @@ export async function prepare(
 
   // A jump host comes before the machines behind it, and may reboot.
   const order = [
-    ...lacking.filter(({ host }) => host.jump).reverse(),
-    ...lacking.filter(({ host }) => !host.jump),
+    ...unprepared.filter(({ host }) => host.jump).reverse(),
+    ...unprepared.filter(({ host }) => !host.jump),
   ];
   for (const { host, facts, acceptsKey, identity, changes, ssh } of order) {
     const whose = facts.root === "su" ? "root" : facts.root === "sudo" && host.user;

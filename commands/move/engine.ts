@@ -1,6 +1,6 @@
 import { loadArtifacts } from "../../artifacts/load";
 import { withBuiltTags } from "../../components/builds/tags";
-import { surroundingsOf } from "../../components/releases/artifacts";
+import { renderContextOf } from "../../components/releases/artifacts";
 import { chartMetadata } from "../../components/releases/charts/metadata";
 import { planChart } from "../../components/releases/charts/plan";
 import { imageFaults } from "../../components/releases/containers/images";
@@ -77,7 +77,7 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
         const chart = { ...planChart(site, sources, own)!, logins: {}, secrets: [] };
         return checkVersions(release, { values: own.values, versions, chart }, context);
       }
-      const values = renderContainers(own.programs!, surroundingsOf(site, sources));
+      const values = renderContainers(own.programs!, renderContextOf(site, sources));
       return checkVersions(release, { values, versions: imagesOf(values) }, context);
     },
     requireUnlocked: () => requireUnlocked(pulumi),

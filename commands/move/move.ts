@@ -50,8 +50,8 @@ export async function move(
   // It plans again with each Lease, since the operation that it has waited for may have changed the folders.
   const next = moves.find(({ release }) => !leased.some((one) => one.release === release))?.release;
   if (next !== undefined)
-    return withLease({ name: "move", stack }, next, context, (one, fenced) =>
-      move(args, fenced, engine, [...leased, one]),
+    return withLease({ name: "move", stack }, next, context, (one, leasedContext) =>
+      move(args, leasedContext, engine, [...leased, one]),
     );
   if (moves.length === 0) {
     await removeBarriers(leftShared, context);

@@ -38,8 +38,8 @@ export class Lock {
       const onEnd = (cause: unknown) => {
         this.held.delete(access.host);
         const isTaken = cause instanceof RemoteError && cause.code === TAKEN;
-        const said = `another patch is running on this site (it has the lock on ${access.host}); wait for its end, or end it`;
-        reject(isTaken ? new UsageError(said) : cause);
+        const message = `another patch is running on this site (it has the lock on ${access.host}); wait for its end, or end it`;
+        reject(isTaken ? new UsageError(message) : cause);
       };
       const ended = run(
         this.pool,

@@ -33,7 +33,7 @@ survey_updates() {
   # An installation outlives the run that began it.
   flock /var/lib/croft/apt.lock true
   patiently apt-get -q -o Acquire::Retries=3 -o APT::Update::Error-Mode=any update 2>/dev/null ||
-    fact stale "$(grep -m 1 '^E:' "$work/said" || echo 'apt-get update fails')"
+    fact stale "$(grep -m 1 '^E:' "$work/output" || echo 'apt-get update fails')"
   torn=$(dpkg-query -W -f '${db:Status-Status} ${Package}\n' | awk '/^(half-|unpacked)/ { print $2 }' | paste -sd ' ')
   if [ -n "$torn" ]; then
     echo "the installation of $torn is unfinished; run \`dpkg --configure -a; apt --fix-broken install\` there" >&2

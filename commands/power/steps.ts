@@ -98,8 +98,8 @@ async function attempt(
   act: () => Promise<string | undefined>,
 ): Promise<boolean> {
   try {
-    const said = await act();
-    if (said !== undefined) say(`${name}: ${said}`);
+    const message = await act();
+    if (message !== undefined) say(`${name}: ${message}`);
     return true;
   } catch (error) {
     say(`${name}: ${(error as Error).message}`);

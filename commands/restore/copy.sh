@@ -36,10 +36,10 @@ fetch_copy() {
   borg config "$partial" id "$(od -An -N32 -tx1 /dev/urandom | tr -d ' \n')"
   borg config "$partial" additional_free_space 0
   # Builds the index, for which it reads and verifies every segment.
-  if ! said=$(borg list --short "$partial" 2>&1 >/dev/null); then
-    case $said in
+  if ! output=$(borg list --short "$partial" 2>&1 >/dev/null); then
+    case $output in
       *"is incorrect"*) echo "the copy was made with another passphrase; set backupPassphrase to that one, and run \`pulumi up\`" ;;
-      *) printf '%s\n' "$said" | tail -n 3; echo "Borg cannot open this copy; --at takes an earlier one" ;;
+      *) printf '%s\n' "$output" | tail -n 3; echo "Borg cannot open this copy; --at takes an earlier one" ;;
     esac >&2
     exit 1
   fi

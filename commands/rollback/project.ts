@@ -6,7 +6,7 @@ import { loginsOfStacks } from "../../artifacts/logins";
 import { Published } from "../../artifacts/published";
 import { missingBuilds } from "../../components/builds/missing";
 import { withBuiltTags } from "../../components/builds/tags";
-import { surroundingsOf } from "../../components/releases/artifacts";
+import { renderContextOf } from "../../components/releases/artifacts";
 import { chartMetadata } from "../../components/releases/charts/metadata";
 import { renderContainers } from "../../components/releases/render";
 import type { Release } from "../../components/releases/schema";
@@ -94,7 +94,7 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
   const declared = ({ name, chart, values }: Release) => {
     if (chart !== undefined) return versionsOf(chartMetadata(chart), values);
     const { programs = [] } = site.releases.find((one) => one.name === name)!;
-    return imagesOf(renderContainers(programs, surroundingsOf(site, sources)));
+    return imagesOf(renderContainers(programs, renderContextOf(site, sources)));
   };
 
   /** The nodes usually still have the image, so a rollback does not depend on its registry. */

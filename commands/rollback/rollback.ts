@@ -4,7 +4,7 @@ import { openBackup } from "../../components/lifecycle/data/contents";
 import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import {
   backupsOfRelease,
-  type Kept,
+  type StoredBackup,
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
 import { catchUp, newerFiles, unpack } from "../../components/lifecycle/data/restore";
@@ -65,8 +65,11 @@ export async function rollback(
   project: Project,
 ): Promise<boolean> {
   const release = releaseNamed(context.site, args.release);
-  return withLease({ name: "rollback", stack: args.stack }, release, context, (leased, fenced) =>
-    restoreAndRevert(args, leased, fenced, project),
+  return withLease(
+    { name: "rollback", stack: args.stack },
+    release,
+    context,
+    (leased, leasedContext) => restoreAndRevert(args, leased, leasedContext, project),
   );
 }
 
@@ -167,7 +170,10 @@ async function restoreAndRevert(
 }
 
 /** @throws UsageError */
-function chooseBackup({ release, stack, at }: RollbackArgs, archives: readonly Kept[]): Kept {
+function chooseBackup(
+  { release, stack, at }: RollbackArgs,
+  archives: readonly StoredBackup[],
+): StoredBackup {
   if (at !== undefined) return chosen(release, archives, at);
   const backup = archives.findLast(({ name }) => name.includes(`Z${upgradeSuffix}`));
   if (backup !== undefined) return backup;
@@ -185,7 +191,7 @@ function chooseBackup({ release, stack, at }: RollbackArgs, archives: readonly K
  */
 function refuseOlderBackup(
   name: string,
-  { time }: Kept,
+  { time }: StoredBackup,
   recorded: Versions,
   worked: Versions,
 ): void {
@@ -197,7 +203,7 @@ function refuseOlderBackup(
 }
 
 /** In seconds since 1970. Only an archive's name has its time in UTC. */
-const timeOf = ({ name }: Kept) => Date.parse(name.split("@")[2]!) / 1000;
+const timeOf = ({ name }: StoredBackup) => Date.parse(name.split("@")[2]!) / 1000;
 
 function announceVersions(
   name: string,

@@ -108,9 +108,9 @@ report_leases() {
 # Facts `inactive`: those of $units that are not running; and `variables` of $ups, or the `error` of asking for them.
 report_ups() {
   for unit in $units; do systemctl --quiet is-active "$unit" || echo "$unit"; done | factf inactive
-  said=$(timeout "$seconds" upsc "$ups" 2>&1)
+  output=$(timeout "$seconds" upsc "$ups" 2>&1)
   code=$?
-  if [ "$code" = 0 ]; then fact variables "$said"; else fact error "$said"; fi
+  if [ "$code" = 0 ]; then fact variables "$output"; else fact error "$output"; fi
   return "$code"
 }
 

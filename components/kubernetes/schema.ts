@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isOlder } from "../../artifacts/newer";
 import { clusterImagesOf, kubeadmImages } from "../../artifacts/versions";
 import { parseRange, stemOf } from "../../inventory/address-range";
 import { canonicalNetwork, parseAddress } from "../../inventory/network";
@@ -51,10 +52,7 @@ export const exampleVersion = "v1.36.8";
 function unknownImages(version: string): string | undefined {
   if (clusterImagesOf(version) !== undefined) return undefined;
   const known = Object.keys(kubeadmImages).join(", ");
-  const isNewer = Object.keys(kubeadmImages).every(
-    (minor) =>
-      version.replace("v", "").localeCompare(minor.replace("v", ""), "en", { numeric: true }) > 0,
-  );
+  const isNewer = Object.keys(kubeadmImages).every((minor) => isOlder(minor, version));
   const why = isNewer
     ? "is too new for this Croft; upgrade Croft as docs/upgrading.md says, or"
     : "needs images that Croft does not know;";

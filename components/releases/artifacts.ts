@@ -12,7 +12,7 @@ import { workerOf } from "../volumes/local";
 import type { Container } from "./containers/containers";
 import { awaitedFolders } from "./data/host-folders";
 import { digestOf, onlyArchitecture } from "./containers/images";
-import type { Surroundings } from "./render/values";
+import type { RenderContext } from "./render/values";
 
 /** Published charts whose file in the project is not the locked one. */
 export function chartFaults({ releases }: Site, { lock }: ArtifactSources): ComponentFault[] {
@@ -32,7 +32,7 @@ export function chartFaults({ releases }: Site, { lock }: ArtifactSources): Comp
 }
 
 /** For a site with a worker, and without `imageFaults`. */
-export function surroundingsOf(site: Site, sources: ArtifactSources): Surroundings {
+export function renderContextOf(site: Site, sources: ArtifactSources): RenderContext {
   const releaseOf = (container: Container) =>
     site.releases.find((one) => one.programs?.includes(container))!;
   return {

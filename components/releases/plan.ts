@@ -1,5 +1,5 @@
 import { privateRegistries, renderContainers, renderSecret } from "./render";
-import type { Surroundings } from "./render/values";
+import type { RenderContext } from "./render/values";
 import type { Release } from "./schema";
 import { pullSecretOf, secretsRelease, stringsIn } from "./secrets/secrets";
 
@@ -29,12 +29,12 @@ export interface ReleasePlan {
 export function withCharts(
   releases: readonly Release[],
   ownChart: string,
-  around: Surroundings,
+  context: RenderContext,
 ): ChartRelease[] {
   return releases.flatMap((release): ChartRelease[] => {
     const { name, namespace, chart, programs = [], secrets, after } = release;
     const usesPullSecret = stringsIn(release.values).includes(pullSecretOf(name));
-    const registries = usesPullSecret ? around.registries : privateRegistries(programs, around);
+    const registries = usesPullSecret ? context.registries : privateRegistries(programs, context);
     const own = {
       namespace,
       chart: ownChart,
@@ -42,7 +42,7 @@ export function withCharts(
       ...(after && { after }),
       ...(registries.length > 0 && { registries }),
     };
-    if (chart === undefined) return [{ ...own, name, values: renderContainers(programs, around) }];
+    if (chart === undefined) return [{ ...own, name, values: renderContainers(programs, context) }];
     if (secrets === undefined && registries.length === 0) return [{ ...release, chart }];
     const values = renderSecret(name, Object.keys(secrets ?? {}));
     return [

@@ -6,7 +6,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { packageRoot } from "../../inventory/project";
 import type { Host, Site } from "../../inventory/site";
-import { surroundingsOf } from "./artifacts";
+import { renderContextOf } from "./artifacts";
 import { ChartParts } from "./chart-parts";
 import { chartDigest } from "./charts/digest";
 import { chartMetadata } from "./charts/metadata";
@@ -78,7 +78,7 @@ export class Releases extends pulumi.ComponentResource {
     const { site } = args;
     // Relative, since the path is an input: the project's folder may move without a difference.
     const ownChart = relative("", join(packageRoot(), "charts", "programs"));
-    const releases = withCharts(site.releases, ownChart, surroundingsOf(site, args.artifacts));
+    const releases = withCharts(site.releases, ownChart, renderContextOf(site, args.artifacts));
     const digests = Object.fromEntries(
       releases
         // A published chart never changes without its version, and may forbid values that it does not know.

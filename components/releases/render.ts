@@ -14,18 +14,18 @@ import {
   volumeName,
 } from "./render/mounts";
 import { renderProbes } from "./render/probes";
-import { filled, literally, type Surroundings, type Values } from "./render/values";
+import { filled, literally, type RenderContext, type Values } from "./render/values";
 import { mentionOf, mentionsIn } from "./secrets/secrets";
 
 /** The values of charts/programs, which refer to secrets but contain none. `texts` are the contents of Secrets, by name. */
-export function renderContainers(containers: readonly Container[], around: Surroundings): Values {
+export function renderContainers(containers: readonly Container[], context: RenderContext): Values {
   const volumes = containers.flatMap(({ volumes }) => volumes);
   const leaders = containers.filter(({ name, pod }) => name === pod);
   const jobs = leaders.filter(({ schedule }) => schedule !== undefined);
   const running = leaders.filter((one) => !jobs.includes(one));
   return filled({
-    pods: Object.fromEntries(running.map((one) => [one.name, renderPod(one, containers, around)])),
-    jobs: Object.fromEntries(jobs.map((one) => [one.name, renderJob(one, containers, around)])),
+    pods: Object.fromEntries(running.map((one) => [one.name, renderPod(one, containers, context)])),
+    jobs: Object.fromEntries(jobs.map((one) => [one.name, renderJob(one, containers, context)])),
     claims: Object.fromEntries(
       volumes.flatMap((one) =>
         "claim" in one && !("local" in one) ? [[one.claim, one.size]] : [],
@@ -45,43 +45,43 @@ export function renderSecret(release: string, names: readonly string[]): Values 
  * A job runs `beside` the pod whose volume it shares, because file locks and shared memory, as SQLite uses them, work only on
  * one node. It is a second writer on purpose, so it has no `ownClaims`.
  */
-function renderJob(leader: Container, all: readonly Container[], around: Surroundings): Values {
+function renderJob(leader: Container, all: readonly Container[], context: RenderContext): Values {
   const members = all.filter(({ pod }) => pod === leader.name);
   return filled({
-    ...renderPod(leader, all, around),
+    ...renderPod(leader, all, context),
     schedule: leader.schedule,
-    beside: around.workerOf(leader) === undefined && podsSharingClaims(members, all)[0],
+    beside: context.workerOf(leader) === undefined && podsSharingClaims(members, all)[0],
     ownClaims: undefined,
     stopsFirst: undefined,
   });
 }
 
-function renderPod(leader: Container, all: readonly Container[], around: Surroundings): Values {
+function renderPod(leader: Container, all: readonly Container[], context: RenderContext): Values {
   const { replicas, hostNetwork } = leader;
   const members = all.filter(({ pod }) => pod === leader.name);
   // Backups and commands read the node of a local volume from its pod's node selector.
   const hasLocal = members.some(({ volumes }) => volumes.some((one) => "local" in one));
-  const host = hasLocal ? around.workerOf(leader) : leader.host;
+  const host = hasLocal ? context.workerOf(leader) : leader.host;
   const others = writtenClaims(
     all.filter((one) => !members.includes(one) && !runsOnSchedule(one, all)),
   );
-  const taints = around.hosts.find(({ name }) => name === host)?.taints ?? [];
-  const preparation = preparationOf(members, around);
-  const awaited = [...new Set(members.flatMap(around.awaitedBy))];
+  const taints = context.hosts.find(({ name }) => name === host)?.taints ?? [];
+  const preparation = preparationOf(members, context);
+  const awaited = [...new Set(members.flatMap(context.awaitedBy))];
   const sysctls = sortedEntries(Object.assign({}, ...members.map((one) => one.sysctls)) as Values);
   const stopSeconds = Math.max(...members.map((one) => one.stopSeconds));
   const mounts = [
-    ...members.flatMap((one) => mountsOf(one, around)),
+    ...members.flatMap((one) => mountsOf(one, context)),
     ...(awaited.length > 0 ? [hostRoot] : []),
     ...(preparation?.mounts ?? []),
   ];
   return filled({
     replicas,
     host,
-    architecture: around.architectureOf(members),
+    architecture: context.architectureOf(members),
     // A pod's `hostname` is a single label.
     [leader.hostname?.includes(".") ? "hostnameOverride" : "hostname"]: leader.hostname,
-    private: privateRegistries(members, around).length > 0,
+    private: privateRegistries(members, context).length > 0,
     tolerations: taints.map((taint) => ({ key: taint.split(/[=:]/)[0], operator: "Exists" })),
     hostNetwork,
     stopsFirst:
@@ -96,14 +96,14 @@ function renderPod(leader: Container, all: readonly Container[], around: Surroun
       mounts.map(({ source, name = volumeName(source) }) => [name, source]),
     ),
     stopSeconds: stopSeconds !== defaultStopSeconds && stopSeconds,
-    mountWait: awaited.length > 0 && renderMountWait(awaited, around),
+    mountWait: awaited.length > 0 && renderMountWait(awaited, context),
     preparation: preparation?.container,
     sysctls: sysctls.length > 0 && {
-      image: around.shell,
+      image: context.shell,
       args: sysctls.flatMap(([name, value]) => [name, literally(String(value))]),
     },
     ...startOrder(leader, members),
-    programs: Object.fromEntries(members.map((one) => [one.name, renderContainer(one, around)])),
+    programs: Object.fromEntries(members.map((one) => [one.name, renderContainer(one, context)])),
   });
 }
 
@@ -126,7 +126,7 @@ function startOrder(leader: Container, members: readonly Container[]): Values {
 /** The registries of these containers' images that need a login. */
 export function privateRegistries(
   containers: readonly Container[],
-  { registries }: Pick<Surroundings, "registries">,
+  { registries }: Pick<RenderContext, "registries">,
 ): string[] {
   return registries.filter((host) => containers.some(({ image }) => registryOf(image) === host));
 }
@@ -137,12 +137,12 @@ function writtenClaims(containers: readonly Container[]): string[] {
 }
 
 /** Fields of a container, besides `memory`, `memoryRequest`, `cpu`, `ports` and `environment`, which the chart expands. */
-function renderContainer(container: Container, around: Surroundings): Values {
+function renderContainer(container: Container, context: RenderContext): Values {
   const { name, memory, ports, user, devices } = container;
   const variables = Object.entries(container.environment);
   const plain = variables.filter((variable) => !isSecret(variable));
   return filled({
-    image: around.imageOf(container),
+    image: context.imageOf(container),
     // Kubernetes pulls `latest` at every start, even beside a digest, so the container could not start while the registry is down.
     imagePullPolicy: container.image.tag === "latest" && "IfNotPresent",
     memory: memory !== unlimited && memory,
@@ -154,7 +154,7 @@ function renderContainer(container: Container, around: Surroundings): Values {
     environment: Object.fromEntries(plain.map(([key, value]) => [key, literally(value)])),
     envFrom: variables.some(isSecret) && [{ secretRef: { name: `${name}-environment` } }],
     restartPolicy: container.sidecar && "Always",
-    ...renderProbes(container, around),
+    ...renderProbes(container, context),
     // Without a device plugin, Kubernetes lets only a privileged container open a device.
     securityContext: filled({
       runAsUser: user?.uid,
@@ -163,7 +163,7 @@ function renderContainer(container: Container, around: Surroundings): Values {
       capabilities: filled(container.capabilities),
       readOnlyRootFilesystem: container.readOnlyRoot,
     }),
-    volumeMounts: mountsOf(container, around).map(renderMount),
+    volumeMounts: mountsOf(container, context).map(renderMount),
   });
 }
 

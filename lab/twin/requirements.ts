@@ -57,7 +57,7 @@ export function kernelFaults(kernel: Kernel, hasCluster: boolean): string[] {
       `${device} is missing; run the lab on a physical or virtual machine, and not in a container`,
   );
   if (!hasCluster) return ofHosts;
-  const lacking = ["cpu", "cpuset", "memory", "pids"].filter(
+  const missing = ["cpu", "cpuset", "memory", "pids"].filter(
     (name) => controllers?.includes(name) === false,
   );
   return [
@@ -66,8 +66,8 @@ export function kernelFaults(kernel: Kernel, hasCluster: boolean): string[] {
       (name) =>
         `the kernel module ${name} cannot be loaded; reboot if the kernel was upgraded, or else install linux-image-amd64 and boot it`,
     ),
-    lacking.length > 0 &&
-      `the kernel lacks the cgroup controllers ${lacking.join(", ")}; remove cgroup_disable from its command line, and reboot`,
+    missing.length > 0 &&
+      `the kernel lacks the cgroup controllers ${missing.join(", ")}; remove cgroup_disable from its command line, and reboot`,
     controllers !== undefined &&
       !hasConfig &&
       `kubeadm needs the kernel's configuration, and there is neither /proc/config.gz nor ${kernelConfigPath()}; install linux-image-amd64 and boot it`,

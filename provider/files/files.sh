@@ -40,8 +40,8 @@ write_file() {
   chmod -- "$mode" "$candidate"
   if [ -n "$checker" ]; then
     export candidate
-    if ! said=$(sh -c "$checker" 2>&1); then
-      printf 'the checker rejected the new %s: %s\n' "$path" "$said" >&2
+    if ! output=$(sh -c "$checker" 2>&1); then
+      printf 'the checker rejected the new %s: %s\n' "$path" "$output" >&2
       exit 1
     fi
   fi

@@ -84,3 +84,11 @@ export function describeFailure({ access, step, reason }: Failure): string {
   const { host, user, address, port } = access;
   return `${host} (${user}@${bracketed(address)}:${port}): ${step}: ${reason}`;
 }
+
+/** One resource reports which hosts are unreachable and fails the run. Others on these hosts would only repeat the error. */
+export const unlessReported =
+  <T>(instead: T) =>
+  (error: unknown): T => {
+    if (error instanceof AlreadyReportedError) return instead;
+    throw error;
+  };

@@ -6,7 +6,7 @@ import { isRead, lockImages } from "../../artifacts/images";
 import type { LockRow } from "../../artifacts/lock";
 import { Registries } from "../../artifacts/registry";
 import { workerArchitecturesIn } from "../../artifacts/stated";
-import { surroundingsOf } from "../../components/releases/artifacts";
+import { renderContextOf } from "../../components/releases/artifacts";
 import type { Container } from "../../components/releases/containers/containers";
 import { runnersAmong } from "../../components/releases/containers/images";
 import type { Architecture } from "../../inventory/site";
@@ -100,7 +100,7 @@ test("a later worker of another architecture can run a locked image", async () =
   const hosts = [{ ...site.hosts[0]!, architecture: "amd64" as const }];
   const container = { image } as Container;
   expect(runnersAmong(hosts, sources, [container])).toEqual(hosts);
-  expect(surroundingsOf(site, sources).imageHealthcheckOf(container)).toEqual(["arm64"]);
+  expect(renderContextOf(site, sources).imageHealthcheckOf(container)).toEqual(["arm64"]);
 });
 
 test("only the architectures of workers count, also if their class has them", () => {

@@ -179,7 +179,7 @@ async function recovers(
   const began = Date.now();
   await site.lab("fault", "start", ...hosts);
   const found = await eventually("the guestbook", 1200, () => rows().catch(() => undefined));
-  const seconds = [off - signal, Date.now() - began].map((ms) => `${Math.round(ms / 1000)} s`);
+  const seconds = [off - signal, Date.now() - began].map((ms) => ms / 1000);
   const confirmed = await committed();
   expect(confirmed.filter((row) => !found.includes(row))).toEqual([]);
   // Broken by: a storage host that goes off before the database has stopped.

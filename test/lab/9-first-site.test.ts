@@ -246,7 +246,7 @@ du -smxc / /var 2>/dev/null | tail -n 1 | cut -f 1`;
     const [memory, disk] = (await machines.on(host, script)).split(" ").map(Number);
     expect(memory).toBeLessThan(mebibytes);
     expect(disk).toBeLessThan(16_000);
-    rows.push([`${what}: memory`, memory], [`${what}: disk`, disk]);
+    rows.push([`${what}: memory`, memory!], [`${what}: disk`, disk!]);
   }
   printFigures("A first site, in MiB", rows);
 });

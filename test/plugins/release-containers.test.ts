@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { KubernetesApi } from "../../components/kubernetes/live/api/api";
 import { credentialsOf } from "../../components/kubernetes/live/api/kubeconfig";
-import { surroundingsOf } from "../../components/releases/artifacts";
+import { renderContextOf } from "../../components/releases/artifacts";
 import { kind } from "../../components/releases/kinds/release-objects/kind";
 import { renderContainers } from "../../components/releases/render";
 import { imagesOf } from "../../components/releases/upgrade/versions";
@@ -36,7 +36,7 @@ function declared(fields: object = {}) {
   const site = siteOf(chartInventory({ hi: { namespace: "web", programs } }));
   const values = renderContainers(
     site.releases[0]!.programs!,
-    surroundingsOf(site, everyArtifact(site)),
+    renderContextOf(site, everyArtifact(site)),
   );
   return { values, versions: imagesOf(values) };
 }

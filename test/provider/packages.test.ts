@@ -194,7 +194,7 @@ const withBrokenKernel = (curl: string) => ({
 
 test("a package whose set-up fails is named, and stops no other", async () => {
   const { facts } = await install(withBrokenKernel("installed"));
-  expect(facts).toEqual({ unfinished: "kernel", said: "/boot: No space left\n" });
+  expect(facts).toEqual({ unfinished: "kernel", output: "/boot: No space left\n" });
   await expect(install(withBrokenKernel("unpacked"))).rejects.toThrow(/No space left/);
 
   const host = new StandInHost({ ...withBrokenKernel(""), "apt-mark": "true" });

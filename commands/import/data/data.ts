@@ -36,8 +36,11 @@ export async function importData(
 ): Promise<boolean> {
   const source = parseSource(args.from);
   const { release, place } = planTarget(context.site, args.to);
-  return withLease({ name: "import", stack: args.stack }, release, context, (leased, fenced) =>
-    importInto(leased, { ...args, source, place }, fenced),
+  return withLease(
+    { name: "import", stack: args.stack },
+    release,
+    context,
+    (leased, leasedContext) => importInto(leased, { ...args, source, place }, leasedContext),
   );
 }
 

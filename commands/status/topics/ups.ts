@@ -55,8 +55,8 @@ export const ups: Topic = {
   },
 };
 
-function unreadable({ address, own }: UpsPlan, said = "") {
-  const reason = /^Error: (.*)/m.exec(said)?.[1] ?? "no answer";
+function unreadable({ address, own }: UpsPlan, output = "") {
+  const reason = /^Error: (.*)/m.exec(output)?.[1] ?? "no answer";
   return {
     problem: `cannot read the UPS ${address}, and would not notice a power outage: ${reason}`,
     advice: own

@@ -12,7 +12,7 @@ make_folders() {
 }
 
 # One build at a time suits a small host, and garbage collection would remove the layers of a push that is under way.
-take_turn() {
+acquire_build_lock() {
   exec 9<"$BUILDS/cache"
   flock -n 9 || { progress "waiting for another build on this host" && flock 9; }
 }

@@ -41,7 +41,7 @@ read_pods() {
   use_admin_kubeconfig
   [ -n "$(member)" ] || exit 0
   default='{.metadata.annotations.storageclass\.kubernetes\.io/is-default-class}'
-  list=$(bounded get pods,serviceaccounts,storageclasses,persistentvolumeclaims -A -o "jsonpath={range .items[*]}{.kind}|{.metadata.namespace}/{.metadata.name}|{.metadata.creationTimestamp}|{.spec.serviceAccountName}|{.metadata.deletionTimestamp}|{.status.phase}|{.spec.storageClassName}{.provisioner}|$default{'\n'}{end}") || exit 0
+  list=$(kubectl_with_timeout get pods,serviceaccounts,storageclasses,persistentvolumeclaims -A -o "jsonpath={range .items[*]}{.kind}|{.metadata.namespace}/{.metadata.name}|{.metadata.creationTimestamp}|{.spec.serviceAccountName}|{.metadata.deletionTimestamp}|{.status.phase}|{.spec.storageClassName}{.provisioner}|$default{'\n'}{end}") || exit 0
   printf '%s\n' "$list" | awk -F '|' '
     $1 == "ServiceAccount" { made[$2] = $3 }
     $1 == "Pod" && $4 != "" && $5 == "" { split($2, name, "/"); account[$2] = name[1] "/" $4; started[$2] = $3 }
@@ -52,17 +52,17 @@ read_pods() {
     $1 == "PersistentVolumeClaim" && $6 == "Pending" { print "waiting", $2, $7 }' | factf storage
 }
 
-# For each "NAMESPACE/POD" in $pods, the fact `said:NAMESPACE/POD` is its latest warning event, or the last log lines of one of
+# For each "NAMESPACE/POD" in $pods, the fact `output:NAMESPACE/POD` is its latest warning event, or the last log lines of one of
 # the cluster's own pods. The logs of other pods may hold secrets.
 describe_pods() {
   on_node
   use_admin_kubeconfig
   printf '%s\n' "$pods" | while IFS=/ read -r namespace pod; do
-    said=
-    case $namespace in kube-*) said=$(bounded -n "$namespace" logs --previous --tail 30 "$pod" | grep -v '^unable to retrieve' | telling) ;; esac
-    [ -n "$said" ] || said=$(bounded -n "$namespace" get events --field-selector "involvedObject.name=$pod,type=Warning" \
+    output=
+    case $namespace in kube-*) output=$(kubectl_with_timeout -n "$namespace" logs --previous --tail 30 "$pod" | grep -v '^unable to retrieve' | last_error) ;; esac
+    [ -n "$output" ] || output=$(kubectl_with_timeout -n "$namespace" get events --field-selector "involvedObject.name=$pod,type=Warning" \
       -o 'jsonpath={range .items[*]}{.lastTimestamp} {.message}{"\n"}{end}' | grep -v 'Back-off restarting' | sort | tail -n 1 | cut -d' ' -f2-)
-    fact "said:$namespace/$pod" "$said"
+    fact "output:$namespace/$pod" "$output"
   done 2>/dev/null
 }
 
@@ -84,7 +84,7 @@ read_addon_objects() {
   use_admin_kubeconfig
   [ -n "$(member)" ] || exit 0
   scratch
-  if found=$(bounded -n kube-system get --ignore-not-found -o json $ADDON_OBJECTS 2>"$tmp/why"); then
+  if found=$(kubectl_with_timeout -n kube-system get --ignore-not-found -o json $ADDON_OBJECTS 2>"$tmp/why"); then
     fact found "$found"
   elif grep -q Forbidden "$tmp/why"; then
     # A server that is coming up forbids everything to everybody.
@@ -150,7 +150,7 @@ bind_administrators() {
 read_kubelet_resolver() {
   on_node
   use_admin_kubeconfig
-  case $(bounded -n kube-system get configmap kubelet-config -o yaml) in *"$RESOLVER_LINE"*) fact named yes ;; esac
+  case $(kubectl_with_timeout -n kube-system get configmap kubelet-config -o yaml) in *"$RESOLVER_LINE"*) fact named yes ;; esac
 }
 
 # Without the version, since several workers may join at once.

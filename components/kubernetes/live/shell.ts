@@ -1,5 +1,4 @@
 import { apiPort } from "../../../inventory/api-port";
-import { shellScripts } from "../../../provider/shell-file";
 import { kubeletCertificate } from "./node/certificates";
 import { cniFile, subnetFile } from "./network/cni";
 import { kubeconfigs } from "./node/kubeconfig-files";
@@ -29,6 +28,3 @@ export const nodeConstants = {
   STRICT_FILES: strictFiles,
   SUBNET_FILE: subnetFile,
 };
-
-/** For a single line that calls functions of node.sh. */
-export const nodeScript = shellScripts(__dirname, "node/node.sh", nodeConstants);

@@ -14,12 +14,12 @@ import { Cluster } from "../../releases/upgrade/cluster";
 import type { Release } from "../../releases/schema";
 import type { DataContext } from "../context";
 import { fileIn } from "./contents";
-import type { Kept } from "./repositories";
+import type { StoredBackup } from "./repositories";
 import { controlPlane } from "./with-lease";
 
 /** The secrets that a chart had generated for the data of a backup, and still generates. */
 export async function secretsIn(
-  backup: Kept,
+  backup: StoredBackup,
   { name, chart, rendering }: Release,
   context: DataContext,
 ): Promise<KeptSecrets> {

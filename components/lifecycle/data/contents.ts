@@ -9,7 +9,7 @@ import {
 import type { DataContext } from "../context";
 import { inspectArchive, read } from "./archives";
 import type { Reader } from "./readers";
-import { type Kept, readerOfPart } from "./repositories";
+import { type StoredBackup, readerOfPart } from "./repositories";
 
 /** A volume of a backup, or a folder or file in it, and the host that reads it. */
 export interface Selection extends ArchivedVolume {
@@ -25,7 +25,7 @@ export const isHostPath = ({ name }: { readonly name: string }) => name.startsWi
 /** A backup of a release, with its volumes in name order. */
 export type OpenBackup = Awaited<ReturnType<typeof openBackup>>;
 
-export async function openBackup(backup: Kept, context: DataContext) {
+export async function openBackup(backup: StoredBackup, context: DataContext) {
   const { by, name: archive } = backup;
   const { parts, roots, ...facts } = await inspectArchive(backup, context);
   const own = roots.map((root): ArchivedVolume => ({
@@ -98,5 +98,5 @@ export async function filesOf(
 }
 
 /** The text of a file beside the volumes of a backup; empty if it has none. */
-export const fileIn = ({ by, name }: Kept, file: string, context: DataContext) =>
+export const fileIn = ({ by, name }: StoredBackup, file: string, context: DataContext) =>
   read(by, "print_file", { archive: name, file }, context);

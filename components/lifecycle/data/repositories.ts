@@ -15,7 +15,7 @@ import { allArchivesOf, archiveScript, type ReadableArchive } from "./archives";
 import type { Reader } from "./readers";
 
 /** A backup of a release. */
-export type Kept = ReadableArchive & {
+export type StoredBackup = ReadableArchive & {
   /** The name of the archive that marks it as incomplete. @default absent: it is complete */
   readonly incompleteMark?: string | undefined;
   /** Whether it is marked as less than half as large as the one before. @default false */
@@ -132,7 +132,7 @@ export async function releaseArchives(
   const of = (release: string) =>
     all
       .filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`))
-      .map((one): Kept => ({
+      .map((one): StoredBackup => ({
         ...one,
         incompleteMark: findMark("incomplete", one.name, all),
         hasShrunk: findMark("shrunk", one.name, all) !== undefined,
@@ -145,7 +145,7 @@ export async function readableArchives(
   name: string,
   choice: RepositoryChoice,
   context: DataContext,
-): Promise<(release: string) => Kept[]> {
+): Promise<(release: string) => StoredBackup[]> {
   const { of, unreadable } = await releaseArchives(context, choice);
   if (unreadable.size > 0)
     throw new UsageError(
@@ -163,7 +163,7 @@ export async function backupsOfRelease(
   { name }: Release,
   choice: RepositoryChoice,
   context: DataContext,
-): Promise<Kept[]> {
+): Promise<StoredBackup[]> {
   const { site } = context;
   if (!hasVolumes(site)) throw new UsageError(`${name} has no volumes`);
   const of = await readableArchives(name, choice, context);

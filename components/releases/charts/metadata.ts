@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { gunzipSync } from "node:zlib";
+import { list } from "tar";
 import { parse } from "yaml";
 import type { ChartMetadata } from "../upgrade/versions";
 
@@ -13,7 +13,7 @@ export function chartMetadata(chart: string): ChartMetadata {
   try {
     const text = statSync(chart).isDirectory()
       ? readFileSync(join(chart, "Chart.yaml"), "utf8")
-      : chartFileIn(gunzipSync(readFileSync(chart)));
+      : chartFileIn(chart);
     const { name, version } = parse(text) as Record<string, unknown>;
     return { name: String(name), version: String(version) };
   } catch {
@@ -21,17 +21,14 @@ export function chartMetadata(chart: string): ChartMetadata {
   }
 }
 
-const block = 512;
-
-/** Each file of a tar archive has a block with its name and its size in octal, and then its content in whole blocks. */
-function chartFileIn(tar: Buffer): string {
-  for (let at = 0; at < tar.length;) {
-    const field = (from: number, to: number) =>
-      tar.toString("utf8", at + from, at + to).split("\0")[0]!;
-    const size = parseInt(field(124, 136), 8) || 0;
-    if (field(345, 500) === "" && /^[^/]+\/Chart\.yaml$/.test(field(0, 100)))
-      return tar.toString("utf8", at + block, at + block + size);
-    at += block * (1 + Math.ceil(size / block));
-  }
-  return "";
+function chartFileIn(file: string): string {
+  const chunks: Buffer[] = [];
+  list({
+    file,
+    sync: true,
+    // Subcharts have such a file too, further down.
+    filter: (path) => /^[^/]+\/Chart\.yaml$/.test(path),
+    onReadEntry: (entry) => entry.on("data", (chunk) => chunks.push(chunk)),
+  });
+  return Buffer.concat(chunks).toString();
 }

@@ -85,7 +85,7 @@ function architectureReason(
 ): string | undefined {
   const candidates = candidatesFor(site, members);
   if (runnersAmong(candidates, sources, members).length > 0) return undefined;
-  const lacking = members
+  const missing = members
     .filter((one) => candidates.some((host) => !canRun(sources, host, one)))
     .map(({ image }) => {
       const only = lockedImage(sources, image)[0]!.architecture;
@@ -97,7 +97,7 @@ function architectureReason(
     other === undefined
       ? `choose an image or a tag that is built for ${candidates[0]!.architecture}`
       : `write \`host: ${other.name}\` for ${members[0]!.pod}`;
-  return `${[...new Set(lacking)].join(", and ")}, so the pod cannot run on ${nodes.join(" or ")}; ${advice}`;
+  return `${[...new Set(missing)].join(", and ")}, so the pod cannot run on ${nodes.join(" or ")}; ${advice}`;
 }
 
 /**

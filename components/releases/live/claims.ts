@@ -1,5 +1,5 @@
 import type { Session } from "../../../provider/kind";
-import { poll } from "../../../provider/poll";
+import { pollUntil } from "../../../provider/poll";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { provisionerName } from "../../kubernetes/provisioner-name";
 import { itemsAt } from "../upgrade/cluster";
@@ -47,7 +47,7 @@ export async function finishDeletion(
   const seconds = await deleteUsers(api, namespace, claim);
   // The old volume goes first, or the provisioner would mark the folder as unused after the new claim has adopted it.
   session.progress(`waiting for the deleted claim ${claim} to be gone; its data stay`);
-  if (!(await poll(session, seconds, async () => !(await hasVolume()) || undefined)))
+  if (!(await pollUntil(session, seconds, async () => !(await hasVolume()))))
     throw new Error(
       `waited ${seconds} s for the PersistentVolume of the deleted claim ${namespace}/${claim} to be gone; \`npx croft kubectl -- describe pv\` says why`,
     );

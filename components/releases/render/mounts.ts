@@ -8,7 +8,7 @@ import {
   shortHash,
 } from "../containers/containers";
 import { caBundle } from "../containers/site-ca";
-import { filled, literally, type Surroundings, type Values } from "./values";
+import { filled, literally, type RenderContext, type Values } from "./values";
 
 /** A key of a Secret, in which the reader of a preview recognises the file. */
 export function fileKey(path: string): string {
@@ -35,9 +35,9 @@ export const renderMount = ({ source, ...mount }: Mount) =>
  * A `path` has no type: it may be a file, and containerd creates a missing folder only when the container starts. The type of a
  * local volume keeps its pod from starting on a node that does not have the data.
  */
-function sourceOf(volume: ContainerVolume, container: Container, around: Surroundings): Values {
+function sourceOf(volume: ContainerVolume, container: Container, context: RenderContext): Values {
   if ("local" in volume) {
-    const path = localFolder(`${around.namespaceOf(container)}/${volume.claim}`);
+    const path = localFolder(`${context.namespaceOf(container)}/${volume.claim}`);
     return { hostPath: { path, type: "Directory" } };
   }
   return "claim" in volume
@@ -45,18 +45,18 @@ function sourceOf(volume: ContainerVolume, container: Container, around: Surroun
     : { hostPath: { path: volume.path } };
 }
 
-function sharing(volume: ContainerVolume, { shared }: Surroundings): SharedFiles | undefined {
+function sharing(volume: ContainerVolume, { shared }: RenderContext): SharedFiles | undefined {
   return shared.find(({ mountPoint }) => "path" in volume && isWithin(volume.path, mountPoint));
 }
 
-export function mountsOf(container: Container, around: Surroundings): Mount[] {
+export function mountsOf(container: Container, context: RenderContext): Mount[] {
   const { name, volumes, files, tmpfs, devices } = container;
   return [
     ...volumes.map((volume) => ({
-      source: sourceOf(volume, container, around),
+      source: sourceOf(volume, container, context),
       mountPath: volume.mountPath,
       readOnly: volume.readOnly,
-      ...(sharing(volume, around) && following),
+      ...(sharing(volume, context) && following),
     })),
     ...sortedEntries(files).map(([mountPath]) => ({
       source: { secret: { secretName: `${name}-files` } },
@@ -101,7 +101,7 @@ export const hostRoot: Mount = {
 };
 
 /** The container that runs charts/programs/wait-for-mounts.sh. */
-export function renderMountWait(folders: readonly string[], { shell }: Surroundings): Values {
+export function renderMountWait(folders: readonly string[], { shell }: RenderContext): Values {
   return {
     image: shell,
     args: folders.map(literally),
@@ -111,7 +111,7 @@ export function renderMountWait(folders: readonly string[], { shell }: Surroundi
 }
 
 /** The container that runs charts/programs/prepare.sh; undefined if it has nothing to do. */
-export function preparationOf(members: readonly Container[], around: Surroundings) {
+export function preparationOf(members: readonly Container[], context: RenderContext) {
   const mounts = new Map<string, Mount>();
   const args: string[] = [];
   let cephfs: string | undefined;
@@ -119,7 +119,7 @@ export function preparationOf(members: readonly Container[], around: Surrounding
     const { user, volumes } = member;
     for (const volume of volumes) {
       const owner = user && !volume.readOnly ? `${user.uid}:${user.gid}` : undefined;
-      const shared = sharing(volume, around);
+      const shared = sharing(volume, context);
       if ("path" in volume && shared?.onDemand === false) {
         cephfs = shared.mountPoint;
         mounts.set(cephfs, {
@@ -129,7 +129,7 @@ export function preparationOf(members: readonly Container[], around: Surrounding
         });
         args.push(owner ?? "-", literally(volume.path));
       } else if (owner !== undefined) {
-        const source = sourceOf(volume, member, around);
+        const source = sourceOf(volume, member, context);
         const mountPath = `/${volumeName(source)}`;
         mounts.set(mountPath, { source, mountPath, ...(shared && following) });
         args.push(owner, mountPath);
@@ -141,6 +141,6 @@ export function preparationOf(members: readonly Container[], around: Surrounding
   const all = [...mounts.values()];
   return {
     mounts: all,
-    container: filled({ image: around.shell, args, env, volumeMounts: all.map(renderMount) }),
+    container: filled({ image: context.shell, args, env, volumeMounts: all.map(renderMount) }),
   };
 }

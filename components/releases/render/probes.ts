@@ -1,12 +1,12 @@
 import type { Container } from "../containers/containers";
 import { checkSeconds } from "../schema/probes";
-import { literally, type Surroundings, type Values } from "./values";
+import { literally, type RenderContext, type Values } from "./values";
 
 /** The largest `failureThreshold`. No limit is right for every migration, and one that is killed may damage the data. */
 const neverFails = 2 ** 31 - 1;
 
 /** The probes of a container, by their fields. The kubelet runs the other two only once the startup probe has passed. */
-export function renderProbes(container: Container, around: Surroundings): Values {
+export function renderProbes(container: Container, context: RenderContext): Values {
   const { healthcheck, livenessSeconds, sidecar, ports } = container;
   if (healthcheck === "none") return {};
   const port = ports.find(({ protocol }) => protocol === "TCP")?.port;
@@ -28,7 +28,7 @@ export function renderProbes(container: Container, around: Surroundings): Values
       },
     }),
     ...(sidecar && {
-      startupProbe: sidecarProbe(handler ?? execOf(around.imageHealthcheckOf(container))),
+      startupProbe: sidecarProbe(handler ?? execOf(context.imageHealthcheckOf(container))),
     }),
   };
 }

@@ -4,7 +4,7 @@ import type { SharedFiles } from "../../shared-files";
 import type { Container } from "../containers/containers";
 
 /** What rendering the pods needs to know about the site. */
-export interface Surroundings {
+export interface RenderContext {
   readonly hosts: readonly Host[];
   readonly shared: readonly SharedFiles[];
   /** Full reference of an image with a shell that every node has. */

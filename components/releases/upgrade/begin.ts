@@ -78,8 +78,8 @@ export async function beginUpgrade(
   }
   const cluster = await Cluster.through(session, members);
   const operation = await upgradeOperation(cluster, declared, inherited);
-  const fenced = new Cluster(operation.session, cluster.access);
-  const needsCheck = await prepare(operation, fenced, declared, reconciliation).catch(
+  const leasedCluster = new Cluster(operation.session, cluster.access);
+  const needsCheck = await prepare(operation, leasedCluster, declared, reconciliation).catch(
     (error: unknown) => operation.fail(error),
   );
   if (needsCheck) underWay.set(declared.release, operation);

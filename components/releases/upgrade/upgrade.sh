@@ -5,7 +5,7 @@
 get_path() {
   on_node
   use_admin_kubeconfig
-  bounded get --raw "$path"
+  kubectl_with_timeout get --raw "$path"
 }
 
 # Creates or replaces the objects on stdin.

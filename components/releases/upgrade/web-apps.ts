@@ -1,5 +1,5 @@
 import type { HostAccess } from "../../../provider/access";
-import { poll } from "../../../provider/poll";
+import { pollUntil } from "../../../provider/poll";
 import { bracketed } from "../../../provider/text";
 import { type Cluster, upgradeScript } from "./cluster";
 import type { WebAppBackend } from "./inputs";
@@ -70,8 +70,8 @@ export async function awaitWebApps(
     responses = await askWebApps(cluster, ...rest);
     const failing = responses.find((one) => !isAnswer(one));
     if (failing !== undefined) cluster.session.progress(`waiting: ${describeResponse(failing)}`);
-    return failing === undefined || undefined;
+    return failing === undefined;
   };
-  await poll(cluster.session, answerSeconds, check, 3);
+  await pollUntil(cluster.session, answerSeconds, check, 3);
   return responses;
 }

@@ -43,13 +43,13 @@ def uses(real):
     marks = output("wipefs", "--noheadings", "--output", "TYPE", real).split()
     with open("/proc/mounts") as mounts:
         mounted = [fields[1] for fields in map(str.split, mounts) if fields[0] == real]
-    said = [
+    findings = [
         ("partitions", sorted(parts)),
         ("in use by", users),
         ("signatures", marks),
         ("mounted at", mounted),
     ]
-    return ", ".join(" ".join([what, *names]) for what, names in said if names)
+    return ", ".join(" ".join([what, *names]) for what, names in findings if names)
 
 
 def freeing(real):

@@ -78,10 +78,10 @@ restore_record() {
 # and apt waits only for dpkg's.
 patiently() {
   left=120
-  until "$@" >/dev/null 2>"$work/said"; do
+  until "$@" >/dev/null 2>"$work/output"; do
     left=$((left - 1))
-    if [ "$left" = 0 ] || ! grep -qE 'Could not get lock|locked by another process' "$work/said"; then
-      cat "$work/said" >&2
+    if [ "$left" = 0 ] || ! grep -qE 'Could not get lock|locked by another process' "$work/output"; then
+      cat "$work/output" >&2
       return 1
     fi
     progress "waiting for another process to release the package lock"
@@ -118,7 +118,7 @@ attempt() {
 # While any package fails to configure, such as a kernel on a full /boot, apt exits with an error even if it has installed
 # everything.
 done_anyway() {
-  [ -n "$unfinished" ] && grep -q 'dpkg returned an error code' "$work/said" || return 1
+  [ -n "$unfinished" ] && grep -q 'dpkg returned an error code' "$work/output" || return 1
   for package; do
     [ "$package" != --reinstall ] || continue
     found=$(dpkg-query -W -f '${db:Status-Status} ${Package}=${Version}' "${package%%=*}" 2>/dev/null) || return 1
@@ -131,7 +131,7 @@ install_patiently() {
   if patiently attempt "$@" 2>/dev/null || done_anyway "$@"; then return; fi
   refresh
   if patiently attempt "$@" || done_anyway "$@"; then return; fi
-  if grep -qE 'Unable to locate package|has no installation candidate' "$work/said"; then
+  if grep -qE 'Unable to locate package|has no installation candidate' "$work/output"; then
     echo "Correct the name if the inventory lists this package, and otherwise the host's apt sources." >&2
   fi
   return 1
@@ -140,7 +140,7 @@ install_patiently() {
 half_configured() { dpkg-query -W -f '${db:Status-Status} ${Package}\n' | sed -n 's/^half-configured //p'; }
 
 # Installs $wanted ("NAME" or "NAME=VERSION", separated by spaces), reinstalls $torn, and releases the holds on $held.
-# Facts `unfinished` and `said`: other packages that fail to configure, and the last lines of their output.
+# Facts `unfinished` and `output`: other packages that fail to configure, and the last lines of their output.
 #
 # One run at a time per host: dpkg's own lock makes others fail, or wait silently. Services that packages start are
 # allowed to: preventing it takes a policy file, and one left behind by a killed run would silently keep every service
@@ -169,7 +169,7 @@ install_packages() {
     torn=$torn$(dpkg-query -W -f '${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq / /p')
     unfinished=$(half_configured)
     [ -n "$configured$torn$unfinished" ]
-    sed '/^dpkg: error processing/,$d' "$work/said" | tail -n 3 | factf said
+    sed '/^dpkg: error processing/,$d' "$work/output" | tail -n 3 | factf output
     if [ -z "$(find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' -mtime -1 2>/dev/null | head -n 1)" ] ||
       [ "$(apt-cache show --no-all-versions $wanted 2>/dev/null | grep -c '^Package: ')" -lt "$(set -- $wanted; echo $#)" ]
     then

@@ -168,6 +168,6 @@ async function install(
   );
   const unfinished = rows(facts["unfinished"]).join(", ");
   if (unfinished === "") return;
-  const said = rows(facts["said"]).join("; ");
-  session.progress(`${access.host}: the set-up of ${unfinished} still fails: ${said}`, "warning");
+  const output = rows(facts["output"]).join("; ");
+  session.progress(`${access.host}: the set-up of ${unfinished} still fails: ${output}`, "warning");
 }

@@ -90,11 +90,11 @@ apply_service() {
     systemctl reset-failed -- "$unit" 2>/dev/null || true
     if ! systemctl --quiet is-active -- "$unit"; then action=start; fi
     case $action in
-      start) steadily start "$unit" ;;
+      start) start_and_verify start "$unit" ;;
       restart)
         wake_unit "$unit"
-        steadily restart "$unit" ;;
-      reload) steadily reload-or-restart "$unit" ;;
+        start_and_verify restart "$unit" ;;
+      reload) start_and_verify reload-or-restart "$unit" ;;
     esac
   else
     systemctl stop -- "$unit"

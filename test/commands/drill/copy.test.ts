@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { planCopy, refusalOf } from "../../../commands/drill/plan";
 import { renderCopy } from "../../../commands/drill/render";
-import { surroundingsOf } from "../../../components/releases/artifacts";
+import { renderContextOf } from "../../../components/releases/artifacts";
 import { renderContainers } from "../../../components/releases/render";
 import type { Site } from "../../../inventory/site";
 import { renderedChart } from "../../components/support/rendered-chart";
@@ -21,7 +21,7 @@ interface Spec {
 }
 
 function objectsOf(site: Site, folders: string[] = []) {
-  const around = surroundingsOf(site, everyArtifact(site));
+  const around = renderContextOf(site, everyArtifact(site));
   const values = renderContainers(site.releases[0]!.programs!, around);
   const objects = renderCopy({
     ...{ release: "wiki", namespace: "drill--wiki", values, shell: around.shell },

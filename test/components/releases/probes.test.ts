@@ -1,6 +1,6 @@
 /** The fields of probes. What the kubelet does with them is shown in test/lab/5-hung-applications.test.ts. */
 import { expect, test } from "vitest";
-import { surroundingsOf } from "../../../components/releases/artifacts";
+import { renderContextOf } from "../../../components/releases/artifacts";
 import { planContainers } from "../../../components/releases/containers/containers";
 import { renderProbes } from "../../../components/releases/render/probes";
 import type { ContainerConfig } from "../../../components/releases/schema/container";
@@ -15,7 +15,7 @@ const probesOf = (fields: ContainerConfig, pagePorts: number[] = []) =>
       { app: { image: "a:1", ports: ["53/udp", 81], ...fields } },
       () => pagePorts,
     )[0]!,
-    surroundingsOf(site, everyArtifact(site)),
+    renderContextOf(site, everyArtifact(site)),
   );
 
 test.each([

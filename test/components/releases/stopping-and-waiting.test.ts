@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from "vitest";
 import { siteStopSeconds } from "../../../components/kubernetes/plan";
 import { renderKubeletFiles } from "../../../components/kubernetes/render-kubelet";
 import { describeOperation, thisProcess } from "../../../components/lifecycle/lease";
-import { surroundingsOf } from "../../../components/releases/artifacts";
+import { renderContextOf } from "../../../components/releases/artifacts";
 import { planAwaitedFolders } from "../../../components/releases/data/host-folders";
 import { helmSecondsOf } from "../../../components/releases/install/slow-images";
 import {
@@ -25,7 +25,7 @@ function podOf(wiki: object) {
   const site = siteWith(wiki);
   const values = renderContainers(
     site.releases[0]!.programs!,
-    surroundingsOf(site, everyArtifact(site)),
+    renderContextOf(site, everyArtifact(site)),
   );
   return (values["pods"] as Record<string, Record<string, unknown>>)["wiki"]!;
 }

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { StoredRelease } from "../../../components/kubernetes/live/api/helm-records";
-import { surroundingsOf } from "../../../components/releases/artifacts";
+import { renderContextOf } from "../../../components/releases/artifacts";
 import { chartMetadata } from "../../../components/releases/charts/metadata";
 import { announce } from "../../../components/releases/upgrade/announce";
 import { describeDowngrades } from "../../../components/releases/upgrade/downgrade";
@@ -57,7 +57,7 @@ function ofImages(programs: object, password = "one") {
   const site = siteOf(documentWith(programs));
   const values = renderContainers(
     site.releases[0]!.programs!,
-    surroundingsOf(site, everyArtifact(site)),
+    renderContextOf(site, everyArtifact(site)),
   );
   return revision("programs", "1.0.0", { ...values, secrets: { password } });
 }

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { surroundingsOf } from "../../../components/releases/artifacts";
+import { renderContextOf } from "../../../components/releases/artifacts";
 import { releasedObjects } from "../../../components/releases/kinds/release-objects/manifest";
 import { renderContainers } from "../../../components/releases/render";
 import type { Site } from "../../../inventory/site";
@@ -9,7 +9,7 @@ import { cachedTool } from "../../support/toolchain";
 /** What Helm renders for the site's first release, by "Kind name". @param secretValues the values that hold secrets */
 export function renderedChart(site: Site, secretValues = {}, sources = everyArtifact(site)) {
   const { name, programs } = site.releases[0]!;
-  const values = renderContainers(programs!, surroundingsOf(site, sources));
+  const values = renderContainers(programs!, renderContextOf(site, sources));
   const input = JSON.stringify({ ...values, ...secretValues });
   const helmArgs = ["template", name, "charts/programs", `--namespace=${name}`, "--values=-"];
   const manifest = execFileSync(cachedTool("helm")!, helmArgs, { input, encoding: "utf8" });

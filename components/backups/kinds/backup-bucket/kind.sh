@@ -19,7 +19,7 @@ use_declared_keys() {
 list_bucket() {
   command -v rclone >/dev/null || return 0
   use_declared_keys
-  said=$(ask_bucket lsf copy: 2>&1 >/dev/null) || fact refusal "$said"
+  output=$(ask_bucket lsf copy: 2>&1 >/dev/null) || fact refusal "$output"
 }
 
 apply_bucket() {

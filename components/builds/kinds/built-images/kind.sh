@@ -76,7 +76,7 @@ last_build_lines() {
 # `$options` are quoted arguments. Fact `failed`: the Dockerfile's steps did, with their last lines.
 build_image() {
   on_builder
-  take_turn
+  acquire_build_lock
   cd "$BUILDS/work/$name"
   trap 'rm -rf context image piece.*' EXIT
   rm -rf built image

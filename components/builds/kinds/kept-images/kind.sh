@@ -45,7 +45,7 @@ remove_old_cache() {
 keep_images() {
   on_builder
   make_folders
-  take_turn
+  acquire_build_lock
   printf '%s\n' "$deployed" | while read -r name tag; do
     record "$name" "$tag"
     remove_old_tags "$name"

@@ -1,6 +1,6 @@
 . ../../live/node/node.sh
 
-# A comparison makes many requests, and an API without etcd lets each of them hang: `bounded` puts one timeout on all of
+# A comparison makes many requests, and an API without etcd lets each of them hang: `kubectl_with_timeout` puts one timeout on all of
 # them.
 compare_addon() {
   on_node
@@ -8,7 +8,7 @@ compare_addon() {
   [ -n "$(member)" ] || exit $NO_MEMBER
   scratch
   code=0
-  printf '%s' "$objects" | bounded diff $APPLY_FLAGS 2>"$tmp/why" || code=$?
+  printf '%s' "$objects" | kubectl_with_timeout diff $APPLY_FLAGS 2>"$tmp/why" || code=$?
   # An API that is ready is only busy, which is no reason to apply the objects again.
   if [ "$code" = 124 ] && ask /readyz | grep -q '^ok'; then
     code=0
@@ -16,7 +16,7 @@ compare_addon() {
   fi
   case $code in
     0) exit 0 ;;
-    1) live=$(printf '%s' "$objects" | bounded get --ignore-not-found -o json -f -) && fact live "$live" && exit 0 ;;
+    1) live=$(printf '%s' "$objects" | kubectl_with_timeout get --ignore-not-found -o json -f -) && fact live "$live" && exit 0 ;;
     124) echo "its API did not answer in time" >&2 ;;
   esac
   cat "$tmp/why" >&2

@@ -4,7 +4,7 @@
 read_memory_requests() {
   on_node
   request=.resources.requests.memory
-  requests=$(bounded --kubeconfig "$etc/kubelet.conf" get pods --all-namespaces \
+  requests=$(kubectl_with_timeout --kubeconfig "$etc/kubelet.conf" get pods --all-namespaces \
     --field-selector "spec.nodeName=$node,status.phase!=Succeeded,status.phase!=Failed" \
     -o "jsonpath={.items[*].spec.containers[*]$request} {.items[*].spec.initContainers[?(@.restartPolicy==\"Always\")]$request}")
   fact requests "$requests"

@@ -51,7 +51,7 @@ use_admin_kubeconfig() {
 }
 
 # That `kubectl` with a timeout, for reads. It names the server again, since `timeout` runs binaries and not shell functions.
-bounded() { timeout 15 kubectl --server "https://$server" "$@"; }
+kubectl_with_timeout() { timeout 15 kubectl --server "https://$server" "$@"; }
 
 # `longest_stop ARGUMENT...`: the longest termination grace period, in seconds, of the pods that these arguments of
 # `kubectl get pods` select. It comes from the cluster, because the inventory does not know what a chart sets.

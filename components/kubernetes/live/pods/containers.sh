@@ -2,11 +2,11 @@
 
 # Prints the line of a log that shows why its process exited: the last one about an error, or else the last one. The lines of
 # a stack trace, which follow it, do not count.
-telling() {
+last_error() {
   awk '/^[[:space:]]|^goroutine |[[:alnum:]][(].*[)]$/ { next }
-    tolower($0) ~ /fatal|panic|error|fail/ { telling = $0 }
+    tolower($0) ~ /fatal|panic|error|fail/ { last_error = $0 }
     { last = $0 }
-    END { print (telling == "" ? last : telling) }' | cut -c1-400
+    END { print (last_error == "" ? last : last_error) }' | cut -c1-400
 }
 
 # `cri ARGUMENTS`: runs crictl against containerd.
@@ -18,7 +18,7 @@ running() { cri ps --quiet --name "^$1$"; }
 # `words_of NAME`: prints that line of the log of the latest container of this name.
 words_of() {
   latest=$(cri ps --all --quiet --latest --name "^$1$" || :)
-  [ -z "$latest" ] || cri logs --tail 60 "$latest" 2>&1 | telling
+  [ -z "$latest" ] || cri logs --tail 60 "$latest" 2>&1 | last_error
 }
 
 # Removes all pods, by force.

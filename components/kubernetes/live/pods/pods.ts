@@ -70,7 +70,7 @@ export async function unreadyPods(
   const listed = failing.slice(0, maxListedPods);
   const vars = { pods: listed.map(nameOf).join("\n") };
   const facts = await factsFrom(reader, answer.access, { text: DESCRIBE_PODS, vars });
-  const sentences = listed.map((pod) => describePod(pod, facts[`said:${nameOf(pod)}`]));
+  const sentences = listed.map((pod) => describePod(pod, facts[`output:${nameOf(pod)}`]));
   const others = failing.length - listed.length;
   return others > 0 ? [...sentences, `${others} other pods are not ready either`] : sentences;
 }
@@ -101,16 +101,16 @@ export async function rivalClasses(
     });
 }
 
-/** @param said its latest event or last log lines */
-function describePod(pod: ClusterObject, said = ""): string {
+/** @param output its latest event or last log lines */
+function describePod(pod: ClusterObject, output = ""): string {
   const { node } = pod;
   const trouble = troubleOf(pod);
   return [
     `pod ${nameOf(pod)}${node && ` on ${node}`} does not run`,
     trouble,
-    ...(said === "" || trouble.includes(": ") ? [] : [said]),
+    ...(output === "" || trouble.includes(": ") ? [] : [output]),
     // The pod's resolver is a copy of its node's.
-    ...(/plugin\/loop: Loop/.test(said)
+    ...(/plugin\/loop: Loop/.test(output)
       ? [`/etc/resolv.conf of ${node} names no DNS server but the node itself`]
       : []),
   ].join(": ");

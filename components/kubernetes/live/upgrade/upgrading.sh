@@ -8,7 +8,7 @@
 read_dns() {
   on_node
   use_admin_kubeconfig
-  spread=$(bounded -n kube-system get deployment coredns --ignore-not-found \
+  spread=$(kubectl_with_timeout -n kube-system get deployment coredns --ignore-not-found \
     -o 'jsonpath={.spec.template.spec.topologySpreadConstraints}')
   fact spread "$spread"
 }

@@ -16,17 +16,17 @@ read_taken() {
 # A firewall counts if it ends by dropping or refusing what no rule of it has accepted, and an interface counts as allowed if
 # some rule or set names it. Croft's own table filters elsewhere, and is not meant here.
 read_shut_out() {
-  ends_shut() {
-    nft -s list chain $1 | awk '/policy drop;/ { shut = 1 } $1 != "}" { last = $0 }
-      END { exit !(shut || last ~ /^[ \t]*(counter )?(drop|reject.*)$/) }'
+  drops_by_default() {
+    nft -s list chain $1 | awk '/policy drop;/ { drops = 1 } $1 != "}" { last = $0 }
+      END { exit !(drops || last ~ /^[ \t]*(counter )?(drop|reject.*)$/) }'
   }
   if command -v nft >/dev/null; then
     nft list chains 2>/dev/null | awk '$1 == "table" { table = $2 " " $3 } $1 == "chain" { chain = $2 }
       / hook input / { print table, chain }' | {
       while read -r chain; do
-        if ends_shut "$chain"; then shut=yes; fi
+        if drops_by_default "$chain"; then drops=yes; fi
       done
-      if [ "${shut-}" = yes ]; then
+      if [ "${drops-}" = yes ]; then
         rules=$(nft -s list ruleset | awk '$1 == "table" { own = ($3 == "croft") } !own')
         for carrier in $carriers; do
           printf '%s\n' "$rules" | grep -E "\"$carrier\"|iif(name)? != .* accept" | grep -qvE 'oif|drop|reject' || echo "$carrier"

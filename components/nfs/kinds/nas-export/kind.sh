@@ -4,11 +4,11 @@
 # script's own folder, which is deleted with all that is in it.
 try_export() {
   trial=$(mktemp -d /run/croft-nas.XXXXXX) || exit 1
-  if said=$(timeout 60 mount -t nfs -o soft,retry=0,nolock,nosharecache "$remote" "$trial" 2>&1); then
-    said=$(write_as_root "$trial" 2>&1) || fact unwritten "$said"
+  if output=$(timeout 60 mount -t nfs -o soft,retry=0,nolock,nosharecache "$remote" "$trial" 2>&1); then
+    output=$(write_as_root "$trial" 2>&1) || fact unwritten "$output"
     umount --lazy "$trial"
   else
-    fact unmounted "${said:-no answer}"
+    fact unmounted "${output:-no answer}"
   fi
   rmdir "$trial"
 }
@@ -28,6 +28,6 @@ read_export() {
     fact silent yes
     return
   fi
-  said=$(timeout -s KILL 15 find "$mount_point/volumes" -mindepth 3 -maxdepth 3 -quit 2>&1)
-  case $said in *"Permission denied"*) fact shut_out yes ;; esac
+  output=$(timeout -s KILL 15 find "$mount_point/volumes" -mindepth 3 -maxdepth 3 -quit 2>&1)
+  case $output in *"Permission denied"*) fact shut_out yes ;; esac
 }

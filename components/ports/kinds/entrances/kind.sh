@@ -5,9 +5,9 @@ list_services() {
   on_node
   use_admin_kubeconfig
   [ -n "$(member)" ] || { fact outside yes; exit 0; }
-  services=$(bounded -n "$namespace" get services -o json)
+  services=$(kubectl_with_timeout -n "$namespace" get services -o json)
   fact services "$services"
-  [ -z "$placement" ] || bounded -n "$namespace" get endpointslices \
+  [ -z "$placement" ] || kubectl_with_timeout -n "$namespace" get endpointslices \
     -o 'jsonpath={range .items[*]}{.metadata.labels.kubernetes\.io/service-name} {.endpoints[*].nodeName}{"\n"}{end}' | factf placed
 }
 
@@ -29,6 +29,6 @@ remove_service() {
 list_other_services() {
   on_node
   use_admin_kubeconfig
-  bounded get services -A -l "$OWNER_LABEL!=$release" \
+  kubectl_with_timeout get services -A -l "$OWNER_LABEL!=$release" \
     -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.status.loadBalancer.ingress[0].ip}{"\n"}{end}' | factf others
 }

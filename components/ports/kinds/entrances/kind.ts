@@ -1,6 +1,6 @@
 import type { HostAccess } from "../../../../provider/access";
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
+import { pollUntil } from "../../../../provider/poll";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers, SilentError } from "../../../../provider/silence";
 import { rows } from "../../../../provider/text";
@@ -120,15 +120,15 @@ async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
     await session.run(through, { text: WRITE, vars });
   }
   let left = "";
-  const done = await poll(session, addressSeconds, async () => {
+  const done = await pollUntil(session, addressSeconds, async () => {
     left = await observe(session, inputs).then(
       (now) => differences(inputs, now.live).join("; "),
       (error: Error) => error.message,
     );
     if (left !== "") session.progress(`waiting: ${left}`);
-    return left === "" || undefined;
+    return left === "";
   });
-  if (done === undefined)
+  if (!done)
     throw new Error(
       `${left}; see \`npx croft kubectl -- -n ${namespace} get events\`, and the next preview for pods that do not run`,
     );

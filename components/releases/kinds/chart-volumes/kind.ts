@@ -1,5 +1,5 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
+import { poll, pollUntil } from "../../../../provider/poll";
 import { type KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
 import { deleteUsers } from "../../live/claims";
 import { itemsAt } from "../../upgrade/cluster";
@@ -109,9 +109,8 @@ async function bind(
     seconds = TIMEOUT_SECONDS,
   ) => {
     session.progress(`waiting for ${what}`);
-    const check = async () =>
-      holds(await api.request<Stored>({ method: "GET", path })) || undefined;
-    if (!(await poll(session, seconds, check)))
+    const check = async () => holds(await api.request<Stored>({ method: "GET", path }));
+    if (!(await pollUntil(session, seconds, check)))
       throw new Error(
         `waited ${seconds} s for ${what}; \`npx croft kubectl -- -n ${namespace} describe pvc ${own}\` says why`,
       );

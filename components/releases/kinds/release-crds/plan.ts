@@ -1,3 +1,4 @@
+import { coerce, compare } from "semver";
 import { sha256 } from "../../../../provider/text";
 import { annotationsOf, type Fields, fieldsOf, without } from "../../../kubernetes/live/api/fields";
 import { at, listAt } from "../../charts/objects";
@@ -57,11 +58,9 @@ function partsOf(crd: Fields): string[] {
   );
 }
 
-/** Negative if the first is older. A pre-release comes before its release. */
-function compareVersions(one: string, other: string): number {
-  const key = (version: string) => version.replace(/^v|\+.*/g, "").replace(/^[^-]*$/, "$&-zzz");
-  return key(one).localeCompare(key(other), "en", { numeric: true });
-}
+/** Helm also accepts versions like "v1.2" and "2024.01.5". */
+const semantic = (version: string) =>
+  coerce(version, { loose: true, includePrerelease: true }) ?? "0.0.0";
 
 /** The chart that a CRD's spec is from; undefined if somebody else has written it. */
 export const originOf = (live: Fields) =>
@@ -77,7 +76,8 @@ export function reasonToKeep(
   { chart }: ReleaseCrdsInputs,
 ): string | undefined {
   const origin = originOf(live);
-  const order = origin?.name === chart.name ? compareVersions(chart.version, origin.version) : 0;
+  const order =
+    origin?.name === chart.name ? compare(semantic(chart.version), semantic(origin.version)) : 0;
   if (order < 0) return `it is from the newer version ${origin!.version} of the chart`;
   const parts = new Set(partsOf(wanted));
   const lost = order > 0 ? undefined : partsOf(live).find((one) => !parts.has(one));

@@ -1,3 +1,4 @@
+import { compare, major } from "semver";
 import { ceph, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import type { Session } from "../../../../provider/kind";
@@ -7,15 +8,6 @@ import type { CephClusterInputs } from "./resource";
  * Enough to upgrade a small site's daemons one by one. After a timeout the upgrade continues, and the next run tracks it.
  */
 const upgradeTimeoutSeconds = 4 * 3600;
-
-/** Negative if the first version is older. @param a "18.2.7" */
-function compared(a: string, b: string): number {
-  const [one, other] = [a, b].map((version) => version.split(".").map(Number));
-  const differing = one!.findIndex((number, i) => number !== other![i]);
-  return differing < 0 ? 0 : one![differing]! - other![differing]!;
-}
-
-const major = (version: string) => Number(version.split(".")[0]);
 
 /**
  * Why the running daemons cannot be upgraded to the declared version, one sentence each. Most are cephadm's own preflight
@@ -31,14 +23,14 @@ export function upgradeRefusals(
   managers?: readonly string[],
   hosts: readonly string[] = [],
 ): string[] {
-  const sorted = [...running].sort(compared);
+  const sorted = [...running].sort(compare);
   const [oldest = version] = sorted;
   const newest = sorted.at(-1) ?? version;
   const offline = members.filter((access) => access.offline === true).map(({ host }) => host);
   // A host leaves after the upgrade and gets no new image, so cephadm would pull whatever the registry has under the tag.
   const leaving = hosts.filter((name) => !members.some(({ host }) => host === name));
   if (oldest === version && newest === version) return [];
-  if (compared(newest, version) > 0)
+  if (compare(newest, version) > 0)
     return [
       `the daemons run Ceph ${newest}, which cannot go back to ${version}; write ${newest} as storage.version`,
     ];

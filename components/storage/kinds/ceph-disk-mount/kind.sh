@@ -61,7 +61,7 @@ apply_disk() {
   printf %s "$unit_text" | put 0644 "/etc/systemd/system/$unit"
   systemctl daemon-reload
   systemctl enable --quiet "$unit"
-  steadily start "$unit"
+  start_and_verify start "$unit"
   echo 1 >"$entry/refresh"
   resize2fs "$device" >&2
 }

@@ -39,18 +39,18 @@ def ask(*words, data=""):
 
 
 def properties():
-    code, out, said = ask("metadata", "get", "user:" + user)
+    code, out, output = ask("metadata", "get", "user:" + user)
     if code not in (0, 2):
-        leave(4 if code in (124, 125, 126) else 1, said)
+        leave(4 if code in (124, 125, 126) else 1, output)
     return json.loads(out)["data"] if code == 0 else None
 
 
 def put(changes):
     # On stdin, since process lists show arguments.
     data = {**(properties() or {"user_id": user, "display_name": user}), **changes}
-    code, _, said = ask("metadata", "put", "user:" + user, data=json.dumps({"key": "user:" + user, "data": data}))
+    code, _, output = ask("metadata", "put", "user:" + user, data=json.dumps({"key": "user:" + user, "data": data}))
     if code != 0:
-        leave(1, said)
+        leave(1, output)
 
 
 def sha(text):

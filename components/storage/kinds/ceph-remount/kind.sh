@@ -38,7 +38,7 @@ remount() {
 }
 
 count_unready() {
-  bounded get pods -A --field-selector status.phase!=Failed,status.phase!=Succeeded \
+  kubectl_with_timeout get pods -A --field-selector status.phase!=Failed,status.phase!=Succeeded \
     -o 'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}' | grep -vc True || :
 }
 

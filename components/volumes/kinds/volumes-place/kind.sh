@@ -14,6 +14,6 @@ read_claims() {
   [ -n "$(member)" ] || exit 1
   made_by='{.metadata.annotations.pv\.kubernetes\.io/provisioned-by}'
   line="{.status.phase} $made_by {.spec.claimRef.namespace}/{.spec.claimRef.name} {.spec.hostPath.path}"
-  found=$(bounded get persistentvolumes -o "jsonpath={range .items[*]}$line{'\n'}{end}")
+  found=$(kubectl_with_timeout get persistentvolumes -o "jsonpath={range .items[*]}$line{'\n'}{end}")
   fact volumes "$found"
 }

@@ -5,7 +5,7 @@ list_certificates() {
   on_node
   use_admin_kubeconfig
   [ -n "$(member)" ] || exit 1
-  list=$(bounded get secrets --all-namespaces -l "$LABEL" -o "jsonpath=$LIST") || exit 1
+  list=$(kubectl_with_timeout get secrets --all-namespaces -l "$LABEL" -o "jsonpath=$LIST") || exit 1
   fact list "$list"
 }
 

@@ -3,7 +3,7 @@ import type { OperationCall } from "../../../../provider/grpc/handlers";
 import { ApiError, type ClusterApi } from "../cluster-api";
 import type { Manifest } from "./manifest";
 import type { ObjectClient } from "./object-client";
-import { readiness, type Surroundings } from "./readiness";
+import { readiness, type RelatedObjects } from "./readiness";
 
 const POLL_MILLISECONDS = 1000;
 const DEFAULT_SECONDS = 600;
@@ -30,7 +30,7 @@ export async function awaitReady(
   seconds: number,
 ): Promise<{ live: Manifest; problem?: string }> {
   const end = Date.now() + seconds * 1000;
-  const around = surroundings(api);
+  const around = relatedObjects(api);
   let live = object;
   for (;;) {
     const verdict = await readiness(live, around);
@@ -85,7 +85,7 @@ async function pollObject(
   }
 }
 
-function surroundings(api: ClusterApi): Surroundings {
+function relatedObjects(api: ClusterApi): RelatedObjects {
   return {
     async readyEndpoints({ metadata: { namespace = "default", name } }) {
       const selector = encodeURIComponent(`kubernetes.io/service-name=${name}`);

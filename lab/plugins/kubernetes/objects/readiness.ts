@@ -11,7 +11,7 @@ export type Readiness =
 const READY: Readiness = { state: "ready" };
 
 /** Queries other objects on which the result depends. */
-export interface Surroundings {
+export interface RelatedObjects {
   /** Ready addresses behind a Service. */
   readyEndpoints(service: Manifest): Promise<number>;
   /** "Immediate" or "WaitForFirstConsumer"; undefined if there is no such class. */
@@ -19,7 +19,7 @@ export interface Surroundings {
 }
 
 /** Follows the rules of `kubectl rollout status` and, for kinds that it does not cover, of the original plugin. */
-export async function readiness(live: Manifest, around: Surroundings): Promise<Readiness> {
+export async function readiness(live: Manifest, related: RelatedObjects): Promise<Readiness> {
   const generation = live.metadata.generation;
   const status = map(live["status"]);
   const observed = status["observedGeneration"];
@@ -27,14 +27,14 @@ export async function readiness(live: Manifest, around: Surroundings): Promise<R
     return waiting("the controller to see the change");
   }
   const rule = RULES[live.kind];
-  return rule === undefined ? READY : rule(live, map(live["spec"]), status, around);
+  return rule === undefined ? READY : rule(live, map(live["spec"]), status, related);
 }
 
 type Rule = (
   live: Manifest,
   spec: Record<string, unknown>,
   status: Record<string, unknown>,
-  around: Surroundings,
+  related: RelatedObjects,
 ) => Readiness | Promise<Readiness>;
 
 const RULES: Readonly<Record<string, Rule>> = {
@@ -85,22 +85,22 @@ const RULES: Readonly<Record<string, Rule>> = {
     return condition(status, "Ready") ? READY : waiting(`the pod (${String(status["phase"])})`);
   },
 
-  async PersistentVolumeClaim(_, spec, status, around) {
+  async PersistentVolumeClaim(_, spec, status, related) {
     if (status["phase"] === "Bound") return READY;
-    const mode = await around.bindingMode(spec["storageClassName"] as string | undefined);
+    const mode = await related.bindingMode(spec["storageClassName"] as string | undefined);
     return mode === "WaitForFirstConsumer" ? READY : waiting("a volume");
   },
 
   PersistentVolume: (_, __, status) =>
     ["Available", "Bound"].includes(String(status["phase"])) ? READY : waiting("the volume"),
 
-  async Service(live, spec, status, around) {
+  async Service(live, spec, status, related) {
     if (spec["type"] === "ExternalName") return READY;
     if (spec["type"] === "LoadBalancer" && !hasIngress(status))
       return waiting("an external address");
     const selects = Object.keys(map(spec["selector"])).length > 0;
     if (!selects || spec["clusterIP"] === "None") return READY;
-    return (await around.readyEndpoints(live)) > 0 ? READY : waiting("a ready pod behind it");
+    return (await related.readyEndpoints(live)) > 0 ? READY : waiting("a ready pod behind it");
   },
 
   Ingress: (_, __, status) => (hasIngress(status) ? READY : waiting("an address")),

@@ -1,0 +1,106 @@
+import { changedInputs } from "../difference";
+import { appliedDigest } from "../drift-origin";
+import type { OperationCall } from "../grpc/handlers";
+import { keepingPart, withFormer } from "../partial-state";
+import { checkStep, type PreviewCheck } from "../preview-check";
+import { refusalsOf, requireNone, type Step, warningsOf } from "../refusal";
+import { OfflineError, unlessReported } from "../ssh/errors";
+import type { HostSession } from "../ssh/host-session";
+import type { Handler, Run } from "./run";
+
+export const create: Handler<"create"> = async (run, call) => {
+  const kind = run.kindOf(call.type);
+  const { inputs } = call;
+  if (run.offline.defers(inputs, call))
+    return { id: call.preview ? "" : kind.id(inputs), outputs: {}, refreshBeforeUpdate: true };
+  run.offline.refuse(inputs, () => kind.sentence("create", inputs));
+  await run.renamed.refuse(call.urn, inputs);
+  const step = { kind, verb: "create", declared: inputs } as const;
+  if (call.preview) {
+    await previewStep(run, call, step);
+    return { id: "", outputs: {}, refreshBeforeUpdate: true };
+  }
+  return applyStep(run, call, step, async (session) => {
+    const outputs = await keepingPart(kind, session, inputs, () => kind.create(session, inputs));
+    const applied = appliedDigest(kind.onChange, inputs);
+    return { id: kind.id(inputs), outputs: { ...outputs, applied }, refreshBeforeUpdate: true };
+  });
+};
+
+export const update: Handler<"update"> = async (run, call) => {
+  const kind = run.kindOf(call.type);
+  const { news } = call;
+  const live = run.reread.get(call.urn) ?? call.oldInputs;
+  const step = { kind, verb: "update", declared: news, live } as const;
+  if (call.preview) {
+    await previewStep(run, call, step);
+    return { outputs: call.olds, refreshBeforeUpdate: true };
+  }
+  return applyStep(run, call, step, async (session) => {
+    const changed = changedInputs(kind.onChange, live, news);
+    const outputs = await keepingPart(kind, session, withFormer(kind, live, news), () =>
+      kind.update(session, live, news, changed),
+    );
+    const applied = appliedDigest(kind.onChange, news);
+    return { outputs: { ...outputs, applied }, refreshBeforeUpdate: true };
+  });
+};
+
+export const remove: Handler<"delete"> = async (run, call) => {
+  const kind = run.kindOf(call.type);
+  const inputs = await run.book.current(call.urn, call.inputs);
+  await run.operations.change(call, "delete", inputs, async (session) => {
+    session.progress(kind.sentence("delete", inputs));
+    try {
+      await kind.delete(session, inputs);
+    } catch (error) {
+      if (!(error instanceof OfflineError)) throw error;
+      for (const host of error.hosts) {
+        const sentence = () => kind.sentence("delete", inputs);
+        const stopped = error.state === "stopped";
+        if (await run.book.has(call.urn, host))
+          throw run.offline.waiting({ host, stopped }, sentence());
+      }
+      run.offline.forget(error.hosts, call);
+    }
+  });
+};
+
+/**
+ * Checks a step in the preview. An unreachable host fails the preview of a new resource, as it does for an existing
+ * one. Drift is shown even if the run will refuse to repair it, since hiding the difference helps nobody.
+ */
+async function previewStep(run: Run, call: OperationCall, step: Step): Promise<void> {
+  const { kind, declared } = step;
+  const now = { ...step, declared: await run.book.beforehand(call.urn, declared) };
+  const { refusals, warnings, found } = await run.operations
+    .read(call, now.declared, (session) => checkStep(session, now))
+    .catch(unlessReported<PreviewCheck>({ refusals: [], warnings: [] }));
+  if (!run.origins.isApplied(call.urn, kind.onChange, declared)) requireNone(refusals, step);
+  for (const refusal of refusals)
+    call.log("warning", `\`npx croft up\` will refuse this: ${refusal}`);
+  for (const message of warnings) run.warn(call, message);
+  if (found !== undefined) call.log("info", found);
+}
+
+/** @throws Error with the kind's refusals, before the work has changed anything */
+async function applyStep<T>(
+  run: Run,
+  call: OperationCall,
+  step: Step,
+  work: (session: HostSession) => Promise<T>,
+): Promise<T> {
+  const { kind, verb, declared } = step;
+  try {
+    return await run.operations.change(call, verb, declared, async (session) => {
+      requireNone(await refusalsOf(session, step), step);
+      for (const message of await warningsOf(session, step)) run.warn(call, message);
+      session.progress(kind.sentence(verb, declared));
+      return work(session);
+    });
+  } catch (error) {
+    // The state may keep the former inputs of a failed step, and with `--continue-on-error` the program cannot tell.
+    run.whenSaved.delete(call.urn);
+    throw error;
+  }
+}

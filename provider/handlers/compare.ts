@@ -1,0 +1,39 @@
+import { checkInputs, withKeptInputs } from "../check";
+import { differences } from "../difference";
+import { containsUnknown } from "../grpc/sentinels";
+import { withoutOffline } from "../host-parts";
+import type { Properties } from "../kind";
+import type { Handler } from "./run";
+
+export const check: Handler<"check"> = (run, { type, urn, olds, news }) => {
+  const kind = run.kindOf(type);
+  const inputs = withoutOffline(olds, withKeptInputs(kind, olds, news));
+  const failures = checkInputs(kind, news);
+  if (kind.saved) run.whenSaved.set(urn, (session) => kind.saved!(session, olds, inputs));
+  const announce = failures.length === 0 && run.announcements.get(urn);
+  run.announcements.delete(urn);
+  return announce ? announce(inputs).then(() => ({ inputs, failures })) : { inputs, failures };
+};
+
+export const diff: Handler<"diff"> = async (run, call) => {
+  const { type, urn, news } = call;
+  const kind = run.kindOf(type);
+  const { onChange } = kind;
+  const compare = (live: Properties) =>
+    run.offline.possible(news, differences(onChange, live, news), kind.standing);
+  let live = call.oldInputs;
+  let diffs = compare(live);
+  if (run.origins.mayHaveMissed(urn, onChange, news, diffs) && !containsUnknown(news)) {
+    const found = await run.operations
+      .read(call, news, (session) => kind.read(session, news))
+      .catch(() => undefined);
+    live = found?.inputs ?? live;
+    run.reread.set(urn, live);
+    diffs = compare(live);
+  }
+  for (const message of run.origins.explain(urn, onChange, live, news, [...diffs.keys()].sort())) {
+    call.log("info", message);
+  }
+  // Two objects of the same name cannot exist on a host at once, so the old one is deleted first.
+  return { diffs, deleteBeforeReplace: true };
+};
