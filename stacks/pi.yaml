@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=schema.json
-# Four Raspberry Pi 4B on one PoE switch: a controller and as many workers as you want.
+# Four Raspberry Pi 4B on one PoE switch: a controller and as many workers as you want. arm64 is experimental.
 #
 # Before the first preview: put your addresses here, and run `npx croft trust --stack pi` to add each machine's public
 # host key. The preview then names the secrets to set.

@@ -19,7 +19,7 @@ import { writeSite } from "./write";
 /** The attributes that can follow a machine's address. */
 const attributes = `  ${roles.join(", ")}
                        its roles. If no machine has a role, they form a Kubernetes cluster
-  ${architectures.join(", ")}         its architecture, if it is not inspected; amd64 by default
+  ${architectures.join(", ")}         its architecture, if it is not inspected; amd64 by default. arm64 is experimental
   /dev/disk/by-id/...  a disk for storage; everything on it will be erased`;
 
 const usage = `${command("init", `NAME [${form}]... [--backups DESTINATION] [--alerts RECEIVER] [--yes] [--typescript]`)}

@@ -29,7 +29,7 @@ const shared = {
     .optional()
     .describe(
       "Architecture of the userland, which can differ from the kernel's: a 32-bit userland can run on a 64-bit " +
-        "kernel. Required on the host or in its class.",
+        "kernel. Required on the host or in its class. `arm64` is experimental.",
     )
     .meta({ examples: ["amd64"] }),
   roles: z
