@@ -3,8 +3,10 @@
  * backups. The test creates this twin, and removes it. Each test continues where the one before has ended.
  */
 import { cpSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type * as initFiles from "../../commands/init/files";
 import type { Report } from "../../commands/status/report";
 import {
   backupConstants,
@@ -15,7 +17,7 @@ import {
 import { guestbook } from "./support/applications";
 import { bookOn } from "./support/book";
 import { declareInitSite } from "./support/init-site";
-import { releasedProject, updateCroft } from "./support/released";
+import { releasedProject, takeOver, updateCroft } from "./support/released";
 import { eventually, LabSite } from "./support/site";
 
 const stack = "badday";
@@ -24,10 +26,15 @@ const saved = ["saved"];
 
 let project: string;
 let site: LabSite;
+let releasedInit: typeof initFiles | undefined;
 const { croft, must, kubectl, rows } = bookOn(() => site, stack);
 
 const declare = (backups: string) =>
-  declareInitSite(stack, { backups, edits: { "releases.book": guestbook } });
+  declareInitSite(
+    stack,
+    { backups, edits: { "releases.book": guestbook } },
+    releasedInit?.siteFiles,
+  );
 const on = (host: string, text: string) => site.on(host, `set -e; ${text}`);
 const backUp = () => must("backup", "--release", "book");
 /** The nightly backup without the releases. @returns systemd's word for its result */
@@ -66,6 +73,9 @@ async function whileStopped(text: string): Promise<void> {
 beforeAll(async () => {
   declare("two:/srv/backups");
   project = releasedProject("62283baa", stack);
+  releasedInit = createRequire(`${project}/`)("./dist/commands/init/files.js") as typeof initFiles;
+  declare("two:/srv/backups");
+  cpSync(`stacks/${stack}.yaml`, join(project, `stacks/${stack}.yaml`));
   site = (await LabSite.bare(stack)).in(project, {});
   await site.up();
   await rows(saved[0]);
@@ -80,9 +90,8 @@ afterAll(async () => {
 test("a backup of 0.3.0 restores, and `pulumi up` gives its repositories a reserve", async () => {
   expect(await attention()).toBe("");
   await expectRestore();
-  const shown = await site.preview();
-  expect(shown.filter(({ op }) => op !== "update")).toEqual([]);
-  expect(await site.up()).toEqual(shown);
+  await takeOver(site, project);
+  expect(await rows()).toEqual(saved);
   expect(await on("two", "cat /srv/backups/*/config | grep -c 'free_space = [1-9]'")).toBe("2\n");
   expect(await site.preview()).toEqual([]);
 });

@@ -14,15 +14,19 @@ export interface InitSite {
   readonly edits?: Readonly<Record<string, unknown>>;
 }
 
-/** Declares the inventory that `init` writes. Its web apps are at NAME.STACK.internal. */
+/**
+ * Declares the inventory that `init` writes. Its web apps are at NAME.STACK.internal.
+ * @param filesOf the same function of an earlier version
+ */
 export function declareInitSite(
   stack: string,
   { machines = ["one", "two"], backups, edits = {} }: InitSite,
+  filesOf = siteFiles,
 ): void {
   const hosts = machines.map((text, n) =>
     parseMachine(text.replace(/^[^,]+/, `$&=${addressIn(stack, 11 + n)}`)),
   );
-  const files = siteFiles(stack, hosts, "schema.json", {
+  const files = filesOf(stack, hosts, "schema.json", {
     to: backups ?? suggestedDestination(hosts),
   });
   const inventory: Document = parseDocument(files[`stacks/${stack}.yaml`]!);
