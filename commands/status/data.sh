@@ -42,6 +42,7 @@ report_misplaced() { find_misplaced 2>/dev/null | factf misplaced; }
 # `sizes` has those of $folders. The others are the notes of drills.
 report_backups() {
   [ ! -f "$BACKUP_HOME/repository" ] || fact since "$(stat -c %Y "$BACKUP_HOME/repository")"
+  [ ! -f "$BACKUP_HOME/repository-replaced" ] || fact replaced yes
   if [ -f "$BACKUP_HOME/done" ]; then fact newest "$(stat -c %Y "$BACKUP_HOME/done")"; else report_paths; fi
   report_failure
   if [ "$(systemctl is-active "$BACKUP_UNIT")" = activating ]; then fact running yes; fi

@@ -111,6 +111,12 @@ export const backups: Topic = {
 
 const ageOf = (time: string | number, { now }: Survey) => now.getTime() / 1000 - Number(time);
 
+/** Whether what is new on a host may wait for the next night. A host whose repository was replaced has old data without a backup. */
+function awaitsNight({ newest, since, replaced }: Answer["facts"], survey: Survey): boolean {
+  const start = newest ?? (replaced ? undefined : since);
+  return start !== undefined && ageOf(start, survey) < DUE_SECONDS;
+}
+
 /** An archive is made before the rest of the night can fail, so an older note of the last success counts. */
 function newestOfHost(host: string, facts: Answer["facts"], catalogs: Catalogs) {
   const archive = catalogs.get(host)?.findLast(({ name }) => isOfHost(name));
@@ -145,7 +151,7 @@ function backupProblems(
       subject,
       problem,
       advice: running ?? "`systemctl start croft-backup` there makes the first one now.",
-      isEarly: facts["newest"] === undefined && age < DUE_SECONDS,
+      isEarly: facts["newest"] === undefined && awaitsNight(facts, survey),
     },
   ];
 }
@@ -178,9 +184,7 @@ function releaseProblems(
     const problem = `has no backup yet (${describeSize(...sizes)})`;
     // A night succeeds only with all releases, so this one is newer than the last. With a note, it has had a backup.
     const isEarly =
-      note === undefined &&
-      facts["failed"] === undefined &&
-      ageOf(facts["newest"] ?? facts["since"], survey) < DUE_SECONDS;
+      note === undefined && facts["failed"] === undefined && awaitsNight(facts, survey);
     return [{ subject, problem, advice: running ?? `Run \`${backUp}\`.`, isEarly }];
   }
   const problems: Problem[] = [];

@@ -174,6 +174,14 @@ test("a first backup that is not due yet is only noted", () => {
   expect([attention, notes.map(({ subject }) => subject)]).toEqual([[], ["gate"]]);
 });
 
+test("a repository that has replaced another one needs its first backup at once", () => {
+  const all = { repositories: repositories([], { "archives:gate": "" }) };
+  const gate = { backup: answer({ since: ago(60), replaced: "yes" }) };
+  expect(problems(report({ all, gate }))).toEqual([
+    expect.stringContaining("gate: has no backup yet"),
+  ]);
+});
+
 test("a site without a receiver of alerts gets a note", () =>
   expect(report({}, lab).notes.at(-1)?.problem).toContain("there is no receiver"));
 

@@ -37,6 +37,8 @@ apply_backup() {
   if output=$(borg init --encryption repokey-blake2 --make-parent-dirs "$repository" 2>&1); then
     # These notes are about another repository.
     rm -rf "$HOME/done" "$STATE_NOTE" "$PROBLEMS_FOLDER"
+    # Without this, `status` would take the host for a new one, whose first backup is not due yet.
+    [ ! -f "$HOME/repository" ] || : >"$HOME/repository-replaced"
   else
     case $output in
       *"already exists"*) ;;
