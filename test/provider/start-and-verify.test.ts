@@ -23,7 +23,7 @@ test.each<[string, string, number, boolean, boolean]>([
   const journalctl = "echo no luck today";
   const host = new StandInHost({ systemctl: unit(type, polls, restarts), sleep: "", journalctl });
   const started = host.run(access, {
-    text: scriptFrom("provider/systemd.sh", "set -e; steadily restart time.service"),
+    text: scriptFrom("provider/systemd.sh", "set -e; start_and_verify restart time.service"),
   });
   if (up) await started;
   else await expect(started).rejects.toThrow(/time.service is not running.*\n.*no luck today/);
