@@ -39,6 +39,7 @@ test("a word selects files, and one that matches none is refused", () => {
   expect(namesOf(filesMatching(suiteFiles, ["kernel/nf", "5-web"]))).toEqual([
     "lab/5-web",
     "kernel/nfs",
+    "kernel/nfs-volumes",
   ]);
   expect(() => filesMatching(suiteFiles, ["5-wep"])).toThrow(
     'no test file has "5-wep" in its name',
