@@ -96,7 +96,7 @@ storage:
   # S3-compatible object storage: `pulumi stack output objects` prints its URL.
   objects:
     users: [photos]
-  # Experimental: a disk for one tower, which the other takes over when you edit `host` (docs/ceph.md#virtual-disks). It needs a
+  # A disk for one tower, which the other takes over when you edit `host` (docs/ceph.md#virtual-disks). It needs a
   # kernel, which the hosts of a twin lack: on real machines, remove the two #.
   # virtualDisks:
   #   vault: { size: 100Gi, host: i7, mountPoint: /srv/vault }

@@ -208,7 +208,7 @@ const schema = z
       .record(z.string(), virtualDisk)
       .optional()
       .describe(
-        "Experimental: Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual disks](ceph.md#virtual-disks)). " +
+        "Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual disks](ceph.md#virtual-disks)). " +
           "Removing an entry does not delete its data, unless `erase` lists its name or the site's name.",
       )
       .meta({ examples: [{ vault: { size: "100Gi", host: "nas", mountPoint: "/srv/vault" } }] }),
