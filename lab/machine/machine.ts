@@ -77,6 +77,8 @@ export class VirtualMachine {
     await run("cp", ["--recursive", "--sparse=always", `${image}/.`, folder]);
     const drives = ["disk", ...disks].map((drive) => join(folder, `${drive}.img`));
     await run("truncate", ["--size=8G", ...drives]);
+    // An image that installed its own packages was never unmounted, and a resize with a pending journal corrupts it.
+    await run("e2fsck", ["-p", drives[0]!]);
     await run("resize2fs", ["-f", drives[0]!, `${diskGiB}G`]);
     // Separate files: the lab rewrites its known_hosts, which lists only its containers.
     const paths = { ...stack, hostKeys: folder, knownHosts: join(folder, "known_hosts") };
