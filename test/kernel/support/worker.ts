@@ -98,7 +98,11 @@ export function workerTests(architecture: Architecture): void {
     await guest.site.quiet(900);
   });
 
-  test("disks with data are refused, with the commands that free them", async () => {
+  test("disks with data are refused, with the commands that free them", async ({ skip }) => {
+    skip(
+      architecture !== "amd64",
+      "the lab builds Ceph, which a storage host needs, for amd64 only",
+    );
     const { site, machine } = guest;
     await machine.sh(
       `echo ',,L' | sfdisk --quiet ${pathOf("partitions")} && udevadm settle &&
