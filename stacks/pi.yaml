@@ -56,7 +56,7 @@ kubernetes:
   # For releases with an `address`, and Services of type LoadBalancer (MetalLB). The router must not hand them out.
   serviceAddresses: [192.168.1.240-192.168.1.250]
 
-# One board is the NFS server for all, with a USB disk. Releases get their volumes there, which is experimental.
+# One board is the NFS server for all, with a USB disk. Releases get their volumes there.
 nfs:
   host: pi1
   directory: /srv/share

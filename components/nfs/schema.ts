@@ -32,7 +32,7 @@ const schema = z
   })
   .describe(
     "An NFS share, as the shared filesystem of a site without Ceph. The server is a NAS, or a host that exports a " +
-      "directory over the mesh. The share is unavailable while the server is down. Volumes on it are experimental.",
+      "directory over the mesh. The share is unavailable while the server is down. Volumes on a NAS are experimental.",
   );
 
 export const nfsSection = section(schema.optional(), (nfs): Nfs | undefined => nfs);

@@ -14,14 +14,15 @@ import { startMachine } from "./support/site";
 
 const stack = "nfs-volumes";
 const worker = addressesIn(stack, 50);
-/** A container's root filesystem has no file handles. */
-const directory = "/var/share";
+const directory = "/srv/share";
 const volume = "/srv/home/volumes/book/db-var-lib-mysql/data";
 
 const serveWithGanesha = `set -e
 apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -qy install --no-install-recommends nfs-ganesha nfs-ganesha-vfs
 systemctl disable --now nfs-ganesha
-mkdir ${directory}
+# A container's root filesystem has no file handles.
+mkdir /var/share ${directory}
+mount --bind /var/share ${directory}
 cat >/etc/ganesha/ganesha.conf <<END
 NFS_CORE_PARAM { Protocols = 4; Enable_NLM = false; Enable_RQUOTA = false; }
 NFSV4 { Graceless = true; Only_Numeric_Owners = true; }
