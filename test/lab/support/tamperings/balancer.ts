@@ -40,6 +40,8 @@ export const balancerTamperings: readonly Tampering[] = [
     host: "gate",
     command: "sed -i '/server node1 .*:30080/p' /etc/haproxy/haproxy.cfg",
     rows: [row(configuration, "balancer-gate", "text")],
+    // The reload of another case would fail on this file.
+    inside: haproxy,
     proof: { command: "grep -c 'server node1 .*:30080' /etc/haproxy/haproxy.cfg", prints: "1" },
   },
   {
