@@ -117,10 +117,15 @@ function awaitsNight({ newest, since, replaced }: Answer["facts"], survey: Surve
   return start !== undefined && ageOf(start, survey) < DUE_SECONDS;
 }
 
-/** An archive is made before the rest of the night can fail, so an older note of the last success counts. */
+/**
+ * An archive is made before the rest of the night can fail, so an older note of the last success counts. If a host has only
+ * failed since its backups were set up, only the archives from before that count.
+ */
 function newestOfHost(host: string, facts: Answer["facts"], catalogs: Catalogs) {
-  const archive = catalogs.get(host)?.findLast(({ name }) => isOfHost(name));
-  return archive && Math.min(archive.time, Number(facts["newest"] ?? Infinity));
+  const { newest, since, failed } = facts;
+  const before = newest === undefined && failed !== undefined ? Number(since) : Infinity;
+  const archive = catalogs.get(host)?.findLast(({ name, time }) => isOfHost(name) && time < before);
+  return archive && Math.min(archive.time, Number(newest ?? Infinity));
 }
 
 function backupProblems(

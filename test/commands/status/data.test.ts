@@ -149,6 +149,14 @@ test.each<[string, Answers]>([
 test("a reinstalled host without any note has the backups of its repository", () =>
   expect(problems(look({ backup: answer({ since: ago(60) }) }))).toEqual([]));
 
+test.each([
+  ["its own archive does not count", 9 * 3600, /^3 of 4 hosts backed up/],
+  ["an archive of its former installation counts", 60, /^4 of 4 hosts backed up/],
+])("if every backup of a host has failed, %s", (_, seconds, summary) => {
+  const backup = answer({ since: ago(seconds), failed: "no dump" });
+  expect(look({ backup }).layers["backups"]?.summary).toMatch(summary);
+});
+
 test("repositories that were not listed in time are neither fine nor empty", () =>
   expect(look({ repositories: answer({}) }).layers["backups"]).toEqual({
     state: "unknown",
