@@ -469,7 +469,7 @@ test("a drill catches a backup that lacks the data, and one that is damaged", lo
     "dd if=/dev/zero bs=1M seek=10 count=1 conv=notrunc of=$(ls -S /srv/backups/solo/data/*/* | head -n 1)",
   );
   expect(await croft("drill book", 1)).toContain(
-    "the drill has failed: the backup cannot be unpacked: Data integrity error",
+    "the drill has failed: the backup cannot be unpacked: the repository has damaged data in db-var-lib-mysql/noise",
   );
   expect(await status()).toContain(
     "release book: its last drill has failed: the backup cannot be unpacked",
