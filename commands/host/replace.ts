@@ -63,7 +63,7 @@ export async function replaceHosts(args: ReplaceArgs, given: CommandContext): Pr
       });
     problems = [...journal.read().gaps];
     say("\nStarting the releases.");
-    if (!(await applyAll({ stack, options: withReleases }, context)))
+    if (!(await applyAll({ stack, options: withReleases, summary: false }, context)))
       throw new UsageError(
         "The data are back, but not everything has started. Remove the cause, and run this command again.",
       );

@@ -14,8 +14,8 @@ export interface UpArgs {
   readonly stack: string;
   /** For Pulumi. */
   readonly options: readonly string[];
-  /** Whether Croft's summary replaces Pulumi's preview. @default false */
-  readonly summary?: boolean;
+  /** Whether Croft's summary replaces Pulumi's preview. */
+  readonly summary: boolean;
 }
 
 /** Runs `pulumi up`, and once more if that has brought back the Kubernetes API. @returns whether everything is applied */

@@ -6,7 +6,10 @@ import { ensureSecrets } from "./secrets";
 import { ensureStack } from "./stack";
 
 /** @returns the context with the passphrase of a new stack, and what the user has to write down */
-export async function prepareWorkstation({ stack, options }: UpArgs, given: CommandContext) {
+export async function prepareWorkstation(
+  { stack, options }: Omit<UpArgs, "summary">,
+  given: CommandContext,
+) {
   // As under the engine: paths of the lock file and of charts are relative to the project.
   process.chdir(given.project);
   await ensurePulumi(given);
