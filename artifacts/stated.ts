@@ -22,6 +22,8 @@ export type Stating = Pick<Site, "kubernetes" | "storage" | "monitoring" | "web"
   readonly releases?: readonly {
     readonly programs?: readonly StatedContainer[];
   }[];
+  /** The inventory's `web.dnsProvider`. */
+  readonly dnsProvider?: string;
 };
 
 /** The pinned versions, replaced by those that a site states. */
@@ -45,11 +47,12 @@ export function versionsOf({ kubernetes, storage, web, releases = [] }: Stating)
   };
 }
 
-/** False for the artifacts of BuildKit, Ceph, MetalLB, metrics-server, kube-network-policies and VictoriaLogs on a site that does not run them. */
+/** False for the artifacts of BuildKit, Ceph, lego, MetalLB, metrics-server, kube-network-policies and VictoriaLogs on a site that does not run them. */
 export function isUsedBy(
-  { kubernetes, storage, monitoring, releases = [] }: Stating,
+  { kubernetes, storage, monitoring, releases = [], dnsProvider }: Stating,
   { name }: ArtifactRow,
 ): boolean {
+  if (name === "lego") return dnsProvider !== undefined;
   if (["victoria-logs", "vlutils", "vlagent"].includes(name)) return monitoring?.logs !== undefined;
   if (name === "buildkit")
     return releases.some(({ programs }) => programs?.some(({ build }) => build));
@@ -119,6 +122,7 @@ export function inventoriesOf(project: string): { stack: string; inventory: unkn
 /** The versions that an inventory states. @param inventory as parsed from YAML; it may have faults */
 export function statedIn(inventory: unknown): Stating {
   const { kubernetes, storage, monitoring, web } = (inventory ?? {}) as Partial<Stating>;
+  const { dnsProvider } = (web ?? {}) as { dnsProvider?: unknown };
   const programs = containersIn(inventory);
   return {
     ...(typeof kubernetes?.version === "string"
@@ -127,6 +131,7 @@ export function statedIn(inventory: unknown): Stating {
     ...(typeof storage?.version === "string" ? { storage } : {}),
     ...(monitoring?.logs ? { monitoring } : {}),
     ...(web?.startPage ? { web } : {}),
+    ...(typeof dnsProvider === "string" ? { dnsProvider } : {}),
     ...(programs.length > 0 ? { releases: [{ programs }] } : {}),
   };
 }

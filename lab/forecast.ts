@@ -1,33 +1,39 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import type { ArtifactRow } from "../artifacts/catalogue";
+import { type Stating, versionsOf } from "../artifacts/stated";
+import { binaryOfFile } from "./mirror/files";
+import { siteRows } from "./mirror/fill";
+import { imageRecipes } from "./mirror/images/recipes";
 import { cacheFolder } from "./paths";
 import type { Progress } from "./progress";
+import { tools } from "./toolchain/releases";
 
-/**
- * What a first run builds, in its order: the entry in the cache, and about how many seconds it takes on two cores.
- */
-const steps: readonly (readonly [entry: string, seconds: number])[] = [
-  ["pulumi", 350],
-  ["pulumi-language-nodejs", 40],
-  ["helm", 143],
-  ["kubectl", 92],
-  ["kubeadm", 47],
-  ["kubelet", 149],
-  ["containerd", 100],
-  ["crictl", 27],
-  ["cni-plugins", 20],
-  ["ceph", 153],
-  ["kube-apiserver", 117],
-  ["registry", 23],
-  ["crane", 8],
-  ["kube-controller-manager", 39],
-  ["kube-scheduler", 12],
+/** About how many seconds a build takes on two slow cores, in a first run. Each one profits from what those before it have compiled. */
+const measuredSeconds: Readonly<Record<string, number>> = {
+  pulumi: 310,
+  "pulumi-language-nodejs": 45,
+  helm: 140,
+  kubectl: 50,
+  ceph: 120,
+  kubeadm: 70,
+  kubelet: 200,
+  containerd: 110,
+  "kube-apiserver": 115,
+  "kube-controller-manager": 50,
   // With the root file system of the images that follow.
-  ["kube-proxy", 69],
-  ["etcd", 20],
-  ["coredns", 65],
-  ["flanneld", 38],
-];
+  "kube-proxy": 45,
+  coredns: 55,
+  flanneld: 40,
+};
+
+const secondsOf = (builds: Iterable<string>): number =>
+  [...builds].reduce((sum, build) => sum + (measuredSeconds[build] ?? 15), 0);
+
+function buildsOfRow({ name, kind }: ArtifactRow): string[] {
+  if (name === "ceph" || name === "cephadm") return ["ceph"];
+  return kind === "image" ? Object.keys(imageRecipes[name]?.programs ?? {}) : [binaryOfFile(name)];
+}
 
 /** Names of the binaries and images in the cache, of any version. */
 function cached(): ReadonlySet<string> {
@@ -40,28 +46,43 @@ function cached(): ReadonlySet<string> {
 const nameOf = (entry: string) => entry.replace(/-\d.*$/, "");
 
 /**
- * Appends to the first progress line of each build its position in the first run and the time left, extrapolated from the
- * builds so far. Nothing is added when only another version is built, or when binaries are downloaded.
+ * What the lab has to build for a site if nothing can be downloaded, without the images of its releases.
  * @param known what needs no build
+ */
+export function dueBuilds(site: Stating, known: ReadonlySet<string> = cached()): string[] {
+  const builds = new Set([
+    ...tools.flatMap(({ binaries }) => binaries),
+    "wireguard-go",
+    ...siteRows(versionsOf(site), site).flatMap(buildsOfRow),
+    "registry",
+    "crane",
+  ]);
+  return [...builds].filter((build) => !known.has(build));
+}
+
+/**
+ * Appends to the first progress line of each due build how many have begun, and the time left at the pace so far. The builds
+ * may come in any order. Nothing is added when only another version is built, or when binaries are downloaded.
  */
 export function withForecast(
   progress: Progress,
-  known: ReadonlySet<string> = cached(),
+  due: readonly string[],
   now: () => number = Date.now,
 ): Progress {
-  const due = steps.filter(([entry]) => !known.has(entry));
-  const sum = (some: typeof steps) => some.reduce((all, [, seconds]) => all + seconds, 0);
-  let began: number | undefined;
+  const waiting = new Set(due);
+  let start: { time: number; secondsLeft: number } | undefined;
   return (line) => {
-    const entry =
+    const build =
       /^building ([\w-]+) \d/.exec(line)?.[1] ?? /^(ceph) image: install/.exec(line)?.[1];
-    const index = due.findIndex(([name]) => name === entry);
+    if (build === undefined || !waiting.has(build)) return progress(line);
+    const secondsLeft = secondsOf(waiting);
+    waiting.delete(build);
     // If the first one is downloaded instead of built, so are most of the others.
-    if (index === 0) began ??= now();
-    if (index < 0 || began === undefined) return progress(line);
-    const expected = sum(due.slice(0, index));
-    const pace = expected === 0 ? 1 : (now() - began) / 1000 / expected;
-    const minutes = Math.max(1, Math.round((sum(due.slice(index)) * pace) / 60));
-    progress(`${line} (${index + 1} of ${due.length}, about ${minutes} min left)`);
+    if (build === due[0]) start = { time: now(), secondsLeft };
+    if (start === undefined) return progress(line);
+    const secondsDone = start.secondsLeft - secondsLeft;
+    const pace = secondsDone === 0 ? 1 : (now() - start.time) / 1000 / secondsDone;
+    const minutes = Math.max(1, Math.round((secondsLeft * pace) / 60));
+    progress(`${line} (${due.length - waiting.size} of ${due.length}, about ${minutes} min left)`);
   };
 }

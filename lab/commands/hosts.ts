@@ -4,7 +4,7 @@ import { statedIn, versionsOf } from "../../artifacts/stated";
 import { inventoryData } from "../../inventory/parse";
 import { readInventory } from "../../inventory/project";
 import { Engine } from "../engine/engine";
-import { withForecast } from "../forecast";
+import { dueBuilds, withForecast } from "../forecast";
 import { ensureMirror } from "../mirror/fill";
 import { chartImagesIn } from "../mirror/images/applications/recipes";
 import { serveMirror } from "../mirror/mirror";
@@ -48,20 +48,22 @@ export async function raiseHosts(
 ): Promise<Raised> {
   // Checks that may fail come before the slow steps.
   const stated = inventoryData(readInventory(projectRoot(), stack, inventory)) as unknown;
-  await requireWorkstation(statedIn(stated).kubernetes !== undefined);
+  const site = statedIn(stated);
+  progress("checking the workstation");
+  await requireWorkstation(site.kubernetes !== undefined);
   // This binary is always built from source, so every new cache needs Go.
   await requireGoFor(goBinary("registry"), "amd64");
   await ensureWorkstation(progress);
-  const building = withForecast(progress);
+  const building = withForecast(progress, dueBuilds(site));
   const bin = await ensureToolchain(building);
   // Charts are rendered with its Helm.
   process.env["PATH"] = `${bin}:${process.env["PATH"]}`;
   await ensureWireguardGo(building);
   const content = await ensureMirror(
     building,
-    versionsOf(statedIn(stated)),
+    versionsOf(site),
     chartsIn(stated),
-    statedIn(stated),
+    site,
     chartImagesIn(stated, projectRoot()),
   );
   // Two runs at once would both create a host that neither has found.

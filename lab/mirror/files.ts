@@ -30,11 +30,14 @@ export const httpFolder = (): string => join(cacheFolder(), "mirror", "http");
 /** Folder inside an archive where upstream puts the binaries. @default the archive's root */
 const archiveFolders: Readonly<Record<string, string>> = { containerd: "bin", buildkit: "bin" };
 
-/** The binary that an archive is needed for. @default the one with the archive's name */
-export const archiveBinaries: Readonly<Record<string, string>> = {
+/** The binary that an archive is needed for, where their names differ. */
+const archiveBinaries: Readonly<Record<string, string>> = {
   "victoria-logs": "victoria-logs-prod",
   vlutils: "vlagent-prod",
 };
+
+/** The Go binary from which the lab makes a file of the catalogue. */
+export const binaryOfFile = (name: string): string => archiveBinaries[name] ?? name;
 
 /** How to make a file locally. */
 interface Plan {
@@ -62,7 +65,7 @@ function planFile(row: ArtifactRow, progress: Progress): Plan {
       make: async (file) => writeFileSync(file, await cephadmExecutable(row.version, progress)),
     };
   }
-  const binary = goBinary(archiveBinaries[row.name] ?? row.name, row.version);
+  const binary = goBinary(binaryOfFile(row.name), row.version);
   const inside = archiveFolders[row.name] ?? "";
   return {
     key: sha256OfTexts(row.kind, inside, goBinaryKey(binary, row.architecture)),

@@ -46,8 +46,12 @@ function withKnown(rows: readonly LockRow[], file: string): readonly LockRow[] {
   return [...rows, ...known.filter((row) => !fresh.has(rowKey(row)))];
 }
 
+/** The rows of the catalogue that the hosts of a site's twin download. */
+export const siteRows = (stated: Versions, site: Stating): ArtifactRow[] =>
+  catalogue(stated).filter((row) => row.architecture === architecture && isUsedBy(site, row));
+
 /**
- * Fills the mirror with everything in the catalogue: downloaded from upstream if it answers, or else built. Finished
+ * Fills the mirror with what a site uses of the catalogue: downloaded from upstream if it answers, or else built. Finished
  * artifacts are kept, so an interrupted run continues where it stopped. Concurrent runs wait for each other.
  *
  * @param stated the versions that the site states
@@ -77,9 +81,7 @@ export async function ensureMirror(
     site.storage === undefined
       ? stated.ceph
       : await withFileLock(cacheLock(), () => labCeph(stated.ceph, new Upstream(), progress));
-  const rows = catalogue({ ...stated, ceph }).filter(
-    (row) => row.architecture === architecture && isUsedBy(site, row),
-  );
+  const rows = siteRows({ ...stated, ceph }, site);
   const { lock } = await fill([...rows, ...chartImages], charts, progress);
   return { lock, ...(ceph !== stated.ceph && { ceph }) };
 }

@@ -16,7 +16,7 @@ const scarceBytes = 6e9;
 const buildSeconds = 1800;
 
 /** All arguments of `go build`. @param output file, or folder with a trailing slash */
-export function goBuildArguments(binary: GoBinary, output: string): string[] {
+function goBuildArguments(binary: GoBinary, output: string): string[] {
   const stamps = Object.entries(binary.stamps).map(([name, value]) => `-X ${name}=${value}`);
   const link = ["-s", "-w", ...stamps, ...(binary.cgo ? ['-extldflags "-static"'] : [])];
   return [

@@ -14,7 +14,7 @@ import { ensureDaemon, runningPid, stopDaemon, type Daemon } from "../../lab/mir
 import { renderRegistryConfig } from "../../lab/mirror/registry";
 import { createStaticServer } from "../../lab/mirror/static-server";
 import { stableTar } from "../../lab/mirror/tar";
-import { archiveBinaries } from "../../lab/mirror/files";
+import { binaryOfFile } from "../../lab/mirror/files";
 import { goBinary } from "../../lab/toolchain/go-binaries";
 import { cacheLock } from "../../lab/toolchain/toolchain";
 import { withFileLock } from "../../lab/toolchain/file-lock";
@@ -39,7 +39,7 @@ describe("catalogue rows", () => {
   test.each(
     rows.filter((r) => r.kind !== "image" && r.name !== "cephadm").map((r) => [r.name, r.version]),
   )("file %s has a Go binary", (file, version) => {
-    const name = archiveBinaries[file] ?? file;
+    const name = binaryOfFile(file);
     expect(goBinary(name, version).name).toBe(name);
   });
 });

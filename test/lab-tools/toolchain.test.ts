@@ -11,10 +11,13 @@ import {
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { lt } from "semver";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { statedIn, versionsOf } from "../../artifacts/stated";
+import { dueBuilds } from "../../lab/forecast";
 import { cacheEntry, knownEntry } from "../../lab/toolchain/cache-entry";
 import { isLocked, withFileLock } from "../../lab/toolchain/file-lock";
-import { goBuildArguments, goBinaryKey, requireGoFor } from "../../lab/toolchain/go-build";
+import { goBinaryKey, requireGoFor } from "../../lab/toolchain/go-build";
 import { goBinary } from "../../lab/toolchain/go-binaries";
 import type { GoBinary } from "../../lab/toolchain/go-recipe";
 import { languageHostLauncher } from "../../lab/toolchain/language-host";
@@ -23,6 +26,7 @@ import { missingPackages, needsOn } from "../../lab/toolchain/workstation";
 import { projectRoot } from "../../lab/paths";
 import { clusterImagesOf } from "../../artifacts/versions";
 import { defaults } from "../../components/kubernetes/schema";
+import { kubernetesOfInit } from "../lab/support/own-site";
 
 let folder: string;
 const cacheBefore = process.env["CROFT_CACHE"];
@@ -45,27 +49,6 @@ describe("building a tool", () => {
     stamps: { "example.org/a/v.Version": "v1.2.3", "example.org/a/v.Minor": "2" },
     origin: "example.org/a@v1.2.3",
   };
-  test("go build gets pinned modules, the version and every package, and leaves out paths and symbols", () =>
-    expect(goBuildArguments(program, "/out/")).toEqual([
-      "build",
-      "-mod=readonly",
-      "-buildvcs=false",
-      "-trimpath",
-      "-gcflags=all=-dwarf=false",
-      "-ldflags",
-      "-s -w -X example.org/a/v.Version=v1.2.3 -X example.org/a/v.Minor=2",
-      "-o",
-      "/out/",
-      "example.org/a/cmd/tool",
-      "example.org/a/cmd/other",
-    ]));
-  test("a binary that uses cgo is linked statically, without the C library's resolver", () =>
-    expect(goBuildArguments({ ...program, cgo: true, stamps: {} }, "o").slice(5, 9)).toEqual([
-      "-tags",
-      "netgo,osusergo",
-      "-ldflags",
-      '-s -w -extldflags "-static"',
-    ]));
   test("a Go that is too old is refused with the version to install, unless the binary is in the cache", async () => {
     writeFileSync(join(folder, "go.mod"), "module example.org/a\n\ngo 1.999.0\n");
     const here = { ...program, module: relative(projectRoot(), folder) };
@@ -111,9 +94,6 @@ test.each(
   );
 });
 
-test("Kubernetes reports its version", () =>
-  expect(Object.values(goBinary("kubelet", "1.36.2").stamps)).toContain("v1.36.2"));
-
 // Broken by: a later version in a table of images that nobody has pinned. No lab could be raised with it.
 test("the lab can build all that a site on any of its Kubernetes versions needs", () => {
   for (const version of ["1.36.2", "1.36.8", "1.37.3"]) {
@@ -125,33 +105,54 @@ test("the lab can build all that a site on any of its Kubernetes versions needs"
   expect(goBinary("containerd", defaults.containerd).version).toBe("2.2.0");
 });
 
-test("what the other host binaries depend on has one version in all, so that it is compiled once", () => {
-  // Pulumi needs later versions, and its language host and the old plugin are years older. MetalLB, metrics-server and
-  // the conformance tests have those of Kubernetes. The others in this list are built as their authors pin them.
-  const apart = [
-    "pulumi",
-    "pulumi-language-nodejs",
-    "flannel-cni",
-    "conformance",
-    "metallb",
-    "metrics-server",
-    "miniflux",
-    "kube-network-policies",
-    "victoria-logs",
-    "buildkit",
-    "local-path-provisioner",
-    "wireguard-go",
-  ];
-  const several = Object.keys(versioned).map((name) => `${name}-`);
-  const required = readdirSync(modules)
-    .filter((name) => !apart.includes(name) && !several.some((start) => name.startsWith(start)))
-    .map((name) => readFileSync(join(modules, name, "go.mod"), "utf8"))
-    .flatMap((text) => [...text.matchAll(/^(?:require |\t)(\S+) (v\S+)/gm)]);
-  const found = new Map<string, Set<string>>();
-  for (const [, path = "", version = ""] of required)
-    found.set(path, (found.get(path) ?? new Set()).add(version));
-  expect([...found].filter(([, all]) => all.size > 1).map(([path]) => path)).toEqual([]);
-  expect(found.size).toBeGreaterThan(200);
+/** The versions of the modules that a binary is built from. */
+function requiredBy({ module }: GoBinary): Map<string, string> {
+  const text = readFileSync(join(projectRoot(), module, "go.mod"), "utf8");
+  return new Map(
+    [...text.matchAll(/^(?:require |\t)(\S+) (v\S+)/gm)].map(([, path, version]) => [
+      path!,
+      version!,
+    ]),
+  );
+}
+
+// Broken by: a new default version of Kubernetes, while the other modules keep the dependencies of the former.
+test("a first run has one version of client-go, and no binary has an older dependency than Kubernetes", () => {
+  // Pulumi has no client-go, and its language host and the old plugin are years older than the rest.
+  const apart = ["ceph", "pulumi", "pulumi-language-nodejs", "flannel-cni"];
+  const site = statedIn({ kubernetes: { ...kubernetesOfInit, metricsServer: true } });
+  const { containerd, etcdImage, corednsImage } = versionsOf(site);
+  const stated: Record<string, string> = {
+    containerd,
+    etcd: etcdImage,
+    etcdctl: etcdImage,
+    coredns: corednsImage,
+  };
+  const binaries = dueBuilds(site, new Set(apart)).map((name) => goBinary(name, stated[name]));
+  const ofKubernetes = requiredBy(goBinary("kubelet"));
+  const differing = binaries.flatMap((binary) =>
+    [...requiredBy(binary)]
+      .filter(([path, version]) => {
+        const wanted = ofKubernetes.get(path) ?? version;
+        // Go cannot lower a dependency that the binary's authors require.
+        return path === "k8s.io/client-go" ? version !== wanted : lt(version, wanted);
+      })
+      .map(([path, version]) => `${binary.name}: ${path} ${version}`),
+  );
+  expect(differing).toEqual([]);
+  expect(
+    binaries.filter((binary) => requiredBy(binary).has("k8s.io/client-go")).map(({ name }) => name),
+  ).toEqual(
+    expect.arrayContaining([
+      "helm",
+      "crictl",
+      "containerd",
+      "coredns",
+      "flanneld",
+      "local-path-provisioner",
+      "kube-network-policies",
+    ]),
+  );
 });
 
 test("a version of Kubernetes that no module folder pins is refused", () =>

@@ -1,4 +1,4 @@
-/** Which sites get metrics-server. That `kubectl top` answers is shown in test/lab/5-monitoring.test.ts. */
+/** Which sites get metrics-server. That `kubectl top` answers is shown in test/lab/operation/monitoring.test.ts. */
 import { expect, test } from "vitest";
 import { catalogue } from "../../../artifacts/catalogue";
 import { Datacentre } from "../../../components/datacentre";
@@ -43,6 +43,7 @@ test("the lab builds only what a cluster runs", () => {
       )
       .map(({ name }) => name);
   expect(spared(measured.kubernetes)).toEqual([
+    "lego",
     "victoria-logs",
     "vlutils",
     "buildkit",
@@ -52,6 +53,7 @@ test("the lab builds only what a cluster runs", () => {
     "vlagent",
   ]);
   expect(spared({ ...plain.kubernetes!, serviceAddresses: ["192.0.2.240"] })).toEqual([
+    "lego",
     "victoria-logs",
     "vlutils",
     "buildkit",

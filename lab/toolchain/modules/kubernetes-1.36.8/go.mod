@@ -142,7 +142,7 @@ require (
 	gopkg.in/natefinch/lumberjack.v2 v2.2.1 // indirect
 	gopkg.in/yaml.v3 v3.0.1 // indirect
 	k8s.io/api v0.36.8 // indirect
-	k8s.io/apiextensions-apiserver v0.0.0 // indirect
+	k8s.io/apiextensions-apiserver v0.36.8 // indirect
 	k8s.io/apimachinery v0.36.8 // indirect
 	k8s.io/apiserver v0.36.8 // indirect
 	k8s.io/cli-runtime v0.36.8 // indirect
@@ -153,8 +153,8 @@ require (
 	k8s.io/component-helpers v0.36.8 // indirect
 	k8s.io/controller-manager v0.36.8 // indirect
 	k8s.io/cri-api v0.36.8 // indirect
-	k8s.io/cri-client v0.0.0 // indirect
-	k8s.io/cri-streaming v0.0.0 // indirect
+	k8s.io/cri-client v0.36.8 // indirect
+	k8s.io/cri-streaming v0.36.8 // indirect
 	k8s.io/csi-translation-lib v0.0.0 // indirect
 	k8s.io/dynamic-resource-allocation v0.36.8 // indirect
 	k8s.io/endpointslice v0.0.0 // indirect
@@ -166,7 +166,7 @@ require (
 	k8s.io/kube-openapi v0.0.0-20260319004828-5883c5ee87b9 // indirect
 	k8s.io/kube-proxy v0.0.0 // indirect
 	k8s.io/kube-scheduler v0.0.0 // indirect
-	k8s.io/kubectl v0.0.0 // indirect
+	k8s.io/kubectl v0.36.8 // indirect
 	k8s.io/kubelet v0.36.8 // indirect
 	k8s.io/metrics v0.36.8 // indirect
 	k8s.io/mount-utils v0.0.0 // indirect
