@@ -5,6 +5,7 @@ import { promisify } from "node:util";
 import { Upstream } from "../../artifacts/upstream";
 import { packageRoot } from "../paths";
 import type { Progress } from "../progress";
+import { kubernetesPluginLauncher } from "./original";
 import { packageVersion } from "./package-version";
 
 /** Providers that the Pulumi program uses, and the npm package that determines each plugin's version. */
@@ -40,6 +41,13 @@ export async function ensurePlugins(
     if (kind === "original") {
       continue;
     }
+    // The suite sets this for new sites only.
+    const built = name === "kubernetes" && process.env["CROFT_TEST_KUBERNETES_PLUGIN"];
+    if (kind === "none" && built) {
+      progress(`plugin ${name} ${version}: installing the lab's build of the original`);
+      installLauncher(pulumiHome, name, version, kubernetesPluginLauncher(built));
+      continue;
+    }
     if (kind === "none") {
       const there = await upstream.answers(RELEASE_SITE);
       if (there && (await installOriginal(pulumiHome, pulumi, name, version))) {
@@ -55,10 +63,14 @@ export async function ensurePlugins(
 
 /** Installs a stand-in's launcher where the engine looks for the plugin. */
 export function installStandIn(pulumiHome: string, name: string, version: string): void {
-  const folder = pluginFolder(pulumiHome, name, version);
-  const launcher = join(folder, `pulumi-resource-${name}`);
   const main = join(packageRoot(), "dist", "lab", "plugins", name, "main.js");
   const text = `#!/usr/bin/env node\n${MARK}\nrequire(${JSON.stringify(main)});\n`;
+  installLauncher(pulumiHome, name, version, text);
+}
+
+function installLauncher(pulumiHome: string, name: string, version: string, text: string): void {
+  const folder = pluginFolder(pulumiHome, name, version);
+  const launcher = join(folder, `pulumi-resource-${name}`);
   if (existsSync(launcher) && readFileSync(launcher, "utf8") === text) {
     return;
   }

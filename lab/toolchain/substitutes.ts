@@ -28,10 +28,13 @@ export async function withSubstitutes(
   for (const file of ["go.mod", "go.sum"]) copyFileSync(join(module, file), join(into, file));
   const files = substitutesOf(module);
   const packages = [...new Set(files.map((file) => dirname(file)))];
-  const format = "{{.ImportPath}} {{.Module.Path}} {{.Module.Dir}}";
-  // This downloads them as well.
-  const list = ["list", "-find", "-f", format, ...packages];
+  const format =
+    "{{if .Dir}}{{.ImportPath}} {{.Module.Path}} {{.Module.Dir}}{{else}}missing: {{.Error}}{{end}}";
+  // This downloads them as well. With -e, a package may have an error that its substitute removes.
+  const list = ["list", "-e", "-find", "-f", format, ...packages];
   const { stdout } = await run(go, list, { cwd: module, env, timeoutSeconds: 900 });
+  const missing = /^missing: ([^]*)/m.exec(stdout)?.[1];
+  if (missing !== undefined) throw new Error(`finding the packages of ${module}: ${missing}`);
   for (const line of stdout.trim().split("\n")) {
     const [name = "", dependency = "", ...source] = line.split(" ");
     const copy = join(into, "modules", dependency);
