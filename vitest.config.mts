@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
 import { needsLinux } from "./test/run/linux-only";
+import { slowIntegrationTests } from "./test/run/suite/slow-integration";
 import { SkippedReporter } from "./test/run/skipped-reporter.mjs";
 
 const files = readdirSync("test", { recursive: true, encoding: "utf8" })
@@ -12,6 +13,7 @@ const containing = (pattern: RegExp) =>
 
 /** An integration test is one that asks for a prerequisite with `has(...)` or `needs(...)`. */
 const integration = containing(/support\/prerequisites"/);
+const slow = Object.keys(slowIntegrationTests).map((name) => `test/${name}.test.ts`);
 const units = files.filter((file) => !integration.includes(file));
 const withoutLinux = process.platform === "linux" ? [] : units.filter(needsLinux);
 const runnable = units.filter((file) => !withoutLinux.includes(file));
@@ -41,12 +43,20 @@ export default defineConfig({
         },
       },
       { test: { name: "unit-isolated", include: mocking, ...onWorkstation } },
-      { test: { name: "integration", include: integration, ...onWorkstation } },
+      {
+        test: {
+          name: "integration",
+          include: integration.filter((file) => !slow.includes(file)),
+          ...onWorkstation,
+        },
+      },
+      { test: { name: "slow-integration", include: slow, ...onWorkstation } },
       {
         // One file after another on the same hosts: each leaves the site as it found it.
         test: {
           name: "lab",
           include: ["test/lab/**/*.test.ts"],
+          setupFiles: ["test/run/suite/on-failure.mts"],
           pool: "forks",
           fileParallelism: false,
           testTimeout: 1_200_000,
@@ -58,6 +68,7 @@ export default defineConfig({
         test: {
           name: "kernel",
           include: ["test/kernel/**/*.test.ts"],
+          setupFiles: ["test/run/suite/on-failure.mts"],
           pool: "forks",
           fileParallelism: false,
           testTimeout: 7_200_000,

@@ -1,4 +1,4 @@
-/** test/lab/7-access.test.ts compares the list with what a client outside finds. */
+/** test/lab/web/access.test.ts compares the list with what a client outside finds. */
 import { expect, test } from "vitest";
 import { forwardingAdvice, planExposure } from "../../components/exposure";
 import { siteOf, stackDocument } from "../support/stacks";

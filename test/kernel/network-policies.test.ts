@@ -1,5 +1,5 @@
 /**
- * The enforcer as upstream wrote it, on Debian's kernel. lab/7-isolation tests everything else, with a build that queues packets in another
+ * The enforcer as upstream wrote it, on Debian's kernel. lab/network/isolation tests everything else, with a build that queues packets in another
  * way. The test creates a site of one container and one virtual machine, and removes both.
  */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";

@@ -1,6 +1,6 @@
 /**
  * The command, a simulated MaaS and the lab's own functions for containers, with stand-ins for Docker, OpenSSH's client and
- * Pulumi. What runs in the containers is shown by 4-maas in test/lab.
+ * Pulumi. What runs in the containers is shown by setup/maas in test/lab.
  */
 import { execFile } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -12,7 +12,7 @@ import type { Kind, Session } from "../../provider/kind";
 import { kind as keys } from "../../provider/kinds/authorized-key/kind";
 import { access } from "../components/kubernetes/fake-session";
 
-// Broken by: a kind that forgets the guard. test/lab/6-lockout proves that guards work.
+// Broken by: a kind that forgets the guard. test/lab/hosts/lockout proves that guards work.
 test.each([
   ["root's keys", keys, { purpose: "x" }],
   ["the firewall", firewall, {}],

@@ -1,6 +1,6 @@
 /**
  * `croft/sdk` as a project that `init` has written uses it, with the examples of docs/library.md. There is no engine here:
- * test/lab/5-library-and-jobs.test.ts runs them on a site.
+ * test/lab/applications/library-and-jobs.test.ts runs them on a site.
  */
 import { spawnSync } from "node:child_process";
 import {

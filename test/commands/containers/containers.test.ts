@@ -1,4 +1,4 @@
-/** 9-first-site runs these commands on a cluster. */
+/** setup/first-site runs these commands on a cluster. */
 import { expect, test } from "vitest";
 import { chooseContainer, execCommand } from "../../../commands/containers/exec";
 import { parseContainers } from "../../../commands/containers/list";

@@ -1,4 +1,4 @@
-/** The decisions of `croft host`. test/lab/9-recovery.test.ts runs it on machines. */
+/** The decisions of `croft host`. test/lab/recovery/recovery.test.ts runs it on machines. */
 import { expect, test } from "vitest";
 import { goesBack } from "../../../commands/host/choose";
 import { parseHost } from "../../../commands/host/command";

@@ -1,6 +1,6 @@
 /**
  * Two real SSH servers, each with a /srv of its own, and rsync. The cluster and Pulumi are stand-ins;
- * test/lab/5-local-volumes.test.ts has the real ones.
+ * test/lab/storage/local-volumes.test.ts has the real ones.
  */
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parseMove } from "../../../commands/move/command";

@@ -1,4 +1,4 @@
-/** test/lab/7-access.test.ts runs the command on a real stack, and uses its WireGuard configuration. */
+/** test/lab/web/access.test.ts runs the command on a real stack, and uses its WireGuard configuration. */
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

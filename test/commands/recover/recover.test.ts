@@ -1,4 +1,4 @@
-/** A project goes into a real Borg repository, and comes back over SSH as from an external server. test/lab/9-recovery.test.ts has the hosts. */
+/** A project goes into a real Borg repository, and comes back over SSH as from an external server. test/lab/recovery/recovery.test.ts has the hosts. */
 import { execFileSync } from "node:child_process";
 import { chmodSync, existsSync, readFileSync, symlinkSync, truncateSync } from "node:fs";
 import { join } from "node:path";

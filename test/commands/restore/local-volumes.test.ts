@@ -1,6 +1,6 @@
 /**
  * The restore of local volumes, with two real SSH servers, Borg and rsync. The cluster is a stand-in;
- * test/lab/5-local-volumes.test.ts has a real one.
+ * test/lab/storage/local-volumes.test.ts has a real one.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { restoreRelease } from "../../../commands/restore/release";

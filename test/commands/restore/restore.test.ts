@@ -1,4 +1,4 @@
-/** The dialogue, and what is compared. That Borg restores the files is shown in test/lab/5-backups.test.ts. */
+/** The dialogue, and what is compared. That Borg restores the files is shown in test/lab/backups/hosts.test.ts. */
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

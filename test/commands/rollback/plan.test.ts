@@ -1,4 +1,4 @@
-/** Which versions a rollback writes. The whole command is shown in test/lab/5-application-upgrades. */
+/** Which versions a rollback writes. The whole command is shown in test/lab/upgrades/application-upgrades. */
 import { expect, test } from "vitest";
 import { parseRollback } from "../../../commands/rollback/command";
 import { planImage, planVersions } from "../../../commands/rollback/plan";

@@ -1,4 +1,4 @@
-/** What `status` says about scheduled jobs. That a cluster answers like this is shown in test/lab/5-library-and-jobs.test.ts. */
+/** What `status` says about scheduled jobs. That a cluster answers like this is shown in test/lab/applications/library-and-jobs.test.ts. */
 import { expect, test } from "vitest";
 import { jobs } from "../../../commands/status/topics/jobs";
 import { siteOf, stackDocument } from "../../support/stacks";

@@ -1,4 +1,4 @@
-/** One timeout is no alarm, and two are. A real mount stalls in test/lab/4-status. */
+/** One timeout is no alarm, and two are. A real mount stalls in test/lab/operation/status. */
 import { describe, expect, test } from "vitest";
 import { repeatTimeouts } from "../../../commands/status/repeat";
 import { reportOf } from "../../../commands/status/report";

@@ -1,4 +1,4 @@
-/** Events in the engine's format. 9-first-site has those of the real engine. */
+/** Events in the engine's format. setup/first-site has those of the real engine. */
 import { expect, test } from "vitest";
 import { allowsSummary } from "../../../commands/up/preview";
 import { parsePreview } from "../../../commands/up/summary/events";

@@ -1,6 +1,6 @@
 /**
  * The copy in a bucket, there and back, with Debian's Borg and rclone and a real S3 server. Not proved here: systemd, SSH, and a
- * provider's server. test/lab/5-backup-copy.test.ts has the first two.
+ * provider's server. test/lab/backups/backup-copy.test.ts has the first two.
  */
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";

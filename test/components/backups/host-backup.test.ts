@@ -1,4 +1,4 @@
-/** A host's repository and passphrase. What Borg itself makes of it is shown in test/lab/5-backups.test.ts. */
+/** A host's repository and passphrase. What Borg itself makes of it is shown in test/lab/backups/hosts.test.ts. */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** The resources of a site with builds, and what their preview refuses. test/lab/5-builder runs them. */
+/** The resources of a site with builds, and what their preview refuses. test/lab/builds/builder runs them. */
 import { describe, expect, test } from "vitest";
 import { statedIn, versionsOf, wantedRows } from "../../../artifacts/stated";
 import { partsNamed, partsOf } from "../../../commands/release-versions";

@@ -1,4 +1,4 @@
-/** What belongs to a build's context, and its tag. test/lab/5-builder compares the rules of .dockerignore with BuildKit's. */
+/** What belongs to a build's context, and its tag. test/lab/builds/builder compares the rules of .dockerignore with BuildKit's. */
 import { execFileSync } from "node:child_process";
 import { chmodSync, renameSync, symlinkSync, truncateSync, utimesSync } from "node:fs";
 import { basename, dirname, join } from "node:path";

@@ -1,4 +1,4 @@
-/** What `patch` and `power on` learn from the answers that `status` gets too. Real hosts answer in test/lab/4-patch. */
+/** What `patch` and `power on` learn from the answers that `status` gets too. Real hosts answer in test/lab/operation/patch. */
 import { expect, test } from "vitest";
 import { healthProblems } from "../../../components/health/check";
 import { cephGaps } from "../../../components/health/topics/storage";

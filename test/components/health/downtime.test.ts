@@ -1,4 +1,4 @@
-/** May these hosts go down? The hosts' answers are played here; test/lab/4-power-off-on asks real ones. */
+/** May these hosts go down? The hosts' answers are played here; test/lab/operation/power-off-on asks real ones. */
 import { expect, test } from "vitest";
 import { downtimeRisks, peersOf } from "../../../components/health/downtime";
 import type { Reader } from "../../../provider/kind";

@@ -1,4 +1,4 @@
-/** The provider of the cluster's objects. What its settings do is shown in test/lab/5-single-node.test.ts. */
+/** The provider of the cluster's objects. What its settings do is shown in test/lab/setup/single-node.test.ts. */
 import { expect, test } from "vitest";
 import { recordingOf, stackDocument } from "../../support/stacks";
 

@@ -1,4 +1,4 @@
-/** Hardening and the owner's options. What the real servers make of them is in the lab's 8-hardening and 8-cluster-options. */
+/** Hardening and the owner's options. What the real servers make of them is in the lab's cluster/hardening and cluster/cluster-options. */
 import { expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { renderApiServerFiles } from "../../../components/kubernetes/hardening";

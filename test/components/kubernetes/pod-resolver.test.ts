@@ -1,4 +1,4 @@
-/** The pods' resolv.conf, with a stand-in for getent. test/lab/5-node-guards has a real DNS server and real pods. */
+/** The pods' resolv.conf, with a stand-in for getent. test/lab/storage/node-guards has a real DNS server and real pods. */
 import { expect, test } from "vitest";
 import {
   podResolverFiles,

@@ -1,4 +1,4 @@
-/** Croft's own client certificate under the real engine. test/lab/9-released-rollback shows that an API server accepts its substitute. */
+/** Croft's own client certificate under the real engine. test/lab/upgrades/released-rollback shows that an API server accepts its substitute. */
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";

@@ -142,20 +142,20 @@ test("a control plane's steps: servers, record of the addons, drain, kubelet", a
     "node3: drain_node",
     "node3: use_programs kubelet",
   ]);
-  expect(session.ran[0]?.script.text).toContain('kubeadm_step upgrade apply "$version" --yes');
 });
 
-// Broken by: a patch whose quotes do not survive the shell. Every upgrade would fail there, with its cluster half upgraded.
-test.each([
-  ["with its rule", '[{"maxSkew":1,"topologyKey":"kubernetes.io/hostname"}]'],
-  ["without one", ""],
-])("kubeadm replaces the Deployment of the cluster's DNS, which continues %s", async (_, rules) => {
+/**
+ * Runs the real script that upgrades a control plane's servers to v1.36.2.
+ * @param recorded the cluster's version by kubeadm's record
+ * @param rules the spread constraints of the cluster's DNS, as JSON
+ */
+async function upgradedServers(recorded: string, rules = ""): Promise<StandInHost> {
   const host = new StandInHost(
     {
       kubectl: `
 case "$*" in
   *" get deployment coredns "*) printf '%s' '${rules}' ;;
-  *" get configmap kubeadm-config "*) echo "kubernetesVersion: v1.36.1" ;;
+  *" get configmap kubeadm-config "*) echo "kubernetesVersion: ${recorded}" ;;
   *" patch deployment coredns --patch "*) for patch; do :; done; printf '%s' "$patch" >"$host/patch" ;;
   *" get "*) echo '{"kind":"List","items":[]}' ;;
   *" apply "*) cat >"$host/note" ;;
@@ -176,6 +176,23 @@ case "$*" in *" upload-config "*) for file; do :; done; cp "$file" "$host/upload
   await expect(
     upgradeControlPlane(host, { ...controlPlaneInputs, configuration }, "", gate),
   ).rejects.toThrow("at the gate");
+  return host;
+}
+
+test.each([
+  ["the first control plane upgrades the cluster", "v1.36.1", ["init phase", "upgrade apply"]],
+  ["a later one only follows", "v1.36.2", ["upgrade node"]],
+])("%s", async (_, recorded, subcommands) => {
+  const host = await upgradedServers(recorded);
+  expect(host.text("asked")?.match(/^\w+ \w+/gm)).toEqual(subcommands);
+});
+
+// Broken by: a patch whose quotes do not survive the shell. Every upgrade would fail there, with its cluster half upgraded.
+test.each([
+  ["with its rule", '[{"maxSkew":1,"topologyKey":"kubernetes.io/hostname"}]'],
+  ["without one", ""],
+])("kubeadm replaces the Deployment of the cluster's DNS, which continues %s", async (_, rules) => {
+  const host = await upgradedServers("v1.36.1", rules);
   expect(host.text("asked")).toMatch(/^init phase upload-config .*\nupgrade apply v1.36.2 --yes/);
   // Broken by: leaving etcd's tag out of what kubeadm reads, or claiming there that the upgrade is over.
   expect(host.text("uploaded")).toBe("kubernetesVersion: v1.36.1\netcd: {}\n");

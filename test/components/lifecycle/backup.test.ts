@@ -1,6 +1,6 @@
 /**
  * A release's backup and restore, with the real Borg; skipped without it. The cluster and systemd are simulated: what the real
- * ones do is shown in test/lab/5-release-backups.test.ts.
+ * ones do is shown in test/lab/backups/release-backups.test.ts.
  */
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
@@ -14,7 +14,7 @@ import { runStep } from "../../../components/lifecycle/steps";
 import { access } from "../../provider/support/world";
 import { has } from "../../support/prerequisites";
 import { borgSite, lastCopy } from "./support/borg-site";
-import { printing } from "./support/simulated-cluster";
+import { failing, printing } from "./support/simulated-cluster";
 
 const second = { db: "x.invalid/db:2" };
 
@@ -87,8 +87,8 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     on(/^df/, () => printing("head\ndisk 9 9 0"));
     await expect(bringBack()).rejects.toThrow(/needs 1 MiB .* has 0 MiB free/);
     expect(cluster.state).toBe("2");
-    on(/^mv.*files\/restoring/, () => "exit 1");
-    await expect(bringBack()).rejects.toThrow();
+    on(/^mv.*files\/restoring/, () => failing("Input/output error", 1));
+    await expect(bringBack()).rejects.toThrow("Input/output error");
     await expect(backUp()).rejects.toThrow(
       "an interrupted restore, rollback, move or import has left page stopped",
     );

@@ -1,6 +1,6 @@
 /**
  * Where the operations on a release meet, with the real Borg. The cluster, Helm and systemd are simulated;
- * test/lab/5-operation-pairs.test.ts has the real ones.
+ * test/lab/backups/operation-pairs.test.ts has the real ones.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
@@ -95,8 +95,8 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
   test("only a rollback starts what an interrupted one has half restored", async () => {
     const { site, cluster, on } = await borgSite();
     await site.upgrade(second);
-    on(/^mv -T .*files\/restoring/, () => "exit 1");
-    await expect(site.rollBack()).rejects.toThrow();
+    on(/^mv -T .*files\/restoring/, () => failing("Input/output error", 1));
+    await expect(site.rollBack()).rejects.toThrow("Input/output error");
     on(/^/);
     await expect(site.upgrade({})).rejects.toThrow("an interrupted rollback has left page stopped");
     await expect(site.restore()).rejects.toThrow(

@@ -11,6 +11,7 @@ import type { Route } from "../../../components/lifecycle/data/rsync";
 import { folderConstants } from "../../../components/volumes/live/folders";
 import { accessOf } from "../../../provider/access";
 import { needs } from "../../support/prerequisites";
+import { seedOr } from "../../support/seed";
 import { operations, type Planned, Sequence } from "./support/sequence";
 
 needs("python", "rsync");
@@ -29,7 +30,7 @@ const planned: fc.Arbitrary<Planned> = fc.record({
   fault: fc.constantFrom("none", "kill", "kill", "stall"),
   percent: fc.nat(99),
 });
-const seed = Number(process.env["CROFT_TEST_SEED"] ?? 81);
+const seed = seedOr(81);
 const numRuns = Number(process.env["CROFT_TEST_SEQUENCES"] ?? 4);
 const pairs = fc.array(fc.tuple(planned, planned), { minLength: 4, maxLength: 4 });
 

@@ -39,8 +39,12 @@ test("another server's file that somebody has filled with nonsense is skipped", 
 
 // Broken by: restoring only the part. The next boot would find a configuration that haproxy cannot start with.
 test("a configuration that haproxy cannot start with does not stay", async () => {
-  const binaries = { haproxy: ":", systemctl: '[ "$1" != restart ]', "systemd-tmpfiles": ":" };
+  const binaries = {
+    haproxy: ":",
+    systemctl: '[ "$1" != restart ] || { echo "cannot bind socket" >&2; exit 1; }',
+    "systemd-tmpfiles": ":",
+  };
   const host = new StandInHost(binaries, { "haproxy/croft/base.cfg": base });
-  await expect(kind.create(host, inputs)).rejects.toThrow();
+  await expect(kind.create(host, inputs)).rejects.toThrow("cannot bind socket");
   expect(host.text("haproxy/haproxy.cfg")).toBe(base);
 });

@@ -1,4 +1,4 @@
-/** `mesh.endpoint` and dynamic DNS. test/lab/7-access.test.ts has the real WireGuard and inadyn. */
+/** `mesh.endpoint` and dynamic DNS. test/lab/web/access.test.ts has the real WireGuard and inadyn. */
 import { expect, test } from "vitest";
 import { dynamicDnsFaults } from "../../../components/mesh/dynamic-dns";
 import type { Endpoint } from "../../../components/mesh/endpoint-schema";

@@ -1,10 +1,10 @@
 /** The rules under promtool. Not proved here: that hosts export these series. */
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { renderAlerts } from "../../../components/monitoring/alerts";
 import { promtool } from "../../run/setup";
+import { commonAlertTests } from "../../support/alert-rules";
 import { has } from "../../support/prerequisites";
 import { siteOf, stackDocument } from "../../support/stacks";
 import { StandInHost } from "../kubernetes/stand-in-host";
@@ -13,8 +13,8 @@ const rules = renderAlerts(
   siteOf({ ...stackDocument("lab"), backups: { to: "node3:/srv/backups" } }),
 );
 
-function expectToPass(tests: string): void {
-  const cwd = new StandInHost({}, { "rules.yml": rules, "tests.yml": tests }).folder;
+function expectToPass(files: Record<"rules.yml" | "tests.yml", string>): void {
+  const cwd = new StandInHost({}, files).folder;
   const done = spawnSync(promtool, ["test", "rules", "tests.yml"], { cwd, encoding: "utf8" });
   expect(done.status, done.stdout + done.stderr).toBe(0);
 }
@@ -31,12 +31,11 @@ function expectAlerts(
     eval_time,
     exp_alerts,
   }));
-  expectToPass(
-    stringify({
-      rule_files: ["rules.yml"],
-      tests: [{ interval: "1m", input_series, alert_rule_test }],
-    }),
-  );
+  const tests = [{ interval: "1m", input_series, alert_rule_test }];
+  expectToPass({
+    "rules.yml": rules,
+    "tests.yml": stringify({ rule_files: ["rules.yml"], tests }),
+  });
 }
 
 const alert = (labels: object, summary: string, description: string) => ({
@@ -48,8 +47,7 @@ test("a site without Ceph has no rules about failover", () =>
   expect(renderAlerts(siteOf(stackDocument("pi")))).not.toMatch(/HostFenced|FailoverBlocked/));
 
 describe.runIf(has("promtool"))("Prometheus", { timeout: 120_000 }, () => {
-  test("fires the alerts that all sites have", () =>
-    expectToPass(readFileSync("test/lab/support/alerts.yml", "utf8")));
+  test("fires the alerts that all sites have", () => expectToPass(commonAlertTests(rules)));
 
   const disk = (free: string) => ({
     'node_filesystem_avail_bytes{instance="a",mountpoint="/"}': free,

@@ -1,6 +1,6 @@
 /**
  * Monitoring: what is scraped, and what each host gets for it. That the daemons understand their options and files is
- * shown in test/lab/5-monitoring.test.ts.
+ * shown in test/lab/operation/monitoring.test.ts.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";

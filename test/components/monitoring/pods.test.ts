@@ -1,4 +1,4 @@
-/** Which pods count as failing. That the exporter gets them from the API is shown in test/lab/5-monitoring.test.ts. */
+/** Which pods count as failing. That the exporter gets them from the API is shown in test/lab/operation/monitoring.test.ts. */
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { needs } from "../../support/prerequisites";

@@ -1,4 +1,4 @@
-/** The resources of receivers, rules and `metrics`. That they work is shown in test/commands/alert and 5-logs-and-metrics. */
+/** The resources of receivers, rules and `metrics`. That they work is shown in test/commands/alert and operation/logs-and-metrics. */
 import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { parse } from "yaml";

@@ -1,4 +1,4 @@
-/** The policies that an inventory leads to. That they admit and drop connections is shown in test/lab/7-isolation. */
+/** The policies that an inventory leads to. That they admit and drop connections is shown in test/lab/network/isolation. */
 import { expect, test } from "vitest";
 import { planPolicies } from "../../../components/network-policies/plan";
 import { renderPolicies } from "../../../components/network-policies/render-policies";

@@ -2,6 +2,7 @@
  * A shared directory on a site without Ceph: who has it, and what makes it so. That machines mount it, also after a restart of
  * the server, is shown in test/kernel: containers have no NFS.
  */
+import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { planHost } from "../../../components/host/plan";
 import { renderAlerts } from "../../../components/monitoring/alerts";
@@ -19,6 +20,7 @@ import { planVolumes } from "../../../components/volumes/plan";
 import { ancestors } from "../../support/graph";
 import { host, nodes, smallSite } from "../../support/site";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
+import { StandInHost } from "../kubernetes/stand-in-host";
 
 const nfs = { host: "node1", directory: "/srv/share", mountPoint: "/srv/home" };
 const site = smallSite({ nfs });
@@ -36,8 +38,16 @@ test("without other nodes, nothing is exported", () => {
   expect(renderExports(alone)).toBe("# No other host needs /srv/share.\n");
 });
 
-test("a stale line in /etc/exports does not stop the server", () =>
-  expect(renderServerDropIn(plan)).toContain("\nExecStartPre=-/usr/sbin/exportfs -r\n"));
+// systemd.service(5): the server starts only if each ExecStartPre succeeds, or begins with "-".
+test("the directory is exported although it is new, and a stale line in /etc/exports does not stop the server", () => {
+  const host = new StandInHost({ exportfs: 'ls -d "$host/share" >"$host/exported"; exit 1' }, {});
+  const dropIn = renderServerDropIn({ ...plan, directory: `${host.folder}/share` });
+  for (const [, mayFail, line] of dropIn.matchAll(/^ExecStartPre=(-?)(.+)/gm)) {
+    const { status } = spawnSync("sh", ["-c", line!.replace("/usr/sbin", `${host.folder}/bin`)]);
+    if (!mayFail) expect(status, line).toBe(0);
+  }
+  expect(host.text("exported")).toBe(`${host.folder}/share\n`);
+});
 
 test("monitoring counts the directory's disk once", () => {
   const watched = smallSite({ nfs, monitoring: { keep: "90d", grafana: false } });

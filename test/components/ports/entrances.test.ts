@@ -1,4 +1,4 @@
-/** What the kind makes of a namespace's Services. Its scripts run in test/lab/5-ports.test.ts. */
+/** What the kind makes of a namespace's Services. Its scripts run in test/lab/network/ports.test.ts. */
 import { expect, test } from "vitest";
 import { kind } from "../../../components/ports/kinds/entrances/kind";
 import { obstacles, renderServices } from "../../../components/ports/kinds/entrances/services";

@@ -1,4 +1,4 @@
-/** Where ports and addresses are, and the graph. That packets arrive is shown in test/lab/5-ports.test.ts. */
+/** Where ports and addresses are, and the graph. That packets arrive is shown in test/lab/network/ports.test.ts. */
 import { expect, test } from "vitest";
 import { planAddresses } from "../../../components/service-addresses/plan";
 import { renderPools } from "../../../components/service-addresses/render";

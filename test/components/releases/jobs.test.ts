@@ -1,4 +1,4 @@
-/** Containers with a `schedule`. That Kubernetes runs them is shown in test/lab/5-library-and-jobs.test.ts. */
+/** Containers with a `schedule`. That Kubernetes runs them is shown in test/lab/applications/library-and-jobs.test.ts. */
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

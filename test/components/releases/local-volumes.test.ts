@@ -1,4 +1,4 @@
-/** Local volumes: their pods, their folders, and the edits that are refused. test/lab/5-local-volumes has a real database. */
+/** Local volumes: their pods, their folders, and the edits that are refused. test/lab/storage/local-volumes has a real database. */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

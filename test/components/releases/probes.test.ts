@@ -1,4 +1,4 @@
-/** The fields of probes. What the kubelet does with them is shown in test/lab/5-hung-applications.test.ts. */
+/** The fields of probes. What the kubelet does with them is shown in test/lab/applications/hung-applications.test.ts. */
 import { expect, test } from "vitest";
 import { renderContextOf } from "../../../components/releases/artifacts";
 import { planContainers } from "../../../components/releases/containers/containers";

@@ -1,4 +1,4 @@
-/** Edits of releases that would cost data. The scripts run in the real shell; test/lab/5-data-guards has a real database. */
+/** Edits of releases that would cost data. The scripts run in the real shell; test/lab/storage/data-guards has a real database. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** What the preview says about a changed release, and which versions its data count as. A real run is in test/lab/5-application-upgrades. */
+/** What the preview says about a changed release, and which versions its data count as. A real run is in test/lab/upgrades/application-upgrades. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-/** cephadm deploys the tag that names the locked image on each host. That it obeys is shown in test/lab/1-first-up. */
+/** cephadm deploys the tag that names the locked image on each host. That it obeys is shown in test/lab/setup/first-up. */
 import { expect, test } from "vitest";
 import { kind } from "../../../components/storage/kinds/ceph-cluster/kind";
 import type { CephClusterInputs } from "../../../components/storage/kinds/ceph-cluster/resource";

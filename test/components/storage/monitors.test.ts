@@ -1,4 +1,4 @@
-/** Where the monitors are, and which of them may lead. test/lab/7-two-storage-hosts shows what that is good for. */
+/** Where the monitors are, and which of them may lead. test/lab/storage/two-storage-hosts shows what that is good for. */
 import { expect, test } from "vitest";
 import { electionCommands } from "../../../components/storage/kinds/ceph-service/election";
 import { planStorage } from "../../../components/storage/plan";

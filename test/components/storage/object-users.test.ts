@@ -1,4 +1,4 @@
-/** Users of the object storage. That a client can work with their keys is shown in test/lab/5-object-storage. */
+/** Users of the object storage. That a client can work with their keys is shown in test/lab/storage/object-storage. */
 import { expect, test } from "vitest";
 import { objectKeys } from "../../../components/storage/keys";
 import { kind as users } from "../../../components/storage/kinds/ceph-object-user/kind";

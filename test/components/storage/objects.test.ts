@@ -1,4 +1,4 @@
-/** Object storage: where its gateways are, and its pools. That Ceph accepts the commands is shown in test/lab/5-object-storage. */
+/** Object storage: where its gateways are, and its pools. That Ceph accepts the commands is shown in test/lab/storage/object-storage. */
 import { expect, test } from "vitest";
 import { planHost } from "../../../components/host/plan";
 import { planListeners } from "../../../components/loadbalancer/plan";

@@ -1,6 +1,6 @@
 /**
  * The scripts in the real shell, with stand-ins for systemd, the container runtime and the network, and with a `sleep` that
- * takes 50 ms. test/lab/7-ups has the real ones.
+ * takes 50 ms. test/lab/operation/ups has the real ones.
  */
 import { execFile, execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** Who shuts down when, and what the hosts get for it. What NUT makes of these files is shown in test/lab/7-ups. */
+/** Who shuts down when, and what the hosts get for it. What NUT makes of these files is shown in test/lab/operation/ups. */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

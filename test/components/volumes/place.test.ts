@@ -1,6 +1,6 @@
 /**
  * Where volumes are on small sites, and which changes of that place are refused. The scripts run in the real shell, with a
- * stand-in for kubectl; test/lab/5-single-node.test.ts has a real cluster.
+ * stand-in for kubectl; test/lab/setup/single-node.test.ts has a real cluster.
  */
 import { expect, test } from "vitest";
 import { kind } from "../../../components/volumes/kinds/volumes-place/kind";

@@ -1,4 +1,4 @@
-/** Where claims and pods go. test/lab/5-chart-volumes has a cluster bind them. */
+/** Where claims and pods go. test/lab/storage/chart-volumes has a cluster bind them. */
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { factsOf } from "../../../components/releases/charts/facts";

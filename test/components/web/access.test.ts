@@ -1,4 +1,4 @@
-/** Private web apps and logins. test/lab/7-access.test.ts has the real Traefik and HAProxy. */
+/** Private web apps and logins. test/lab/web/access.test.ts has the real Traefik and HAProxy. */
 import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { parse } from "yaml";

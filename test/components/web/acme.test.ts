@@ -1,4 +1,4 @@
-/** Certificates by ACME. That a CA issues them is shown in test/lab/5-acme.test.ts. */
+/** Certificates by ACME. That a CA issues them is shown in test/lab/web/acme.test.ts. */
 import { execFileSync } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -105,7 +105,7 @@ test("what a read finds", () => {
   expect(observeCertificate(other, row(lasting(-1, 89)))).toEqual({ ...other, ...declared });
 });
 
-// The commands that the script calls are stand-ins: test/lab/5-acme.test.ts has the real ones.
+// The commands that the script calls are stand-ins: test/lab/web/acme.test.ts has the real ones.
 test.each([
   [4, "--no-bundle", /^--accept-tos .* --http\.port 10\.9\.8\.21:8406 --domains \S+ run\n$/],
   [5, "--http.address", /^run --accept-tos .* --http\.address 10\.9\.8\.21:8406 --domains \S+\n$/],

@@ -1,4 +1,4 @@
-/** Releases with a list as their `page`, and routes with a path. That Traefik routes them so is shown in test/lab/5-web.test.ts. */
+/** Releases with a list as their `page`, and routes with a path. That Traefik routes them so is shown in test/lab/web/web.test.ts. */
 import { expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";
 import { planDns } from "../../../components/dns/plan";

@@ -1,6 +1,6 @@
 /**
  * Web apps with a hostname and HTTPS: their plan, the balancers' part in it, and the graph. That Traefik understands its
- * options and serves them is shown in test/lab/5-web.test.ts.
+ * options and serves them is shown in test/lab/web/web.test.ts.
  */
 import { expect, test } from "vitest";
 import { Datacentre } from "../../../components/datacentre";

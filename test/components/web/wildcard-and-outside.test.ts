@@ -1,5 +1,5 @@
 /**
- * The wildcard certificate, and web apps outside the cluster. test/lab/5-wildcard-certificate.test.ts has the real lego
+ * The wildcard certificate, and web apps outside the cluster. test/lab/web/wildcard-certificate.test.ts has the real lego
  * and Traefik.
  */
 import { spawnSync } from "node:child_process";

@@ -1,4 +1,4 @@
-/** The site of 7-access.test.ts, and what stands in for the world around it. */
+/** The site of web/access.test.ts, and what stands in for the world around it. */
 import { once } from "node:events";
 import { createServer as createHttpServer, type RequestListener } from "node:http";
 import { createServer } from "node:https";

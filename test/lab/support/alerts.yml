@@ -1,4 +1,4 @@
-# Tests of the alerts, for `promtool test rules`. The rules lie beside this file as rules.yml.
+# Tests of the alerts, for `promtool test rules`. The rules lie beside this file as rules.yml; see test/support/alert-rules.ts.
 rule_files: [rules.yml]
 evaluation_interval: 15s
 tests:
@@ -16,7 +16,6 @@ tests:
           - exp_labels: { job: host, instance: node1 }
             exp_annotations:
               summary: node1 does not answer
-              description: "Look at its power and network. If it has to stay away, declare it `state: offline`, so that it stops no run of Croft."
 
   - name: a page that is silent or broken; not one that wants a login, restarts, or answers through the other balancer
     interval: 1m
@@ -42,11 +41,9 @@ tests:
           - exp_labels: { instance: broken }
             exp_annotations:
               summary: The page broken does not answer
-              description: "`npx croft preview` says what is down. If the page's program is outside the cluster, look at its machine."
           - exp_labels: { instance: silent }
             exp_annotations:
               summary: The page silent does not answer
-              description: "`npx croft preview` says what is down. If the page's program is outside the cluster, look at its machine."
 
   - name: a pod that is hardly ever ready, and one that restarts every hour, until it is gone; not one that had a bad start
     interval: 1m
@@ -148,11 +145,9 @@ tests:
           - exp_labels: { instance: a, disk: /dev/sda }
             exp_annotations:
               summary: /dev/sda of a says that it fails
-              description: &replace "Save what is on this disk only, and replace it. If it is Ceph's, remove it from the inventory first: `npx croft up` then moves its data to the others."
           - exp_labels: { instance: a, disk: /dev/nvme0, type: nvme }
             exp_annotations:
               summary: /dev/nvme0 of a says that it fails
-              description: *replace
 
   - name: one of three members of etcd is away
     interval: 1m
@@ -167,7 +162,6 @@ tests:
         exp_alerts:
           - exp_annotations:
               summary: If one more control plane fails, the cluster's API stands still
-              description: Bring back the control plane that does not answer, or remove it from the inventory.
 
   - name: one of five members of etcd is away, and another one may fail
     interval: 1m
@@ -198,7 +192,6 @@ tests:
         exp_alerts:
           - exp_annotations:
               summary: Ceph has not been healthy for an hour
-              description: "`npx croft preview` says why, as does `cephadm shell ceph health detail` on a storage host."
       - { eval_time: 4h, alertname: CephUnhealthy }
 
   - name: Ceph without a manager, which would tell its health
@@ -213,7 +206,6 @@ tests:
         exp_alerts:
           - exp_annotations:
               summary: Ceph has not been healthy for an hour
-              description: "`npx croft preview` says why, as does `cephadm shell ceph health detail` on a storage host."
 
   - name: a single member of etcd has never had a spare
     interval: 1m
@@ -232,7 +224,6 @@ tests:
           - exp_labels: { job: host, instance: a }
             exp_annotations:
               summary: The last backup of a is 2d 0h 11m 40s old
-              description: "`npx croft preview` says why. `systemctl start croft-backup` there makes one now."
 
   - name: a certificate that ends within 14 days
     interval: 5m
@@ -252,7 +243,6 @@ tests:
           - exp_labels: { job: certificate, instance: a }
             exp_annotations:
               summary: The certificate of a ends in 11d 11h 46m 40s
-              description: "`npx croft up` renews it."
 
   - name: the hottest part of a host counts, once it stays hot
     interval: 1m
@@ -268,4 +258,3 @@ tests:
           - exp_labels: { instance: a }
             exp_annotations:
               summary: a has 84 °C
-              description: Clean its fan and let air through, or give it less to do.

@@ -20,7 +20,7 @@ const node = {
   cluster: identity,
   address: "where others find the node, declared by the mesh, whose peers are rows of their own",
   endpoint: "where the node looks for the API; its name is a line in the row of /etc/hosts",
-  kubeletConfig: "on a site with options, in 8-hardening",
+  kubeletConfig: "on a site with options, in cluster/hardening",
   strictModes: "an inventory field; a wider mode shows in `permissions`",
   reservedMiB: "for a warning; the setting is in the row of the kubelet's drop-in",
   authority: "what joining trusts; a host that joined under another one shows in `membership`",
@@ -30,16 +30,16 @@ const node = {
 };
 
 const edited =
-  "what the inventory said last time, which stands on no machine; edited in 5-data-guards";
+  "what the inventory said last time, which stands on no machine; edited in storage/data-guards";
 const grafana = "on a site with Grafana, which the lab cannot download";
-const backups = "on a site with backups, in 5-backups";
-const builds = "on a site with builds, in 5-builds";
-const objects = "on a site with object storage, in 5-object-storage";
+const backups = "on a site with backups, in backups/hosts";
+const builds = "on a site with builds, in builds/builds";
+const objects = "on a site with object storage, in storage/object-storage";
 const virtualDisk = "on a machine with its own kernel, in test/kernel/virtual-disk";
 
 export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "croft:host:Machine": {
-    run: "what the record of the last run is compared with; in 5-memory-and-old-state",
+    run: "what the record of the last run is compared with; in cluster/memory-and-old-state",
     access,
     architecture: "a running system's; only another machine or another installation has another",
     power: "a host that is off without being declared so stops the run",
@@ -69,8 +69,8 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   "croft:host:NoSwap": { access },
   "croft:host:Firewall": {
     access,
-    rules: "on a site of its own, in 7-firewall",
-    atBoot: "on a site of its own, in 7-firewall",
+    rules: "on a site of its own, in network/firewall",
+    atBoot: "on a site of its own, in network/firewall",
   },
   "croft:mesh:MeshInterface": { access, interface: identity, peers: meshPeers, peerFiles },
   "croft:mesh:MeshRoutes": {
@@ -117,12 +117,12 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     serviceNetwork:
       "what the cluster was initialised with; a manifest edited on a control plane is a row of that control plane",
     corefile:
-      "the lab declares none, and an edit of kubeadm's own shows in `addons`; declared and taken back in 3-rollback",
+      "the lab declares none, and an edit of kubeadm's own shows in `addons`; declared and taken back in preview/reverted-inventory",
   },
   "croft:kubernetes:EncryptedSecrets": {
     cluster: identity,
     members,
-    secrets: "after the restore of an older snapshot, in 8-hardening",
+    secrets: "after the restore of an older snapshot, in cluster/hardening",
   },
   "croft:kubernetes:Images": { access },
   "croft:kubernetes:ControlPlane": node,
@@ -139,7 +139,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     namespace: identity,
     entrances: "what differs from them shows in `state`",
     follows: "a digest of the inventory's release; it stands on no machine",
-    state: "on a site with ports and addresses, in 5-ports",
+    state: "on a site with ports and addresses, in network/ports",
   },
   "croft:volumes:GivenUpNode": { members, node: identity },
   "croft:volumes:VolumesPlace": { nodes: access, members, source: checked, directory: checked },
@@ -147,9 +147,9 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   "croft:web:Certificate": {
     members,
     secret: identity,
-    hostname: "needs an ACME server; changed and lost in 5-acme",
-    server: "needs an ACME server; changed and lost in 5-acme",
-    standing: "needs an ACME server; changed and lost in 5-acme",
+    hostname: "needs an ACME server; changed and lost in web/acme",
+    server: "needs an ACME server; changed and lost in web/acme",
+    standing: "needs an ACME server; changed and lost in web/acme",
   },
   "croft:web:ConstrainedRoot": {
     template: "exists only in the state",
@@ -167,8 +167,8 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     kubeconfig: api,
     otherServers: api,
     serverName: api,
-    confidential: "says only how differences are worded, in 5-image-releases",
-    comparison: "where no API server answers, in 4-cluster-outage",
+    confidential: "says only how differences are worded, in applications/image-releases",
+    comparison: "where no API server answers, in cluster/cluster-outage",
     values:
       "what nobody declared of a record's values shows in `differences`, the rest in the release's own row",
     upgrade: "what is done before an upgrade; it stands on no machine",
@@ -186,10 +186,10 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     kubeconfig: api,
     local: "follows from the charts",
     shared: "follows from the charts",
-    problems: "on a chart with local claims, in 5-chart-volumes",
+    problems: "on a chart with local claims, in storage/chart-volumes",
   },
   "croft:volumes:DiskLinks": {
-    locations: "on a volume with a `disk`, in 5-chart-volumes",
+    locations: "on a volume with a `disk`, in storage/chart-volumes",
     workers: access,
   },
   "croft:releases:ChartSecrets": {
@@ -200,14 +200,14 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     place: access,
     generated: "follows from the chart",
     revision: "the release's own row has it",
-    unkept: "on a chart that generates a password, in 5-chart-life",
+    unkept: "on a chart that generates a password, in applications/chart-life",
   },
   "croft:releases:ReleaseCheck": {
     release: identity,
     namespace: identity,
     kubeconfig: api,
     versions: "what was last checked; the live ones are in the row of the release's objects",
-    unfinished: "after a failed upgrade, in 5-application-upgrades",
+    unfinished: "after a failed upgrade, in upgrades/application-upgrades",
     upgrade: "what is checked after an upgrade; it stands on no machine",
     secrets: "only masked in logs",
   },
@@ -239,7 +239,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   "croft:monitoring:AlertRules": {
     access,
     path: identity,
-    content: "on a site with `monitoring.rules`; edited by hand in 5-logs-and-metrics",
+    content: "on a site with `monitoring.rules`; edited by hand in operation/logs-and-metrics",
   },
   "croft:monitoring:PackageSource": {
     access,
@@ -303,7 +303,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   "croft:storage:CephHealth": { members, gate: identity },
   "croft:storage:CephMetrics": {
     members,
-    served: "on a site with monitoring, in 5-monitoring",
+    served: "on a site with monitoring, in operation/monitoring",
   },
   "croft:storage:FencedNode": { node: identity, filesystem: identity, fencing: members },
   "croft:storage:CephMount": {
@@ -337,7 +337,8 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     stack: "only for the advice of a refusal",
   },
   "croft:volumes:LocalVolumes": {
-    hosts: "a missing folder is a warning, since an empty one is no repair; 5-local-volumes has it",
+    hosts:
+      "a missing folder is a warning, since an empty one is no repair; storage/local-volumes has it",
     abandoned: "a permission; it stands on no machine",
     erased: "the lab's site erases nothing; local-volumes.test.ts has a folder that is back",
     workers: access,
@@ -355,14 +356,14 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     access,
     bucket: "stands in one file with the keys, whose difference shows in `secretKey`",
     keyId: "stands in one file with the secret key, in which its difference shows",
-    secretKey: "on a site with a bucket, in 5-backup-copy",
+    secretKey: "on a site with a bucket, in backups/backup-copy",
   },
   "croft:backups:HostBackup": {
     access,
     repository: backups,
     keeper: "how the host with the repository is reached",
     server: "an inventory field; a server without the repository shows as its creation",
-    reserve: "on a site whose repositories have none, in 5-bad-days",
+    reserve: "on a site whose repositories have none, in backups/bad-days",
     passphrase: backups,
     cacheVersion: "a note of what was done once; host-backup.test.ts has it missing",
     lastUp: "what the next preview compares the last backup of the state with",

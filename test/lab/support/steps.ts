@@ -31,7 +31,7 @@ export function changes(steps: readonly ReportedStep[]): Step[] {
     .sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
 }
 
-/** A message of the provider, and the resource that it is about. */
+/** A message of the program or a provider, and the resource that it is about. For one about the whole stack, kind and name are empty. */
 export interface Remark {
   readonly kind: string;
   readonly name: string;
@@ -44,9 +44,10 @@ export interface ReportedRemark {
 }
 
 export function remarks(reported: readonly ReportedRemark[]): Remark[] {
-  return reported.flatMap(({ urn, message }) =>
-    urn ? [{ ...resourceOf(urn), text: message.replace(/<\{%.*?%\}>/g, "").trim() }] : [],
-  );
+  return reported.map(({ urn = "", message }) => ({
+    ...resourceOf(urn),
+    text: message.replace(/<\{%.*?%\}>/g, "").trim(),
+  }));
 }
 
 /** `urn:pulumi:STACK::PROJECT::PARENT$KIND::NAME` */

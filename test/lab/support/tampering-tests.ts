@@ -3,13 +3,14 @@
  * the machine has drifted, one `up` executes the preview's steps, and the next preview is empty. Cases that cannot hide
  * each other share a round. Inputs without a case are listed in inputs-without-drift.ts, with the reason.
  *
- * All rounds take hours, so a file runs a seeded sample of them. CROFT_SEED=NUMBER chooses another one, and CROFT_ROUNDS=NUMBER its
+ * All rounds take hours, so a file runs a seeded sample of them. CROFT_TEST_SEED=NUMBER chooses another one, and CROFT_ROUNDS=NUMBER its
  * size; 100 runs all. CROFT_CASE='a regular expression' runs the cases whose title it matches.
  * CROFT_LAB_STACK=NAME uses another stack's hosts, with the cases whose resources that site has.
  *
  * Not proved here: tampering while the engine is at work.
  */
 import { beforeAll, test } from "vitest";
+import { seedOr } from "../../support/seed";
 import { Random } from "./random";
 import { playRound } from "./round";
 import { LabSite, type Existing } from "./site";
@@ -17,7 +18,7 @@ import { rounds, type Tampering } from "./tampering";
 
 const stack = process.env["CROFT_LAB_STACK"] ?? "lab";
 export const wantedCase = process.env["CROFT_CASE"];
-export const seed = Number(process.env["CROFT_SEED"] ?? 1);
+export const seed = seedOr(1);
 const sampleSize = Number(process.env["CROFT_ROUNDS"] ?? (wantedCase ? Infinity : 8));
 
 /** Draws cases and takes their rounds, so that a round with many cases is more likely. */

@@ -1,111 +1,137 @@
 /** `--changed`: the files of the suite that a change concerns. Imports cannot tell, since every lab runs the whole program. */
 import { namesIn, type SuiteFile } from "./files";
-import { isShared, ownPaths } from "./fingerprint";
+import { isShared, ownPathsOf } from "./fingerprint";
 import { git } from "./git";
+import { slowIntegrationTests } from "./slow-integration";
 
-const upgrades =
-  "1-application-life 5-application-upgrades 5-chart-life 5-operation-pairs 5-postgres-upgrade";
-const backups =
-  "5-backup-copy 5-backups 5-bad-days 5-database-restore 5-large-volumes 5-local-volumes 5-release-backups";
-const migrations = "5-compose-migration 5-docker-migration";
-const takeovers = "9-moving-databases 9-released-builds 9-released-rollback 9-released-versions";
-const recovery = "9-recovery 9-lost-only-host 9-lost-control-plane";
-const power = "4-power-off-on 4-stopped-host";
+const upgrades = `applications/application-life upgrades/application-upgrades
+  applications/chart-life backups/operation-pairs upgrades/postgres-upgrade`;
+const backups = `backups/backup-copy backups/hosts backups/bad-days backups/database-restore
+  backups/large-volumes storage/local-volumes backups/release-backups`;
+const migrations = "applications/compose-migration applications/docker-migration";
+const takeovers = `upgrades/moving-databases upgrades/released-builds upgrades/released-rollback
+  upgrades/released-versions`;
+const recovery = "recovery/recovery recovery/lost-only-host recovery/lost-control-plane";
+const power = "operation/power-off-on operation/stopped-host";
 
 /** By folder. For a path, only the longest folder that contains it counts, and "" has the files at the top level. */
 export const filesByFolder: Readonly<Record<string, string>> = {
-  "": "1-installed-package 9-first-site",
-  artifacts: "5-container-fields 9-first-site",
-  charts: "5-container-fields 5-examples 5-image-releases 5-kafka",
-  commands: "1-application-life 9-first-site",
-  "commands/alert": "5-calls-for-help 5-logs-and-metrics",
+  "": "setup/installed-package setup/first-site",
+  artifacts: "applications/container-fields setup/first-site",
+  charts: `applications/container-fields applications/examples applications/image-releases
+    applications/kafka`,
+  commands: "applications/application-life setup/first-site",
+  "commands/alert": "operation/alerts operation/logs-and-metrics",
   "commands/backup": backups,
-  "commands/check": "9-first-site",
-  "commands/containers": "9-first-site",
-  "commands/drill": "1-application-life 5-application-upgrades 5-postgres-upgrade",
+  "commands/check": "setup/first-site",
+  "commands/containers": "setup/first-site",
+  "commands/drill": `applications/application-life upgrades/application-upgrades
+    upgrades/postgres-upgrade`,
   "commands/host": recovery,
   "commands/import": migrations,
-  "commands/init": "9-first-site 9-fresh-machines",
-  "commands/logs": "5-logs-and-metrics",
-  "commands/maas": "4-maas",
-  "commands/move": "5-chart-volumes 9-growth 5-local-and-shared 5-local-volumes 5-operation-pairs",
-  "commands/outdated": "5-application-upgrades",
-  "commands/patch": "4-patch",
-  "commands/peer": "7-access 7-mesh-relay",
+  "commands/init": "setup/first-site setup/fresh-machines",
+  "commands/logs": "operation/logs-and-metrics",
+  "commands/maas": "setup/maas",
+  "commands/move": `storage/chart-volumes setup/growth storage/local-and-shared
+    storage/local-volumes backups/operation-pairs`,
+  "commands/outdated": "upgrades/application-upgrades",
+  "commands/patch": "operation/patch",
+  "commands/peer": "web/access network/mesh-relay",
   "commands/picture": "",
   "commands/power": power,
   "commands/recover": recovery,
-  "commands/restart": "5-hung-applications",
-  "commands/restore": `${backups} 8-hardening`,
-  "commands/rollback": `${upgrades} 9-released-rollback`,
-  "commands/secret": "9-first-site",
-  "commands/status": "4-hazards 4-status 5-data-guards 5-hung-applications",
-  "commands/trust": "9-fresh-machines",
-  "commands/up": "5-builds 9-first-site 9-recovery",
-  "commands/update": "5-application-upgrades 5-postgres-upgrade 9-first-site",
-  components: "1-first-up 2-preview-matches-up 3-rollback 9-destroy 9-first-site",
+  "commands/restart": "applications/hung-applications",
+  "commands/restore": `${backups} cluster/hardening`,
+  "commands/rollback": `${upgrades} upgrades/released-rollback`,
+  "commands/secret": "setup/first-site",
+  "commands/status": `operation/hazards operation/status storage/data-guards
+    applications/hung-applications`,
+  "commands/trust": "setup/fresh-machines",
+  "commands/up": "builds/builds setup/first-site recovery/recovery",
+  "commands/update": "upgrades/application-upgrades upgrades/postgres-upgrade setup/first-site",
+  components: `setup/first-up preview/preview-matches-up preview/reverted-inventory setup/destroy
+    setup/first-site`,
   "components/backups": `${backups} ${takeovers}`,
-  "components/builds": "5-builder 5-builds 5-dockerfiles 9-released-builds",
-  "components/dns": "5-dns",
-  "components/health": "4-patch 4-status",
-  "components/host": `2-host-kinds 2-tampering-core 5-memory-and-old-state 6-32-bit-userland 6-lockout 7-firewall
-    7-isolation 9-debian-upgrade 9-ubuntu-userland kernel/only-host kernel/worker`,
-  "components/kubernetes": `2-tampering-cluster 3-worker-join-leave 4-bulk-deletion 4-cluster-outage 4-dead-host
-    4-lost-cluster-state 5-node-guards 8-certificate-renewal 8-cluster-options 8-expired-certificates 8-hardening
-    9-kubernetes-upgrade kernel/arm64`,
-  "components/lifecycle": `${upgrades} ${backups} 8-soak`,
-  "components/loadbalancer": "5-ports 5-virtual-ip",
-  "components/logs": "5-logs-and-metrics",
-  "components/maas": "4-maas",
-  "components/mesh": "6-lockout 7-access 7-ipv6-mesh 7-mesh-migration 7-mesh-relay",
-  "components/metrics-server": "5-monitoring",
-  "components/monitoring": "5-calls-for-help 5-logs-and-metrics 5-monitoring",
-  "components/network-policies": "7-isolation kernel/network-policies",
+  "components/builds": "builds/builder builds/builds builds/dockerfiles upgrades/released-builds",
+  "components/dns": "network/dns",
+  "components/health": "operation/patch operation/status",
+  "components/host": `hosts/host-kinds preview/drift-core cluster/memory-and-old-state
+    hosts/32-bit-userland hosts/lockout network/firewall network/isolation upgrades/debian-upgrade
+    hosts/ubuntu-userland kernel/only-host kernel/worker`,
+  "components/kubernetes": `preview/drift-cluster cluster/worker-join-leave preview/bulk-deletion
+    cluster/cluster-outage cluster/dead-host cluster/lost-cluster-state storage/node-guards
+    cluster/certificate-renewal cluster/cluster-options cluster/expired-certificates
+    cluster/hardening upgrades/kubernetes-upgrade kernel/arm64`,
+  "components/lifecycle": `${upgrades} ${backups} storage/soak`,
+  "components/loadbalancer": "network/ports network/virtual-ip",
+  "components/logs": "operation/logs-and-metrics",
+  "components/maas": "setup/maas",
+  "components/mesh": `hosts/lockout web/access network/ipv6-mesh network/mesh-migration
+    network/mesh-relay`,
+  "components/metrics-server": "operation/monitoring",
+  "components/monitoring": "operation/alerts operation/logs-and-metrics operation/monitoring",
+  "components/network-policies": "network/isolation kernel/network-policies",
   "components/nfs": "kernel/nas kernel/nfs kernel/nfs-volumes",
-  "components/ports": "5-ports",
+  "components/ports": "network/ports",
   "components/power": power,
-  "components/registries": "5-container-fields",
-  "components/releases": `${upgrades} 5-data-guards 5-home-assistant 5-hung-applications 5-image-releases
-    5-library-and-jobs 5-parallel-releases 5-single-node 5-slow-images`,
-  "components/scripts": "5-scripts",
-  "components/service-addresses": "5-ports 5-routes-and-clients",
-  "components/storage": `2-tampering-ceph 4-failover 5-cephfs-consistency 5-node-guards 5-object-storage
-    7-two-storage-hosts 8-soak 9-ceph-upgrade 9-moving-databases kernel/cephfs-consistency kernel/virtual-disk`,
-  "components/ups": "7-ups",
-  "components/volumes":
-    "5-chart-volumes 9-growth 5-data-guards 5-local-and-shared 5-local-volumes 5-volumes",
-  "components/web":
-    "5-acme 5-routes-and-clients 5-web 5-wildcard-certificate 7-access 7-foreign-ingress 7-isolation",
-  devices: `4-maas ${power}`,
-  inventory: "0-twin-isolation 1-first-up 9-first-site",
-  lab: "0-twin 0-twin-isolation 1-first-up",
+  "components/registries": "applications/container-fields",
+  "components/releases": `${upgrades} storage/data-guards applications/home-assistant
+    applications/hung-applications applications/image-releases applications/library-and-jobs
+    applications/parallel-releases setup/single-node applications/slow-images`,
+  "components/scripts": "hosts/scripts",
+  "components/service-addresses": "network/ports web/routes-and-clients",
+  "components/storage": `preview/drift-ceph storage/failover storage/cephfs-consistency
+    storage/node-guards storage/object-storage storage/two-storage-hosts storage/soak
+    upgrades/ceph-upgrade upgrades/moving-databases kernel/cephfs-consistency kernel/virtual-disk`,
+  "components/ups": "operation/ups",
+  "components/volumes": `storage/chart-volumes setup/growth storage/data-guards
+    storage/local-and-shared storage/local-volumes storage/volumes`,
+  "components/web": `web/acme web/routes-and-clients web/web web/wildcard-certificate web/access
+    web/foreign-ingress network/isolation`,
+  devices: `setup/maas ${power}`,
+  inventory: "twin/isolation setup/first-up setup/first-site",
+  lab: "twin/twin twin/isolation setup/first-up",
   "lab/machine": "kernel/arm64 kernel/only-host kernel/worker kernel/workstation",
-  "lab/plugins": "2-preview-matches-up 5-chart-life",
-  program: "1-installed-package 5-library-and-jobs 9-first-site",
-  provider: `2-host-kinds 2-preview-matches-up 2-tampering-core 5-secret-leaks 6-interruptions 6-killed-engine
-    6-lockout 6-transient-units 9-released-versions`,
-  sdk: "5-library-and-jobs",
-  stacks: "1-first-up 5-examples",
+  "lab/plugins": "preview/preview-matches-up applications/chart-life",
+  program: "setup/installed-package applications/library-and-jobs setup/first-site",
+  provider: `hosts/host-kinds preview/preview-matches-up preview/drift-core preview/secret-leaks
+    preview/interruptions preview/killed-engine hosts/lockout hosts/transient-units
+    upgrades/released-versions`,
+  sdk: "applications/library-and-jobs",
+  stacks: "setup/first-up applications/examples",
   "test/kernel/support": "kernel/worker",
-  "test/lab/support": "1-application-life 1-first-up",
-  "test/support": "5-backup-copy 5-container-fields 5-library-and-jobs",
-  types: "5-library-and-jobs",
+  "test/lab/support": "applications/application-life setup/first-up",
+  "test/support": `backups/backup-copy applications/container-fields applications/library-and-jobs`,
+  types: "applications/library-and-jobs",
 };
 
 function filesOfPath(path: string): string[] {
   if (!isShared(path)) return [];
+  const integrationTests = Object.entries(slowIntegrationTests)
+    .filter(([, folders]) => folders.some((folder) => path.startsWith(`${folder}/`)))
+    .map(([name]) => name);
   const [folder = ""] = Object.keys(filesByFolder)
     .filter((folder) => path.startsWith(`${folder}/`))
     .sort((one, other) => other.length - one.length);
-  return namesIn(filesByFolder[folder]);
+  return [...integrationTests, ...namesIn(filesByFolder[folder])];
 }
 
-/** The files that the table names for these paths, and those that are among the paths themselves. */
-export function filesConcerned(files: readonly SuiteFile[], paths: readonly string[]): SuiteFile[] {
+/** The files that the table names for these paths, and those that have one of the paths as their own. */
+export function filesConcerned(
+  checkout: string,
+  files: readonly SuiteFile[],
+  paths: readonly string[],
+): SuiteFile[] {
   const names = new Set(paths.flatMap(filesOfPath));
-  return files.filter(
-    (file) => names.has(file.name) || ownPaths(file).some((path) => paths.includes(path)),
-  );
+  return files.filter((file) => names.has(file.name) || paths.some(ownPathsOf(checkout, file)));
+}
+
+/** The files for which HEAD has everything that their result depends on. */
+export function committedFiles(checkout: string, files: readonly SuiteFile[]): SuiteFile[] {
+  const paths = changedPaths(checkout, "HEAD");
+  return paths.some(isShared)
+    ? []
+    : files.filter((file) => !paths.some(ownPathsOf(checkout, file)));
 }
 
 /**

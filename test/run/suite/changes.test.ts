@@ -1,18 +1,19 @@
 /** What a change of the checkout does to results and to `--changed`, in a repository of the test's own. */
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { needs } from "../../support/prerequisites";
-import { changedPaths, filesByFolder, filesConcerned } from "./changed";
-import { filesMatching, namesIn, suiteFiles } from "./files";
-import { fingerprintsOf, isShared, ownPaths } from "./fingerprint";
+import { changedPaths, committedFiles, filesByFolder, filesConcerned } from "./changed";
+import { filesMatching, namesIn, pathOf, suiteFiles } from "./files";
+import { fingerprintsOf, isShared } from "./fingerprint";
 import { git } from "./git";
+import { slowIntegrationTests } from "./slow-integration";
 
 needs("git");
 
-const files = filesMatching(suiteFiles, ["5-dns", "9-first-site"]);
-const both = ["lab/5-dns", "lab/9-first-site"];
+const files = filesMatching(suiteFiles, ["network/dns", "setup/first-site"]);
+const both = ["lab/network/dns", "lab/setup/first-site"];
 
 let checkout: string;
 function write(path: string, text: string): void {
@@ -26,7 +27,13 @@ function commit(): void {
 beforeEach(() => {
   checkout = mkdtempSync(join(tmpdir(), "croft-changes-"));
   git(checkout, "init");
-  for (const path of [...files.flatMap(ownPaths), "components/dns/plan.ts"]) write(path, "first");
+  for (const path of [
+    ...suiteFiles.map(pathOf),
+    "components/dns/plan.ts",
+    "test/lab/network/support/zone.ts",
+  ])
+    write(path, "first");
+  write("test/lab/network/dns.test.ts", 'import { zone } from "./support/zone";');
   commit();
 });
 afterEach(() => rmSync(checkout, { recursive: true }));
@@ -36,9 +43,11 @@ test.each([
   ["docs/backups.md", []],
   [".ci/run", []],
   ["test/components/dns/dns.test.ts", []],
-  ["test/lab/5-web.test.ts", []],
-  ["test/lab/5-dns.test.ts", ["lab/5-dns"]],
-  ["docs/first-site.md", ["lab/9-first-site"]],
+  ["test/lab/web/web.test.ts", []],
+  ["test/lab/network/dns.test.ts", ["lab/network/dns"]],
+  ["test/lab/network/support/zone.sh", ["lab/network/dns"]],
+  ["test/last-passes.json", []],
+  ["docs/first-site.md", ["lab/setup/first-site"]],
   ["components/dns/plan.ts", both],
   ["lab/twin/image/init.sh", both],
   ["package-lock.json", both],
@@ -50,22 +59,48 @@ test.each([
   write(path, "second");
   const after = fingerprintsOf(checkout, files);
   expect(Object.keys(after).filter((name) => after[name] !== before[name])).toEqual(ended);
+  const committed = () => committedFiles(checkout, files).map(({ name }) => name);
+  expect(committed()).toEqual(both.filter((name) => !(ended as string[]).includes(name)));
   commit();
   expect(fingerprintsOf(checkout, files)).toEqual(after);
+  expect(committed()).toEqual(both);
+});
+
+test("a result on the stand-in does not count for the original plugin", () =>
+  expect(fingerprintsOf(checkout, files, true)["lab/network/dns"]).not.toBe(
+    fingerprintsOf(checkout, files)["lab/network/dns"],
+  ));
+
+test("--changed selects a slow integration test by its folders", () => {
+  const concerned = (path: string) =>
+    filesConcerned(checkout, suiteFiles, [path]).map(({ name }) => name);
+  expect(concerned("components/lifecycle/data/rsync.ts")).toContain(
+    "components/lifecycle/restore-faults",
+  );
+  expect(concerned("components/dns/plan.ts")).toEqual(["lab/network/dns"]);
+  expect(
+    Object.values(slowIntegrationTests)
+      .flat()
+      .filter((it) => !existsSync(it)),
+  ).toEqual([]);
 });
 
 test("--changed sees new, edited and moved files, and commits since another", () => {
   const concerned = (since?: string) =>
-    filesConcerned(suiteFiles, changedPaths(checkout, since)).map(({ name }) => name);
+    filesConcerned(checkout, suiteFiles, changedPaths(checkout, since)).map(({ name }) => name);
   write("docs/backups.md", "new");
   expect(concerned()).toEqual([]);
   write("components/ups/live/new.ts", "new");
   git(checkout, "mv", "components/dns/plan.ts", "docs/plan.ts");
-  expect(concerned()).toEqual(["lab/5-dns", "lab/7-ups"]);
+  expect(concerned()).toEqual(["lab/network/dns", "lab/operation/ups"]);
   commit();
   write("docs/first-site.md", "second");
-  expect(concerned()).toEqual(["lab/9-first-site"]);
-  expect(concerned("HEAD~1")).toEqual(["lab/5-dns", "lab/9-first-site", "lab/7-ups"]);
+  expect(concerned()).toEqual(["lab/setup/first-site"]);
+  expect(concerned("HEAD~1")).toEqual([
+    "lab/network/dns",
+    "lab/setup/first-site",
+    "lab/operation/ups",
+  ]);
   expect(() => concerned("nowhere")).toThrow("nowhere");
 });
 
@@ -81,6 +116,6 @@ test("the table of folders has every folder of the product, and every file of th
   ];
   expect(folders.filter((folder) => !(folder in filesByFolder))).toEqual([]);
   expect([...new Set(Object.values(filesByFolder).flatMap(namesIn))].sort()).toEqual(
-    suiteFiles.map(({ name }) => name).sort(),
+    suiteFiles.flatMap(({ name, needs }) => (needs === "tools" ? [] : name)).sort(),
   );
 });

@@ -1,16 +1,16 @@
-import { basename } from "node:path";
+import { slowIntegrationTests } from "./slow-integration";
 
 /** A site that several files use in turn: stacks/lab.yaml, or the same without Ceph. */
 export type Fixture = "ceph" | "cluster";
 
 /**
  * What a file runs on, if not on a fixture: a light site of its `own`, the stack `small`, or a site of its own that is too
- * heavy to share the machine, or whose times it measures (`alone`).
+ * heavy to share the machine, or whose times it measures (`alone`). An integration test has no site, and needs only `tools`.
  */
-export type Needs = Fixture | "own" | "small" | "alone";
+export type Needs = Fixture | "own" | "small" | "alone" | "tools";
 
 export interface SuiteFile {
-  /** "lab/5-web" */
+  /** Its path below test/, without the ending: "lab/web/acme" */
   readonly name: string;
   readonly needs: Needs;
   readonly inGate: boolean;
@@ -21,60 +21,97 @@ export interface SuiteFile {
 /** The gate's journeys. They fill its 100 minutes, so whoever adds one moves another out. */
 const gate = [
   // On the site that `init` writes.
-  "9-first-site 1-application-life 5-operation-pairs 9-recovery",
+  "setup/first-site applications/application-life backups/operation-pairs recovery/recovery",
   // On the lab with Ceph.
-  "1-first-up 2-tampering-core 4-failover 5-cephfs-consistency 5-database-restore 9-destroy",
+  "setup/first-up preview/drift-core storage/failover storage/cephfs-consistency",
+  "backups/database-restore setup/destroy",
 ].join(" ");
 
-const table: Record<Needs, { preloaded?: string; bare: string }> = {
+const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string }> = {
   ceph: {
-    bare: `0-twin 1-first-up 1-installed-package 2-preview-matches-up 2-tampering-ceph 2-tampering-core 3-rollback
-      4-bulk-deletion 4-cluster-outage 4-dead-host 4-failover 4-patch 4-power-off-on 4-status 4-stopped-host
-      5-cephfs-consistency 5-database-restore 5-examples 5-monitoring 5-node-guards 5-object-storage 5-secret-leaks
-      5-volumes 8-soak 9-destroy`,
+    bare: `applications/examples backups/database-restore cluster/cluster-outage cluster/dead-host
+      operation/monitoring operation/patch operation/power-off-on operation/status
+      operation/stopped-host preview/bulk-deletion preview/drift-ceph preview/drift-core
+      preview/preview-matches-up preview/reverted-inventory preview/secret-leaks setup/destroy
+      setup/first-up setup/installed-package storage/cephfs-consistency storage/failover
+      storage/node-guards storage/object-storage storage/soak storage/volumes twin/twin`,
   },
   cluster: {
-    preloaded: `3-worker-join-leave 4-hazards 5-backups 5-dns 5-image-releases 5-ports 5-virtual-ip
-      5-wildcard-certificate 8-certificate-renewal 8-cluster-options`,
-    bare: "2-tampering-cluster 4-lost-cluster-state 5-acme 5-home-assistant 5-kafka 5-web",
+    preloaded: `applications/image-releases backups/hosts cluster/certificate-renewal
+      cluster/cluster-options cluster/worker-join-leave network/dns network/ports network/virtual-ip
+      operation/hazards web/wildcard-certificate`,
+    bare: `applications/home-assistant applications/kafka cluster/lost-cluster-state
+      preview/drift-cluster web/acme web/web`,
   },
-  small: { preloaded: "7-firewall", bare: "6-32-bit-userland 6-interruptions 6-killed-engine" },
+  small: {
+    preloaded: "network/firewall",
+    bare: "hosts/32-bit-userland preview/interruptions preview/killed-engine",
+  },
   own: {
-    preloaded: `0-twin-isolation 1-application-life 5-application-upgrades 5-bad-days 5-builder 5-builds 5-chart-life
-      5-container-fields 5-data-guards 5-dockerfiles 5-hung-applications 5-large-volumes 5-library-and-jobs
-      5-local-volumes 5-logs-and-metrics 5-memory-and-old-state 5-operation-pairs 5-postgres-upgrade 5-release-backups 5-scripts 7-access
-      7-foreign-ingress 7-isolation 7-mesh-migration 8-hardening`,
-    bare: `2-host-kinds 4-maas 5-backup-copy 5-compose-migration 5-docker-migration 5-parallel-releases
-      5-routes-and-clients 5-single-node 5-slow-images 6-lockout 6-transient-units 7-ipv6-mesh 8-expired-certificates
-      9-first-site 9-fresh-machines 9-recovery 9-lost-only-host 9-lost-control-plane
-      5-calls-for-help 5-chart-volumes 9-debian-upgrade 9-released-builds 9-released-rollback 9-ubuntu-userland`,
+    preloaded: `applications/application-life applications/chart-life applications/container-fields
+      applications/hung-applications applications/library-and-jobs backups/bad-days
+      backups/large-volumes backups/operation-pairs backups/release-backups builds/builder
+      builds/builds builds/dockerfiles cluster/hardening cluster/memory-and-old-state hosts/scripts
+      network/isolation network/mesh-migration operation/logs-and-metrics storage/data-guards
+      storage/local-volumes twin/isolation upgrades/application-upgrades upgrades/postgres-upgrade
+      web/access web/foreign-ingress`,
+    bare: `applications/compose-migration applications/docker-migration
+      applications/parallel-releases applications/slow-images backups/backup-copy
+      cluster/expired-certificates hosts/host-kinds hosts/lockout hosts/transient-units
+      hosts/ubuntu-userland network/ipv6-mesh operation/alerts recovery/lost-control-plane
+      recovery/lost-only-host recovery/recovery setup/first-site setup/fresh-machines setup/maas
+      setup/single-node storage/chart-volumes upgrades/debian-upgrade upgrades/released-builds
+      upgrades/released-rollback web/routes-and-clients`,
   },
   alone: {
-    preloaded: "7-ups",
-    bare: `5-local-and-shared 7-mesh-relay 7-two-storage-hosts 9-ceph-upgrade 9-kubernetes-upgrade 9-moving-databases
-      9-growth 9-released-versions kernel/arm64 kernel/cephfs-consistency kernel/nas kernel/network-policies kernel/nfs
-      kernel/nfs-volumes kernel/only-host kernel/virtual-disk kernel/worker kernel/workstation`,
+    preloaded: "operation/ups",
+    bare: `network/mesh-relay setup/growth storage/local-and-shared storage/two-storage-hosts
+      upgrades/ceph-upgrade upgrades/kubernetes-upgrade upgrades/moving-databases
+      upgrades/released-versions kernel/arm64 kernel/cephfs-consistency kernel/nas
+      kernel/network-policies kernel/nfs kernel/nfs-volumes kernel/only-host kernel/virtual-disk
+      kernel/worker kernel/workstation`,
   },
 };
 
-/** The full names of the files in a list. Those without a folder are in test/lab. */
+/** The full names of the files in a list. Those that are not in test/kernel are in test/lab. */
 export const namesIn = (list = ""): string[] =>
-  (list.match(/\S+/g) ?? []).map((name) => (name.includes("/") ? name : `lab/${name}`));
+  (list.match(/\S+/g) ?? []).map((name) => (name.startsWith("kernel/") ? name : `lab/${name}`));
 
-/** By what they need, and then by name. So `9-destroy`, which leaves nothing of its fixture, is the last to use it. */
-export const suiteFiles: readonly SuiteFile[] = Object.entries(table).flatMap(
-  ([needs, { preloaded, bare }]) =>
-    [...namesIn(preloaded), ...namesIn(bare)].sort(byBaseName).map((name) => ({
+/** The files that are not ordered by name: one looks at its fixture while that is new, and one leaves nothing of it. */
+const places: Readonly<Record<string, number>> = {
+  "lab/setup/first-up": -1,
+  "lab/setup/destroy": 1,
+};
+
+/** Virtual machines take hours, so they come last. */
+const placeOf = (name: string) => places[name] ?? (name.startsWith("kernel/") ? 1 : 0);
+
+const inOrder = (one: string, other: string) =>
+  placeOf(one) - placeOf(other) || one.localeCompare(other, "en");
+
+/** By what they need, and then in the order in which they run. */
+export const suiteFiles: readonly SuiteFile[] = [
+  ...Object.keys(slowIntegrationTests).map((name): SuiteFile => ({
+    name,
+    needs: "tools",
+    inGate: false,
+    preloaded: false,
+  })),
+  ...Object.entries(table).flatMap(([needs, { preloaded, bare }]) =>
+    [...namesIn(preloaded), ...namesIn(bare)].sort(inOrder).map((name) => ({
       name,
       needs: needs as Needs,
       inGate: namesIn(gate).includes(name),
       preloaded: namesIn(preloaded).includes(name),
     })),
-);
+  ),
+];
 
-function byBaseName(one: string, other: string): number {
-  return basename(one).localeCompare(basename(other), "en");
-}
+export const pathOf = ({ name }: SuiteFile): string => `test/${name}.test.ts`;
+
+/** Its project in vitest.config.mts. */
+export const projectOf = ({ name, needs }: SuiteFile): string =>
+  needs === "tools" ? "slow-integration" : name.split("/")[0]!;
 
 export const fixtureOf = ({ needs }: SuiteFile): Fixture | undefined =>
   needs === "ceph" || needs === "cluster" ? needs : undefined;

@@ -2,7 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sha256OfTexts } from "../../../lab/toolchain/hash";
-import type { SuiteFile } from "./files";
+import { withHelpers } from "../helpers";
+import { pathOf, type SuiteFile } from "./files";
 import { filesOf } from "./git";
 
 /** All else is the product or the lab, so that a new folder counts without an entry here. */
@@ -16,27 +17,43 @@ export const isShared = (path: string): boolean => !neither.test(path) || testSu
 
 /** The pages that tests execute, which count for the files that run them. */
 const executedPages: Readonly<Record<string, string>> = {
-  "lab/9-first-site": "docs/first-site.md",
-  "lab/9-growth": "docs/growing.md",
-  "lab/9-debian-upgrade": "docs/upgrading.md",
-  "lab/5-compose-migration": "docs/migrating-from-compose.md",
-  "lab/9-recovery": "docs/recovery.md",
-  "lab/5-library-and-jobs": "docs/library.md",
+  "lab/setup/first-site": "docs/first-site.md",
+  "lab/setup/growth": "docs/growing.md",
+  "lab/upgrades/debian-upgrade": "docs/upgrading.md",
+  "lab/applications/compose-migration": "docs/migrating-from-compose.md",
+  "lab/recovery/recovery": "docs/recovery.md",
+  "lab/applications/library-and-jobs": "docs/library.md",
 };
 
-/** The paths that belong to one file of the suite alone. */
-export const ownPaths = ({ name }: SuiteFile): string[] =>
-  [`test/${name}.test.ts`, executedPages[name] ?? []].flat();
+/**
+ * Tells the paths that a file depends on besides the shared ones: itself, its page and its helpers. A helper in a folder named
+ * `support` stands for all of that folder, since scripts are beside it.
+ */
+export function ownPathsOf(checkout: string, file: SuiteFile): (path: string) => boolean {
+  const helpers = withHelpers(pathOf(file), checkout).filter((path) => !isShared(path));
+  const folders = helpers.flatMap((path) => /^.*\/support\//.exec(path) ?? []);
+  return (path) =>
+    helpers.includes(path) ||
+    path === executedPages[file.name] ||
+    folders.some((folder) => path.startsWith(folder));
+}
 
 /** For each file, a hash of all that its result depends on, with uncommitted changes. */
 export function fingerprintsOf(
   checkout: string,
   files: readonly SuiteFile[],
+  originalPlugin = false,
 ): Record<string, string> {
-  const hashOf = (paths: readonly string[]) =>
-    sha256OfTexts(...paths.flatMap((path) => [path, readFileSync(join(checkout, path), "latin1")]));
-  const shared = hashOf(filesOf(checkout).filter(isShared));
+  const all = filesOf(checkout);
+  const hashOf = (counts: (path: string) => boolean) =>
+    sha256OfTexts(
+      ...all.filter(counts).flatMap((path) => [path, readFileSync(join(checkout, path), "latin1")]),
+    );
+  const shared = hashOf(isShared) + (originalPlugin ? " original plugin" : "");
   return Object.fromEntries(
-    files.map((file) => [file.name, sha256OfTexts(shared, hashOf(ownPaths(file))).slice(0, 16)]),
+    files.map((file) => [
+      file.name,
+      sha256OfTexts(shared, hashOf(ownPathsOf(checkout, file))).slice(0, 16),
+    ]),
   );
 }

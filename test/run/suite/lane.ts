@@ -6,17 +6,20 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { twinNasFolder } from "../../../inventory/twin/folders";
 import type { Progress } from "../../../lab/progress";
+import { seedOr } from "../../support/seed";
+import { withHelpers } from "../helpers";
 import { CheckoutCopy } from "./checkout-copy";
-import { type Fixture, fixtureOf, type SuiteFile } from "./files";
+import { saveDiagnostics } from "./diagnostics";
+import { type Fixture, fixtureOf, pathOf, projectOf, type SuiteFile } from "./files";
 import { labsOnMachine } from "./labs";
 import {
-  readResults,
-  type Run,
-  spentOf,
-  verdictOf,
-  type VitestReport,
-  writeResults,
-} from "./results";
+  lastPassesFile,
+  nextSeed,
+  readLastPasses,
+  withResult,
+  writeLastPasses,
+} from "./last-passes";
+import { readResults, type Run, spentOf, verdictOf, type VitestReport, writeJson } from "./results";
 import type { Lane } from "./run";
 
 /** Has the results and the logs. */
@@ -31,7 +34,7 @@ export const scratchFolder = join(
 );
 
 const fileOf = (name: string, ending = "log") =>
-  join(suiteFolder, `${name.replace("/", "-")}.${ending}`);
+  join(suiteFolder, `${name.replaceAll("/", "-")}.${ending}`);
 const textOf = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : "");
 const preloading = { CROFT_TEST_PRELOADED: "1" };
 const lab = "node dist/lab/main.js";
@@ -49,6 +52,8 @@ export class CheckoutLane implements Lane {
     private readonly name: string,
     private readonly run: Run,
     private readonly progress: Progress,
+    /** The path of Pulumi's own Kubernetes plugin. @default the labs choose their plugins as usual */
+    private readonly plugin?: string,
   ) {
     this.scratch = join(scratchFolder, name);
     this.copy = new CheckoutCopy(".", join(this.scratch, "checkout"));
@@ -65,7 +70,7 @@ export class CheckoutLane implements Lane {
   }
 
   async has(fixture: Fixture): Promise<boolean> {
-    if (textOf(this.marker) !== fixture) return false;
+    if (textOf(this.marker) !== this.markOf(fixture)) return false;
     this.copy.resetInventories(fixture);
     const preview = "pulumi preview --expect-no-changes --non-interactive";
     return this.succeeds("preview", `variables=$(${lab} env) && eval "$variables" && ${preview}`);
@@ -79,8 +84,13 @@ export class CheckoutLane implements Lane {
     // With Ceph, the inventory declares this folder.
     const folder = `${lab} hosts && ${lab} shell gate -- install -d -o 65532 ${twinNasFolder}/visits && `;
     const [before, variables] = fixture === "cluster" ? [folder, preloading] : ["", {}];
-    if (!(await this.succeeds(fixture, `${before}${lab} up`, variables)))
-      throw new Error(`the fixture ${fixture} does not come up; see ${fileOf(fixture)}`);
+    const diagnostics = fileOf(fixture, "hosts");
+    rmSync(diagnostics, { recursive: true, force: true });
+    if (await this.succeeds(fixture, `${before}${lab} up`, variables)) return;
+    await saveDiagnostics(this.scratch, diagnostics);
+    throw new Error(
+      `the fixture ${fixture} does not come up; see ${fileOf(fixture)} and ${diagnostics}`,
+    );
   }
 
   async clear(): Promise<void> {
@@ -98,17 +108,22 @@ export class CheckoutLane implements Lane {
   async test(file: SuiteFile): Promise<void> {
     const { name } = file;
     const [report, timings] = [resolve(fileOf(name, "json")), resolve(fileOf(name, "timings"))];
-    for (const path of [report, timings, this.marker]) rmSync(path, { force: true });
+    const diagnostics = fileOf(name, "hosts");
+    for (const path of [report, timings, diagnostics, this.marker])
+      rmSync(path, { recursive: true, force: true });
+    const seed = this.seedOf(file);
     this.progress(`${name}: running; its log is ${fileOf(name)}`);
     const began = Date.now();
     // Most tests continue where the one before has ended, so those after a failure would only wait for their timeouts.
     const success = await this.succeeds(
       name,
-      `node_modules/.bin/vitest run --project ${name.split("/")[0]} test/${name}.test.ts --bail=1 ` +
+      `node_modules/.bin/vitest run --project ${projectOf(file)} ${pathOf(file)} --bail=1 ` +
         '--reporter=verbose --reporter=json --outputFile.json="$CROFT_TEST_REPORT"',
       {
         CROFT_TEST_REPORT: report,
         CROFT_TEST_TIMINGS: timings,
+        CROFT_TEST_DIAGNOSTICS: resolve(diagnostics),
+        ...(seed !== undefined && { CROFT_TEST_SEED: String(seed) }),
         CROFT_TEST_GATE: this.run.gate ? "1" : "",
         ...(file.preloaded && preloading),
       },
@@ -121,18 +136,44 @@ export class CheckoutLane implements Lane {
       commit: this.run.commit,
       fingerprint: this.run.fingerprints[name]!,
       gate: this.run.gate,
+      ...(this.run.proving.includes(name) && { proves: this.run.commit.replace("+", "") }),
+      ...(seed !== undefined && { seed }),
     };
-    writeResults(resultsFile, { ...readResults(resultsFile), [name]: result });
+    writeJson(resultsFile, { ...readResults(resultsFile), [name]: result });
+    writeLastPasses(lastPassesFile, withResult(readLastPasses(lastPassesFile), name, result));
     this.progress(`${name}: ${result.passed ? "passed" : "FAILED"} (${result.detail})`);
+    // The file has saved them itself, unless it was killed or has failed in its clean-up.
+    if (!result.passed && !existsSync(diagnostics))
+      await saveDiagnostics(this.scratch, diagnostics);
+    if (existsSync(diagnostics))
+      this.progress(`${name}: the journals, pods and events are in ${diagnostics}`);
     const fixture = fixtureOf(file);
     if (fixture && result.passed && existsSync(join(this.marker, "..")))
-      writeFileSync(this.marker, fixture);
+      writeFileSync(this.marker, this.markOf(fixture));
+  }
+
+  /** A state that one plugin has written shows differences with the other, so they share no fixture. */
+  private markOf(fixture: Fixture): string {
+    return `${fixture} ${this.plugin ?? ""}`;
+  }
+
+  /** @returns undefined unless the file is sampled */
+  private seedOf(file: SuiteFile): number | undefined {
+    const isSampled = withHelpers(pathOf(file), this.copy.folder).includes("test/support/seed.ts");
+    if (!isSampled || this.run.gate) return undefined;
+    return seedOr(nextSeed(readLastPasses(lastPassesFile), file.name));
   }
 
   /** Runs a shell text in a process group of its own, so that an interruption can end all of it. */
   private async succeeds(log: string, text: string, variables = {}): Promise<boolean> {
     const output = openSync(fileOf(log), "w");
-    const env = { ...process.env, ...variables, NO_COLOR: "1", TMPDIR: this.scratch };
+    const env = {
+      ...process.env,
+      ...variables,
+      CROFT_TEST_KUBERNETES_PLUGIN: this.plugin,
+      NO_COLOR: "1",
+      TMPDIR: this.scratch,
+    };
     const options = { cwd: this.copy.folder, detached: true, env };
     this.child = spawn("bash", ["-c", text], { ...options, stdio: ["ignore", output, output] });
     closeSync(output);

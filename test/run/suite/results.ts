@@ -27,6 +27,10 @@ export interface Result {
   readonly fingerprint: string;
   /** Whether it ran in the gate, which leaves out some tests. */
   readonly gate?: boolean;
+  /** The commit, if the whole file has run and all that it depends on was committed. */
+  readonly proves?: string;
+  /** Of a sampled file. */
+  readonly seed?: number;
 }
 
 /** What a run records with each result. */
@@ -35,10 +39,15 @@ export interface Run {
   readonly gate: boolean;
   /** By the file's name. */
   readonly fingerprints: Readonly<Record<string, string>>;
+  /** The names of the files that run whole, on what the commit has. */
+  readonly proving: readonly string[];
 }
 
 /** The results that count for a run: those of files for which nothing has changed. The suite takes only those of whole files. */
-export const validResults = (results: Results, { gate, fingerprints }: Run): Results =>
+export const validResults = (
+  results: Results,
+  { gate, fingerprints }: Pick<Run, "gate" | "fingerprints">,
+): Results =>
   Object.fromEntries(
     Object.entries(results).filter(
       ([name, result]) => result.fingerprint === fingerprints[name] && (gate || !result.gate),
@@ -52,8 +61,9 @@ export function readResults(path: string): Results {
   return existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as Results) : {};
 }
 
-export function writeResults(path: string, results: Results): void {
-  writeFileSync(`${path}.new`, `${JSON.stringify(results, undefined, 2)}\n`);
+/** An interruption leaves the former content. */
+export function writeJson(path: string, content: object): void {
+  writeFileSync(`${path}.new`, `${JSON.stringify(content, undefined, 2)}\n`);
   renameSync(`${path}.new`, path);
 }
 
@@ -65,12 +75,14 @@ export interface VitestReport {
   }[];
 }
 
-/** A file that has run no test has not passed. */
+/** A file has not passed if it has run no test, or if the machine lacks one of its prerequisites. */
 export function verdictOf(report: VitestReport): Pick<Result, "passed" | "detail"> {
   const tests = report.testResults.flatMap(({ assertionResults }) => assertionResults);
   const failed = tests.find(({ status }) => status === "failed");
   if (failed !== undefined) return { passed: false, detail: failed.title };
   if (!report.success) return { passed: false, detail: "its set-up or clean-up" };
+  const unmet = tests.find(({ title }) => title.startsWith("needs: "));
+  if (unmet !== undefined) return { passed: false, detail: unmet.title };
   const count = tests.filter(({ status }) => status === "passed").length;
   const skipped = tests.length > count ? `, ${tests.length - count} skipped` : "";
   return { passed: count > 0, detail: `${count} ${count === 1 ? "test" : "tests"}${skipped}` };
@@ -82,7 +94,8 @@ export function renderTable(files: readonly string[], results: Results): string 
     ...files.map((file) => {
       const result = results[file];
       if (result === undefined) return [file, "not run"];
-      const { passed, seconds, spent, commit, detail } = result;
+      const { passed, seconds, spent, commit, seed } = result;
+      const detail = seed === undefined ? result.detail : `${result.detail}; seed ${seed}`;
       const minutes = [seconds, ...activities.map((it) => spent?.[it] ?? 0)].map((it) =>
         (it / 60).toFixed(1),
       );

@@ -16,11 +16,16 @@ const namesOf = (files: readonly SuiteFile[]) => files.map(({ name }) => name);
 
 test("every lab and kernel file is listed once", () => {
   const found = ["lab", "kernel"].flatMap((project) =>
-    readdirSync(`test/${project}`).flatMap(
+    readdirSync(`test/${project}`, { recursive: true, encoding: "utf8" }).flatMap(
       (file) => /(.*)\.test\.ts$/.exec(`${project}/${file}`)?.[1] ?? [],
     ),
   );
-  expect(namesOf(suiteFiles).sort()).toEqual(found.sort());
+  expect(namesOf(suiteFiles.filter(({ needs }) => needs !== "tools")).sort()).toEqual(found.sort());
+});
+
+test("each slow integration test exists, and says what it needs", () => {
+  for (const file of suiteFiles.filter(({ needs }) => needs === "tools"))
+    expect(textOf(file), file.name).toContain('support/prerequisites"');
 });
 
 test("no file on a fixture creates a site, and the one that destroys its fixture is the last", () => {
@@ -32,22 +37,23 @@ test("no file on a fixture creates a site, and the one that destroys its fixture
       ),
     );
   expect(creating).toEqual([]);
-  expect(suiteFiles.findLast(({ needs }) => needs === "ceph")?.name).toBe("lab/9-destroy");
+  const onCeph = namesOf(suiteFiles.filter(({ needs }) => needs === "ceph"));
+  expect([onCeph[0], onCeph.at(-1)]).toEqual(["lab/setup/first-up", "lab/setup/destroy"]);
 });
 
 test("a word selects files, and one that matches none is refused", () => {
-  expect(namesOf(filesMatching(suiteFiles, ["kernel/nf", "5-web"]))).toEqual([
-    "lab/5-web",
+  expect(namesOf(filesMatching(suiteFiles, ["kernel/nf", "web/acme"]))).toEqual([
+    "lab/web/acme",
     "kernel/nfs",
     "kernel/nfs-volumes",
   ]);
-  expect(() => filesMatching(suiteFiles, ["5-wep"])).toThrow(
-    'no test file has "5-wep" in its name',
+  expect(() => filesMatching(suiteFiles, ["web/acne"])).toThrow(
+    'no test file has "web/acne" in its name',
   );
 });
 
 /** What happens on the machine. A file called "bad" spoils its fixture, and "a+b" means that b began beside a. */
-async function eventsOf(files: Record<string, Needs>): Promise<string> {
+async function eventsOf(files: Record<string, Needs>, timeIsUpAfter?: string): Promise<string> {
   const events: string[] = [];
   const running = new Set<string>();
   const lane = (): Lane => {
@@ -70,6 +76,7 @@ async function eventsOf(files: Record<string, Needs>): Promise<string> {
   await runFiles(
     Object.entries(files).map(([name, needs]) => ({ name, needs, inGate: true, preloaded: false })),
     [lane(), lane()],
+    () => !events.some((event) => event === timeIsUpAfter),
   );
   return events.join(" ");
 }
@@ -82,6 +89,23 @@ test("a fixture is created anew only after a file that has spoilt it", async () 
 test("light sites run two at a time, unless they have the same stack", async () => {
   expect(await eventsOf({ a: "own", b: "own", c: "alone", d: "alone" })).toBe("a a+b c d");
   expect(await eventsOf({ a: "small", b: "small" })).toBe("a b");
+});
+
+test("integration tests run two at a time, before the sites", async () =>
+  expect(await eventsOf({ a: "ceph", b: "tools", c: "tools" })).toBe("b b+c ceph a"));
+
+test("when the time is up, no file begins and no fixture is created", async () =>
+  expect(await eventsOf({ a: "cluster", b: "cluster", c: "ceph" }, "a")).toBe("cluster a"));
+
+test("a file has not passed on a machine that lacks a prerequisite of one of its tests", () => {
+  const assertionResults = [
+    { title: "a rule", status: "passed" },
+    { title: "needs: helm", status: "skipped" },
+  ];
+  expect(verdictOf({ success: true, testResults: [{ assertionResults }] })).toEqual({
+    passed: false,
+    detail: "needs: helm",
+  });
 });
 
 test.each([
@@ -97,7 +121,7 @@ test.each([
 
 test("the table has every file, with its result and minutes", () => {
   const results = {
-    "lab/5-web": {
+    "lab/web/web": {
       passed: true,
       detail: "7 tests",
       seconds: 210,
@@ -105,19 +129,22 @@ test("the table has every file, with its result and minutes", () => {
       commit: "0a1b2c3d",
       fingerprint: "",
     },
-    "lab/5-dns": {
+    "lab/network/dns": {
       passed: false,
       detail: "a name resolves",
       seconds: 66,
+      seed: 4,
       commit: "0a1b2c3d+",
       fingerprint: "",
     },
   };
-  expect(renderTable(["lab/5-dns", "lab/5-web", "kernel/nas"], results).split("\n")).toEqual([
-    "FILE        RESULT   MINUTES  LAB  UP   PREVIEW  CROFT  COMMIT",
-    "lab/5-dns   FAILED   1.1      0.0  0.0  0.0      0.0    0a1b2c3d+  a name resolves",
-    "lab/5-web   passed   3.5      0.0  1.5  0.2      0.0    0a1b2c3d   7 tests",
-    "kernel/nas  not run",
+  expect(
+    renderTable(["lab/network/dns", "lab/web/web", "kernel/nas"], results).split("\n"),
+  ).toEqual([
+    "FILE             RESULT   MINUTES  LAB  UP   PREVIEW  CROFT  COMMIT",
+    "lab/network/dns  FAILED   1.1      0.0  0.0  0.0      0.0    0a1b2c3d+  a name resolves; seed 4",
+    "lab/web/web      passed   3.5      0.0  1.5  0.2      0.0    0a1b2c3d   7 tests",
+    "kernel/nas       not run",
     "",
     "1 passed, 1 failed, 1 not run",
   ]);
@@ -151,8 +178,7 @@ test("a result counts whatever its commit, until its fingerprint changes, and on
     part: { ...result, fingerprint: "now", gate: true },
   };
   const fingerprints = { outdated: "now", whole: "now", part: "now" };
-  const counted = (gate: boolean) =>
-    Object.keys(validResults(results, { commit: "new", gate, fingerprints }));
+  const counted = (gate: boolean) => Object.keys(validResults(results, { gate, fingerprints }));
   expect(counted(true)).toEqual(["whole", "part"]);
   expect(counted(false)).toEqual(["whole"]);
 });

@@ -1,4 +1,4 @@
-/** A chart's ways around a login. That Traefik asks for it is shown in test/lab/7-isolation. */
+/** A chart's ways around a login. That Traefik asks for it is shown in test/lab/network/isolation. */
 import { expect, test } from "vitest";
 import { planExposure } from "../../../../components/exposure";
 import { factsOf } from "../../../../components/releases/charts/facts";

@@ -1,4 +1,4 @@
-"""When a node is fenced. The API, Ceph and the clock are simulated; test/lab/4-failover has the real ones."""
+"""When a node is fenced. The API, Ceph and the clock are simulated; test/lab/storage/failover has the real ones."""
 
 import fcntl
 import tempfile

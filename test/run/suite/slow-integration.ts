@@ -1,0 +1,29 @@
+/** The integration tests that are too slow for CI, and so run in the suite. */
+
+const backups = ["components/lifecycle", "components/backups", "components/volumes"];
+const restores = [...backups, "commands/backup", "commands/restore"];
+const operations = [...restores, "components/releases", "commands/move", "commands/rollback"];
+const standIns = ["lab/plugins"];
+const releases = [...standIns, "components/releases", "components/lifecycle", "charts"];
+
+/** Each file, with the folders for whose changes `--changed` selects it. */
+export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> = {
+  "components/lifecycle/large-backups": restores,
+  "components/lifecycle/operations": operations,
+  "components/lifecycle/pairs": operations,
+  "components/lifecycle/partial-restores": restores,
+  "components/lifecycle/repository-faults": restores,
+  "components/lifecycle/restore-faults": restores,
+  "plugins/chart-crds": releases,
+  "plugins/chart-preview": releases,
+  "plugins/engine-helm-limits": releases,
+  "plugins/engine-kubernetes": [...standIns, "components/kubernetes"],
+  "plugins/engine-parallel-releases": releases,
+  "plugins/engine-programs": [...releases, "sdk"],
+  "plugins/objects": standIns,
+  "plugins/release": standIns,
+  "plugins/release-containers": releases,
+  "plugins/release-objects": releases,
+  "plugins/release-records": releases,
+  "plugins/release-upgrades": releases,
+};
