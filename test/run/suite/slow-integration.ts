@@ -8,12 +8,16 @@ const releases = [...standIns, "components/releases", "components/lifecycle", "c
 
 /** Each file, with the folders for whose changes `--changed` selects it. */
 export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> = {
+  "components/backups/copy": restores,
+  "components/host/last-run": ["components/host", "provider"],
   "components/lifecycle/large-backups": restores,
   "components/lifecycle/operations": operations,
   "components/lifecycle/pairs": operations,
   "components/lifecycle/partial-restores": restores,
   "components/lifecycle/repository-faults": restores,
   "components/lifecycle/restore-faults": restores,
+  "components/mesh/mesh-leaver-engine": ["components/mesh", "provider"],
+  "components/scripts/engine": ["components/scripts", "provider", "lab/plugins/command"],
   "plugins/chart-crds": releases,
   "plugins/chart-preview": releases,
   "plugins/engine-helm-limits": releases,
@@ -26,4 +30,5 @@ export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> =
   "plugins/release-objects": releases,
   "plugins/release-records": releases,
   "plugins/release-upgrades": releases,
+  "provider/offline": ["provider", "components/host"],
 };
