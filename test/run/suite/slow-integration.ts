@@ -18,6 +18,7 @@ export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> =
   "components/lifecycle/restore-faults": restores,
   "components/mesh/mesh-leaver-engine": ["components/mesh", "provider"],
   "components/scripts/engine": ["components/scripts", "provider", "lab/plugins/command"],
+  "components/web/root": ["components/web", "provider"],
   "plugins/chart-crds": releases,
   "plugins/chart-preview": releases,
   "plugins/engine-helm-limits": releases,
