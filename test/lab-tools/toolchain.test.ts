@@ -139,7 +139,10 @@ test("a first run has one version of client-go, and no binary has an older depen
       })
       .map(([path, version]) => `${binary.name}: ${path} ${version}`),
   );
-  expect(differing).toEqual([]);
+  // Its NRI library does not compile with Kubernetes' version.
+  expect(differing).toEqual([
+    "kube-network-policies: github.com/opencontainers/runtime-spec v1.0.3-0.20220825212826-86290f6a00fb",
+  ]);
   expect(
     binaries.filter((binary) => requiredBy(binary).has("k8s.io/client-go")).map(({ name }) => name),
   ).toEqual(
