@@ -27,6 +27,9 @@ const measuredSeconds: Readonly<Record<string, number>> = {
   flanneld: 40,
 };
 
+/** The pace begins as if this much had been built at the measured one, so that a single build cannot swing the forecast. */
+const assumedSeconds = 600;
+
 const secondsOf = (builds: Iterable<string>): number =>
   [...builds].reduce((sum, build) => sum + (measuredSeconds[build] ?? 15), 0);
 
@@ -81,7 +84,8 @@ export function withForecast(
     if (build === due[0]) start = { time: now(), secondsLeft };
     if (start === undefined) return progress(line);
     const secondsDone = start.secondsLeft - secondsLeft;
-    const pace = secondsDone === 0 ? 1 : (now() - start.time) / 1000 / secondsDone;
+    const secondsTaken = (now() - start.time) / 1000;
+    const pace = (secondsTaken + assumedSeconds) / (secondsDone + assumedSeconds);
     const minutes = Math.max(1, Math.round((secondsLeft * pace) / 60));
     progress(`${line} (${due.length - waiting.size} of ${due.length}, about ${minutes} min left)`);
   };

@@ -93,14 +93,18 @@ function forecasts(due: readonly string[], builds: readonly string[], minutesEac
 }
 
 // Broken by: a position in a fixed list. The count then jumps when the builds come in another order.
-test("the builds are counted as they begin, and the time left follows their pace", () => {
-  const due = ["a", "b", "c", "d"];
-  expect(forecasts(due, ["a", "d", "b", "c"], 10)).toEqual([
-    "1 of 4, about 1 min left",
-    "2 of 4, about 30 min left",
-    "3 of 4, about 20 min left",
-    "4 of 4, about 10 min left",
-  ]);
+test("the builds are counted as they begin", () =>
+  expect(
+    forecasts(["a", "b", "c", "d"], ["a", "d", "b", "c"]).map((text) => text.split(",")[0]),
+  ).toEqual(["1 of 4", "2 of 4", "3 of 4", "4 of 4"]));
+
+test("the time left follows the pace so far, but one quick build does not swing it", () => {
+  const due = dueBuilds(statedIn(lab), new Set());
+  const minutesLeft = (minutesEach: number) =>
+    forecasts(due, due, minutesEach).map((text) => Number(/about (\d+)/.exec(text)![1]));
+  const [first = 0, afterQuick = 0] = minutesLeft(0.1);
+  expect(afterQuick).toBeGreaterThan(first / 3);
+  expect(minutesLeft(4)[10]).toBeGreaterThan(minutesLeft(2)[10]!);
 });
 
 test("what is in the cache is not waited for, and another version of it has no forecast", () => {
