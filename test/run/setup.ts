@@ -7,6 +7,7 @@ import { servers as controlPlane } from "../../lab/toolchain/releases";
 import { ensureToolchain, ensureTools, ensureWireguardGo } from "../../lab/toolchain/toolchain";
 import { installPackages, isInstalled } from "../../lab/toolchain/workstation";
 import { run } from "../../lab/twin/run";
+import { ensurePostgres } from "../support/postgres";
 import { ensureS3Server } from "../support/s3-server";
 import { serversFolder } from "../support/toolchain";
 
@@ -126,6 +127,7 @@ export const testSetup: readonly SetupStep[] = [
   ["wireguard-go", ensureWireguardGo],
   ["promtool", ensurePromtool],
   ["an S3 server", ensureS3Server],
+  ["PostgreSQL", ensurePostgres],
   ["Pulumi, helm and kubectl", (progress) => ensureToolchain(progress)],
   [
     "kubeadm, etcd and Kubernetes' control plane",

@@ -19,6 +19,9 @@ describe_server() {
   export PGUSER PGPASSWORD
   sql -d template1 -c "select 'fact superuser ' || rolname from pg_roles where oid = 10
     union all select 'fact libraries ' || current_setting('shared_preload_libraries')
+    union all select 'fact checksums ' || current_setting('data_checksums')
+    union all select unnest(array['fact encoding ' || pg_encoding_to_char(encoding), 'fact collate ' || datcollate, 'fact ctype ' || datctype])
+      from pg_database where datname = 'template0'
     union all select 'fact mebibytes ' || ceil(sum(pg_database_size(oid)) / 1048576) from pg_database"
   extensions=$(list_databases | while IFS= read -r name; do PGDATABASE=$name sql -c 'select extname from pg_extension' || exit; done)
   echo "fact extensions $(echo "$extensions" | sort -u | tr '\n' ' ')"
@@ -63,7 +66,24 @@ check_conversion() {
   # With the new server's WAL.
   needed=$((mebibytes + mebibytes / 10 + 512 + reserved)) free=$(df -Pm /volume | awk 'NR == 2 { print $4 }')
   [ "$free" -ge "$needed" ] || fail "the disk of its volume has $free MiB free, and needs $needed MiB for the converted copy"
+  list_libraries | while read -r name; do
+    has_library "$name" || echo "note the new image lacks the library $name, which is no longer preloaded"
+  done
+  make_parent
   echo "fact owner $(stat -c '%u %g' "$old/PG_VERSION")"
+}
+
+list_libraries() { printf '%s\n' "$libraries" | tr ',' '\n' | tr -d ' "' | sed '/^$/d'; }
+
+has_library() (
+  cd "$(pg_config --pkglibdir)" || exit
+  [ -f "${1#\$libdir/}" ] || [ -f "${1#\$libdir/}.so" ]
+)
+
+# The images give only PGDATA to their user, so the rest of the volume may belong to root. `try_server` reports a failure.
+make_parent() {
+  mkdir -p "${new%/*}" 2>/dev/null || return 0
+  [ -n "$(find "${new%/*}" -type f | head -n 1)" ] || chown "$(stat -c %u:%g "$old/PG_VERSION")" "${new%/*}" 2>/dev/null || :
 }
 
 # The old version has run since an earlier conversion. Only a server with clients leaves a postmaster.opts.
@@ -114,20 +134,31 @@ serve_old() {
 
 send_all() {
   pg_dumpall --globals-only --quote-all-identifiers >/work/roles
-  sql -d template1 -F ' ' -c "select pg_encoding_to_char(encoding), datcollate, datctype from pg_database where datname = 'template0'" >/work/locale
   list_databases >/work/databases
   mkfifo /work/before /work/dump
   while IFS= read -r name; do
     export PGDATABASE="$name"
     # These two exist already, perhaps with another encoding.
     case $name in postgres | template1) set -- --clean ;; *) set -- ;; esac
-    { pg_dump --create "$@" >/work/dump && count_rows >/work/counted; } 2>/work/errors </dev/null ||
+    { { pg_dump --create "$@" && dump_public_schema; } >/work/dump && count_rows >/work/counted; } 2>/work/errors </dev/null ||
       echo "error $(head -n 2 /work/errors | tr '\n' ' ')" >/work/counted
     cat /work/counted >/work/before
   done </work/databases
 }
 
-# The number of rows of each table and of large objects, and each sequence's value. An extension fills its own tables.
+# pg_dump leaves out what is the default of its own version. Before 15, everybody may create tables in the schema `public`.
+dump_public_schema() {
+  sql <<'END'
+select 'drop schema if exists public;' where to_regnamespace('public') is null;
+select format('alter schema public owner to %s; revoke all on schema public from public;', nspowner::regrole)
+  from pg_namespace where nspname = 'public';
+select format('grant %s on schema public to public;', privilege_type)
+  from pg_namespace, aclexplode(nspacl) where nspname = 'public' and grantee = 0;
+END
+}
+
+# The number of rows of each table and of large objects, each sequence's value, and what each role may do in the database and its
+# schemas. An extension fills its own tables.
 count_rows() {
   sql <<'END'
 select format('select %L, %s from only %I.%I', nspname || '.' || relname, case relkind when 'S' then 'last_value' else 'count(*)' end, nspname, relname)
@@ -137,6 +168,13 @@ select format('select %L, %s from only %I.%I', nspname || '.' || relname, case r
       and (d.objid = c.oid or d.objid in (select refobjid from pg_depend where objid = c.oid and refclassid = c.tableoid)))
   order by nspname, relname \gexec
 select 'large objects', count(*) from pg_largeobject_metadata;
+select 'the privileges of ' || rolname, has_database_privilege(r.oid, current_database(), 'connect'),
+    has_database_privilege(r.oid, current_database(), 'create'), has_database_privilege(r.oid, current_database(), 'temporary'),
+    array(select (nspname, has_schema_privilege(r.oid, n.oid, 'usage'), has_schema_privilege(r.oid, n.oid, 'create'))
+      from pg_namespace n where nspname !~ '^(pg_|information_schema$)'
+        and not exists (select from pg_depend where deptype = 'e' and classid = n.tableoid and objid = n.oid)
+      order by nspname)
+  from pg_roles r where rolname !~ '^pg_' order by rolname;
 END
 }
 
@@ -164,6 +202,7 @@ copy_configuration() {
   for file in postgresql.conf postgresql.auto.conf; do
     grep -sE '^[[:space:]]*[A-Za-z]' "$old/$file" | while read -r line; do
       name=${line%%[!A-Za-z0-9_.]*}
+      [ "$name" != shared_preload_libraries ] || line="$name = '$libraries'"
       printf '%s\n' "$line" >"$draft/trial"
       if ! printf %s "$line" | grep -qE "^data_directory|^[^#]*'/var/lib/postgresql" &&
         postgres -D "$draft" --config_file="$draft/trial" -C port >/dev/null 2>&1; then
@@ -176,18 +215,30 @@ copy_configuration() {
   rm -f "$draft/trial"
 }
 
-# In the new image, while the release is stopped. The new folder gets its name only when it is complete and on the disk.
-convert_data() {
+# In the new image, as the owner of the data: starts a server on an empty $draft, which is removed at the exit.
+serve_new() {
   locate_data
   server=
   trap '[ -z "$server" ] || { kill -QUIT "$server" && wait "$server"; } || :; rm -rf "$draft"' EXIT
-  until [ -p /work/dump ]; do sleep 0.2; done
-  read -r encoding collate ctype </work/locale
-  initdb -D "$draft" -U "$superuser" -A trust --no-sync -E "$encoding" --lc-collate="$collate" --lc-ctype="$ctype" >/dev/null
+  [ -w "${new%/*}" ] || fail "the user $(id -u) cannot create the folder $new_folder in its volume; create the folder above it, and give that to this user"
+  libraries=$(list_libraries | while read -r name; do ! has_library "$name" || echo "$name"; done | tr '\n' ',' | sed 's/,$//')
+  set -- -A trust --no-sync -E "$encoding" --lc-collate="$collate" --lc-ctype="$ctype"
+  # They are the default from 18 on.
+  if [ "$checksums" = on ]; then set -- "$@" --data-checksums; elif [ "$new_major" -ge 18 ]; then set -- "$@" --no-data-checksums; fi
+  initdb -D "$draft" -U "$superuser" "$@" >/dev/null
   serve "$draft" 5002 --fsync=off --full_page_writes=off --synchronous_commit=off --wal_level=minimal --max_wal_senders=0 \
     --max_wal_size=256MB --maintenance_work_mem=128MB &
   server=$!
   connect 5002 off
+}
+
+# The last check, while the old version runs.
+try_server() { serve_new; }
+
+# While the release is stopped. The new folder gets its name only when it is complete and on the disk.
+convert_data() {
+  serve_new
+  until [ -p /work/dump ]; do sleep 0.2; done
   grep -vxF "CREATE ROLE \"$(printf %s "$superuser" | sed 's/"/""/g')\";" /work/roles | sql -d template1 >/dev/null
   while IFS= read -r database; do receive_database "$database" </dev/null; done </work/databases
   echo "step writing the copy to the disk"

@@ -26,11 +26,14 @@ export interface Task {
   readonly vars: Readonly<Record<string, string>>;
   /** The user and group of the data, for a task that starts servers. @default absent: it runs as the container does */
   readonly owner?: readonly number[];
+  /** Whether it opens the database's files, so that the database's own pod must not start meanwhile. @default false */
+  readonly isExclusive?: boolean;
 }
 
 const containerOf = (name: string) => name.replace("_", "-");
 
-function renderPod({ release, namespace }: Named, { database, images, vars, owner }: Task) {
+function renderPod({ release, namespace }: Named, task: Task) {
+  const { database, images, vars, owner, isExclusive } = task;
   const { pod, volume, securityContext } = database;
   const [runAsUser, runAsGroup] = owner ?? [
     securityContext["runAsUser"],
@@ -42,7 +45,7 @@ function renderPod({ release, namespace }: Named, { database, images, vars, owne
     hba: "local all all trust\n",
     passwd: `postgres:x:${owner?.join(":")}::/work:/bin/sh\n`,
   };
-  const claims = owner ? ((pod["ownClaims"] ?? []) as string[]) : [];
+  const claims = isExclusive ? ((pod["ownClaims"] ?? []) as string[]) : [];
   // The scheduler holds back the database's own pod while another has these.
   const writer = Object.fromEntries(
     claims.map((claim) => [`volume.croft.internal/${claim}`, "writer"]),

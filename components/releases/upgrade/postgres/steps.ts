@@ -37,7 +37,8 @@ export async function conversionsOf(
 export const keyOf = (conversions: readonly Conversion[]) =>
   conversions.map(({ to }) => `${to.container} ${to.image} ${to.folder}`).join(", ");
 
-const factsIn = (output: string): Record<string, string> =>
+/** What the lines "fact NAME VALUE" of convert.sh say. */
+export const factsIn = (output: string): Record<string, string> =>
   Object.fromEntries(
     linesOf("fact", output).map((line) => line.split(/ (.*)/, 2) as [string, string]),
   );
@@ -97,7 +98,10 @@ export async function checkConversion(
   const owner = factsIn(await perform(cluster, named, check, report))
     ["owner"]?.split(" ")
     .map(Number);
-  return owner && { ...check, owner, images: { serve_old: from.image, convert_data: to.image } };
+  if (owner === undefined) return undefined;
+  await perform(cluster, named, { ...check, owner, images: { try_server: to.image } }, report);
+  const images = { serve_old: from.image, convert_data: to.image };
+  return { ...check, owner, images, isExclusive: true };
 }
 
 /** @returns the tasks of those that have something to convert */
