@@ -18,13 +18,16 @@ const allowed = {
   // It has the host keys of a new site confirmed.
   "commands/init": [...site, "commands/*$", "commands/trust"],
   // It restores a release's volumes, and writes its versions.
-  "commands/rollback": [...site, "commands/*$", "commands/restore", "commands/update"],
-  // It backs up the state, and tests new receivers of alerts.
-  "commands/up": [...site, "commands/*$", "commands/backup", "commands/alert"],
+  "commands/rollback": [...site, "commands/*$", "commands/(engine|restore|update)"],
+  // It backs up the state after each run.
+  "commands/engine": [...site, "commands/*$", "commands/backup"],
+  "commands/(drill|maas|move)": [...site, "commands/*$", "commands/engine"],
+  // It tests new receivers of alerts.
+  "commands/up": [...site, "commands/*$", "commands/(engine|alert)"],
   // It creates the stack if that is missing.
   "commands/secret": [...site, "commands/*$", "commands/up"],
   // These two are built from the steps of other commands.
-  "commands/host": [...site, "commands/*$", "commands/(init|trust|up|restore)"],
+  "commands/host": [...site, "commands/*$", "commands/(init|trust|engine|up|restore|rollback)"],
   "commands/recover": [...site, "commands/*$", "commands/(init|trust|up|restore)"],
   "commands/*": [...site, "commands/*$"],
   "program/croft": ["program", "commands/run"],

@@ -1,9 +1,14 @@
+import { posix } from "node:path";
+import { folderAt } from "../components/backups/live/places";
+import type { DataPlaces } from "../components/releases/data/refusals";
 import { pulumiOutput, type Workspace } from "../inventory/pulumi-cli";
 
 /** What commands read of a resource in Pulumi's state. */
 export interface StateResource {
   readonly urn: string;
   readonly type: string;
+  /** When a run last changed it. */
+  readonly modified?: string;
   readonly inputs?: Readonly<Record<string, unknown>>;
   readonly outputs?: Readonly<Record<string, unknown>>;
 }
@@ -24,4 +29,18 @@ export function resourcesIn(state: string): readonly StateResource[] {
 export function lastUpOf(state: string): string {
   const times = resourcesIn(state).map(({ inputs }) => String(inputs?.["lastUp"] ?? ""));
   return times.sort().at(-1) ?? "";
+}
+
+/** Where the releases had their data in the last run; undefined if none had any. */
+export function dataPlacesIn(state: string): DataPlaces | undefined {
+  const guard = resourcesIn(state).find(({ type }) => type.endsWith(":ReleaseData"));
+  return guard?.inputs as DataPlaces | undefined;
+}
+
+/** The `backups.to` of the last run; undefined unless that was a folder of one host. */
+export function storedBackups(state: string): { host: string; folder: string } | undefined {
+  const inputs = resourcesIn(state).find(({ type }) => type.endsWith(":HostBackup"))?.inputs;
+  if (inputs?.["server"] === undefined) return undefined;
+  const folder = posix.dirname(folderAt(String(inputs["repository"])));
+  return { host: String(inputs["server"]), folder };
 }

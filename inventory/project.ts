@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parse } from "yaml";
+import { previewedInventory } from "./replacement";
 import { didYouMean } from "./suggest";
 
 /** The nearest folder upwards with a Pulumi.yaml: the engine starts the Pulumi program and plugins in folders below it. */
@@ -41,6 +42,8 @@ export function stacksOf(project: string): string[] {
 
 /** Path of the inventory that a stack uses, relative to the project: from Pulumi.<stack>.yaml, or the default. */
 export function inventoryOf(project: string, stack: string, file = `Pulumi.${stack}.yaml`): string {
+  const previewed = previewedInventory(stack);
+  if (previewed !== undefined) return previewed;
   const usual = `stacks/${stack}.yaml`;
   try {
     const settings = parse(readFileSync(resolve(project, file), "utf8")) as {

@@ -21,7 +21,7 @@ export interface PulumiOptions {
   readonly input?: string;
   /** It neither encrypts nor decrypts, so nobody is asked for the passphrase. */
   readonly withoutSecrets?: true;
-  /** It uses the standard streams of this process, and may ask questions. */
+  /** It uses the standard input and output of this process, and may ask questions. */
   readonly attached?: true;
   readonly variables?: NodeJS.ProcessEnv;
 }
@@ -127,7 +127,7 @@ export async function runPulumi(
     {
       cwd: workspace.project,
       env: { ...environmentOf(workspace.env), ...passphrase, ...variables },
-      stdio: attached ? "inherit" : "pipe",
+      stdio: attached ? ["inherit", "inherit", "pipe"] : "pipe",
     },
   );
   const texts = { stdout: "", stderr: "", output: "" };

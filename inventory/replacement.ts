@@ -9,8 +9,20 @@ export const replacementFile = (stack: string) => `restored/${stack}/replacement
 /** The step after which the releases may start. */
 export const restoredStep = "restored";
 
-/** Set for the command's own runs of Pulumi. */
+/** The step after which the inventory names the new machines. */
+export const inventoryStep = "inventory";
+
+/** Set for the command's own runs of Pulumi: to the `proposedInventory` for its preview, and otherwise to any text. */
 export const replacingVariable = "CROFT_REPLACING";
+
+/** A copy of the inventory with the new machines, relative to the project. */
+export const proposedInventory = (stack: string) => `restored/${stack}/proposed.yaml`;
+
+/** That file, while it takes the place of the stack's inventory. */
+export const previewedInventory = (stack: string): string | undefined =>
+  process.env[replacingVariable] === proposedInventory(stack)
+    ? proposedInventory(stack)
+    : undefined;
 
 /** Why no other run of Pulumi may begin, which would start releases without their data; undefined if one may. */
 export function unfinishedReplacement(project: string, stack: string): string | undefined {
@@ -20,8 +32,12 @@ export function unfinishedReplacement(project: string, stack: string): string | 
     line: string;
     done: string[];
   };
-  return done.includes(restoredStep)
-    ? undefined
-    : `A host is being replaced, and its data are not back yet. Run \`${command("host", `replace ${line} --stack ${stack}`)}\` ` +
-        `to continue. To begin again, as with another machine, delete ${file} first.`;
+  if (done.includes(restoredStep)) return undefined;
+  const otherwise = done.includes(inventoryStep)
+    ? `To begin again, as with another machine, delete ${file} first.`
+    : `To put the former machine back to work, run \`${command("host", `replace --abort --stack ${stack}`)}\`.`;
+  return (
+    `A host is being replaced, and its data are not back yet. Run \`${command("host", `replace ${line} --stack ${stack}`)}\` ` +
+    `to continue. ${otherwise}`
+  );
 }

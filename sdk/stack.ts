@@ -8,7 +8,11 @@ import { layers } from "../components/layers";
 import { withRenderedCharts } from "../components/releases/charts/prerender";
 import { loadSite } from "../inventory/load";
 import { projectFolder } from "../inventory/project";
-import { replacingVariable, unfinishedReplacement } from "../inventory/replacement";
+import {
+  previewedInventory,
+  replacingVariable,
+  unfinishedReplacement,
+} from "../inventory/replacement";
 import type { Site } from "../inventory/site";
 import { dropDebugMessages } from "../program/debug-log";
 import { refuseEarlyEnd } from "../program/early-end";
@@ -18,13 +22,14 @@ export function declareStack(): { site: Site; component: Datacentre } {
   dropDebugMessages();
   refuseEarlyEnd();
 
-  const unfinished = unfinishedReplacement(projectFolder(process.cwd()), pulumi.getStack());
+  const stack = pulumi.getStack();
+  const unfinished = unfinishedReplacement(projectFolder(process.cwd()), stack);
   if (unfinished && !process.env[replacingVariable]) throw new pulumi.RunError(unfinished);
 
   const config = new pulumi.Config("croft");
   const overlay = process.env["CROFT_OVERLAY"];
   const files = {
-    inventory: config.get("inventory") || `stacks/${pulumi.getStack()}.yaml`,
+    inventory: previewedInventory(stack) ?? (config.get("inventory") || `stacks/${stack}.yaml`),
     ...(overlay === undefined || overlay === "" ? {} : { overlay }),
   };
   const declared = loadSite(layers, files, (line) => void pulumi.log.warn(line));

@@ -8,6 +8,7 @@ import type { Build } from "../../components/releases/schema/build";
 import { size } from "../../components/units";
 import { inventoryData } from "../../inventory/parse";
 import { dependenciesOf, readInventory } from "../../inventory/project";
+import { replacementFile, unfinishedReplacement } from "../../inventory/replacement";
 import type { Site } from "../../inventory/site";
 import { valueAt } from "../../inventory/source";
 
@@ -55,8 +56,14 @@ export function findProjectFiles(project: string, stack: string, site: Site): Pr
       const path = at(source.slice("file:".length));
       return name === "croft" && isFile(path) ? { path, entries: [path] } : whole(path);
     });
+  // Without it, a recovered project would start the releases of a new host before their data are back.
+  const journal = unfinishedReplacement(project, stack) ? [replacementFile(stack)] : [];
   const items = [
-    ...[...settings, site.artifacts.lock].map(at).filter(existsSync).filter(isInside).map(whole),
+    ...[...settings, ...journal, site.artifacts.lock]
+      .map(at)
+      .filter(existsSync)
+      .filter(isInside)
+      .map(whole),
     ...packages,
     ...ownCode(project).map(whole),
     ...site.releases.flatMap(({ name, chart, manifests, programs = [] }) => {

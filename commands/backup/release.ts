@@ -1,6 +1,6 @@
 import { detachedScript } from "../../components/backups/live/borg";
 import { planReleaseBackups } from "../../components/backups/plan-releases";
-import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
+import { releaseNamed } from "../../components/lifecycle/data/release-named";
 import { unlimitedSeconds } from "../../components/lifecycle/watchdog";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";

@@ -5,7 +5,7 @@ import { fieldsOf } from "../../components/kubernetes/live/api/fields";
 import { chosen } from "../../components/lifecycle/data/archives";
 import { isHostPath, openBackup, select } from "../../components/lifecycle/data/contents";
 import { type Destination, destinationsOf } from "../../components/lifecycle/data/destinations";
-import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
+import { releaseNamed } from "../../components/lifecycle/data/release-named";
 import {
   backupsOfRelease,
   type RepositoryChoice,
@@ -35,7 +35,7 @@ import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { RemoteError } from "../../provider/ssh/errors";
 import { UsageError } from "../command-line";
-import { buildOnly } from "../pulumi";
+import { buildOnly } from "../engine/selectors";
 import type { SiteContext } from "../site";
 import { planCopy, refusalOf, scratchNamespace } from "./plan";
 import { type Copy, renderCopy } from "./render";

@@ -1,158 +1,190 @@
 /** Chooses the backups that lost volumes come from. */
-import { isOfHost } from "../../components/backups/live/places";
-import { type Archive, read } from "../../components/lifecycle/data/archives";
-import { isHostPath, openBackup } from "../../components/lifecycle/data/contents";
-import { isInFolders } from "../../components/lifecycle/data/coverage";
-import { declaredLocations } from "../../components/lifecycle/data/locations";
-import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
-import {
-  archivesOfOwner,
-  type StoredBackup,
-  readableArchives,
-  type RepositoryChoice,
-} from "../../components/lifecycle/data/repositories";
-import type { Release } from "../../components/releases/schema";
+import type { Archive } from "../../components/lifecycle/data/archives";
+import type { StoredBackup } from "../../components/lifecycle/data/repositories";
 import { duration } from "../../components/units";
+import { isInFolders } from "../../components/volumes/backup-modes";
+import { siteVolumes, volumeNamed } from "../../components/volumes/model";
 import type { Site } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
-import type { SiteContext } from "../site";
+import type { Dialogue } from "../run";
 import { table } from "../table";
+import { type Backups, doubtOf } from "./backups";
 import type { Choice, Replacement } from "./journal";
-import { allClaims, type HostVolume, hostVolumesOf } from "./plan";
 import { decides } from "./questions";
+import {
+  allClaims,
+  archivedName,
+  type HostFolder,
+  type HostVolume,
+  isConfiguredForBackup,
+  labelOf,
+} from "./transfers";
 
-/** Prints the age of each backup, and what has none. @throws UsageError */
+type Context = Dialogue & { readonly site: Site };
+type Losses = Pick<Replacement, "lost" | "kept" | "damaged" | "running" | "fromCopy" | "choices">;
+
+/**
+ * Chooses for the releases that have no choice yet. It prints the age of each backup, and what has none.
+ * @returns all choices @throws UsageError
+ */
 export async function chooseBackups(
-  {
-    lost,
-    damaged,
-    running,
-    formers,
-  }: Pick<Replacement, "lost" | "damaged" | "running" | "formers">,
-  repositories: RepositoryChoice,
-  context: SiteContext,
+  losses: Losses,
+  backups: Backups,
+  context: Context,
 ): Promise<Choice[]> {
-  if (lost.length === 0) return [];
-  const { site, say } = context;
-  say("Reading the backups.");
-  const backupsOf = await readableArchives("a release", repositories, context);
-  const replaced = formers.map(({ name }) => name).filter((name) => !running.includes(name));
-  const [choices, lines] = [new Array<Choice>(), new Array<string[]>()];
-  for (const name of new Set(lost.map(({ release }) => release))) {
-    const own = lost.filter(({ release }) => release === name);
-    const chosen = await chooseAmong(
-      name,
-      backupsOf(name).filter((one) => !damaged.includes(one.name)),
-      context,
-    );
-    const archived = chosen
-      ? (await openBackup(chosen, context)).volumes.map((one) => one.name)
-      : [];
-    const isArchived = (one: HostVolume) =>
-      one.name === allClaims ? archived.length > 0 : archived.includes(one.name);
-    const volumes = own.some(isArchived)
-      ? archived.filter((one) => goesBack(site, releaseNamed(site, name), one, own, replaced))
-      : [];
-    if (chosen && volumes.length > 0)
-      lines.push([name, `${chosen.time}, ${ageOf(chosen)}`, volumes.join(", ")]);
-    const folders = [];
-    for (const one of own.filter((volume) => !isArchived(volume))) {
-      const archive = await hostBackupWith(one, context);
-      if (archive) folders.push({ host: one.host, folder: one.folder, archive: archive.name });
-      lines.push(
-        archive
-          ? [
-              name,
-              `${archive.time}, ${ageOf(archive)}`,
-              `${one.name}, which ${one.host} has copied while it was in use`,
-            ]
-          : [
-              name,
-              "NO BACKUP",
-              `${one.name} will be empty${lost.some((other) => other !== one && other.folder === one.folder) ? ", unless another release's backup has it" : ""}`,
-            ],
-      );
-    }
-    choices.push({
-      release: name,
-      ...(chosen && volumes.length > 0 && { archive: chosen.name }),
-      volumes,
-      folders,
-    });
+  const { lost, choices: earlier = [] } = losses;
+  const open = lost.filter(({ release }) => !earlier.some((choice) => choice.release === release));
+  const choices = [...earlier];
+  const lines: string[][] = [];
+  for (const release of new Set(open.map((volume) => volume.release))) {
+    const chosen = await chooseFor(release, losses, backups, context);
+    choices.push(chosen.choice);
+    lines.push(...chosen.lines.map((line) => [release, ...line]));
   }
-  say(
-    [
-      "",
-      ...table([["release", "goes back to", "with"], ...lines]),
-      "Other releases keep their data.",
-    ].join("\n"),
-  );
+  if (lines.length > 0)
+    context.say(
+      [
+        "",
+        ...table([["release", "goes back to", "with"], ...lines]),
+        "Other releases keep their data.",
+      ].join("\n"),
+    );
+  const isUnasked = (volume: HostVolume) =>
+    !volume.startsEmpty &&
+    choices.some(
+      ({ release, missing }) => release === volume.release && missing?.includes(volume.name),
+    );
+  await confirmEmpty(open.filter(isUnasked), losses.fromCopy, context);
   return choices;
 }
 
-/**
- * Whether a volume of a backup is restored. Those on other hosts are too, so that all are of one time. The exceptions are those that
- * the user keeps on a new machine, and a `path` that another release mounts.
- */
-export function goesBack(
+async function chooseFor(release: string, losses: Losses, backups: Backups, context: Context) {
+  const { lost, damaged, running } = losses;
+  const own = lost.filter((volume) => volume.release === release);
+  const wanted = own.filter(({ startsEmpty }) => !startsEmpty);
+  const candidates = wanted.length === 0 ? [] : await backups.of(release);
+  const backup = await chooseAmong(
+    release,
+    candidates.filter(({ name }) => !damaged.includes(name)),
+    context,
+  );
+  const archived = backup ? (await backups.open(backup)).volumes.map(({ name }) => name) : [];
+  const isAt = (volume: HostVolume, name: string) =>
+    [name, allClaims].includes(archivedName(volume));
+  const volumes = archived.filter((name) => wanted.some((volume) => isAt(volume, name)));
+  // For a folder of a running machine, the owner has asked for that one alone.
+  if (volumes.length > 0 && wanted.some(({ host }) => !running.includes(host))) {
+    const others = archived.filter((name) => !own.some((volume) => isAt(volume, name)));
+    const intact = others.filter((name) => mayGoBack(context.site, release, name, losses.kept));
+    if (intact.length > 0 && (await restoresIntact(release, volumes, intact, backup!, context)))
+      volumes.push(...intact);
+  }
+
+  const lines = backup && volumes.length > 0 ? [[describeTime(backup), volumes.join(", ")]] : [];
+  const folders: Choice["folders"][number][] = [];
+  const missing: string[] = [];
+  for (const volume of own.filter(
+    (one) => one.startsEmpty || !volumes.some((name) => isAt(one, name)),
+  )) {
+    const { host, folder, source, name, isNew, startsEmpty } = volume;
+    const archive = startsEmpty ? undefined : await backups.ofHostWith(volume);
+    if (archive !== undefined) {
+      folders.push({ host, folder, ...(source && { source }), archive: archive.name });
+      lines.push([describeTime(archive), `${name}, which ${host} has copied while it was in use`]);
+      continue;
+    }
+    const isShared =
+      !startsEmpty && lost.some((other) => other !== volume && labelOf(other) === labelOf(volume));
+    const unless = isShared ? ", unless another release's backup has it" : "";
+    lines.push([startsEmpty ? "NOTHING" : "NO BACKUP", `${name} will be empty${unless}`]);
+    if (
+      !isNew &&
+      !isCoveredByOther(context.site, volume) &&
+      isConfiguredForBackup(context.site, volume)
+    )
+      missing.push(name);
+  }
+  const archive = backup && volumes.length > 0 && { archive: backup.name };
+  return { choice: { release, ...archive, volumes, folders, missing }, lines };
+}
+
+/** Whether the backup of another release has a `path`, and is asked about if it does not. */
+function isCoveredByOther(site: Site, { release, name }: HostVolume): boolean {
+  const volume = volumeNamed(site, { name: release }, name);
+  return volume?.coverage === "folder" && !isInFolders(site, volume.folder, name);
+}
+
+/** Whether a volume that is not lost may be restored too. Not if the owner keeps it on a new machine, or another release mounts it. */
+export function mayGoBack(
   site: Site,
-  release: Release,
+  release: string,
   name: string,
-  lost: readonly HostVolume[],
-  replaced: readonly string[],
+  kept: readonly HostFolder[],
 ): boolean {
-  if (lost.some((one) => [name, allClaims].includes(one.name))) return true;
-  if (hostVolumesOf(site, release).some((one) => one.name === name && replaced.includes(one.host)))
+  const volume = volumeNamed(site, { name: release }, name);
+  if (volume === undefined) return false;
+  if (kept.some(({ host, folder }) => host === volume.host.name && folder === volume.folder))
     return false;
-  if (!isHostPath({ name }))
-    return declaredLocations(site, release).has(`${release.namespace}/${name}`);
-  const mounts = ({ programs = [] }: Release) =>
-    programs.some(({ volumes }) => volumes.some((one) => "path" in one && one.path === name));
-  return site.releases.every((one) => mounts(one) === (one === release));
+  return (
+    volume.kind === "claim" ||
+    !siteVolumes(site).some((other) => other.name === name && other.release.name !== release)
+  );
+}
+
+const restoresIntact = (
+  release: string,
+  lost: readonly string[],
+  intact: readonly string[],
+  backup: Archive,
+  context: Context,
+) =>
+  decides(
+    context,
+    `${release} gets ${lost.join(", ")} from the backup of ${describeTime(backup)}, and has newer, intact data in ${intact.join(", ")}. ` +
+      "If these must be of the same time, restore them too; what they have now is kept beside them.",
+    "Restore them too?",
+  );
+
+/** @throws UsageError unless the owner agrees */
+async function confirmEmpty(
+  volumes: readonly HostVolume[],
+  isFromCopy: boolean,
+  context: Context,
+): Promise<void> {
+  if (volumes.length === 0) return;
+  const names = volumes.map(({ release, name }) => `${name} of ${release}`).join(", ");
+  const advice = isFromCopy
+    ? `If the bucket has an older copy with them, go on, and then get them with \`${command("restore", "--fetch-copy --at TIME")}\` and \`--from-copy\`.`
+    : "If you have the data elsewhere, copy them to their folders on the new machine, and run this again.";
+  const situation = `The inventory has backups for ${names}, but none was found. ${advice}`;
+  if (!(await decides(context, situation, "Start them empty?")))
+    throw new UsageError("Nothing was restored.");
 }
 
 /** The newest backup, or the last one without a mark if the user prefers that. @param all oldest first */
 async function chooseAmong(
   release: string,
   all: readonly StoredBackup[],
-  context: SiteContext,
+  context: Context,
 ): Promise<StoredBackup | undefined> {
-  const doubtOf = ({ incompleteMark, hasShrunk }: StoredBackup) =>
-    hasShrunk ? "has shrunk to less than half" : incompleteMark && "is incomplete";
-  const [newest, sound] = [all.at(-1), all.findLast((one) => !doubtOf(one))];
+  const newest = all.at(-1);
+  const sound = all.findLast((backup) => !doubtOf(backup));
   if (newest === undefined || newest === sound) return newest;
   const other = sound
-    ? `Otherwise it gets that of ${sound.time}, ${ageOf(sound)}.`
+    ? `Otherwise it gets that of ${describeTime(sound)}.`
     : "There is no better one.";
-  if (
-    await decides(
-      context,
-      `The newest backup of ${release}, of ${newest.time}, ${doubtOf(newest)}. ${other}`,
-      "Use the newest one?",
-    )
-  )
-    return newest;
+  const situation = `The newest backup of ${release}, of ${newest.time}, ${doubtOf(newest)}. ${other}`;
+  if (await decides(context, situation, "Use the newest one?")) return newest;
   if (sound !== undefined) return sound;
   throw new UsageError(
     `Nothing was restored. Put the data of ${release} on the machine yourself, or accept that backup, and run this again.`,
   );
 }
 
-/** The newest backup of the host's own files, if `backups.folders` covers this volume. */
-async function hostBackupWith(
-  { host, folder }: HostVolume,
-  context: SiteContext,
-): Promise<Archive | undefined> {
-  if (!isInFolders(context.site, folder)) return undefined;
-  const newest = (await archivesOfOwner(host, context))?.findLast(({ name }) => isOfHost(name));
-  const type =
-    newest &&
-    (await read(newest.by, "print_type", { archive: newest.name, path: folder.slice(1) }, context));
-  return type ? newest : undefined;
-}
+/** In milliseconds. The name of a release's backup has it in UTC. For a host's, the workstation is taken to be in the same time zone. */
+export const timeOf = ({ name, time }: Archive) =>
+  Date.parse(name.split("@")[2] ?? "") || Date.parse(time);
 
-/** The name of a release's backup has its time in UTC. For a host's, the workstation is taken to be in the same time zone. */
-function ageOf({ name, time }: Archive): string {
-  const made = Date.parse(name.split("@")[2] ?? "") || Date.parse(time);
-  return `${duration(Math.max(0, Date.now() - made) / 1000)} ago`;
-}
+const describeTime = (archive: Archive) =>
+  `${archive.time}, ${duration(Math.max(0, Date.now() - timeOf(archive)) / 1000)} ago`;

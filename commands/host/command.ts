@@ -9,6 +9,8 @@ import {
 } from "../command-line";
 import { form, parseMachine } from "../init/arguments";
 import type { Command } from "../run";
+import { onSite } from "../site";
+import { type AbortArgs, abortReplacement } from "./abort";
 import { type AddArgs, addHost } from "./add";
 import type { ReplaceArgs } from "./propose";
 import { replaceHosts } from "./replace";
@@ -17,19 +19,30 @@ const usage = `${command("host", "replace HOST [USER@]ADDRESS [HOST [USER@]ADDRE
 
 Prepares a freshly installed machine, which takes over the name and the roles of HOST, and gets new keys. The volumes and
 paths of HOST are restored before their releases start, or copied if the former machine still runs. It shows the age of
-each backup, and asks first. If it is interrupted, run it again.
+each backup, and asks first. The releases start with the versions that their data belong to. If it is interrupted, run it again.
+
+${command("host", "replace --abort [--stack STACK]")}
+
+Gives up an interrupted replacement, and puts the former machine back to work. This is possible until the inventory names the new one.
 
 ${command("host", `add ${form} [--stack STACK] [--yes]`)}
 
 Prepares a machine, writes it into the inventory, and runs \`up\`. Write it as for \`init\`. Without a role, it becomes a worker.
 
-  --yes  do not ask for confirmation. Questions about a doubtful backup or existing data still need a terminal
+  --yes  do not ask for confirmation. Questions about doubtful data, backups or versions still need a terminal
 ${skipUsage}`;
 
 /** @throws UsageError */
-export function parseHost(line: readonly string[]): AddArgs | ReplaceArgs {
-  const { stack, values, positionals } = parseStackLine(line, { ...skipOption, ...yesOption });
+export function parseHost(line: readonly string[]): AddArgs | ReplaceArgs | AbortArgs {
+  const { stack, values, positionals } = parseStackLine(line, {
+    abort: { type: "boolean" },
+    ...skipOption,
+    ...yesOption,
+  });
   const [[verb, ...rest], { yes = false }] = [positionals, values];
+  if (values.abort && verb === "replace") return { stack, abort: true };
+  if (values.abort)
+    throw new UsageError("only a replacement can be aborted; write `replace --abort`");
   if (verb === "add" && rest.length === 1) return { stack, machine: parseMachine(rest[0]!), yes };
   if (verb === "add") throw new UsageError("name one machine, like me@192.168.1.14");
   if (verb !== "replace") throw new UsageError("write what to do, `replace` or `add`");
@@ -48,12 +61,13 @@ export function parseHost(line: readonly string[]): AddArgs | ReplaceArgs {
   return { stack, machines, ...skippedIn(values), yes };
 }
 
-export const hostCommand: Command<AddArgs | ReplaceArgs> = {
+export const hostCommand: Command<AddArgs | ReplaceArgs | AbortArgs> = {
   usage,
   parse: parseHost,
   work(args, context) {
     // As under the engine: paths of the lock file and of charts are relative to the project.
     process.chdir(context.project);
+    if ("abort" in args) return onSite(abortReplacement)(args, context);
     return "machines" in args ? replaceHosts(args, context) : addHost(args, context);
   },
 };

@@ -1,106 +1,100 @@
-/** Takes the releases and the data from the former machines, before the inventory names the new ones. */
-import { posix } from "node:path";
-import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
-import { mirror, routeBetween } from "../../components/lifecycle/data/rsync";
-import { withLease } from "../../components/lifecycle/data/with-lease";
-import { runWatched } from "../../components/lifecycle/watchdog";
-import { secretsPlaceOf } from "../../components/releases/charts/plan";
-import { keep, readKept } from "../../components/releases/live/chart/secrets";
-import { type Host, withRole } from "../../inventory/site";
-import { accessOf } from "../../provider/access";
-import type { Pool } from "../../provider/ssh/pool";
-import { machineScript } from "../init/script";
-import type { SiteContext } from "../site";
-import type { Journal } from "./journal";
-import { type HostFolder, withOffline } from "./plan";
-import { hostScript } from "./script";
+/** The order in which the former machines give up their releases and data, before the inventory names the new ones. */
+import { planCopy } from "../../components/backups/plan-copy";
+import type { Site } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
+import { UsageError } from "../command-line";
+import type { Dialogue } from "../run";
+import type { Journal, Replacement } from "./journal";
+import { confirmEmptyRepositories } from "./judge";
+import { decides } from "./questions";
+import { type HostFolder, isCopiedWith, labelOf, sourceOf, type Transfer } from "./transfers";
 
-/** @param hosts as they will be @param context with the site as it was */
-export async function handOver(
-  journal: Journal,
-  stack: string,
-  hosts: readonly Host[],
-  pool: Pool,
-  context: SiteContext,
-): Promise<void> {
-  const { say } = context;
-  const { formers, dead, running, copies, releases, startedAt } = journal.read();
-  const run = (host: Host, step: string, text: string, vars = {}) =>
-    runWatched(context, accessOf(host), step, { text, vars });
-  const pairs = running.map((name) => ({
-    from: {
-      ...formers.find((one) => one.name === name)!,
-      name: `the former ${name}`,
-      state: "present" as const,
-    },
-    to: hosts.find((one) => one.name === name)!,
-  }));
-  const copy = async (isLast: boolean) => {
-    for (const { from, to } of pairs)
-      for (const one of copies.filter(({ host }) => host === to.name)) {
-        const { folder } = one;
-        say(`Copying ${isLast ? "the rest of " : ""}${folder} to the new ${to.name}.`);
-        const since = String(startedAt);
-        if (isLast)
-          await run(
-            to,
-            "finding the recent files",
-            hostScript('distrust_recent "$folder" "$since"'),
-            { folder, since },
-          );
-        const { complete } = await mirror(
-          routeBetween({ host: from, folder }, { ...one, host: to }, pool),
-          context,
-        );
-        if (isLast && !complete)
-          throw new Error(`something still writes to ${folder} on ${from.name}; stop that`);
-      }
-  };
+/** What the hand-over does on the machines. Each step can be repeated. */
+export interface Steps {
+  /** Installs what the copies need. */
+  prepare(): Promise<void>;
+  /** Sets aside what Croft has not copied there, marks the folder as unfinished, and copies while the release runs. */
+  copyFirst(copy: HostFolder): Promise<void>;
+  stopReleases(): Promise<void>;
+  /** Disables the services of the former machines. */
+  retire(): Promise<void>;
+  /** Returns when all of it is on the new machine's disk. */
+  copyRest(copy: HostFolder): Promise<void>;
+  /** Removes the mark. */
+  accept(copy: HostFolder): Promise<void>;
+  /** Sets aside whatever the folder has. */
+  clear(folder: HostFolder): Promise<void>;
+}
+
+/** After this step, nothing is needed from the former machines. */
+export const lastCopyStep = "last copy";
+
+const finalStep = (copy: HostFolder) => `final ${labelOf(copy)}`;
+
+export async function handOver(journal: Journal, steps: Steps): Promise<void> {
+  const { copies, cleared } = journal.read();
   await journal.once("first copy", async () => {
-    for (const host of pairs.flatMap(({ from, to }) => [from, to]))
-      await run(host, "installing rsync", machineScript("ensure_binary rsync rsync"));
-    await copy(false);
+    await steps.prepare();
+    for (const copy of copies) await steps.copyFirst(copy);
   });
-  await journal.once("stop", async () => {
-    const site = withOffline(context.site, dead);
-    if (withRole(site, "control-plane").every(({ state }) => state !== "present")) return;
-    // Their pods would start on an empty `path` as soon as the new node has joined. A stopped release gets no backup either.
-    for (const name of releases) {
-      say(`Stopping ${name}.`);
-      await withLease(
-        { name: "restore", stack },
-        releaseNamed(site, name),
-        { ...context, site },
-        (leased) => leased.stop(),
-      );
-    }
+  await journal.once("stop", () => steps.stopReleases());
+  await journal.once(lastCopyStep, async () => {
+    await steps.retire();
+    for (const copy of copies) await journal.once(finalStep(copy), () => steps.copyRest(copy));
   });
-  await journal.once("last copy", async () => {
-    for (const { from } of pairs) {
-      say(`Disabling the site's services on ${from.name}.`);
-      await run(from, "disabling the services", hostScript("retire_machine"));
-    }
-    await copy(true);
-    for (const { from, to } of pairs) await copySecrets(from, to, copies, context);
-    for (const { to } of pairs) await run(to, "flushing the copy", "sync");
+  // Only now, since after an abort the former machine would write again, and these copies be stale.
+  await journal.once("accept", async () => {
+    for (const copy of copies) await steps.accept(copy);
+    for (const folder of cleared) await steps.clear(folder);
   });
 }
 
-/** What a chart has generated is beside the `data` of a local volume. */
-async function copySecrets(
-  from: Host,
-  to: Host,
-  copies: readonly HostFolder[],
-  { site, session }: SiteContext,
-): Promise<void> {
-  for (const release of site.releases) {
-    const file = release.chart && secretsPlaceOf(site, release)?.file;
-    if (
-      !file ||
-      !copies.some(({ host, folder }) => host === to.name && folder === posix.join(file, "../data"))
-    )
-      continue;
-    const { kept } = await readKept(session, { file, hosts: [accessOf(from)] });
-    await keep(session, { file, hosts: [accessOf(to)] }, kept);
-  }
+/**
+ * Asks whether a former machine that has stopped answering is off. Its final copies are kept, and the others count as lost.
+ * @param transfers the declared data of the replaced hosts
+ * @returns the changes of the journal @throws UsageError unless the owner confirms it
+ */
+export async function giveUpFormer(
+  name: string,
+  replacement: Replacement,
+  transfers: readonly Transfer[],
+  context: Dialogue & { readonly site: Site },
+): Promise<Partial<Replacement>> {
+  const { formers, running, dead, copies, lost, cleared, leftBehind, done } = replacement;
+  const { address } = formers.find((host) => host.name === name)!;
+  const unfinished = copies.filter((copy) => copy.host === name && !done.includes(finalStep(copy)));
+  const consequence =
+    unfinished.length === 0
+      ? "All its data are copied."
+      : `These copies are not final, so they are set aside, and their volumes come from the backups: ${unfinished.map(({ folder }) => folder).join(", ")}.`;
+  const situation = `The former ${name} does not answer at ${address}. If it can come back, switch it on, and run this again. ${consequence}`;
+  if (!(await decides(context, situation, "Is it off, and will it stay off?")))
+    throw new UsageError(
+      `Run this again when it answers, or give up with \`${command("host", "replace --abort")}\`.`,
+    );
+
+  const affected = transfers.filter(
+    (transfer) =>
+      unfinished.some((copy) => isCopiedWith(transfer, copy)) &&
+      !lost.some((volume) => labelOf(volume) === labelOf(transfer)),
+  );
+  const repositories = affected.find(({ kind }) => kind === "backups");
+  if (repositories) await confirmEmptyRepositories(repositories, undefined, context);
+  return {
+    running: running.filter((host) => host !== name),
+    dead: [...dead, name],
+    copies: copies.filter((copy) => !unfinished.includes(copy)),
+    cleared: [...unfinished, ...cleared],
+    lost: [...lost, ...affected.filter((transfer) => transfer.kind === "volume")],
+    ...(repositories && { fromCopy: planCopy(context.site) !== undefined }),
+    leftBehind: {
+      ...leftBehind,
+      [name]: [
+        ...(leftBehind[name] ?? []),
+        ...unfinished.map((copy) => `${sourceOf(copy)}: its newest files`),
+      ],
+    },
+    choices: undefined,
+    versions: undefined,
+  };
 }

@@ -22,7 +22,7 @@ import type { Entries, InventoryData } from "./entries";
 export const dataOf = (stack: string, { project }: CommandContext) =>
   inventoryData(readInventory(project, stack)) as InventoryData;
 
-const edited = (text: string, entries: Entries) =>
+export const withEntries = (text: string, entries: Entries) =>
   withValues(
     text,
     ...Object.entries(entries).map(([name, entry]) => [["hosts", name], entry] as const),
@@ -33,7 +33,7 @@ export function siteWith(entries: Entries, stack: string, context: CommandContex
   const texts = textsOf(filesOf(stack, context));
   return readSite(layers, {
     ...texts,
-    inventory: { ...texts.inventory, text: edited(texts.inventory.text, entries) },
+    inventory: { ...texts.inventory, text: withEntries(texts.inventory.text, entries) },
   });
 }
 
@@ -43,7 +43,7 @@ export function writeEntries(
   { project, say }: CommandContext,
 ): void {
   const file = inventoryOf(project, stack);
-  rewrite(resolve(project, file), (text) => edited(text, entries));
+  rewrite(resolve(project, file), (text) => withEntries(text, entries));
   say(`Written: ${file}`);
 }
 

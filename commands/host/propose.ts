@@ -1,4 +1,5 @@
 /** Everything before a replacement changes the site: it prepares the machines, shows the plan, and asks. */
+import { registryFolder } from "../../components/builds/live/places";
 import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { listNames } from "../../components/units";
 import { pulumiOutput } from "../../inventory/pulumi-cli";
@@ -7,16 +8,23 @@ import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 import type { Machine } from "../init/arguments";
+import { removedAdvice } from "../restore/release";
 import { agreed, type CommandContext } from "../run";
 import { withSession } from "../site";
-import { exportState } from "../stack-state";
+import { dataPlacesIn, exportState, storedBackups } from "../stack-state";
 import { whoAnswers } from "../trust/handshake";
+import { SiteBackups } from "./backups";
 import { chooseBackups } from "./choose";
+import { chooseVersions, restartedReleases } from "./choose-versions";
+import { surveyReleases } from "./cluster";
 import { withMachine } from "./entries";
 import type { Replacement } from "./journal";
 import { dataOf, prepareMachines, siteWith } from "./machines";
-import { backupFolderOf, keysOf, replacementFault, replacesCluster, withOffline } from "./plan";
+import { keysOf, replacementFault, replacesCluster, withOffline } from "./plan";
+import { previewNewSite, refuseLostData, refuseLostPins, refuseMovedBackups } from "./refusals";
 import { surveyData } from "./survey";
+import { isCopiedWith, planTransfers, sourceOf, type Transfer } from "./transfers";
+import { type RegistryOf, versionSources } from "./versions";
 
 export interface ReplaceArgs {
   readonly stack: string;
@@ -71,31 +79,91 @@ export async function propose(
   const entries = Object.fromEntries(
     machines.map((one) => [one.name, withMachine(data.hosts[one.name]!, one, data)]),
   );
-  const site = withRenderedCharts(siteWith(entries, stack, context), context.project);
+  const state = await exportState(stack, context);
+  const stored = dataPlacesIn(state);
+  const without = names.filter((name) => !running.some((host) => host.name === name));
 
   return withSession(env, async (session) => {
-    const replacement: Replacement = {
+    const former = {
+      ...context,
+      session,
+      site: withOffline(withStoredBackups(before, state), without),
+    };
+    refuseMovedBackups(before, names, storedBackups(state));
+    await refuseLostData(stack, names, stored, former);
+    await previewNewSite(stack, entries, context);
+    const site = withRenderedCharts(siteWith(entries, stack, context), context.project);
+    const future = { ...context, session, site };
+    const transfers = transfersOf(site, names, state);
+    const releases = transfers.flatMap((transfer) =>
+      transfer.kind === "volume" ? transfer.release : [],
+    );
+    const inCluster = await surveyReleases(restartedReleases(site, { formers, releases }), former);
+    const backups = new SiteBackups(args, former);
+    const situation = { transfers, stored: stored?.volumes ?? {}, running, backups, ...inCluster };
+    let replacement: Replacement = {
       ...{ line: lineOf(args), startedAt: Math.floor(Date.now() / 1000), entries, formers, dead },
       running: running.map(({ name }) => name),
-      keys: keysOf(await exportState(stack, context), names),
-      ...(await surveyData(names, running, { ...context, site, session })),
+      keys: keysOf(state, names),
+      ...inCluster,
+      ...(await surveyData(situation, future)),
       ...{ damaged: [], gaps: [], done: [] },
     };
-    const to = site.backups?.to;
-    const isReadable = !to || ("folder" in to && !names.includes(backupFolderOf(site)?.host ?? ""));
-    const choices = isReadable
-      ? await chooseBackups(replacement, args, {
-          ...context,
-          site: withOffline(site, names),
-          session,
-        })
-      : undefined;
-    for (const line of describe({ ...replacement, choices }, site)) say(line);
+    const registryOf = registriesBefore(replacement);
+    await refuseLostPins(registryOf, future);
+    if (replacement.lost.length === 0 || canReadBackups(replacement, transfers, site)) {
+      replacement = { ...replacement, choices: await chooseBackups(replacement, backups, future) };
+      const sources = versionSources(stack, state, registryOf, future);
+      replacement = {
+        ...replacement,
+        versions: await chooseVersions(replacement, backups, sources, future),
+      };
+    }
+    const removed = dead.length > 0 ? await backups.ofRemovedReleases().catch(() => []) : [];
+    for (const [name, { time }] of removed)
+      say(
+        `${name} is not in the inventory, so its backup of ${time} is not restored. To get its data back later, ${removedAdvice(name)}.`,
+      );
+    for (const line of describe(replacement, site)) say(line);
     return yes || (await agreed(context, `replace ${names.join(" and ")}`))
-      ? { ...replacement, choices }
+      ? replacement
       : undefined;
   });
 }
+
+/** The site with its backups where they are, whatever folder the inventory declares for the new machine. */
+function withStoredBackups(site: Site, state: string): Site {
+  const { backups } = site;
+  const folder = storedBackups(state)?.folder;
+  if (!backups || !("folder" in backups.to) || folder === undefined) return site;
+  return { ...site, backups: { ...backups, to: { ...backups.to, folder } } };
+}
+
+/** The declared data of these hosts. @param state as exported */
+export const transfersOf = (site: Site, names: readonly string[], state: string) =>
+  planTransfers(site, names, dataPlacesIn(state)?.volumes ?? {}, storedBackups(state)?.folder);
+
+/** Whether the repositories that the new site will have can be read before it is set up. */
+function canReadBackups(
+  { copies, formers, running }: Replacement,
+  transfers: readonly Transfer[],
+  { backups }: Site,
+): boolean {
+  // An external server admits only a host's own key to its repository.
+  if (backups && !("folder" in backups.to)) return running.length === formers.length;
+  const repositories = transfers.find(({ kind }) => kind === "backups");
+  return !repositories || copies.some((copy) => isCopiedWith(repositories, copy));
+}
+
+const registriesBefore =
+  ({ formers, copies }: Replacement): RegistryOf =>
+  (builder) => {
+    const isCopied = copies.some(
+      ({ host, folder }) => host === builder.name && folder === registryFolder,
+    );
+    // A new machine has images only if it has the former one's disk.
+    return isCopied ? formers.find(({ name }) => name === builder.name)! : builder;
+  };
 
 function hostNamed({ hosts }: Site, name: string): Host {
   const found = hosts.find((host) => host.name === name);
@@ -118,7 +186,7 @@ export function answeringAmong(hosts: readonly Host[], env: NodeJS.ProcessEnv): 
 }
 
 function describe(
-  { formers, running, dead, copies, lost, releases, choices }: Replacement,
+  { formers, running, dead, copies, lost, releases, choices, leftBehind }: Replacement,
   site: Site,
 ): string[] {
   const ofHosts = formers.flatMap(({ name, address, roles }) => [
@@ -135,7 +203,11 @@ function describe(
       : []),
     ...copies
       .filter(({ host }) => host === name)
-      .map(({ folder }) => `  ${folder} is copied from it.`),
+      .map(
+        (copy) =>
+          `  ${sourceOf(copy)} is copied from it${copy.source ? `, to ${copy.folder}` : ""}.`,
+      ),
+    ...(leftBehind[name] ?? []).map((line) => `  Not copied: ${line}.`),
   ]);
   return [
     "",

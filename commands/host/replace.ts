@@ -1,42 +1,34 @@
 import { checkHealth, textsOf } from "../../components/health/check";
 import {
-  replacingVariable,
+  inventoryStep,
   replacementFile,
+  replacingVariable,
   restoredStep,
   unfinishedReplacement,
 } from "../../inventory/replacement";
 import { command } from "../../inventory/suggest";
 import { pollUntil } from "../../provider/poll";
 import { UsageError } from "../command-line";
-import { attachedPulumi, upInParallel } from "../pulumi";
-import { fetchCopy, withFetchedCopy } from "../restore/copy";
+import { converge, saveState } from "../engine/converge";
 import type { CommandContext } from "../run";
-import { onSite, siteOfStack, withSession } from "../site";
+import { type SiteContext, siteOfStack, withSession } from "../site";
 import { exportState } from "../stack-state";
-import { applyAll, withStateBackup } from "../up/apply";
 import { lockedSite } from "../up/lock";
 import { prepareWorkstation } from "../up/prepare";
-import { handOver } from "./hand-over";
+import { reportSite } from "../up/report";
+import { giveUpFormer, handOver, lastCopyStep } from "./hand-over";
 import { Journal } from "./journal";
 import { siteWith, writeEntries } from "./machines";
 import { keysOf, ownersSteps } from "./plan";
-import { answeringAmong, lineOf, propose, type ReplaceArgs } from "./propose";
-import { restoreLost } from "./restore";
+import { answeringAmong, lineOf, propose, type ReplaceArgs, transfersOf } from "./propose";
+import { completeFolders, restoreLost } from "./restore";
+import { stepsOf } from "./steps";
+import { recordRestored, removeRecords, writeChosenVersions } from "./versions";
 
 const READY_SECONDS = 300;
 
-/** Leaves out the releases, and all objects that Pulumi's kubernetes plugin cannot read while the cluster is gone. */
-const withoutReleases = [
-  "**:Releases::releases",
-  "**:LocalVolumes::volumes",
-  "**$kubernetes:**",
-  "**::kubernetes:**",
-]
-  .flatMap((urn) => ["--exclude", urn])
-  .concat("--exclude-dependents");
-
 /** The CRDs are applied again, since their refresh asks the former address of the API, and would not miss them. None is deleted. */
-const withReleases = ["--yes", "--skip-preview", "--replace", "**:ReleaseCrds::*"];
+const withNewCrds = ["--replace", "**:ReleaseCrds::*"];
 
 /** Puts new machines in the place of hosts, with their data. @throws UsageError, InventoryError */
 export async function replaceHosts(args: ReplaceArgs, given: CommandContext): Promise<boolean> {
@@ -51,37 +43,49 @@ export async function replaceHosts(args: ReplaceArgs, given: CommandContext): Pr
     if (other !== undefined) throw new UsageError(other);
     const replacement = await propose(args, siteOfStack(stack, context), context);
     if (replacement === undefined) return false;
+    if (journal.exists) journal.remove();
     journal.write(replacement);
   }
-  const { formers } = journal.read();
-  let problems: string[] = [];
-  const succeeded = await withStateBackup(stack, context, async () => {
-    await journal
-      .once(restoredStep, () => bringBackData(journal, args, context))
-      .catch(({ message }: Error) => {
-        throw new UsageError(`${message.trim()}\n${unfinishedReplacement(project, stack)}`);
-      });
-    problems = [...journal.read().gaps];
-    say("\nStarting the releases.");
-    if (!(await applyAll({ stack, options: withReleases, summary: false }, context)))
-      throw new UsageError(
-        "The data are back, but not everything has started. Remove the cause, and run this command again.",
-      );
-    problems.push(...(await awaitApplications(stack, context)));
-    return true;
-  });
+  await journal
+    .once(restoredStep, () => bringBackData(journal, args, context))
+    .catch(({ message }: Error) => {
+      throw new UsageError(`${message.trim()}\n${unfinishedReplacement(project, stack)}`);
+    });
+  // The last backup of the project has the unfinished journal, by which a recovered project would restore the data again.
+  await saveState(stack, context);
+  say("\nStarting the releases.");
+  const { succeeded, isBackedUp } = await converge(
+    { stack, scope: "site", options: withNewCrds },
+    context,
+  );
+  if (!succeeded)
+    throw new UsageError(
+      "The data are back, but not everything has started. Remove the cause, and run this command again.",
+    );
+  const replacement = journal.read();
+  await onPresentSite(stack, context, (own) => removeRecords(replacement, stack, own));
+  const problems = [...replacement.gaps, ...(await awaitApplications(stack, context))];
+  await reportSite(args, context);
   journal.remove();
   const site = siteOfStack(stack, context);
-  for (const host of formers)
-    say(
-      [`\n${host.name} is replaced. This is left on your side:`, ...ownersSteps(site, host)].join(
-        "\n  - ",
-      ),
-    );
+  for (const host of replacement.formers) {
+    const steps = ownersSteps(site, host, replacement.leftBehind[host.name] ?? []);
+    say([`\n${host.name} is replaced. This is left on your side:`, ...steps].join("\n  - "));
+  }
   if (problems.length > 0)
     say([`\nNot everything is back; \`${command("status")}\` has more:`, ...problems].join("\n  "));
-  return succeeded && problems.length === 0;
+  return isBackedUp && problems.length === 0;
 }
+
+/** With the site as the inventory has it at this moment. */
+const onPresentSite = (
+  stack: string,
+  context: CommandContext,
+  work: (context: CommandContext & SiteContext) => Promise<void>,
+) =>
+  withSession(context.env, (session) =>
+    work({ ...context, session, site: siteOfStack(stack, context) }),
+  );
 
 /** A journal stays if plain `up` has finished a replacement, and the same machine may since have been reinstalled again. */
 async function continues(
@@ -102,42 +106,49 @@ async function bringBackData(
   context: CommandContext,
 ): Promise<void> {
   const { stack } = args;
-  const { entries, keys, lost, fromCopy } = journal.read();
-  await journal.once("inventory", () =>
-    withSession(context.env, async (session, pool) => {
-      const { hosts } = siteWith(entries, stack, context);
-      await handOver(journal, stack, hosts, pool, {
-        ...context,
-        site: siteOfStack(stack, context),
-        session,
-      });
-      writeEntries(entries, stack, context);
-    }),
-  );
-  await journal.once("hosts", async () => {
-    // The architecture may be another one.
-    await lockedSite(stack, context);
-    context.say(`\nSetting up ${Object.keys(entries).join(" and ")}, without the releases.`);
-    // A key is replaced only once, since an external backup server must be given it between two runs.
-    const replacing = Object.entries(
-      keysOf(await exportState(stack, context), Object.keys(entries)),
-    ).flatMap(([urn, key]) => (keys[urn] === key ? ["--replace", urn] : []));
-    const env = { ...context.env, [replacingVariable]: "yes" };
-    if (
-      !(await attachedPulumi(stack, [...upInParallel, ...withoutReleases, ...replacing], {
-        ...context,
-        env,
-      }))
-    )
-      throw new UsageError("`pulumi up` has failed, as shown above.");
+  await journal.once(inventoryStep, () => takeOver(journal, stack, context));
+  await journal.once("hosts", () => setUpHosts(journal, stack, context));
+  await onPresentSite(stack, context, async (own) => {
+    await restoreLost(journal, args, own);
+    await completeFolders(journal.read(), own);
+    await writeChosenVersions(journal.read(), stack, own);
   });
-  if (lost.length === 0) return;
-  const restore = onSite(async (_: ReplaceArgs, own) => {
-    if (fromCopy) await journal.once("download", () => fetchCopy({ stack, yes: true }, own));
-    await restoreLost(journal, args, fromCopy ? await withFetchedCopy(stack, own) : own);
-    return true;
+  await lockedSite(stack, context);
+  await onPresentSite(stack, context, (own) => recordRestored(journal.read(), stack, own));
+}
+
+/** Takes the data from the former machines, and writes the new ones into the inventory. */
+async function takeOver(journal: Journal, stack: string, context: CommandContext): Promise<void> {
+  const { entries, formers, running } = journal.read();
+  const site = siteOfStack(stack, context);
+  const needed = formers.filter(({ name }) => running.includes(name) && !journal.has(lastCopyStep));
+  const answering = await answeringAmong(needed, context.env);
+  for (const { name } of needed.filter((host) => !answering.includes(host))) {
+    const transfers = transfersOf(site, [name], await exportState(stack, context));
+    journal.write(await giveUpFormer(name, journal.read(), transfers, { ...context, site }));
+  }
+  await withSession(context.env, (session, pool) => {
+    const { hosts } = siteWith(entries, stack, context);
+    return handOver(
+      journal,
+      stepsOf(journal.read(), stack, hosts, pool, { ...context, site, session }),
+    );
   });
-  await restore(args, context);
+  journal.write({ setUpAt: Math.floor(Date.now() / 1000) });
+  writeEntries(entries, stack, context);
+}
+
+async function setUpHosts(journal: Journal, stack: string, context: CommandContext): Promise<void> {
+  const { entries, keys } = journal.read();
+  await lockedSite(stack, context);
+  context.say(`\nSetting up ${Object.keys(entries).join(" and ")}, without the releases.`);
+  // A key is replaced only once, since an external backup server must be given it between two runs.
+  const options = Object.entries(
+    keysOf(await exportState(stack, context), Object.keys(entries)),
+  ).flatMap(([urn, key]) => (keys[urn] === key ? ["--replace", urn] : []));
+  const env = { ...context.env, [replacingVariable]: "yes" };
+  const { succeeded } = await converge({ stack, scope: "hosts", options }, { ...context, env });
+  if (!succeeded) throw new UsageError("`pulumi up` has failed, as shown above.");
 }
 
 /** @returns what is wrong with pods and web apps at the timeout */

@@ -1,153 +1,205 @@
-/** Finds out what the former and the new machines have, and asks about data that both have. */
-import { planCopy } from "../../components/backups/plan-copy";
+/** Finds out what the former and the new machines have. */
+import { buildsFolder } from "../../components/builds/live/places";
+import { layerData } from "../../components/lifecycle/data/layer-data";
 import { runWatched } from "../../components/lifecycle/watchdog";
-import { sharedFilesOf } from "../../components/shared-files";
-import { unmountedFaults } from "../../components/volumes/live/mount-check";
+import type { DataVolumes } from "../../components/releases/data/changes";
+import {
+  mountCheck,
+  parseUnmounted,
+  unmountedFaults,
+} from "../../components/volumes/live/mount-check";
 import type { Host } from "../../inventory/site";
-import { isWithin } from "../../inventory/validate/mounts";
 import { accessOf } from "../../provider/access";
-import { words } from "../../provider/text";
+import type { Script } from "../../provider/kind";
+import { rows, words } from "../../provider/text";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
-import type { Replacement } from "./journal";
-import { backupFolderOf, type HostFolder, hostVolumesOf, labelOf } from "./plan";
-import { decides } from "./questions";
-import { hostScript } from "./script";
+import type { SiteBackups } from "./backups";
+import type { DataPlan, Replacement } from "./journal";
+import { type Content, type Findings, judge } from "./judge";
+import { folderScript, hostScript, originOf } from "./script";
+import {
+  type HostFolder,
+  isConfiguredForBackup,
+  isCopiedWith,
+  labelOf,
+  sourceOf,
+  type Transfer,
+} from "./transfers";
+import { findUndeclared, type Undeclared } from "./undeclared";
 
-export type DataPlan = Pick<Replacement, "copies" | "lost" | "releases" | "fromCopy">;
-
-/** @param running the former machines that still run @param context with the site as it will be @throws UsageError */
-export async function surveyData(
-  names: readonly string[],
-  running: readonly Host[],
-  context: SiteContext,
-): Promise<DataPlan> {
-  const { site, session } = context;
-  const isReplaced = ({ host }: HostFolder) => names.includes(host);
-  const volumes = site.releases
-    .flatMap((release) => hostVolumesOf(site, release))
-    .filter(isReplaced);
-  const repositories = [backupFolderOf(site) ?? []].flat().filter(isReplaced);
-  const exported = sharedFilesOf(site)
-    .flatMap(({ origin }) => (origin ? { host: origin.host.name, folder: origin.directory } : []))
-    .filter(isReplaced);
-  const all = [
-    ...new Map(
-      [...volumes, ...repositories, ...exported].map((one) => [labelOf(one), one]),
-    ).values(),
-  ];
-  for (const host of site.hosts.filter(({ name }) => names.includes(name))) {
-    const faults = await unmountedFaults(
-      session,
-      accessOf(host),
-      all.filter((one) => one.host === host.name).map(({ folder }) => folder),
-    );
-    if (faults.length > 0) throw new UsageError(faults.join("\n"));
-  }
-  const [onNew, onFormer] = await Promise.all([
-    contentsOf(all, site.hosts, context),
-    contentsOf(all, running, context),
-  ]);
-  const hasFiles = (one: HostFolder) => onNew(one).startsWith("file");
-
-  const kept = new Set<string>();
-  for (const one of [...repositories, ...exported].filter(hasFiles)) {
-    const situation = `Both machines have files in ${one.folder}. Unless you keep those of the new one, they are overwritten.`;
-    if (onFormer(one) !== "files" || (await decides(context, situation, "Keep them?")))
-      kept.add(labelOf(one));
-  }
-  for (const release of new Set(volumes.filter(hasFiles).map((one) => one.release))) {
-    const own = volumes.filter((one) => one.release === release && hasFiles(one));
-    const otherwise = own.some(onFormer)
-      ? "overwritten with those of the former machine"
-      : "set aside for those of the backup, if there is one";
-    const situation = `The new machine has data of ${release} already, in ${own.map(labelOf).join(", ")}. Unless you keep them, they are ${otherwise}.`;
-    if (await decides(context, situation, `Start ${release} on these data?`))
-      for (const one of own) kept.add(labelOf(one));
-  }
-  const isOpen = (one: HostFolder) => !kept.has(labelOf(one));
-  const file = all.find((one) => isOpen(one) && onFormer(one) === "file");
-  if (file !== undefined)
-    throw new UsageError(
-      `${labelOf(file)} is a single file; copy it to the new machine yourself, and run this again`,
-    );
-  const copied = all.filter((one) => isOpen(one) && onFormer(one));
-  const copies = copied.filter(
-    (one) =>
-      !copied.some(
-        (outer) => outer !== one && outer.host === one.host && isWithin(one.folder, outer.folder),
-      ),
-  );
-  await requireRoom(copies, running, context);
-
-  const isLost = (one: HostFolder) => isOpen(one) && !onFormer(one);
-  const [missing] = repositories.filter(isLost);
-  const hasCopy = planCopy(site) !== undefined;
-  if (missing !== undefined) {
-    const situation =
-      `${labelOf(missing)} has no backups. If their disk has survived, mount it there, list it in /etc/fstab, and run this again. Otherwise ` +
-      (hasCopy
-        ? "the copy in the bucket has the earlier backups."
-        : "all earlier backups are lost.");
-    if (!(await decides(context, situation, "Go on with empty repositories?")))
-      throw new UsageError("Nothing was changed.");
-  }
-  const releases = volumes
-    .filter((one) => isOpen(one) || onFormer(one))
-    .map(({ release }) => release);
-  return {
-    copies,
-    lost: volumes.filter(isLost),
-    releases: [...new Set(releases)],
-    fromCopy: missing !== undefined && hasCopy,
-  };
+export interface Situation {
+  /** The declared data of the replaced hosts. */
+  readonly transfers: readonly Transfer[];
+  readonly stored: DataVolumes;
+  /** The former machines that still run. */
+  readonly running: readonly Host[];
+  /** The releases that an interrupted command has left stopped. */
+  readonly halfWritten: readonly string[];
+  /** As far as the machines that run now can read them. */
+  readonly backups: SiteBackups;
 }
 
-/** @returns what `describe_folder` says of each folder; nothing for one of another host */
-async function contentsOf(
+/** @param context with the site as it will be @throws UsageError */
+export async function surveyData(
+  situation: Situation,
+  context: SiteContext,
+): Promise<DataPlan & Pick<Replacement, "leftBehind">> {
+  const { site, session } = context;
+  const { transfers: declared, running, halfWritten, backups } = situation;
+  for (const host of site.hosts) {
+    const folders = declared
+      .filter((transfer) => transfer.host === host.name)
+      .map(({ folder }) => folder);
+    const faults =
+      folders.length === 0 ? [] : await unmountedFaults(session, accessOf(host), folders);
+    if (faults.length > 0) throw new UsageError(faults.join("\n"));
+  }
+  const others = [...(await findUndeclared(situation, context)), ...ofLayers(running, context)];
+  const optional = others
+    .filter(({ mayBeCopied }) => mayBeCopied)
+    .map(({ host, folder }): Transfer => ({ kind: "optional", host, folder }));
+  const transfers = [...declared, ...optional];
+  const sources = [...declared, ...others].map((folder) => ({
+    ...folder,
+    folder: sourceOf(folder),
+  }));
+  const [onNew, onFormer] = await Promise.all([
+    inspect(transfers, site.hosts, context),
+    inspect(sources, running, context),
+  ]);
+  const formerOf = (folder: HostFolder) =>
+    onFormer.get(labelOf({ ...folder, folder: sourceOf(folder) }));
+  const findings: Findings = {
+    source(transfer) {
+      const content = formerOf(transfer)?.content;
+      const isHalfWritten = transfer.kind === "volume" && halfWritten.includes(transfer.release);
+      return content === "files" && isHalfWritten ? "unfinished" : content;
+    },
+    destination: (transfer) => onNew.get(labelOf(transfer))!.content,
+    fallsOnSystemDisk: (transfer) =>
+      onNew.get(labelOf(transfer))!.filesystem === "/" &&
+      (transfer.source !== undefined || formerOf(transfer)?.filesystem !== "/"),
+    // Backups that cannot be read yet may well have some.
+    hasFilesInBackup: (volume) =>
+      backups.hasFiles(volume).catch(() => isConfiguredForBackup(site, volume)),
+  };
+  const plan = await judge(transfers, findings, context);
+  const copies = await withRoom(plan.copies, optional, running, context);
+
+  const leftBehind = running.map(({ name }) => {
+    const lines = [...declared, ...others]
+      .filter(({ host }) => host === name)
+      .flatMap((folder) => {
+        const { content, leftovers } = formerOf(folder)!;
+        const isCopied =
+          copies.some((copy) => isCopiedWith(folder, copy)) &&
+          !plan.cleared.some((cleared) => labelOf(cleared) === labelOf(folder));
+        const isSystems =
+          /^\/etc(\/|$)/.test(folder.folder) && plan.kept.includes(folder as Transfer);
+        const isLeft = !isCopied && !isSystems && content !== "missing" && content !== "empty";
+        return [
+          ...(isLeft
+            ? [
+                `${sourceOf(folder)}: ${describe(folder)}${content === "unmounted" ? ", on a disk that is not mounted" : ""}`,
+              ]
+            : []),
+          ...leftovers.map((path) => `${path}: what a restore or a move has set aside`),
+        ];
+      });
+    return [name, [...new Set(lines)]] as const;
+  });
+  return { ...plan, copies, leftBehind: Object.fromEntries(leftBehind) };
+}
+
+function describe(folder: Transfer | Undeclared): string {
+  if ("description" in folder) return folder.description;
+  if (folder.kind === "volume") return `data of ${folder.release}`;
+  return folder.kind === "backups" ? "the backups" : "the NFS export";
+}
+
+/**
+ * A rollback needs the built images, if they fit the new machine. The files of the other layers belong to users that it does not
+ * have yet.
+ */
+function ofLayers(running: readonly Host[], { site }: SiteContext): Undeclared[] {
+  return layerData(site).flatMap(({ layer, host, folder, description }) => {
+    const former = running.find(({ name }) => name === host.name);
+    if (former === undefined || layer === "backups" || layer === "nfs") return [];
+    const mayBeCopied =
+      folder.startsWith(buildsFolder) && former.architecture === host.architecture;
+    return { host: host.name, folder, description, mayBeCopied };
+  });
+}
+
+/** @returns what those of the folders have that are on these machines, by their labels */
+async function inspect(
   folders: readonly HostFolder[],
   hosts: readonly Host[],
   { session }: SiteContext,
 ) {
-  const answers = folders.map(async (one) => {
-    const host = hosts.find(({ name }) => name === one.host);
-    const script = { text: hostScript("describe_folder"), vars: { folder: one.folder } };
-    return [
-      labelOf(one),
-      host ? (await session.probe(accessOf(host), script)).stdout.trim() : "",
-    ] as const;
-  });
-  const contents = new Map(await Promise.all(answers));
-  return (one: HostFolder) => contents.get(labelOf(one))!;
+  const answers = hosts.flatMap((host) =>
+    folders
+      .filter((folder) => folder.host === host.name)
+      .map(async (folder) => {
+        const [{ facts, stderr }, mounts] = await Promise.all([
+          session.probe(accessOf(host), folderScript("describe_folder", folder)),
+          session.probe(accessOf(host), mountCheck([folder.folder])),
+        ]);
+        const isUnmounted = parseUnmounted(mounts.stdout).length > 0;
+        if (!isUnmounted && (facts["content"] === undefined || stderr.includes("find:")))
+          throw new UsageError(
+            `${host.address} cannot read ${folder.folder}: ${stderr.trim()}\nRepair its disk, or unmount it, and run this again.`,
+          );
+        const content = isUnmounted ? "unmounted" : (facts["content"] as Content);
+        const found = {
+          content,
+          filesystem: facts["filesystem"],
+          leftovers: rows(facts["leftovers"]),
+        };
+        return [labelOf(folder), found] as const;
+      }),
+  );
+  return new Map(await Promise.all(answers));
 }
 
-async function requireRoom(
+/** @returns the copies, without the optional ones that do not fit @throws UsageError if the others do not */
+async function withRoom(
   copies: readonly HostFolder[],
+  optional: readonly HostFolder[],
   running: readonly Host[],
   context: SiteContext,
-): Promise<void> {
+): Promise<HostFolder[]> {
   const taken = new Map<string, number>();
-  for (const { host, folder } of copies) {
-    const measure = async (hosts: readonly Host[], step: string) => {
-      const access = accessOf(hosts.find(({ name }) => name === host)!);
-      return words(
-        (
-          await runWatched(context, access, `measuring ${folder}`, {
-            text: hostScript(step),
-            vars: { folder },
-          })
-        ).stdout,
-      ).map(Number);
+  const tooLarge: HostFolder[] = [];
+  const isOptional = (copy: HostFolder) => optional.includes(copy);
+  for (const copy of copies.toSorted((a, b) => Number(isOptional(a)) - Number(isOptional(b)))) {
+    const { host, folder } = copy;
+    const former = running.find(({ name }) => name === host)!;
+    const successor = context.site.hosts.find(({ name }) => name === host)!;
+    const measure = async (machine: Host, script: Script) => {
+      const { stdout } = await runWatched(
+        context,
+        accessOf(machine),
+        `measuring ${folder}`,
+        script,
+      );
+      return words(stdout).map(Number);
     };
-    const [[needed = 0], [device, room = 0]] = await Promise.all([
-      measure(running, 'copy_mebibytes "$folder"'),
-      measure(context.site.hosts, "measure_room"),
+    const [[needed = 0], [device, room = 0, held = 0]] = await Promise.all([
+      measure(former, {
+        text: hostScript('copy_mebibytes "$folder"'),
+        vars: { folder: sourceOf(copy) },
+      }),
+      measure(successor, folderScript("measure_room", copy, { origin: originOf(copy, former) })),
     ]);
-    const total = needed + (taken.get(`${host} ${device}`) ?? 0);
-    taken.set(`${host} ${device}`, total);
-    if (total > room)
+    const total = needed - held + (taken.get(`${host} ${device}`) ?? 0);
+    if (total <= room) taken.set(`${host} ${device}`, total);
+    else if (isOptional(copy)) tooLarge.push(copy);
+    else
       throw new UsageError(
         `the new ${host} can spare ${room} MiB, but needs ${total} MiB with ${folder}; mount a larger disk there`,
       );
   }
+  return copies.filter((copy) => !tooLarge.includes(copy));
 }

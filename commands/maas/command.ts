@@ -6,7 +6,7 @@ import { rewrite, withValues } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
-import { attachedPulumi } from "../pulumi";
+import { converge } from "../engine/converge";
 import type { Command } from "../run";
 import { filesOf } from "../site";
 import { makeHostKey } from "./host-key";
@@ -51,7 +51,7 @@ export const maasCommand: Command<MaasArgs> = {
         rewrite(join(project, files.inventory), (text) =>
           withValues(text, [["hosts", host, field], value]),
         ),
-      converge: () => attachedPulumi(stack, ["up", "--yes", "--skip-preview"], context),
+      converge: async () => (await converge({ stack, scope: "site" }, context)).succeeded,
       pause: (seconds) => sleep(seconds * 1000),
     });
   },

@@ -5,25 +5,19 @@ import { chartMetadata } from "../../components/releases/charts/metadata";
 import { planChart } from "../../components/releases/charts/plan";
 import { imageFaults } from "../../components/releases/containers/images";
 import { planDataPlaces } from "../../components/releases/data/places";
-import { type DataPlaces, dataRefusals } from "../../components/releases/data/refusals";
+import { dataRefusals } from "../../components/releases/data/refusals";
 import { renderContainers } from "../../components/releases/render";
 import type { Release } from "../../components/releases/schema";
 import { imagesOf, versionsOf } from "../../components/releases/upgrade/versions";
 import { UsageError } from "../command-line";
-import {
-  guardTarget,
-  releaseTargets,
-  requireUnlocked,
-  targetedPulumi,
-  up,
-  upInParallel,
-  volumeTargets,
-} from "../pulumi";
+import { converge, requireUnlocked } from "../engine/converge";
+import { previewOf } from "../engine/pulumi";
+import { guardTarget, releaseTargets, volumeTargets } from "../engine/selectors";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import { checkVersions } from "./prepare";
 import { runPulumi } from "../../inventory/pulumi-cli";
-import { exportState, resourcesIn } from "../stack-state";
+import { dataPlacesIn, exportState } from "../stack-state";
 
 /** Pulumi, limited to some releases and to what records where their volumes are. */
 export interface Engine {
@@ -42,7 +36,6 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
     ...volumeTargets(context.site),
     ...releases.flatMap(releaseTargets),
   ];
-  const pulumi = targetedPulumi(stack, context);
   const refusal = (output: string) =>
     new UsageError(
       `${output}\nNothing was changed, since \`pulumi up\` would fail after the move.`,
@@ -80,27 +73,26 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
       const values = renderContainers(own.programs!, renderContextOf(site, sources));
       return checkVersions(release, { values, versions: imagesOf(values) }, context);
     },
-    requireUnlocked: () => requireUnlocked(pulumi),
+    requireUnlocked: () => requireUnlocked(stack, context),
     async preview(releases) {
-      const guard = resourcesIn(await exportState(stack, context)).find(({ type }) =>
-        type.endsWith(":ReleaseData"),
-      );
+      const live = dataPlacesIn(await exportState(stack, context));
       const declared = planDataPlaces(context.site, stack);
-      const all = await dataRefusals(
-        context.session,
-        declared,
-        guard?.inputs as DataPlaces | undefined,
-      );
+      const all = await dataRefusals(context.session, declared, live);
       const others = all.flatMap(({ text, needsMove }) => (needsMove ? [] : text));
       if (others.length > 0) throw refusal(others.join("\n"));
       isParallel = releases.length > 1 && (await deletesNothing());
-      const rest = await pulumi(["preview", "--diff", "--suppress-outputs"], targetsOf(releases));
+      const rest = await previewOf(
+        stack,
+        { targets: targetsOf(releases), isParallel: true },
+        context,
+        ["--diff", "--suppress-outputs"],
+      );
       if (!rest.succeeded) throw refusal(rest.output);
       return rest.output;
     },
     async apply(releases) {
-      const args = isParallel ? upInParallel : up;
-      const { succeeded, output } = await pulumi(args, [guardTarget, ...targetsOf(releases)]);
+      const scope = { targets: [guardTarget, ...targetsOf(releases)], isParallel };
+      const { succeeded, output } = await converge({ stack, scope }, context);
       if (!succeeded)
         throw new Error(
           `${output}\nThe data have moved, but \`pulumi up\` has failed. Remove the cause, such as a missing \`after\` between two of the releases, and run this command again.`,

@@ -1,7 +1,5 @@
 import {
   currentLocations,
-  declaredLocations,
-  placeAt,
   refreshShared,
   requireWritable,
   surveyFolders,
@@ -14,6 +12,8 @@ import {
   type Location,
   sharedStorage,
 } from "../../components/volumes/live/folders";
+import { isClaim, siteVolumes } from "../../components/volumes/model";
+import { placeAt } from "../../components/volumes/places";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { Pool } from "../../provider/ssh/pool";
@@ -110,9 +110,9 @@ export async function move(
 /** `leftShared` are the local volumes that have a folder on shared storage too. */
 async function findMoves(stack: string, context: Context) {
   const { site } = context;
-  const volumes = site.releases.flatMap((release) =>
-    [...declaredLocations(site, release)].map(([claim, to]): Volume => ({ release, claim, to })),
-  );
+  const volumes = siteVolumes(site)
+    .filter(isClaim)
+    .map(({ release, claim, location }): Volume => ({ release, claim, to: location }));
   const folders = await surveyFolders(
     volumes.map(({ claim }) => claim),
     context,

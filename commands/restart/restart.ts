@@ -1,4 +1,4 @@
-import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
+import { releaseNamed } from "../../components/lifecycle/data/release-named";
 import { withLease } from "../../components/lifecycle/data/with-lease";
 import type { SiteContext } from "../site";
 

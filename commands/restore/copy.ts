@@ -47,33 +47,55 @@ async function openCopy(stack: string, { site, session }: SiteContext) {
   return { plan, restored, run, fetched, hasAny, isSetUp: facts["missing"] === undefined };
 }
 
+/** The complete copies in the bucket, oldest first. @throws UsageError */
+export async function listCopies(stack: string, context: SiteContext): Promise<Copy[]> {
+  const { plan, run, isSetUp } = await openCopy(stack, context);
+  if (!isSetUp)
+    throw new UsageError(
+      `${plan.host.name} has no keys for the bucket yet; run \`npx croft up\` first`,
+    );
+  const copies = parseCopies((await run("list_bucket")).stdout);
+  return copies.filter(({ host }) => /^[a-z0-9][a-z0-9-]*$/.test(host));
+}
+
 /** Downloads a copy of each host's repository to a folder beside the present ones. @throws UsageError */
 export async function fetchCopy(
   { stack, at, yes }: { readonly stack: string; readonly at?: string; readonly yes: boolean },
   context: SiteContext,
 ): Promise<boolean> {
   const { say } = context;
-  const { plan, restored, run, fetched, isSetUp } = await openCopy(stack, context);
-  if (!isSetUp)
-    throw new UsageError(
-      `${plan.host.name} has no keys for the bucket yet; run \`npx croft up\` first`,
-    );
-  const wanted = chooseCopies(plan, parseCopies((await run("list_bucket")).stdout), at, say);
+  const all = await listCopies(stack, context);
+  const plan = planCopy(context.site)!;
+  // Throws with the times that there are.
+  chosen("the bucket", [...new Map(all.map((one) => [one.time, one])).values()], at);
+  const wanted = chooseCopies(plan, all, at);
+  describeChoice(plan, all, at, say);
+  const restored = restoredFolder(plan.folder);
   say(`They are downloaded to ${plan.host.name}:${restored}, and replace earlier downloads there.`);
   if (!yes && !(await agreed(context, "download them"))) return false;
-  for (const copy of wanted.filter(({ host, name }) => fetched(host) !== name)) {
+  await downloadCopies(stack, wanted, context);
+  say(`\`${command("restore", `--from-copy --stack ${stack}`)}\` lists the backups in the copy.`);
+  return true;
+}
+
+/** Skips those that it has already, and continues an interrupted download. */
+export async function downloadCopies(
+  stack: string,
+  copies: readonly Copy[],
+  context: SiteContext,
+): Promise<void> {
+  const { plan, restored, run, fetched } = await openCopy(stack, context);
+  for (const copy of copies.filter(({ host, name }) => fetched(host) !== name)) {
     const { host, series, name, files, bytes } = copy;
     const partial = `${restored}/_${name}`;
     const vars = { host, series, name, partial, mebibytes: String(Math.ceil(bytes / 2 ** 20)) };
-    say(`Downloading the copy of ${host}.`);
+    context.say(`Downloading the copy of ${host}.`);
     const timer = setInterval(
       () => void report(plan, copy, partial, context),
       PROGRESS_SECONDS * 1000,
     );
     await run("fetch_copy", vars, `${files.join("\n")}\n`).finally(() => clearInterval(timer));
   }
-  say(`\`${command("restore", `--from-copy --stack ${stack}`)}\` lists the backups in the copy.`);
-  return true;
 }
 
 async function report({ host }: CopyPlan, copy: Copy, partial: string, context: SiteContext) {
@@ -84,28 +106,37 @@ async function report({ host }: CopyPlan, copy: Copy, partial: string, context: 
     context.say(bytes < copy.bytes ? `  ${size(bytes)} of ${size(copy.bytes)}` : "  verifying it");
 }
 
-/** Prints the choice. A rebuilt site may have copied its new, nearly empty repositories already, so it names the others. */
-function chooseCopies(
-  { sources }: CopyPlan,
+/** A former control plane has backups of releases. Its copy comes last, since it may have an older passphrase. */
+const ownersOf = ({ sources }: CopyPlan, all: readonly Copy[]) => [
+  ...new Set([...sources.map(({ name }) => name), ...all.map(({ host }) => host)]),
+];
+
+/** The newest copy of each host whose time starts with `at`. */
+export const chooseCopies = (plan: CopyPlan, all: readonly Copy[], at?: string): Copy[] =>
+  ownersOf(plan, all).flatMap(
+    (name) =>
+      lastOf(
+        all.filter(({ host }) => host === name),
+        at,
+      ) ?? [],
+  );
+
+/** A rebuilt site may have copied its new, nearly empty repositories already, so it names the others. */
+function describeChoice(
+  plan: CopyPlan,
   all: readonly Copy[],
   at: string | undefined,
   say: SiteContext["say"],
-): Copy[] {
-  // A former control plane has backups of releases. Its copy comes last, since it may have an older passphrase.
-  const known = all.filter(({ host }) => /^[a-z0-9][a-z0-9-]*$/.test(host));
-  const names = new Set([...sources.map(({ name }) => name), ...known.map(({ host }) => host)]);
-  // Throws with the times that there are.
-  chosen("the bucket", [...new Map(known.map((one) => [one.time, one])).values()], at);
-  return [...names].flatMap((name) => {
-    const own = known.filter(({ host }) => host === name);
+): void {
+  for (const name of ownersOf(plan, all)) {
+    const own = all.filter(({ host }) => host === name);
     const copy = lastOf(own, at);
     if (copy === undefined) say(`${name}: no copy${at === undefined ? "" : ` of ${at}`}`);
     else say(`${name}: the copy of ${copy.time} UTC, ${size(copy.bytes)}`);
     for (const { series, time, bytes } of new Map(own.map((one) => [one.series, one])).values())
       if (series !== copy?.series)
         say(`  --at "${time}" takes the last copy of another repository of it, ${size(bytes)}`);
-    return copy ?? [];
-  });
+  }
 }
 
 /** The same context, in which the downloaded copies are the site's repositories. @throws UsageError */

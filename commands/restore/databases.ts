@@ -1,6 +1,6 @@
 /** A restore in place must not mix the files of a database from two points in time. */
 import { posix } from "node:path";
-import { databaseAt } from "../../components/backups/volume-modes";
+import { databaseAt } from "../../components/backups/database-folders";
 import type { OpenBackup, Selection } from "../../components/lifecycle/data/contents";
 import { isHostPath, select } from "../../components/lifecycle/data/contents";
 import { controlPlane } from "../../components/lifecycle/data/with-lease";

@@ -1,7 +1,6 @@
 import { posix } from "node:path";
 import { chosen } from "../../components/lifecycle/data/archives";
 import { filesOf, openBackup, select } from "../../components/lifecycle/data/contents";
-import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
 import { backupsOfRelease } from "../../components/lifecycle/data/repositories";
 import { unpackElsewhere } from "../../components/lifecycle/data/restore-steps";
 import { size } from "../../components/units";
@@ -10,11 +9,8 @@ import { describeGaps, listDamaged } from "./gaps";
 import type { ReleaseArgs } from "./release";
 
 async function open(args: ReleaseArgs, context: SiteContext) {
-  const release = releaseNamed(context.site, args.release);
-  return openBackup(
-    chosen(release.name, await backupsOfRelease(release, args, context), args.at),
-    context,
-  );
+  const backups = await backupsOfRelease({ name: args.release }, args, context);
+  return openBackup(chosen(args.release, backups, args.at), context);
 }
 
 /** Prints the files of a release's backup. @throws UsageError */

@@ -8,7 +8,7 @@ import {
   destinationsOf,
 } from "../../components/lifecycle/data/destinations";
 import { otherOwners } from "../../components/lifecycle/data/locations";
-import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
+import { releaseNamed } from "../../components/lifecycle/data/release-named";
 import {
   backupsOfRelease,
   type RepositoryChoice,
@@ -23,6 +23,7 @@ import {
 } from "../../components/lifecycle/data/restore";
 import { withLease } from "../../components/lifecycle/data/with-lease";
 import type { Release } from "../../components/releases/schema";
+import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
@@ -152,8 +153,24 @@ export interface ReleaseArgs extends RepositoryChoice {
   readonly yes: boolean;
 }
 
+/** How a release that is not in the inventory gets its data back. */
+export const removedAdvice = (release: string) =>
+  `declare it again, and run \`${command("restore", `--release ${release}`)}\` before \`npx croft up\``;
+
+/** @throws UsageError for a removed release, whose volumes have no place to go back to */
+async function requireDeclared(args: ReleaseArgs, context: SiteContext): Promise<void> {
+  const { release: name } = args;
+  if (context.site.releases.some((release) => release.name === name)) return;
+  const { time } = chosen(name, await backupsOfRelease({ name }, args, context), args.at);
+  throw new UsageError(
+    `${name} has a backup of ${time}, but is not in the inventory. To get its data back, ${removedAdvice(name)}. ` +
+      "To get only files, add --list, or a VOLUME and --to FOLDER",
+  );
+}
+
 /** Unpacks a backup next to a release's volumes, and stops the release only to swap them. @throws UsageError */
 export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Promise<boolean> {
+  await requireDeclared(args, outer);
   const release = releaseNamed(outer.site, args.release);
   const { name } = release;
   return withLease(

@@ -94,12 +94,20 @@ async function listAll(plans: readonly HostBackupPlan[], context: SiteContext): 
     }
     context.say(`${name}: ${summary(result.value)}`);
   }
-  const releases = context.site.backups?.releases ?? [];
-  if (releases.length > 0) {
-    const { of, unreadable } = await releaseArchives(context);
+  const { backups, kubernetes, releases: declared } = context.site;
+  if (kubernetes !== undefined) {
+    const { of, releases, unreadable } = await releaseArchives(context);
     for (const [host, why] of unreadable)
       context.say(`Backups of releases that ${host} has made are left out: ${why}`);
-    for (const { name } of releases) context.say(`release ${name}: ${summary(of(name))}`);
+    for (const name of new Set([
+      ...(backups?.releases ?? []).map((one) => one.name),
+      ...releases,
+    ])) {
+      const isRemoved = !declared.some((release) => release.name === name);
+      context.say(
+        `release ${name}: ${summary(of(name))}${isRemoved ? "; it is not in the inventory" : ""}`,
+      );
+    }
   }
   return found.every(({ status }) => status === "fulfilled");
 }

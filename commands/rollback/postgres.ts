@@ -1,8 +1,8 @@
-import { volumesOf } from "../../components/lifecycle/data/release-volumes";
 import type { Release } from "../../components/releases/schema";
 import { dataMountOf, layoutOf, majorOf } from "../../components/releases/upgrade/postgres/layout";
 import { convertScript } from "../../components/releases/upgrade/postgres/pod";
 import type { Versions } from "../../components/releases/upgrade/versions";
+import { volumeAt } from "../../components/volumes/model";
 import { accessOf } from "../../provider/access";
 import type { SiteContext } from "../site";
 import type { NewLayout } from "../update/write-versions";
@@ -20,10 +20,8 @@ export async function restoredLayouts(
     if (!major || !declared || (major === declared && major === majorOf(running[container])))
       continue;
     const path = dataMountOf(declared, environment, volumes)?.mount.mountPath;
-    const place = volumesOf(site, release).find(
-      (one) => one.program === container && one.mountPath === path,
-    );
-    if (place === undefined) continue;
+    const place = path && volumeAt(site, release, container, path);
+    if (!place) continue;
     const script = {
       text: convertScript('find_data "$folder" "$major"'),
       vars: { folder: place.folder, major: String(major) },
@@ -33,7 +31,7 @@ export async function restoredLayouts(
       edits.push({
         release: release.name,
         container,
-        layout: layoutOf(major, place.mountPath, folder),
+        layout: layoutOf(major, path, folder),
       });
   }
   return edits;

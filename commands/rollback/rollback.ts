@@ -1,7 +1,7 @@
 import { upgradeSuffix } from "../../components/backups/live/places";
 import { chosen } from "../../components/lifecycle/data/archives";
 import { openBackup } from "../../components/lifecycle/data/contents";
-import { releaseNamed } from "../../components/lifecycle/data/release-volumes";
+import { releaseNamed } from "../../components/lifecycle/data/release-named";
 import {
   backupsOfRelease,
   type StoredBackup,

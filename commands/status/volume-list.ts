@@ -1,29 +1,25 @@
 import { releaseSeries } from "../../components/backups/live/places";
 import { parseSizeNote } from "../../components/backups/live/sizes";
 import { planReleaseBackups } from "../../components/backups/plan-releases";
-import type { BackupMode } from "../../components/backups/schema";
-import { declaredMode } from "../../components/backups/volume-modes";
 import { clusterObjects } from "../../components/health/cluster-objects";
 import { askedFor, type Survey } from "../../components/health/topic";
-import { isInFolders, pathVolumes } from "../../components/lifecycle/data/coverage";
-import { declaredLocations } from "../../components/lifecycle/data/locations";
-import { placeOfClaim, volumesOf } from "../../components/lifecycle/data/release-volumes";
+import { pathVolumes } from "../../components/lifecycle/data/coverage";
 import type { Release } from "../../components/releases/schema";
 import { size } from "../../components/units";
-import { localFolder, parseLocation } from "../../components/volumes/live/local-disk";
-import { localVolumes } from "../../components/volumes/local";
+import { type Coverage, declaredMode } from "../../components/volumes/backup-modes";
+import { sharedStorage } from "../../components/volumes/live/folders";
+import { localFolder } from "../../components/volumes/live/local-disk";
+import { coverageOfClaim, isClaim, siteVolumes } from "../../components/volumes/model";
 import { claimFolder } from "../../components/volumes/plan";
 import { rows, words } from "../../provider/text";
 
-/** A folder with the data of an application. */
+/** A folder with the data of an application, as a host reports it. */
 export interface Volume {
   /** "NAMESPACE/NAME" of a claim, or the folder of a `path`. */
   readonly name: string;
   readonly isClaim: boolean;
   /** As the inventory has it. @default absent: it is a claim */
   readonly path?: string;
-  /** What the `volumes` of its release's backup say about it. */
-  readonly mode: BackupMode | undefined;
   /** The node that has it. @default absent: it is not a local volume */
   readonly host?: string;
   /** Whether it is an unused copy of a volume that the inventory declares in another place. */
@@ -34,8 +30,7 @@ export interface Volume {
   readonly used: boolean;
   /** What is wrong with the PersistentVolumeClaim of a used volume. @default absent: nothing */
   readonly claimState?: "is being deleted" | "is missing" | undefined;
-  /** Whether a backup is declared that has it. */
-  readonly covered: boolean;
+  readonly coverage: Coverage;
   /** Undefined if it was not measured in time. */
   readonly bytes: number | undefined;
 }
@@ -60,39 +55,37 @@ export function releaseBackupFacts(survey: Survey) {
 
 /** All volumes that the hosts have reported. */
 export function listVolumes(survey: Survey): Volume[] {
-  const paths = pathVolumes(survey.site).map(({ host, folder, ...rest }) => {
+  const paths = pathVolumes(survey.site).map(({ host, folder, name: path, release, coverage }) => {
     const sizes = askedFor(survey, "paths").find((one) => one.host === host)?.facts["sizes"];
     const bytes = parseSizes(sizes).get(folder);
-    return { name: `${host.name}:${folder}`, isClaim: false, used: true, bytes, ...rest };
+    return {
+      name: `${host.name}:${folder}`,
+      isClaim: false,
+      used: true,
+      bytes,
+      path,
+      release,
+      coverage,
+    };
   });
   return [...listClaims(survey), ...listLocal(survey), ...paths];
 }
 
 function listLocal(survey: Survey): Volume[] {
   const { site } = survey;
-  const declared = site.releases.flatMap((release) =>
-    [...declaredLocations(site, release)].map(([claim, location]) => ({
-      release,
-      claim,
-      location,
-    })),
-  );
+  const declared = siteVolumes(site).filter(isClaim);
   const notes = releaseBackupFacts(survey) ?? {};
   return askedFor(survey, "local").flatMap(({ host: { name: host }, facts }) =>
     rows(facts["claims"]).map((row): Volume => {
       const [name = ""] = words(row);
       const its = declared.find(({ claim }) => claim === name);
-      const place = its && parseLocation(its.location);
-      const release = place?.host === host ? its!.release : undefined;
+      const own = its?.location !== sharedStorage && its?.host.name === host ? its : undefined;
+      const release = own?.release;
       const noted = parseSizeNote(release && notes[`sizes:${releaseSeries}${release.name}`]);
-      const isBackedUp = site.backups?.releases?.some((one) => one.name === release?.name);
-      const mode = release && declaredMode(site, release.name, name.split("/")[1]!);
       return {
-        ...{ name, isClaim: true, host, release, mode, used: release !== undefined },
-        elsewhere: its !== undefined && release === undefined,
-        covered:
-          (isBackedUp === true && mode !== "none") ||
-          isInFolders(site, localFolder(name, place?.disk)),
+        ...{ name, isClaim: true, host, release, used: own !== undefined },
+        elsewhere: its !== undefined && own === undefined,
+        coverage: own?.coverage ?? coverageOfClaim(site, undefined, name, host),
         bytes:
           parseSizes(facts["sizes"]).get(localFolder(name)) ??
           noted.find(({ part }) => part === name)?.bytes,
@@ -115,6 +108,9 @@ function listClaims(survey: Survey): Volume[] {
     const [name = "", state] = words(row);
     const [namespace = "", claim = ""] = name.split("/");
     const folder = claimFolder(site, name);
+    const declared = siteVolumes(site)
+      .filter(isClaim)
+      .find((one) => one.claim === name);
     const near = site.releases.filter((one) => one.namespace === namespace);
     const beside = objects?.filter((one) => one.namespace === namespace);
     const live = beside?.find(
@@ -122,7 +118,7 @@ function listClaims(survey: Survey): Volume[] {
     );
     // The inventory does not show the claims of a chart, but the scheduler names the one that a pod waits for.
     const isWanted =
-      near.some((one) => declaredLocations(site, one).has(name)) ||
+      declared !== undefined ||
       beside?.some(({ status }) =>
         status.conditions?.some(({ message }) =>
           message?.includes(`persistentvolumeclaim "${claim}"`),
@@ -130,7 +126,7 @@ function listClaims(survey: Survey): Volume[] {
       );
     const isMissing = beside === undefined ? state !== "used" : live === undefined;
     const used = isWanted === true || !isMissing;
-    const isLocal = localVolumes(site).some((one) => one.claim === name);
+    const isLocal = declared !== undefined && declared.location !== sharedStorage;
     const charts = near.filter(({ programs }) => programs === undefined);
     // Of a chart that is neither rendered nor backed up yet, all claims in its namespace count.
     const isOf = (chart: Release) => {
@@ -142,14 +138,13 @@ function listClaims(survey: Survey): Volume[] {
       return isRendered || isNamed || noteOf(chart).some(({ part }) => part === name);
     };
     const owner =
-      near.find((one) => volumesOf(site, one).some((volume) => volume.claim === claim)) ??
-      charts.find((chart) => backedUp.includes(chart) && isOf(chart));
+      declared && declared.release.chart === undefined
+        ? declared.release
+        : charts.find((chart) => backedUp.includes(chart) && isOf(chart));
     const release =
       owner ?? charts.find((chart) => charts.length === 1 && !backedUp.includes(chart));
-    const mode = owner && declaredMode(site, owner.name, claim);
     return {
       name,
-      mode,
       isClaim: true,
       release: used ? release : undefined,
       used: used && !(isLocal && (isMissing || state !== "used")),
@@ -159,9 +154,7 @@ function listClaims(survey: Survey): Volume[] {
         : live?.metadata.deletionTimestamp
           ? "is being deleted"
           : undefined,
-      covered:
-        (owner !== undefined && backedUp.includes(owner) && mode !== "none") ||
-        isInFolders(site, folder, placeOfClaim(site, namespace, claim).folder),
+      coverage: coverageOfClaim(site, owner, name, sharedStorage),
       bytes: sizes.get(folder) ?? backedUp.flatMap(noteOf).find(({ part }) => part === name)?.bytes,
     };
   });

@@ -1,10 +1,19 @@
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
-import { attachedPulumi } from "../pulumi";
-import type { Command } from "../run";
-import { applyAll, type UpArgs, withStateBackup } from "./apply";
+import { converge } from "../engine/converge";
+import { attachedPulumi, showErrors } from "../engine/pulumi";
+import { agreed, type Command } from "../run";
 import { prepareWorkstation } from "./prepare";
 import { allowsSummary, printSummary } from "./preview";
+import { reportSite } from "./report";
+
+export interface UpArgs {
+  readonly stack: string;
+  /** For Pulumi. */
+  readonly options: readonly string[];
+  /** Whether Croft's summary replaces Pulumi's preview. */
+  readonly summary: boolean;
+}
 
 const preparation = `It first does whatever is missing on this workstation: it downloads the Pulumi CLI, locks new images and charts, creates
 the stack (in the folder .state, unless you use another backend), and generates the secrets that need not be chosen.`;
@@ -48,9 +57,18 @@ ${fullUsage}`,
       "--suppress-outputs",
       ...(process.stdout.isTTY ? [] : ["--suppress-progress"]),
     ];
-    const succeeded = args.summary
-      ? await printSummary(args.stack, args.options, context)
-      : await attachedPulumi(args.stack, ["preview", ...quiet, ...args.options], context);
+    const showAll = async () => {
+      const result = await attachedPulumi(
+        args.stack,
+        ["preview", ...quiet, ...args.options],
+        context,
+      );
+      showErrors(result);
+      return result.succeeded;
+    };
+    const succeeded = await (args.summary
+      ? printSummary(args.stack, args.options, context)
+      : showAll());
     for (const note of notes) context.say(note);
     return succeeded;
   },
@@ -72,11 +90,17 @@ ${fullUsage}`,
   parse: (line) => parse("up", line, yesOption),
   async work(args, given) {
     const { context, notes } = await prepareWorkstation(args, given);
-    return withStateBackup(args.stack, context, async () => {
-      const succeeded = await applyAll(args, context);
-      // Pulumi's output has pushed them off the screen.
-      for (const note of notes) context.say(note);
-      return succeeded;
-    });
+    const { stack, options, summary } = args;
+    const confirm = async () =>
+      (await printSummary(stack, options, context)) &&
+      (options.includes("--yes") || agreed(context, "perform this update"));
+    const confirmation = summary ? confirm : "pulumi";
+    const { succeeded, isBackedUp } = await converge(
+      { stack, scope: "site", options, confirmation },
+      context,
+    );
+    // Pulumi's output has pushed them off the screen.
+    for (const note of notes) context.say(note);
+    return succeeded && (await reportSite(args, context)) && isBackedUp;
   },
 };

@@ -1,5 +1,4 @@
 import type { CommandContext } from "../run";
-import type { UpArgs } from "./apply";
 import { ensurePulumi } from "./cli";
 import { lockedSite } from "./lock";
 import { ensureSecrets } from "./secrets";
@@ -7,7 +6,7 @@ import { ensureStack } from "./stack";
 
 /** @returns the context with the passphrase of a new stack, and what the user has to write down */
 export async function prepareWorkstation(
-  { stack, options }: Omit<UpArgs, "summary">,
+  { stack, options }: { readonly stack: string; readonly options: readonly string[] },
   given: CommandContext,
 ) {
   // As under the engine: paths of the lock file and of charts are relative to the project.

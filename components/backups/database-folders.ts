@@ -1,3 +1,5 @@
+import { isWithin } from "../../inventory/validate/mounts";
+
 /** Where the official images of well-known databases, and Bitnami's, keep their data. A live copy of these does not start. */
 export const databaseFolders: Readonly<Record<string, string>> = {
   "/var/lib/postgresql": "PostgreSQL",
@@ -13,3 +15,8 @@ export const databaseFolders: Readonly<Record<string, string>> = {
   "/usr/share/elasticsearch/data": "Elasticsearch",
   "/var/opt/mssql": "SQL Server",
 };
+
+/** The well-known database that keeps its data at this path of a container. */
+export function databaseAt(mountPath: string): string | undefined {
+  return Object.entries(databaseFolders).find(([folder]) => isWithin(mountPath, folder))?.[1];
+}

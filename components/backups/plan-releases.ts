@@ -58,7 +58,7 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
         namespace,
         before: Object.fromEntries(running),
         allow,
-        paths: writablePaths(release),
+        paths: writablePaths(site, release),
         pathNodes: pathNodes(site, backup),
       };
     }),

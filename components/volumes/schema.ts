@@ -80,7 +80,8 @@ const schema = z
       .optional()
       .describe(
         "PersistentVolumeClaims that a release may stop using, as `NAMESPACE/NAME`, even though it then starts on an " +
-          "empty volume. The old data stays on disk.",
+          "empty volume. The old data stays on disk. `RELEASE/CONTAINER` gives up the files that a container has written where it " +
+          "[gets a volume](data-safety.md#a-volume-that-is-added-too-late).",
       )
       .meta({ examples: [["wiki/db-var-lib-mysql"]] }),
   })

@@ -1,10 +1,11 @@
 import { leastFreeGibibytes } from "../../../components/kubernetes/render-kubeadm";
-import { declaredLocations, requireWritable } from "../../../components/lifecycle/data/locations";
-import { type Place } from "../../../components/lifecycle/data/release-volumes";
+import { requireWritable } from "../../../components/lifecycle/data/locations";
 import { mirror, type Route, rsync } from "../../../components/lifecycle/data/rsync";
 import { type LeasedRelease, withLease } from "../../../components/lifecycle/data/with-lease";
 import { runWatched } from "../../../components/lifecycle/watchdog";
 import { isWithin } from "../../../components/releases/containers/containers";
+import type { Volume } from "../../../components/volumes/model";
+import type { Place } from "../../../components/volumes/places";
 import { isNode } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { Pool } from "../../../provider/ssh/pool";
@@ -35,30 +36,34 @@ export async function importData(
   context: CommandContext & SiteContext,
 ): Promise<boolean> {
   const source = parseSource(args.from);
-  const { release, place } = planTarget(context.site, args.to);
+  const { release, volume } = planTarget(context.site, args.to);
   return withLease(
     { name: "import", stack: args.stack },
     release,
     context,
-    (leased, leasedContext) => importInto(leased, { ...args, source, place }, leasedContext),
+    (leased, leasedContext) => importInto(leased, { ...args, source, volume }, leasedContext),
   );
 }
 
 async function importInto(
   leased: LeasedRelease,
-  { from, to, yes, source, place }: DataArgs & { readonly source: Source; readonly place: Place },
+  {
+    from,
+    to,
+    yes,
+    source,
+    volume,
+  }: DataArgs & { readonly source: Source; readonly volume: Volume },
   context: CommandContext & SiteContext,
 ): Promise<boolean> {
-  const { site, session, env, say } = context;
+  const { session, env, say } = context;
   const { release } = leased;
-  if (place.claim !== undefined) {
-    const claim = `${release.namespace}/${place.claim}`;
-    await requireWritable(declaredLocations(site, release).get(claim)!, claim, context);
-  }
+  const { host, folder, name } = volume;
+  if (volume.kind === "claim") await requireWritable(volume.location, volume.claim, context);
   const old = await inspectSource(source, env);
-  const target = await inspectTarget(place, source, context);
+  const target = await inspectTarget(volume, source, context);
   const local = old.identity === target.identity;
-  const where = `${place.host.name}:${place.folder}`;
+  const where = `${host.name}:${folder}`;
   if (local && target.source === target.folder) {
     say(`${to} is that very folder, so there is nothing to copy.`);
     return true;
@@ -67,7 +72,8 @@ async function importInto(
     throw new UsageError(`one of ${from} and ${where} is inside the other; name another folder`);
 
   const send = (flags: string) => sendFrom(source, env, flags);
-  const route = { from: local ? source.folder : send, to: place, pool: new Pool(env) };
+  const destination = { host, folder, ...(volume.kind === "claim" && { claim: name }) };
+  const route = { from: local ? source.folder : send, to: destination, pool: new Pool(env) };
   try {
     const losses = new Losses();
     if (target.exists)
@@ -90,7 +96,7 @@ async function importInto(
       if (more > 0) say(`  and ${more} more`);
       if (!yes && !(await agreed(context, "replace them"))) return false;
     }
-    await leased.whileStopped(place.claim === undefined ? [] : [place.claim], () => {
+    await leased.whileStopped(volume.kind === "claim" ? [name] : [], () => {
       leased.beginChange();
       return copy(route, context);
     });

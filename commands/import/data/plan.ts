@@ -2,16 +2,14 @@ import { posix } from "node:path";
 import { isWithin } from "../../../components/releases/containers/containers";
 import type { Release } from "../../../components/releases/schema";
 import { localFolder } from "../../../components/volumes/live/local-disk";
+import { sharedStorage } from "../../../components/volumes/live/folders";
+import { type Volume, volumesOf } from "../../../components/volumes/model";
+import { placeAt } from "../../../components/volumes/places";
 import { hasVolumes } from "../../../components/volumes/plan";
 import type { Site } from "../../../inventory/site";
 import { didYouMean } from "../../../inventory/suggest";
 import { UsageError } from "../../command-line";
-import {
-  type Place,
-  placeOfClaim,
-  releaseNamed,
-  volumesOf,
-} from "../../../components/lifecycle/data/release-volumes";
+import { releaseNamed } from "../../../components/lifecycle/data/release-named";
 
 /** A folder of the old machine. */
 export interface Source {
@@ -31,7 +29,7 @@ export function parseSource(arg: string): Source {
 }
 
 /** @param arg "RELEASE:/PATH" or "RELEASE/CONTAINER:/PATH" @throws UsageError */
-export function planTarget(site: Site, arg: string): { release: Release; place: Place } {
+export function planTarget(site: Site, arg: string): { release: Release; volume: Volume } {
   const [, name, program, path] = /^([^:/]+)(?:\/([^:/]+))?:(\/.*)$/.exec(arg) ?? [];
   if (name === undefined || path === undefined)
     throw new UsageError(
@@ -42,31 +40,33 @@ export function planTarget(site: Site, arg: string): { release: Release; place: 
     throw new UsageError(
       `${name} is a chart, whose paths the inventory does not know; copy into its claim's folder by hand (docs/volumes.md)`,
     );
-  const all = volumesOf(site, release);
+  const all = volumesOf(site, release).flatMap((volume) =>
+    volume.mounts.map((mount) => ({ ...mount, volume })),
+  );
   if (all.length === 0)
     throw new UsageError(
       `${name} has no volume; give its container \`volumes: { ${path}: 10Gi }\``,
     );
   const found = all.filter(
-    (one) => one.mountPath === posix.resolve(path) && one.program === (program ?? one.program),
+    (one) => one.mountPath === posix.resolve(path) && one.container === (program ?? one.container),
   );
-  const [place] = found;
-  if (place === undefined) {
-    const known = all.map((one) => `${name}${program ? `/${one.program}` : ""}:${one.mountPath}`);
+  const volume = found[0]?.volume;
+  if (volume === undefined) {
+    const known = all.map((one) => `${name}${program ? `/${one.container}` : ""}:${one.mountPath}`);
     throw new UsageError(`${arg} is not a volume; ${didYouMean(arg, [...new Set(known)])}`);
   }
-  if (found.some(({ host, folder }) => host !== place.host || folder !== place.folder)) {
-    const choices = found.map((one) => `${name}/${one.program}:${one.mountPath}`);
+  if (found.some((one) => one.volume !== volume)) {
+    const choices = found.map((one) => `${name}/${one.container}:${one.mountPath}`);
     throw new UsageError(
       `several containers have a volume at ${path}; write ${choices.join(" or ")}`,
     );
   }
-  const ofAll = [localFolder("*/*"), placeOfClaim(site, "*", "*").folder];
-  if (hasVolumes(site) && ofAll.some((folder) => isWithin(folder, place.folder)))
+  const ofAll = [localFolder("*/*"), placeAt(site, sharedStorage, "*/*").folder];
+  if (hasVolumes(site) && ofAll.some((folder) => isWithin(folder, volume.folder)))
     throw new UsageError(
-      `${arg} is ${place.folder}, where a copy would erase the volumes of all releases; give it a folder of its own as \`path\``,
+      `${arg} is ${volume.folder}, where a copy would erase the volumes of all releases; give it a folder of its own as \`path\``,
     );
-  return { release, place };
+  return { release, volume };
 }
 
 /** What a copy would overwrite or remove in the volume. */

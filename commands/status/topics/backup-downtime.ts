@@ -1,6 +1,7 @@
 import { releaseSeries } from "../../../components/backups/live/places";
 import { parseSizeNote } from "../../../components/backups/live/sizes";
-import { databaseAt, declaredMode } from "../../../components/backups/volume-modes";
+import { databaseAt } from "../../../components/backups/database-folders";
+import { declaredMode } from "../../../components/volumes/backup-modes";
 import type { Problem, Survey } from "../../../components/health/topic";
 import { duration } from "../../../components/units";
 import { shown } from "../../../inventory/one-line";

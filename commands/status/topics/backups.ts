@@ -18,6 +18,7 @@ import {
 import { operationOf } from "../../../components/lifecycle/lease";
 import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
 import { counted, DAY_SECONDS, duration, size } from "../../../components/units";
+import { isWithRelease } from "../../../components/volumes/backup-modes";
 import { command } from "../../../inventory/suggest";
 import type { Answer } from "../../../provider/kind";
 import { rows } from "../../../provider/text";
@@ -173,7 +174,7 @@ function releaseProblems(
   const subject = `release ${name}`;
   const note = facts[`sizes:${releaseSeries}${name}`];
   const own = listVolumes(survey).filter(
-    (one) => one.release?.name === name && (one.mode ? one.mode !== "none" : one.isClaim),
+    (one) => one.release?.name === name && isWithRelease(one.coverage),
   );
   const by = planReleaseBackups(site)!.by.host.name;
   const isDue = catalogs.has(by) && !(own.length === 0 && release.mayBeStateless);

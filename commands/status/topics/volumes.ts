@@ -9,6 +9,7 @@ import { planAwaitedFolders, writablePaths } from "../../../components/releases/
 import { unmountedProbe, unmountedProblems } from "../../../components/releases/live/unmounted";
 import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
 import { counted } from "../../../components/units";
+import { isBackedUp } from "../../../components/volumes/backup-modes";
 import { sharedStorage } from "../../../components/volumes/live/folders";
 import {
   describeMissing,
@@ -35,6 +36,17 @@ import { leftovers, oversized, spaceQuestions } from "./volume-space";
 const CLAIMS = statusScript("report_claims");
 const PATHS = statusScript("report_paths");
 const MISPLACED = statusScript("report_misplaced; report_unwritable");
+const UNKEPT = statusScript("report_unkept");
+
+/** The containers of releases from images that have no volume to write to, as "NAMESPACE CONTAINER". */
+const withoutVolumes = ({ releases }: Site) =>
+  releases
+    .filter((release) => !allows(release, "writes-outside-volumes"))
+    .flatMap(({ namespace, programs = [] }) =>
+      programs
+        .filter(({ volumes }) => volumes.every(({ readOnly }) => readOnly))
+        .map(({ name }) => `${namespace} ${name}`),
+    );
 
 /** The host that lists the claims: preferably one that has a record of their sizes. */
 function listingHost(site: Site): Host | undefined {
@@ -52,14 +64,15 @@ export const volumes: Topic = {
   questions(site, host) {
     const directory = volumesDirectory(site);
     const paths = pathVolumes(site).filter(
-      (one) => one.host === host && !one.covered && one.mode !== "none",
+      (one) => one.host === host && one.coverage === "uncovered",
     );
     const all = [
       ...(hasVolumes(site) ? [directory, localDirectory] : []),
       ...new Set(localVolumes(site).flatMap(({ disk }) => (disk ? directoryOn(disk) : []))),
-      ...site.releases.flatMap(writablePaths),
+      ...site.releases.flatMap((release) => writablePaths(site, release)),
     ];
     const awaited = awaitedOn(site, host);
+    const containers = host.roles.includes("worker") ? withoutVolumes(site).join("\n") : "";
     return {
       ...(host === listingHost(site) && {
         claims: { text: CLAIMS, vars: { directory } },
@@ -75,6 +88,7 @@ export const volumes: Topic = {
         host.roles.includes("worker") && {
           misplaced: { text: MISPLACED, vars: { folders: all.join("\n") } },
         }),
+      ...(containers !== "" && { unkept: { text: UNKEPT, vars: { containers } } }),
       ...(awaited.length > 0 && { unmounted: unmountedProbe(awaited) }),
       ...spaceQuestions(site, host),
     };
@@ -87,7 +101,7 @@ export const volumes: Topic = {
     const isListed = planVolumes(site)
       ? askedFor(survey, "claims").some(({ answer }) => answer)
       : answered.length > 0;
-    const covered = used.filter((one) => one.covered).length;
+    const covered = used.filter(({ coverage }) => isBackedUp(coverage)).length;
     return {
       summary: isListed
         ? `${counted(used.length, "volume")} in use, ${covered} covered by backups`
@@ -105,6 +119,7 @@ export const volumes: Topic = {
       notes: [
         ...used.flatMap((one) => uncovered(one, site)),
         ...all.filter((one) => !one.used).map((one) => unused(one, survey)),
+        ...unkeptData(survey),
         ...leftovers(survey),
       ],
     };
@@ -148,6 +163,19 @@ function misplacedData(survey: Survey): Problem[] {
   });
 }
 
+function unkeptData(survey: Survey): Problem[] {
+  const found = askedFor(survey, "unkept").flatMap(({ facts }) => rows(facts["unkept"]));
+  return found.map((row) => {
+    const [namespace = "", container = "", mebibytes, folder] = row.split("\t");
+    const { name } = releaseOfContainer(survey.site, namespace, "", container)!;
+    return {
+      subject: `release ${name}`,
+      problem: `${container} has written ${mebibytes} MiB to ${folder}, which no volume keeps`,
+      advice: `These data are lost when the pod is replaced. Add a volume, and the preview says how to keep them. ${allowAdvice(name, "writes-outside-volumes")}.`,
+    };
+  });
+}
+
 function unwritableData(survey: Survey): Problem[] {
   return askedFor(survey, "misplaced").flatMap(({ host, facts }) =>
     rows(facts["unwritable"]).map((row) => {
@@ -162,8 +190,8 @@ function unwritableData(survey: Survey): Problem[] {
 }
 
 function uncovered(volume: Volume, site: Site): Problem[] {
-  const { name, path, release, covered, mode, bytes } = volume;
-  if (covered || mode === "none" || (release && allows(release, "no-backup"))) return [];
+  const { name, path, release, coverage, bytes } = volume;
+  if (coverage !== "uncovered" || (release && allows(release, "no-backup"))) return [];
   const folder = `${volumesDirectory(site)}/${name}`;
   const add = !release
     ? `${foldersAdvice(site, folder)}.`

@@ -1,4 +1,4 @@
-import type { DataVolumes } from "../../../components/releases/data/changes";
+import { type DataVolumes, storedMounts } from "../../../components/releases/data/changes";
 import { chartVersionKey, type Versions } from "../../../components/releases/upgrade/versions";
 import { parseImage } from "../../../inventory/image-reference";
 import { keysOfPath, sameValue, topLevel } from "../../../provider/grpc/detailed-diff";
@@ -57,17 +57,15 @@ function describeVersions(versions: Versions): string {
 /** One resource tracks the volumes of all releases. It changes no data. */
 function volumeActions({ op, live, inputs }: Step): Action[] {
   const mountsIn = (volumes: unknown = {}) =>
-    Object.entries(volumes as DataVolumes).flatMap(([key, mounts]) =>
-      Object.entries(mounts)
-        .filter(([, source]) => !("claim" in source && source.claim.endsWith("*")))
-        .map(([target, source]) => ({
-          release: key.split("/")[0]!,
-          text:
-            "path" in source
-              ? `the folder ${source.path}`
-              : `the volume ${target}${source.host ? ` on ${source.host}` : ""}`,
-        })),
-    );
+    storedMounts(volumes as DataVolumes)
+      .filter(({ source }) => !("claim" in source && source.claim.endsWith("*")))
+      .map(({ release, mountPath, source }) => ({
+        release,
+        text:
+          "path" in source
+            ? `the folder ${source.path}`
+            : `the volume ${mountPath}${source.host ? ` on ${source.host}` : ""}`,
+      }));
   const [olds, news] = [
     mountsIn(live["volumes"]),
     mountsIn(op === "delete" ? {} : inputs["volumes"]),

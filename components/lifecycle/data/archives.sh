@@ -47,6 +47,15 @@ print_type() {
   read_borg list --format '{type}' "$repository::$archive" "pf:$path"
 }
 
+# Prints something if the archive has more than folders at $path.
+print_any_file() {
+  acquire_releases_lock
+  { read_borg list --format '{type}{NL}' "$repository::$archive" "pp:$path" || echo failed; } | grep -m 1 -vx d || :
+}
+
+# Prints the time $seconds since 1970 as this host's Borg would.
+print_local_time() { date -d "@$seconds" '+%F %T'; }
+
 list_entries() {
   acquire_releases_lock
   read_borg list --format '{type} {size} {isomtime} {path}{NUL}' "$repository::$archive" "pp:$path"

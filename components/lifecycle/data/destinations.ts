@@ -1,22 +1,15 @@
 import type { Host, Site } from "../../../inventory/site";
 import { command } from "../../../inventory/suggest";
 import { UsageError } from "../../../inventory/usage-error";
-import { isWithin } from "../../releases/containers/containers";
 import type { Release } from "../../releases/schema";
-import { sharedFilesOf } from "../../shared-files";
 import { hasData, type Location, sharedStorage } from "../../volumes/live/folders";
 import { parseLocation } from "../../volumes/live/local-disk";
 import { localVolumes } from "../../volumes/local";
+import { volumeNamed } from "../../volumes/model";
+import { placeAt, sharedFilesAt } from "../../volumes/places";
 import { volumeHosts, volumesDirectory } from "../../volumes/plan";
 import type { DataContext } from "../context";
-import {
-  currentLocations,
-  declaredLocations,
-  placeAt,
-  requireWritable,
-  surveyFolders,
-} from "./locations";
-import { volumesOf } from "./release-volumes";
+import { currentLocations, declaredLocations, requireWritable, surveyFolders } from "./locations";
 
 /** Where one volume is restored. */
 export interface Destination {
@@ -92,21 +85,17 @@ export function destinationOfClaim(
   return { name: claim.split("/")[1]!, location, ...where };
 }
 
-/** Where a `path` is restored; undefined if the release no longer mounts it. As in `pathNodes`, its last mount counts. */
+/** Where a `path` is restored; undefined if the release no longer mounts it. */
 export function destinationOfPath(
   site: Site,
   release: Release,
   path: string,
   reader: Host,
 ): Destination | undefined {
-  const declared = (release.programs ?? []).flatMap(({ volumes }) => volumes);
-  const place = volumesOf(site, release)[
-    declared.findLastIndex((one) => "path" in one && one.path === path)
-  ];
-  if (place === undefined) return undefined;
-  const shared = sharedFilesOf(site).find(({ mountPoint }) => isWithin(path, mountPoint));
-  const where = shared?.hosts.includes(reader)
+  const volume = volumeNamed(site, release, path);
+  if (volume === undefined) return undefined;
+  const where = sharedFilesAt(site, path)?.hosts.includes(reader)
     ? { host: reader, directory: path }
-    : { host: place.host, directory: place.folder };
-  return { name: path, location: shared ? sharedStorage : place.host.name, ...where, isNew: false };
+    : { host: volume.host, directory: volume.folder };
+  return { name: path, location: volume.location, ...where, isNew: false };
 }

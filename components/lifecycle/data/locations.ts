@@ -1,9 +1,7 @@
-import { posix } from "node:path";
 import { type Site, withRole } from "../../../inventory/site";
 import { UsageError } from "../../../inventory/usage-error";
 import { accessOf } from "../../../provider/access";
 import type { Release } from "../../releases/schema";
-import { chartClaims } from "../../volumes/charts";
 import {
   findFolders,
   findLocalFolders,
@@ -12,27 +10,19 @@ import {
   type Location,
   sharedStorage,
 } from "../../volumes/live/folders";
-import { locationOf, parseLocation } from "../../volumes/live/local-disk";
+import { locationOf } from "../../volumes/live/local-disk";
 import { unmountedFaults } from "../../volumes/live/mount-check";
-import { localVolumes } from "../../volumes/local";
+import { isClaim, volumesOf } from "../../volumes/model";
+import { placeAt } from "../../volumes/places";
 import { claimFolder, planVolumes, volumeHosts, volumesDirectory } from "../../volumes/plan";
 import type { DataContext } from "../context";
 import { runStep } from "../steps";
-import { type Place, placeOfClaim, placeOfLocal } from "./release-volumes";
 import { controlPlane } from "./with-lease";
 
 /** Where the inventory declares a release's volumes with a size, by "NAMESPACE/NAME". Those of a chart are its rendered claims. */
 export function declaredLocations(site: Site, release: Release): Map<string, Location> {
-  const local = new Map(localVolumes(site).map((one) => [one.claim, locationOf(one)]));
-  const claims = (release.programs ?? [])
-    .flatMap(({ volumes }) => volumes)
-    .flatMap((volume) => ("claim" in volume ? `${release.namespace}/${volume.claim}` : []));
-  const ofChart = chartClaims(site).flatMap((one) =>
-    one.release.name === release.name && one.location ? one.claim : [],
-  );
-  return new Map(
-    [...claims, ...ofChart].map((claim) => [claim, local.get(claim) ?? sharedStorage]),
-  );
+  const claims = volumesOf(site, release).filter(isClaim);
+  return new Map(claims.map(({ claim, location }) => [claim, location]));
 }
 
 /** Where the cluster has them. This differs from an edit of the inventory until the `pulumi up` after it. */
@@ -85,16 +75,6 @@ export function surveyFolders(
     workers: site.hosts.map(accessOf),
   };
   return findFolders(session, locations, claims);
-}
-
-/** The `data` of a claim at a location of the inventory, and the `parent` folder of that. */
-export function placeAt(site: Site, location: Location, claim: string): Place & { parent: string } {
-  const [namespace = "", name = ""] = claim.split("/");
-  const place =
-    location === sharedStorage
-      ? placeOfClaim(site, namespace, name)
-      : placeOfLocal(site, parseLocation(location), namespace, name);
-  return { ...place, parent: posix.dirname(place.folder) };
 }
 
 /**

@@ -8,11 +8,13 @@ import { releaseSeries } from "../../backups/live/places";
 import { backupServers, hasPassphrase, type HostBackupPlan, planBackups } from "../../backups/plan";
 import { planReleaseBackups } from "../../backups/plan-releases";
 import type { Release } from "../../releases/schema";
+import { volumesOf } from "../../volumes/model";
 import { hasVolumes } from "../../volumes/plan";
 import type { DataContext } from "../context";
 import { runWatched } from "../watchdog";
 import { allArchivesOf, archiveScript, type ReadableArchive } from "./archives";
 import type { Reader } from "./readers";
+import { releaseNamed } from "./release-named";
 
 /** A backup of a release. */
 export type StoredBackup = ReadableArchive & {
@@ -102,7 +104,8 @@ async function firstReachable<Way extends object, T>(
 
 /**
  * Searches the repositories of all present and former hosts, since any of them may once have been the first control plane.
- * @returns the backups of each release, oldest first, and why repositories could not be read, by host
+ * @returns the backups of each release, oldest first; the releases that have any, declared or not; and why repositories could not
+ * be read, by host
  */
 export async function releaseArchives(
   context: DataContext,
@@ -137,7 +140,9 @@ export async function releaseArchives(
         incompleteMark: findMark("incomplete", one.name, all),
         hasShrunk: findMark("shrunk", one.name, all) !== undefined,
       }));
-  return { of, unreadable };
+  // Marks and parts have an underscore in the place of the name.
+  const releases = all.flatMap(({ name }) => /^release@([a-z0-9-]+)@/.exec(name)?.[1] ?? []);
+  return { of, releases: [...new Set(releases)], unreadable };
 }
 
 /** The backups of each release, oldest first. @param name for the error @throws UsageError if some may be missing */
@@ -158,20 +163,25 @@ export async function readableArchives(
   return of;
 }
 
-/** The backups of one release, oldest first. @throws UsageError if some may be missing, or if it has none and will get none */
+/**
+ * The backups of one release, oldest first. It may have been removed from the inventory.
+ * @throws UsageError if some may be missing, or if it has none and will get none
+ */
 export async function backupsOfRelease(
-  { name }: Release,
+  { name }: Pick<Release, "name">,
   choice: RepositoryChoice,
   context: DataContext,
 ): Promise<StoredBackup[]> {
   const { site } = context;
-  if (!hasVolumes(site)) throw new UsageError(`${name} has no volumes`);
   const of = await readableArchives(name, choice, context);
-  if (of(name).length === 0 && !site.backups?.releases?.some((one) => one.name === name))
+  if (of(name).length > 0) return of(name);
+  if (volumesOf(site, releaseNamed(site, name)).length === 0 && !hasVolumes(site))
+    throw new UsageError(`${name} has no volumes`);
+  if (!site.backups?.releases?.some((one) => one.name === name))
     throw new UsageError(
       `${name} has no backups of its own: \`backups.releases\` does not name it`,
     );
-  return of(name);
+  return [];
 }
 
 /** All archives in the repository of a present or former host; undefined if it has none. */

@@ -6,13 +6,14 @@ import { Pool } from "../../../provider/ssh/pool";
 import { rows, words } from "../../../provider/text";
 import { sharedStorage } from "../../volumes/live/folders";
 import { localDirectory } from "../../volumes/live/local-disk";
+import { placeAt } from "../../volumes/places";
 import { claimFolder } from "../../volumes/plan";
 import type { DataContext } from "../context";
 import { runWatched } from "../watchdog";
 import { isHostPath, type Selection } from "./contents";
 import { pathVolumes } from "./coverage";
 import type { Destination } from "./destinations";
-import { placeAt, refreshFolder } from "./locations";
+import { refreshFolder } from "./locations";
 import {
   type Findings,
   type Outcome,
@@ -74,8 +75,8 @@ async function run(
 /** The outermost writable `path` around a `path`. Its application could redirect the inner one. */
 const enclosingPath = (one: Restored, { site }: DataContext) =>
   pathVolumes(site)
-    .flatMap(({ host, folder, path }) =>
-      one.location === sharedStorage || host === one.host ? [folder, path] : [],
+    .flatMap(({ host, folder, name }) =>
+      one.location === sharedStorage || host === one.host ? [folder, name] : [],
     )
     .filter(
       (folder) => isHostPath(one) && folder !== one.directory && isWithin(one.directory, folder),

@@ -7,6 +7,7 @@ receive_files() {
   set -- rsync "$@" $RSYNC_OPTIONS --no-human-readable
   # To find holes, rsync writes 1 KiB at a time, and ceph-fuse waits for the OSDs after each write.
   ! findmnt --types fuse.ceph-fuse --target "$folder" >/dev/null 2>&1 || set -- "$@" --no-sparse
+  [ -z "$excluded" ] || set -- "$@" --exclude="$excluded"
   [ -z "$confined_to" ] || set -- python3 -ISc "$CONFINE" "$confined_to" "$@"
   exec 3<&0 4>&1 >&2
   # Replaces ssh: prints the command that the workstation must start on the sending machine, then relays the bytes. rsync waits

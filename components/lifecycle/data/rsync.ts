@@ -42,6 +42,8 @@ export interface Route {
   readonly from: string | ((flags: string) => Sender | Promise<Sender>);
   /** With `claim`, the folder is the `data` of a volume with a size. No symbolic link in `confinedTo` is followed. */
   readonly to: HostFolder & { readonly claim?: string; readonly confinedTo?: string };
+  /** Files of this name are neither copied nor deleted. @default absent: none */
+  readonly excluded?: string;
   readonly pool: Pool;
 }
 
@@ -83,7 +85,7 @@ export function routeBetween(from: HostFolder, to: Route["to"], pool: Pool): Rou
  * @returns whether no file has vanished meanwhile
  */
 export async function rsync(
-  { from, to: { host, folder, claim = "", confinedTo = "" }, pool }: Route,
+  { from, to: { host, folder, claim = "", confinedTo = "" }, excluded = "", pool }: Route,
   step: "list_changes" | "copy_changes",
   take: (line: string) => boolean,
   signal: AbortSignal,
@@ -92,6 +94,7 @@ export async function rsync(
     folder,
     claim,
     confined_to: confinedTo,
+    excluded,
     source: typeof from === "string" ? from : "",
   };
   signal.throwIfAborted();

@@ -69,6 +69,11 @@ export class LeasedRelease {
     await this.operation?.step("stop", { volumes: [] });
   }
 
+  /** Starts it after `stop`. */
+  async start(): Promise<void> {
+    await this.operation?.step("start", { reasons: ["command"] });
+  }
+
   /** Replaces its pods. @throws UsageError if it is not running */
   async restart(): Promise<void> {
     const { name } = this.release;

@@ -1,9 +1,8 @@
 import type { Site } from "../../../inventory/site";
 import { sortedEntries } from "../../../inventory/sorted-entries";
-import { chartClaims } from "../../volumes/charts";
 import { type Location, sharedStorage } from "../../volumes/live/folders";
-import { locationOf, parseLocation } from "../../volumes/live/local-disk";
-import { workerOf } from "../../volumes/local";
+import { parseLocation } from "../../volumes/live/local-disk";
+import { isClaim, type Volume, volumesOf } from "../../volumes/model";
 import { allowAdvice } from "../schema/allowances";
 import { fullName, mentionsIn } from "../secrets/secrets";
 import type { Release } from "../schema";
@@ -31,36 +30,55 @@ export interface DataUser {
 
 /** All containers of releases from images, and the charts that have secrets or claims. */
 export function planDataUsers(site: Site): DataUser[] {
-  const ofCharts = chartClaims(site);
   return site.releases.flatMap((release): DataUser[] => {
     const { name, namespace, programs, values } = release;
+    const own = volumesOf(site, release);
     const named = (names: string[]) => [...new Set(names.map((one) => fullName(name, one)))].sort();
     if (programs === undefined) {
       const secrets = named([...Object.keys(release.secrets ?? {}), ...mentionsIn(values)]);
       const volumes: Record<string, Source> =
         secrets.length > 0 ? { "*": { claim: `${namespace}/*` } } : {};
-      for (const { claim, location } of ofCharts.filter((one) => one.release === release))
-        if (location)
-          volumes[claim] = { claim, ...(location !== sharedStorage && { host: location }) };
+      for (const volume of own.filter(isClaim)) volumes[volume.claim] = sourceOf(volume);
       return Object.keys(volumes).length === 0 ? [] : [{ key: name, release, volumes, secrets }];
     }
     return programs.map((container) => ({
       key: `${name}/${container.name}`,
       release,
       volumes: Object.fromEntries(
-        container.volumes.flatMap((volume): [string, Source][] => {
-          const local = "local" in volume && {
-            host: locationOf({ host: workerOf(site, release, container)!, disk: volume.disk }),
-          };
-          if ("claim" in volume)
-            return [[volume.mountPath, { claim: `${namespace}/${volume.claim}`, ...local }]];
-          return volume.readOnly ? [] : [[volume.mountPath, { path: volume.path }]];
-        }),
+        own.flatMap((volume) =>
+          volume.mounts
+            .filter((one) => one.container === container.name && (isClaim(volume) || !one.readOnly))
+            .map(({ mountPath }) => [mountPath, sourceOf(volume)]),
+        ),
       ),
       secrets: named(mentionsIn([container.environment, container.files])),
     }));
   });
 }
+
+function sourceOf(volume: Volume): Source {
+  if (volume.kind === "path") return { path: volume.name };
+  const { claim, location } = volume;
+  return { claim, ...(location !== sharedStorage && { host: location }) };
+}
+
+/** A volume as one container mounts it, in the state or in the next declaration. */
+export interface StoredMount {
+  readonly key: string;
+  readonly release: string;
+  readonly mountPath: string;
+  readonly source: Source;
+}
+
+export const storedMounts = (volumes: DataVolumes): StoredMount[] =>
+  sortedEntries(volumes).flatMap(([key, mounts]) =>
+    sortedEntries(mounts).map(([mountPath, source]) => ({
+      key,
+      release: releaseOf(key),
+      mountPath,
+      source,
+    })),
+  );
 
 /** A claim as one container mounts it. */
 export interface ClaimMount {
@@ -72,18 +90,10 @@ export interface ClaimMount {
 }
 
 export function claimMounts(volumes: DataVolumes): ClaimMount[] {
-  return sortedEntries(volumes).flatMap(([key, mounts]) =>
-    sortedEntries(mounts).flatMap(([mountPath, source]) =>
-      "claim" in source
-        ? {
-            key,
-            release: releaseOf(key),
-            mountPath,
-            claim: source.claim,
-            location: source.host ?? sharedStorage,
-          }
-        : [],
-    ),
+  return storedMounts(volumes).flatMap(({ source, ...mount }) =>
+    "claim" in source
+      ? { ...mount, claim: source.claim, location: source.host ?? sharedStorage }
+      : [],
   );
 }
 

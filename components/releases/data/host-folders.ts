@@ -2,6 +2,7 @@ import type { Site } from "../../../inventory/site";
 import { sharedFilesOf } from "../../shared-files";
 import { localFolder } from "../../volumes/live/local-disk";
 import { localVolumes, workerOf } from "../../volumes/local";
+import { isPath, isWritten, volumesOf } from "../../volumes/model";
 import { volumesDirectory } from "../../volumes/plan";
 import { allows } from "../schema/allowances";
 import { isWithin, type Container } from "../containers/containers";
@@ -55,7 +56,7 @@ export function planAwaitedFolders(site: Site): AwaitedFolder[] {
 }
 
 /** The `path` volumes that a release's containers can write to, each once. */
-export function writablePaths({ programs = [] }: Release): string[] {
-  const volumes = programs.flatMap((one) => one.volumes);
-  return [...new Set(volumes.flatMap((one) => ("path" in one && !one.readOnly ? one.path : [])))];
+export function writablePaths(site: Site, release: Release): string[] {
+  const paths = volumesOf(site, release).filter(isPath).filter(isWritten);
+  return [...new Set(paths.map(({ name }) => name))];
 }

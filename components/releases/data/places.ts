@@ -1,6 +1,7 @@
 import { type Site, withRole } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { localVolumes } from "../../volumes/local";
+import { isClaim, siteVolumes } from "../../volumes/model";
 import { volumeHosts, volumesDirectory } from "../../volumes/plan";
 import { planDataUsers } from "./changes";
 import { planAwaitedFolders } from "./host-folders";
@@ -8,15 +9,14 @@ import type { DataPlaces } from "./refusals";
 
 /** Where the inventory declares the releases' data. */
 export function planDataPlaces(site: Site, stack: string): DataPlaces {
-  const sizes = site.releases.flatMap(({ namespace, programs = [] }) =>
-    programs
-      .flatMap(({ volumes }) => volumes)
-      .flatMap((one) => ("claim" in one ? [[`${namespace}/${one.claim}`, one.size] as const] : [])),
-  );
+  const sizes = siteVolumes(site)
+    .filter(isClaim)
+    .flatMap(({ release, claim, size }) => (release.chart ? [] : [[claim, size] as const]));
   const workers = withRole(site, "worker");
   return {
     volumes: Object.fromEntries(planDataUsers(site).map(({ key, volumes }) => [key, volumes])),
     sizes: Object.fromEntries(sizes),
+    namespaces: Object.fromEntries(site.releases.map(({ name, namespace }) => [name, namespace])),
     abandoned: [...(site.volumes?.abandon ?? []), ...(site.volumes?.erase ?? [])],
     directory: volumesDirectory(site),
     volumeHosts: volumeHosts(site).map(accessOf),

@@ -1,7 +1,14 @@
 import type { Reader } from "../../../provider/kind";
-import { findFolders, type Folders } from "../../volumes/live/folders";
+import { findFolders, type Folders, sharedStorage } from "../../volumes/live/folders";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
-import { type ClaimMount, claimMounts, describeLeft, leftVolumes } from "./changes";
+import {
+  type ClaimMount,
+  claimMounts,
+  describeLeft,
+  leftVolumes,
+  type StoredMount,
+} from "./changes";
+import { addedMounts, hiddenFilesFault } from "./hidden-files";
 import { arrivalFault, arrivals, departureFaults, type Refusal } from "./relocations";
 
 /** The inputs of ReleaseData that a command knows without Pulumi. */
@@ -20,7 +27,10 @@ export async function dataRefusals(
   const arriving = arrivals(before, declared.volumes);
   const workers = declared.workers.map(({ host }) => host);
   const leaving = (live?.localHosts ?? []).filter((host) => !workers.includes(host));
-  if (left.length + arriving.length + leaving.length === 0) return [];
+  const added = addedMounts(before, declared.volumes).filter(
+    ({ key }) => !declared.abandoned.includes(key),
+  );
+  if (left.length + arriving.length + leaving.length + added.length === 0) return [];
   const folders = await foldersOf(reader, declared, live);
   const circumstances = { ...declared, folders, workers };
   // If the new claim already has data, the release is returning to an earlier volume.
@@ -32,7 +42,15 @@ export async function dataRefusals(
     return fault === undefined ? [] : { claim: one.claim, fault };
   });
   const reported = [...stranded.map(({ from }) => from), ...misled].map(({ claim }) => claim);
+  const isEmpty = ({ source }: StoredMount) =>
+    "path" in source ||
+    (!reported.includes(source.claim) &&
+      !hasFiles(folders, { claim: source.claim, location: source.host ?? sharedStorage }));
+  const hiding = await Promise.all(
+    added.filter(isEmpty).map((mount) => hiddenFilesFault(reader, mount, declared)),
+  );
   return [
+    ...hiding.flatMap((text) => (text === undefined ? [] : { text })),
     ...stranded.map((one) => ({ text: describeLeft(one, one.to && declared.sizes[one.to.claim]) })),
     ...misled.map(({ fault }) => fault),
     ...departureFaults(leaving, reported, circumstances).map((text) => ({ text })),

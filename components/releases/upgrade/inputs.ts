@@ -18,6 +18,20 @@ export interface ImageNode {
   readonly isTainted: boolean;
 }
 
+/** Where a server of PostgreSQL looks for its data. */
+export interface DatabasePlace {
+  readonly container: string;
+  readonly major: number;
+  /** The host and the folder of its volume. */
+  readonly access: HostAccess;
+  readonly folder: string;
+  readonly mountPath: string;
+  /** Its PGDATA in the volume; false if that is outside. */
+  readonly pgdata: string | false;
+  /** The PGDATA of all the site's servers, as folders of that host. */
+  readonly taken: readonly string[];
+}
+
 /** What happens around a change of a release's versions. */
 export interface UpgradePlan {
   /** The stack's name, for advice. */
@@ -32,6 +46,8 @@ export interface UpgradePlan {
   readonly paths: readonly string[];
   /** Those that its backup has. @default absent: none */
   readonly savedPaths?: readonly string[];
+  /** @default absent: none */
+  readonly databases?: readonly DatabasePlace[];
   /** They are asked before and after. */
   readonly webApps: readonly WebAppBackend[];
   /** The control planes. Empty if there is no backup, web app or PostgreSQL, and so nothing to record. */

@@ -8,6 +8,7 @@ import type { Release } from "../schema";
 import { allows } from "../schema/allowances";
 import { isDeclaredStopped } from "../containers/containers";
 import { majorOf } from "./postgres/layout";
+import { planDatabases } from "./postgres/pgdata";
 
 /**
  * What surrounds a change of a release's versions.
@@ -40,6 +41,7 @@ export function planUpgrade(
     isStoppedChart ||
     webApps.length > 0 ||
     Boolean(release?.pages.length);
+  const databases = release === undefined ? [] : planDatabases(site, release);
   const to = site.backups?.to;
   const away = site.hosts.find(
     (host) => to && "folder" in to && to.host === host.name && host.state !== "present",
@@ -50,8 +52,9 @@ export function planUpgrade(
     ...(backupAccess &&
       away && { backupObstacle: `${away.name}, which has the backups, is declared ${away.state}` }),
     warns: !isListed && !isExempt && !allows(release, "no-backup"),
-    paths: release === undefined ? [] : writablePaths(release),
+    paths: release === undefined ? [] : writablePaths(site, release),
     ...(savedPaths.length > 0 && { savedPaths }),
+    ...(databases.length > 0 && { databases }),
     webApps,
     members: isWatched ? withRole(site, "control-plane").map(accessOf) : [],
     workers: webApps.length > 0 ? withRole(site, "worker").map(accessOf) : [],

@@ -1,4 +1,4 @@
-import type { Live } from "../../../provider/kind";
+import type { Announcement, Live, Reader } from "../../../provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { announceChart } from "../live/chart/preview";
 import { announce } from "./announce";
@@ -9,6 +9,8 @@ import type { ReleaseObjectsInputs } from "../kinds/release-objects/resource";
 import { insteadOf } from "../kinds/release-objects/revision";
 import type { Surveyed } from "../kinds/release-objects/survey";
 import { phaseOf } from "./phase";
+import { emptyPgdataFaults } from "./postgres/pgdata";
+import { databasesIn } from "./postgres/plan";
 
 /** The versions that a release's data belong to. A release that is as Helm has left it needs no further request. */
 export async function versionsFound(
@@ -34,8 +36,18 @@ export function replacedRevision(
 export const isWorkload = ({ object }: Surveyed) =>
   ["Deployment", "StatefulSet", "CronJob"].includes(object.kind);
 
+/** Such an edit need not change the versions, so no update of the ReleaseObjects would check it. */
+function movesPgdata({ config = {} }: StoredRelease, { upgrade }: ReleaseObjectsInputs): boolean {
+  const installed = databasesIn(config);
+  return (upgrade.databases ?? []).some(
+    ({ container, pgdata }) =>
+      pgdata !== (installed.find((one) => one.container === container)?.folder ?? false),
+  );
+}
+
 /** Adds the live versions to a read, and the line that says what the next declaration changes. */
 export function withUpgrade(
+  reader: Reader,
   live: Live<ReleaseObjectsInputs>,
   { newest, versions }: Records & { readonly versions: Versions | undefined },
   declared: ReleaseObjectsInputs,
@@ -52,9 +64,15 @@ export function withUpgrade(
       const { release, namespace, chart } = news;
       if (namespace !== declared.namespace)
         return { lines: [`${release}: moves to the namespace ${namespace}; all pods restart`] };
-      const all = [
+      const all: Announcement[] = [
         announce(newest, versions, news),
         ...(chart ? await announceChart(newest, declared, { ...news, chart }) : []),
+        {
+          lines: [],
+          refusals: movesPgdata(newest, news)
+            ? await emptyPgdataFaults(reader, news, versions)
+            : [],
+        },
       ];
       const refusals = all
         .flatMap((one) => one.refusals ?? [])

@@ -66,4 +66,4 @@ copy_mebibytes() {
 
 # `distrust_recent COPY TIME` has rsync compare the content of those files again that were written to around the time when the
 # copy began, or later. A second write to a mapped page changes neither the time nor the size of a file.
-distrust_recent() { find "$1/" -type f -newermt "@$(($2 - 600))" -exec touch -d @1 {} +; }
+distrust_recent() { find "$1/" -name .croft-restore -prune -o -type f -newermt "@$(($2 - 600))" -exec touch -d @1 {} +; }

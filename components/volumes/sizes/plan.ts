@@ -1,7 +1,7 @@
 import { type Host, isNode, type Site } from "../../../inventory/site";
-import { isWithin } from "../../../inventory/validate/mounts";
 import { type SharedFiles, sharedFilesOf } from "../../shared-files";
-import { workerOf } from "../local";
+import { isClaim, isPath, isWritten, siteVolumes } from "../model";
+import { sharedFilesAt } from "../places";
 import { hasVolumes, planVolumes } from "../plan";
 
 /** Every node can read the sums that CephFS keeps. NFS has to be walked, which one host does, at best on its own disk. */
@@ -24,21 +24,14 @@ const isNamed = ({ backups }: Site, path: string) =>
 
 /** The `path` volumes in which this host looks for the leftovers of restores. */
 export function pathsOn(site: Site, host: Host): string[] {
-  const all = site.releases.flatMap((release) =>
-    (release.programs ?? []).flatMap((container) =>
-      container.volumes
-        .flatMap((volume) =>
-          "path" in volume && (!volume.readOnly || isNamed(site, volume.path)) ? volume.path : [],
-        )
-        .filter((path) => {
-          const shared = sharedFilesOf(site).find(({ mountPoint }) => isWithin(path, mountPoint));
-          return shared
-            ? hostsMeasuring(site, shared).includes(host)
-            : workerOf(site, release, container) === host.name;
-        }),
-    ),
-  );
-  return [...new Set(all)];
+  const paths = siteVolumes(site)
+    .filter(isPath)
+    .filter((one) => isWritten(one) || isNamed(site, one.name))
+    .filter(({ name, location }) => {
+      const shared = sharedFilesAt(site, name);
+      return shared ? hostsMeasuring(site, shared).includes(host) : location === host.name;
+    });
+  return [...new Set(paths.map(({ name }) => name))];
 }
 
 /** Those of them that the backups of releases name. The timer leaves the others alone, since their disks may be asleep. */
@@ -56,14 +49,10 @@ export function recordsSizes(site: Site, host: Host): boolean {
 }
 
 /** The sizes in the inventory, in bytes by "NAMESPACE/NAME". */
-export function declaredSizes({ releases }: Site): Map<string, number> {
+export function declaredSizes(site: Site): Map<string, number> {
   const bytesOf = (size: string) => parseInt(size) * 1024 ** (2 + "MGT".indexOf(size.at(-2)!));
-  return new Map(
-    releases.flatMap(({ namespace, programs = [] }) =>
-      programs
-        .flatMap(({ volumes }) => volumes)
-        .filter((volume) => "claim" in volume)
-        .map(({ claim, size }) => [`${namespace}/${claim}`, bytesOf(size)] as const),
-    ),
-  );
+  const claims = siteVolumes(site)
+    .filter(isClaim)
+    .filter(({ release }) => release.chart === undefined);
+  return new Map(claims.map(({ claim, size }) => [claim, bytesOf(size)]));
 }

@@ -1,59 +1,44 @@
 /** The decisions of `croft host`. test/lab/recovery/recovery.test.ts runs it on machines. */
 import { expect, test } from "vitest";
-import { goesBack } from "../../../commands/host/choose";
+import { mayGoBack } from "../../../commands/host/choose";
 import { parseHost } from "../../../commands/host/command";
 import { type InventoryData, newEntry, withMachine } from "../../../commands/host/entries";
 import { Journal } from "../../../commands/host/journal";
-import { hostVolumesOf, keysOf, labelOf, replacementFault } from "../../../commands/host/plan";
+import { keysOf, replacementFault } from "../../../commands/host/plan";
 import { decides } from "../../../commands/host/questions";
-import { parseMachine } from "../../../commands/init/arguments";
-import { siteFiles } from "../../../commands/init/files";
-import { layers } from "../../../components/layers";
-import { releaseNamed } from "../../../components/lifecycle/data/release-volumes";
-import { readSite } from "../../../inventory/read";
-import { restoredStep, unfinishedReplacement } from "../../../inventory/replacement";
-import { hostKey } from "../../inventory/support/base";
+import { labelOf, planTransfers } from "../../../commands/host/transfers";
+import { inventoryStep, restoredStep, unfinishedReplacement } from "../../../inventory/replacement";
 import { folderWith } from "../../support/contexts";
-
-/** As `init` writes it. */
-function siteOf(names: readonly string[], more = "") {
-  const machines = names.map((text, n) => ({
-    ...parseMachine(text.replace(/^\w+/, `$&=192.168.1.1${n}`)),
-    hostKey: hostKey("ABC"[n]!),
-  }));
-  const text = siteFiles("home", machines, "schema.json", "none")["stacks/home.yaml"]! + more;
-  return readSite(layers, { inventory: { file: "home.yaml", text } });
-}
+import { siteOf } from "./site";
 
 const site = siteOf(
   ["nuc", "nas"],
   `releases:
   wiki:
     programs:
-      db: { image: "a:1", host: nuc, volumes: { /db: 1Gi, /kept: 1Gi, /films: { path: /srv/films, readOnly: true }, /tz: { path: /etc/localtime, readOnly: true } } }
+      db: { image: "a:1", host: nuc, volumes: { /db: 1Gi, /kept: 1Gi, /films: { path: /srv/films, readOnly: true }, /tz: { path: /etc/localtime, readOnly: true }, /conf: { path: /etc/wiki, readOnly: true } } }
       web: { image: "a:1", host: nas, volumes: { /files: 1Gi, /own: { path: /srv/own }, /both: { path: /srv/both } } }
   other: { image: "a:1", host: nas, volumes: { /both: { path: /srv/both } } }`,
 );
-const wiki = releaseNamed(site, "wiki");
-const onNuc = hostVolumesOf(site, wiki).filter(({ host }) => host === "nuc");
+const onNuc = planTransfers(site, ["nuc"], {});
 
 test("a host has the volumes and paths of its containers, but not the system's files", () =>
   expect(onNuc.map(labelOf)).toEqual([
+    "nuc:/etc/wiki",
     "nuc:/srv/croft-local/wiki/db-db/data",
     "nuc:/srv/films",
     "nuc:/srv/croft-local/wiki/db-kept/data",
   ]));
 
 test.each([
-  ["a lost volume", "db-db", true],
   ["a volume on another host", "web-files", true],
   ["a path on another host", "/srv/own", true],
   ["a path that another release mounts", "/srv/both", false],
   ["a volume that the user keeps", "db-kept", false],
   ["a volume that is no longer declared", "db-old", false],
   ["a path that is no longer declared", "/srv/old", false],
-])("%s, %s, goes back: %s", (_, name, expected) =>
-  expect(goesBack(site, wiki, name, onNuc.slice(0, 1), ["nuc"])).toBe(expected),
+])("%s, %s, may go back with a lost one: %s", (_, name, expected) =>
+  expect(mayGoBack(site, "wiki", name, onNuc.slice(-1))).toBe(expected),
 );
 
 test("etcd must keep its quorum or begin anew, and Ceph has its own steps", () => {
@@ -122,6 +107,7 @@ test.each([
   ["replace me@192.168.1.13", "name the host and then its new machine"],
   ["replace nuc me@a,worker", "it keeps its roles"],
   ["replace nuc a nuc b", "nuc is named twice"],
+  ["add me@a --abort", "write `replace --abort`"],
 ])("`host %s` is refused", (line, error) =>
   expect(() => parseHost([...line.split(" "), "--stack", "home"])).toThrow(error),
 );
@@ -140,7 +126,11 @@ test("a step is repeated until it succeeds, and Pulumi is refused until the data
   journal.write({ line: "nuc me@a", done: [] });
   const fail = () => Promise.reject(new Error("lost"));
   await expect(journal.once(restoredStep, fail)).rejects.toThrow("lost");
-  expect(unfinishedReplacement(project, "home")).toContain("host replace nuc me@a --stack home");
+  expect(unfinishedReplacement(project, "home")).toMatch(
+    /host replace nuc me@a --stack home.*host replace --abort --stack home/,
+  );
+  await journal.once(inventoryStep, () => undefined);
+  expect(unfinishedReplacement(project, "home")).toMatch(/to continue. To begin again/);
   await journal.once(restoredStep, () => undefined);
   await journal.once(restoredStep, fail);
   expect(unfinishedReplacement(project, "home")).toBeUndefined();

@@ -40,7 +40,7 @@ test.each([
 ])("the target %s is refused", (arg, said) => expect(() => planTarget(site, arg)).toThrow(said));
 
 test("a container's name tells two volumes apart", () =>
-  expect(planTarget(site, "wiki/db:/config/").place.claim).toBe("db-config"));
+  expect(planTarget(site, "wiki/db:/config/").volume.name).toBe("db-config"));
 
 test("a source is a machine and an absolute path", () => {
   expect(parseSource("pi@[fd00::9]:/a:/b/")).toEqual({ host: "pi@fd00::9", folder: "/a:/b" });

@@ -139,6 +139,7 @@ export const healthy: Answers = {
   unmounted: answer({}),
   arp: answer({ own: "", replies: "" }),
   misplaced: answer({ misplaced: "" }),
+  unkept: answer({ unkept: "" }),
   Prometheus: answer({ body: "ready" }),
   Alertmanager: answer({ body: "[]" }),
 };

@@ -144,7 +144,7 @@ test("the preview says that an upgrade cannot be backed up then, and its advice 
   expect(await visit()).toBe(page);
   site.edit({ "releases.book.allow": ["upgrade-without-backup"] });
   expect(await croft("! up --yes -- --skip-preview")).toContain(
-    "The site is up to date, but its state is not backed up",
+    "The changes are applied, but the state is not backed up",
   );
   expect(await kubectl("-n book get cronjobs -o name")).toContain("tidy");
 });

@@ -2,10 +2,10 @@
  * The other events of docs/recovery.md, beginning with one machine whose backups are on a USB disk. Each test continues where the one
  * before has ended. Not proved here: a real disk, for which a folder is copied, and a provider's S3 server.
  */
-import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
+import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
+import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
 import { stderrProgress } from "../../../lab/progress";
 import { ensureWorkstation } from "../../../lab/toolchain/workstation";
 import { twinNetwork } from "../../../lab/twin/plan";
@@ -89,24 +89,6 @@ const generatedPassword = () =>
 const all = ["wiki", "papers", "shop"];
 const typeBackups = () => ["Passphrase of the backups:", site.backupPassphrase] as const;
 
-/** Runs a command without a terminal, and kills it with its children when it has printed this. */
-async function killAt(pattern: RegExp, line: string): Promise<void> {
-  const { user } = site;
-  const env = { ...user.environment, PULUMI_CONFIG_PASSPHRASE: passphrase };
-  const child = spawn(user.launcher, ["sh", "-c", `${line} 2>&1`], {
-    cwd: user.path("datacentre"),
-    env,
-    detached: true,
-  });
-  let output = "";
-  child.stdout.on("data", function watch(chunk: Buffer) {
-    if (!pattern.test((output += String(chunk)))) return;
-    child.stdout.off("data", watch);
-    process.kill(-child.pid!, "SIGKILL");
-  });
-  expect((await once(child, "exit"))[1], output).toBe("SIGKILL");
-}
-
 test("one machine backs up to its USB disk", long, async () => {
   await site.user.type(
     `npx croft init home me@${addressOf("nuc")} --backups nuc:/mnt/usb/backups --alerts none`,
@@ -146,7 +128,7 @@ test(
         "wrong",
       ]),
     ).toContain("not the passphrase of the stack");
-    await killAt(/Installing the project's packages/, line);
+    await site.killAt(/Installing the project's packages/, line);
     expect(await site.user.type(line, unlock, yesTo("Remove them?"))).toMatch(
       /No changes. Resources: \d+ unchanged/,
     );
@@ -173,17 +155,17 @@ test("the machine is reinstalled, and the replacement is killed in each phase", 
   );
   await site.user.type(`ssh-keyscan ${addressOf("nuc")} >>~/.ssh/known_hosts`);
   const line = `npx croft host replace nuc me@${addressOf("nuc")} --yes`;
-  await killAt(/Written: /, line);
-  await killAt(/MeshInterface \S+ created/, line);
+  await site.killAt(/Written: /, line);
+  await site.killAt(/MeshInterface \S+ created/, line);
   await site.user.type("pulumi cancel --yes");
-  await killAt(/Restoring shop[^]*Unpacking/, line);
+  await site.killAt(/Restoring shop[^]*Unpacking/, line);
   expect(await site.user.type("! npx croft up --yes", unlock)).toContain(
     "its data are not back yet",
   );
   await expect(site.user.type("npx croft backup --release papers")).rejects.toThrow(
     "not installed in the cluster",
   );
-  await killAt(/Starting the releases[^]*:Release \S+ creating/, line);
+  await site.killAt(/Starting the releases[^]*:Release \S+ creating/, line);
   await site.user.type(`pulumi cancel --yes; ${line}`, unlock);
   site.controlPlane = "b";
   expect(await generatedPassword()).toBe(password);
@@ -245,7 +227,7 @@ test("a second machine is added", long, async () => {
 });
 
 test(
-  "a worker is replaced in a running cluster, with questions about a shrunk backup and existing data",
+  "a worker is replaced in a running cluster, with a shrunk backup, existing data, and an upgrade since the backup",
   long,
   async () => {
     await ensureS3Server();
@@ -270,6 +252,13 @@ test(
       await site.machines.on("pi", `${step}/srv/scans/large`);
       await site.user.type("npx croft backup --release scans");
     }
+    site.edit({
+      "releases.scans.image": applicationRecipes.guestbook.image,
+      "releases.scans.entrypoint": ["env"],
+      "releases.scans.allow": ["upgrade-without-backup"],
+    });
+    await site.up();
+    site.edit({ "releases.scans.allow": undefined });
     await site.machines.lab("fault", "crash", "pi");
     await site.machines.on("e", "mkdir /srv/scans; echo mine >/srv/scans/stray");
     await site.user.type(
@@ -284,6 +273,9 @@ test(
       scans: ["whole"],
       papers: ["one", "two"],
     });
+    expect(await site.kubectl("-n scans get deployments,configmaps -o wide")).toMatch(
+      /^(?![^]*(guestbook|upgrade))[^]*python:/,
+    );
     await site.machines.on(
       "e",
       "cd /srv/scans; test -s large && grep mine .croft-restore/*/stray && ! grep -r 'started empty' /var/log/pods",
@@ -292,34 +284,49 @@ test(
   },
 );
 
-test("the whole site comes back from the bucket", long, async () => {
-  const services = ["wiki", "papers", "scans"];
-  const before = await site.rows(services, "before the fire");
-  await site.start("c");
-  await site.start("c", "croft-backup-copy");
-  await site.machines.lab("fault", "crash", "c", "e");
-  await site.newWorkstation();
-  await site.user.type(
-    `npx croft recover ${server!.endpoint}/${S3Server.bucket}/home`,
-    ["Key ID", S3Server.keys.keyId],
-    ["Secret key", S3Server.keys.secretKey],
-    typeBackups(),
-    yesTo("Write them to"),
-    unlock,
-  );
-  await site.user.type(
-    `npx croft host replace nuc me@${addressOf("f")} pi me@${addressOf("g")}`,
-    unlock,
-    ...login,
-    ...login,
-    changes,
-    sudo,
-    sudo,
-    yesTo("Go on with empty repositories?"),
-    yesTo("Replace nuc and pi?"),
-    yesTo("Restore these?"),
-  );
-  site.controlPlane = "f";
-  expect(await site.rows(services)).toEqual(before);
-  await site.expectEmptyPreview();
-});
+test(
+  "the whole site comes back from the bucket, although its new repositories are copied there meanwhile",
+  long,
+  async () => {
+    const services = ["wiki", "papers", "scans"];
+    const before = await site.rows(services, "before the fire");
+    await site.start("c");
+    await site.start("c", "croft-backup-copy");
+    await site.machines.lab("fault", "crash", "c", "e");
+    await site.newWorkstation();
+    await site.user.type(
+      `npx croft recover ${server!.endpoint}/${S3Server.bucket}/home`,
+      ["Key ID", S3Server.keys.keyId],
+      ["Secret key", S3Server.keys.secretKey],
+      typeBackups(),
+      yesTo("Write them to"),
+      unlock,
+    );
+    const line = `npx croft host replace nuc me@${addressOf("f")} pi me@${addressOf("g")}`;
+    // The download fails.
+    await site.machines.on(
+      "f",
+      "mkdir -p /mnt/usb/backups/_restored; mount -t tmpfs -o ro none /mnt/usb/backups/_restored",
+    );
+    await site.user.type(
+      `! ${line}`,
+      unlock,
+      ...login,
+      ...login,
+      changes,
+      sudo,
+      sudo,
+      yesTo("Go on with empty repositories?"),
+      yesTo("Replace nuc and pi?"),
+    );
+    await site.machines.on("f", "umount /mnt/usb/backups/_restored");
+    // The night that follows. The backups of the releases fail, since none is installed.
+    for (const machine of ["f", "g"])
+      await site.machines.on(machine, "systemctl start croft-backup || :");
+    await site.start("f", "croft-backup-copy");
+    await site.user.type(line, unlock, yesTo("Restore these?"));
+    site.controlPlane = "f";
+    expect(await site.rows(services)).toEqual(before);
+    await site.expectEmptyPreview();
+  },
+);

@@ -125,7 +125,13 @@ test("after the second command, every row of the last backup is there", long, as
       .split("\n");
   const formerKeys = await keys();
   const shown = await timed("replace", () =>
-    site.user.type(commandsOf("A machine is dead"), unlock, ...preparation, yesTo("Replace nuc?")),
+    site.user.type(
+      commandsOf("A machine is dead"),
+      unlock,
+      ...preparation,
+      yesTo("Restore them too?"),
+      yesTo("Replace nuc?"),
+    ),
   );
   const plan = shown.split("Replace nuc?")[0];
   expect(plan).toMatch(/\nbook +\S+ \S+, \d+ \w+ ago +db-var-lib-mysql\n/);
@@ -184,14 +190,17 @@ suiteTest(
     await site.rows(["wiki"], "since");
     await site.machines.lab("fault", "crash", "nas");
     const shown = await site.user.type(
-      `npx croft host replace nas me@${addressOf("other")}`,
+      `! npx croft host replace nas me@${addressOf("other")}`,
       unlock,
       ...preparation,
       yesTo("Go on with empty repositories?"),
       yesTo("Replace nas?"),
+      yesTo("Start them empty?"),
       yesTo("Restore these?"),
     );
-    expect(shown).toMatch(/\naway +NO BACKUP/);
+    expect(shown).toMatch(
+      /\naway +NO BACKUP[^]*Not everything is back[^]*away: \S+ has started empty/,
+    );
     expect(await site.rows(["wiki", "away", "split/front"])).toEqual({
       wiki: ["backed up", "since"],
       away: [],

@@ -1,5 +1,8 @@
 /** A new user's site, with spare machines, whose workstation and hosts a test can lose. */
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync } from "node:fs";
+import { expect } from "vitest";
 import { parseDocument } from "yaml";
 import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
 import { type Answer, asInstalled, NewUser, password } from "./new-user";
@@ -19,7 +22,7 @@ export const changes = yesTo("Make these changes?");
 export const preparation = [...login, changes, sudo];
 
 /** Like the guestbook, on SQLite. It logs a start without a database. */
-const server = `import http.server as h, os, signal, sqlite3, sys
+export const notesServer = `import http.server as h, os, signal, sqlite3, sys
 signal.signal(signal.SIGTERM, lambda *_: sys.exit())
 if not os.path.exists("/data/db"): print("started empty", flush=True)
 db = sqlite3.connect("/data/db", isolation_level=None)
@@ -36,7 +39,7 @@ h.HTTPServer(("", 8080), Notes).serve_forever()`;
 /** A container of that server. @param volume a size, or a path of the host */
 export const notes = (volume: string, more: object = {}) => ({
   image: applicationRecipes.python.image,
-  command: ["python3", "-c", server],
+  command: ["python3", "-c", notesServer],
   user: 1000,
   ports: [8080],
   memory: "64Mi",
@@ -60,9 +63,11 @@ export class RecoverySite {
     this.controlPlane = names[0]!;
   }
 
-  /** @param more what the site needs later: further images, and Ceph with a disk in each machine */
-  async create(more: { images?: { image: string }[]; storage?: object } = {}): Promise<void> {
-    const { images = [], storage } = more;
+  /** @param more what the site needs later: further images, BuildKit for a build context, and Ceph with a disk in each machine */
+  async create(
+    more: { images?: { image: string }[]; build?: string; storage?: object } = {},
+  ): Promise<void> {
+    const { images = [], build, storage } = more;
     const { stack, names } = this;
     const { busybox, guestbook, mariadb, python } = applicationRecipes;
     // They only fill the mirror.
@@ -72,13 +77,17 @@ export class RecoverySite {
         { image },
       ]),
     );
+    const built = build && { built: { build } };
     const roles = Object.fromEntries(
       names.map((name, n) => [
         name,
         [n === 0 ? "control-plane" : "worker", ...(storage ? ["storage"] : [])],
       ]),
     );
-    LabSite.declare(stack, inventoryOf(stack, roles, { kubernetes, releases, storage }));
+    LabSite.declare(
+      stack,
+      inventoryOf(stack, roles, { kubernetes, releases: { ...releases, ...built }, storage }),
+    );
     this.machines = await LabSite.bare(stack);
     for (const name of names) await asInstalled(this.machines, name);
     await this.newWorkstation();
@@ -95,17 +104,37 @@ export class RecoverySite {
   async newWorkstation(): Promise<void> {
     (this.user as NewUser | undefined)?.remove();
     this.user = new NewUser();
-    execFileSync("npm", [
-      "pack",
-      "--silent",
-      "--ignore-scripts",
-      "--pack-destination",
-      this.user.home,
-    ]);
-    await this.user.type(
-      "mkdir datacentre; cd datacentre; npm install --prefix . --prefer-offline --no-audit ~/croft-*.tgz",
-    );
+    await this.user.type("mkdir datacentre");
+    await this.install(".");
     this.user.useMirrorOf(this.stack);
+  }
+
+  /** Installs the Croft of a checkout that is built, in place of the present one. */
+  async install(checkout: string): Promise<void> {
+    const folder = mkdtempSync(this.user.path("package-"));
+    const options = ["--silent", "--ignore-scripts", "--pack-destination", folder];
+    execFileSync("npm", ["pack", ...options], { cwd: checkout });
+    await this.user.type(
+      `npm install --prefix . --prefer-offline --no-audit ${folder}/croft-*.tgz`,
+    );
+  }
+
+  /** Runs a command without a terminal, and kills it with its children when it has printed this. */
+  async killAt(pattern: RegExp, line: string): Promise<void> {
+    const { user } = this;
+    const env = { ...user.environment, PULUMI_CONFIG_PASSPHRASE: passphrase };
+    const child = spawn(user.launcher, ["sh", "-c", `${line} 2>&1`], {
+      cwd: user.path("datacentre"),
+      env,
+      detached: true,
+    });
+    let output = "";
+    child.stdout.on("data", function watch(chunk: Buffer) {
+      if (!pattern.test((output += String(chunk)))) return;
+      child.stdout.off("data", watch);
+      process.kill(-child.pid!, "SIGKILL");
+    });
+    expect((await once(child, "exit"))[1], output).toBe("SIGKILL");
   }
 
   /** Runs `init`, and accepts the place that it suggests for the backups. */

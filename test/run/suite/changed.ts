@@ -11,7 +11,8 @@ const backups = `backups/backup-copy backups/hosts backups/bad-days backups/data
 const migrations = "applications/compose-migration applications/docker-migration";
 const takeovers = `upgrades/moving-databases upgrades/released-builds upgrades/released-rollback
   upgrades/released-versions`;
-const recovery = "recovery/recovery recovery/lost-only-host recovery/lost-control-plane";
+const recovery = `recovery/recovery recovery/lost-only-host recovery/lost-control-plane
+  recovery/running-host`;
 const power = "operation/power-off-on operation/stopped-host";
 
 /** By folder. For a path, only the longest folder that contains it counts, and "" has the files at the top level. */
@@ -27,6 +28,8 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/containers": "setup/first-site",
   "commands/drill": `applications/application-life upgrades/application-upgrades
     upgrades/postgres-upgrade`,
+  "commands/engine": `setup/first-site recovery/recovery storage/local-volumes
+    upgrades/application-upgrades`,
   "commands/host": recovery,
   "commands/import": migrations,
   "commands/init": "setup/first-site setup/fresh-machines",

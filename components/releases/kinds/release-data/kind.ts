@@ -24,6 +24,7 @@ export const kind: Kind<ReleaseDataInputs> = {
     localHosts: "update",
     stack: "silent",
     sizes: "silent",
+    namespaces: "silent",
     abandoned: "silent",
     directory: "silent",
     volumeHosts: "silent",

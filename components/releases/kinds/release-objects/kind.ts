@@ -9,6 +9,7 @@ import { describeOperation, type Lease } from "../../../lifecycle/lease";
 import { installationRefusals } from "../../live/chart/preview";
 import { recreateSecrets } from "../../live/chart/reinstall";
 import { beginUpgrade } from "../../upgrade/begin";
+import { emptyPgdataFaults } from "../../upgrade/postgres/pgdata";
 import { awaitForeignLease } from "./busy";
 import { resetContainers } from "./containers";
 import { awaitNamespace } from "./namespace";
@@ -48,7 +49,7 @@ export const kind: Kind<ReleaseObjectsInputs> = {
       delete: `forget the objects of ${namespace}/${release}: Helm deletes them`,
     })[verb],
 
-  async read(_reader, declared) {
+  async read(reader, declared) {
     const seen = await readRelease(declared);
     noteAvailability(declared, "api" in seen && !seen.isDetour);
     if ("reasons" in seen) {
@@ -58,18 +59,19 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     const { api, ...found } = seen;
     api.close();
     const live = liveOf(found, declared);
-    return live && withUpgrade(live, found, declared);
+    return live && withUpgrade(reader, live, found, declared);
   },
 
-  refuse: (_reader, { chart, ...declared }, live) =>
-    live === undefined && chart
-      ? installationRefusals({ ...declared, chart })
-      : Object.entries(live?.differences ?? {})
-          .filter(([, text]) => text.startsWith(lasting))
-          .map(
-            ([object, text]) =>
-              `${object} ${text}; if nothing in it is needed, delete it, and Croft recreates it as released`,
-          ),
+  async refuse(reader, { chart, ...declared }, live) {
+    if (live === undefined && chart) return installationRefusals({ ...declared, chart });
+    const unrepairable = Object.entries(live?.differences ?? {})
+      .filter(([, text]) => text.startsWith(lasting))
+      .map(
+        ([object, text]) =>
+          `${object} ${text}; if nothing in it is needed, delete it, and Croft recreates it as released`,
+      );
+    return [...unrepairable, ...(await emptyPgdataFaults(reader, declared, live?.versions))];
+  },
 
   warn: async (_reader, { release, chart }, live) =>
     live === undefined && chart && chart.privileges.length > 0

@@ -1,6 +1,6 @@
 /** Targeted runs under the real engine. */
 import { expect, test } from "vitest";
-import { up } from "../../commands/pulumi";
+import { selectorsOf } from "../../commands/engine/selectors";
 import { croftProject } from "../support/engine-project";
 import { has } from "../support/prerequisites";
 
@@ -22,7 +22,12 @@ test.runIf(has("engine"))(
     const engine = croftProject(PROGRAM, { PULUMI_PARALLEL: "4096" });
     await engine.pulumi("stack", "init", "t");
     await engine.up({ EXPOSED: "1", PULUMI_SKIP_CHECKPOINTS: "true" });
-    await engine.pulumi(...up, "--target", "**::release");
+    await engine.pulumi(
+      "up",
+      "--yes",
+      "--skip-preview",
+      ...selectorsOf({ targets: ["**::release"] }),
+    );
     const steps = (await engine.preview()).map(({ op, name }) => `${op} ${name}`);
     expect(steps.sort()).toEqual(
       Array.from({ length: COUNT }, (_, index) => `delete server${index}`).sort(),

@@ -1,0 +1,146 @@
+/** The only place where commands run `pulumi up`. */
+import { setTimeout as pause } from "node:timers/promises";
+import { command } from "../../inventory/suggest";
+import { readStack } from "../backup/stack";
+import { backUpState } from "../backup/state";
+import { UsageError } from "../command-line";
+import type { CommandContext } from "../run";
+import { onSite } from "../site";
+import { exportState, lastUpOf } from "../stack-state";
+import { apiOutage } from "./api";
+import { attachedPulumi, quietPulumi, showErrors } from "./pulumi";
+import { type Scope, selectorsOf } from "./selectors";
+
+export interface Run {
+  readonly stack: string;
+  /** A run with targets is a step of another command, so its output is returned instead of shown. */
+  readonly scope: Scope;
+  /** Further options of Pulumi. @default none */
+  readonly options?: readonly string[];
+  /** Pulumi's own preview and question, or a function that replaces them. @default absent: the user has agreed already */
+  readonly confirmation?: "pulumi" | (() => Promise<boolean>);
+}
+
+export interface Outcome {
+  /** Whether everything in the scope is applied. */
+  readonly succeeded: boolean;
+  /** Of a run with targets. */
+  readonly output: string;
+  /** False if the site has backups, and the state is not in them. The user has been told. */
+  readonly isBackedUp: boolean;
+}
+
+type Result = Omit<Outcome, "isBackedUp">;
+
+/** As a local backend and Pulumi Cloud say it. */
+const locked = /the stack is currently locked|Another update is currently in progress/;
+/** A `pulumi up` that has just freed a release's Lease, or that has met this command's, ends soon. */
+const lockedSeconds = 60;
+
+/**
+ * Runs `pulumi up`, and once more if that has brought back the Kubernetes API. Then it backs up the state and the project, also
+ * after a failure.
+ */
+export async function converge(run: Run, context: CommandContext): Promise<Outcome> {
+  const { stack, scope } = run;
+  const [before, outage] = await Promise.all([
+    exportState(stack, context),
+    scope === "hosts" ? undefined : apiOutage(stack, context),
+  ]);
+  let result: Result;
+  try {
+    result = await (outage === undefined ? update(run, context) : updateTwice(run, context));
+  } catch (error) {
+    await saveFailed(stack, before, context);
+    throw error;
+  }
+  const saving = result.succeeded ? saveState(stack, context) : saveFailed(stack, before, context);
+  return { ...result, isBackedUp: await saving };
+}
+
+/**
+ * A preview ignores the lock of a stack, so this runs an update of nothing before a release is stopped.
+ * @throws UsageError
+ */
+export async function requireUnlocked(stack: string, context: CommandContext): Promise<void> {
+  const nothing = { targets: ["**:Nothing::*"] };
+  const { succeeded, output } = await update({ stack, scope: nothing }, context);
+  if (!succeeded)
+    throw new UsageError(`${output}\nNothing was stopped, since \`pulumi up\` would fail.`);
+}
+
+/** It waits for the stack's lock only if it has shown no preview, which the other run would make untrue. */
+async function update(
+  { stack, scope, options = [], confirmation }: Run,
+  context: CommandContext,
+): Promise<Result> {
+  if (typeof confirmation === "function" && !(await confirmation()))
+    return { succeeded: false, output: "" };
+  const args = [
+    ...["up", "--suppress-outputs"],
+    ...(confirmation === "pulumi" ? [] : ["--yes", "--skip-preview"]),
+    ...selectorsOf(scope),
+    ...options,
+  ];
+  const isQuiet = typeof scope === "object";
+  const deadline = Date.now() + (confirmation ? 0 : lockedSeconds * 1000);
+  for (let attempt = 1; ; attempt++) {
+    const result = await (isQuiet ? quietPulumi : attachedPulumi)(stack, args, context);
+    if (result.succeeded || !locked.test(result.output) || Date.now() > deadline) {
+      if (!isQuiet) showErrors(result);
+      return { succeeded: result.succeeded, output: isQuiet ? result.output : "" };
+    }
+    if (attempt === 1)
+      context.say(`Waiting for another run of Pulumi, which has locked the stack ${stack}.`);
+    await pause(5000);
+  }
+}
+
+/** For a run that begins without the Kubernetes API. */
+async function updateTwice(run: Run, context: CommandContext): Promise<Result> {
+  let isCancelled = false;
+  const cancel = () => (isCancelled = true);
+  process.on("SIGINT", cancel);
+  const first = await update(run, context).finally(() => process.off("SIGINT", cancel));
+  if (isCancelled) return { ...first, succeeded: false };
+  const outage = await apiOutage(run.stack, context);
+  if (outage === undefined) {
+    context.say(
+      "\nThe Kubernetes API was unavailable when this run began, so its objects were skipped. A second run applies them.",
+    );
+    return update(run, context);
+  }
+  if (first.succeeded)
+    context.say(
+      `Kubernetes objects and releases were skipped, since this workstation cannot reach the API: ${outage}\n` +
+        `\`${command("status")}\` shows whether the cluster works. Remove the cause, and run this again.`,
+    );
+  return { ...first, succeeded: false };
+}
+
+/** @param failedAfter as for `backUpState` */
+const backUp = onSite(
+  async ({ stack, failedAfter }: { stack: string; failedAfter?: string }, context) =>
+    context.site.backups === undefined ||
+    backUpState(await readStack(stack, context), context, failedAfter),
+);
+
+/** Backs up the state and the project, and reports a failure. @returns false after one */
+export function saveState(stack: string, context: CommandContext): Promise<boolean> {
+  return backUp({ stack }, context).catch(({ message }: Error) => {
+    const again = command("backup", `state --stack ${stack}`);
+    context.say(
+      `The changes are applied, but the state is not backed up: ${message}\nRemove the cause, and run \`${again}\`.`,
+    );
+    return false;
+  });
+}
+
+/** @param before the state that the run began with */
+async function saveFailed(stack: string, before: string, context: CommandContext) {
+  if ((await exportState(stack, context)) === before) return true;
+  return backUp({ stack, failedAfter: lastUpOf(before) }, context).catch(({ message }: Error) => {
+    context.say(`The state of this failed run is not backed up: ${message}`);
+    return false;
+  });
+}

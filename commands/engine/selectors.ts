@@ -1,0 +1,64 @@
+/** Pulumi's options that limit a run to some resources. */
+import { chartClaims } from "../../components/volumes/charts";
+import { localVolumes } from "../../components/volumes/local";
+import { planLocalVolumes, planVolumes } from "../../components/volumes/plan";
+import type { Site } from "../../inventory/site";
+
+/** The resource that records where the volumes of releases are. */
+export const guardTarget = "**:ReleaseData::releases";
+
+/** What provides the volumes. Pulumi would delete an undeclared one only together with all releases, which depend on it. */
+export const volumeTargets = (site: Site) => [
+  ...(planLocalVolumes(site) ? ["**:LocalVolumes::volumes"] : []),
+  ...(localVolumes(site).some(({ disk }) => disk) ? ["**:DiskLinks::releases"] : []),
+  ...(chartClaims(site).some(({ location }) => location)
+    ? ["**:ChartVolumes::releases", ...(planVolumes(site) ? ["**:ConfigMap::volumes"] : [])]
+    : []),
+];
+
+/** A release, its network policies, and the Services of its ports, which have a hash of the release. */
+export const releaseTargets = (name: string) =>
+  ["releases", "ports", "policies"].map((layer) => `**::${layer}-${name}`);
+
+/**
+ * A targeted run keeps an undeclared resource by writing it to the state before the first resource that depended on it. In parallel,
+ * a second dependent can overtake it, and the state then fails Pulumi's integrity check.
+ * @see getDependencySteps in pkg/resource/deploy/step_generator.go of Pulumi 3.259
+ */
+const serially = "--parallel=1";
+
+/** The command that builds a release's images, and leaves the release alone. */
+export const buildOnly = (release: string, stack: string) =>
+  `npx croft up --stack ${stack} -- ${serially} --target '**:BuiltImages::releases-${release}'`;
+
+/** What a run concerns. `hosts` is all but the releases and the objects of Pulumi's kubernetes plugin, so it needs no cluster. */
+export type Scope = "site" | "hosts" | Targets;
+
+export interface Targets {
+  /** Patterns of URNs. */
+  readonly targets: readonly string[];
+  /** Safe only if the state has no undeclared resource. @default false */
+  readonly isParallel?: boolean;
+}
+
+const needingCluster = [
+  "**:Releases::releases",
+  "**:LocalVolumes::volumes",
+  "**$kubernetes:**",
+  "**::kubernetes:**",
+];
+
+/** For `pulumi preview` and `pulumi up`. */
+export function selectorsOf(scope: Scope): string[] {
+  if (scope === "site") return [];
+  if (scope === "hosts")
+    return [...needingCluster.flatMap((urn) => ["--exclude", urn]), "--exclude-dependents"];
+  const targets = scope.targets.flatMap((urn) => ["--target", urn]);
+  return scope.isParallel ? targets : [serially, ...targets];
+}
+
+/** The URNs of the undeclared resources that depend on a target. Pulumi refuses to run unless they are targets too. */
+export const untargetedDeletions = (output: string): string[] =>
+  [...output.matchAll(/Resource '(.*?)' will be destroyed but was not specified/g)].map(
+    ([, urn]) => urn!,
+  );

@@ -1,0 +1,130 @@
+/** The steps of the hand-over on real machines. */
+import { posix } from "node:path";
+import { releaseNamed } from "../../components/lifecycle/data/release-named";
+import { mirror, routeBetween } from "../../components/lifecycle/data/rsync";
+import { withLease } from "../../components/lifecycle/data/with-lease";
+import { runWatched } from "../../components/lifecycle/watchdog";
+import { secretsPlaceOf } from "../../components/releases/charts/plan";
+import { keep, readKept } from "../../components/releases/live/chart/secrets";
+import type { Host } from "../../inventory/site";
+import { accessOf } from "../../provider/access";
+import type { Script } from "../../provider/kind";
+import type { Pool } from "../../provider/ssh/pool";
+import { machineScript } from "../init/script";
+import type { SiteContext } from "../site";
+import { answeringCluster } from "./cluster";
+import type { Steps } from "./hand-over";
+import type { Replacement } from "./journal";
+import { replacesCluster, withOffline } from "./plan";
+import { folderScript, hostScript, notesFolder, originOf } from "./script";
+import { type HostFolder, sourceOf } from "./transfers";
+
+/** Under a name of its own, since connections are shared by name. */
+export const asFormer = (host: Host): Host => ({
+  ...host,
+  name: `the former ${host.name}`,
+  state: "present",
+});
+
+/** @param hosts as they will be @param context with the site as it was */
+export function stepsOf(
+  { formers, dead, running, releases, startedAt }: Replacement,
+  stack: string,
+  hosts: readonly Host[],
+  pool: Pool,
+  context: SiteContext,
+): Steps {
+  const { say } = context;
+  const formerOf = (name: string) => asFormer(formers.find((host) => host.name === name)!);
+  const successorOf = (name: string) => hosts.find((host) => host.name === name)!;
+  const run = (host: Host, step: string, script: Script) =>
+    runWatched(context, accessOf(host), step, script);
+
+  async function setAside(step: string, folder: HostFolder, vars = {}): Promise<void> {
+    const script = folderScript(step, folder, vars);
+    const { facts } = await run(successorOf(folder.host), `preparing ${folder.folder}`, script);
+    if (facts["kept"] !== undefined)
+      say(
+        `  What the new ${folder.host} had in ${folder.folder} stays in ${facts["kept"]} until you remove it.`,
+      );
+  }
+
+  async function copyData(copy: HostFolder): Promise<boolean> {
+    const from = { host: formerOf(copy.host), folder: sourceOf(copy) };
+    const route = routeBetween(from, { ...copy, host: successorOf(copy.host) }, pool);
+    return (await mirror({ ...route, excluded: notesFolder }, context)).complete;
+  }
+
+  return {
+    async prepare() {
+      for (const host of running.flatMap((name) => [formerOf(name), successorOf(name)]))
+        await run(host, "installing rsync", { text: machineScript("ensure_binary rsync rsync") });
+    },
+
+    async copyFirst(copy) {
+      say(`Copying ${sourceOf(copy)} to the new ${copy.host}.`);
+      await setAside("begin_copy", copy, { origin: originOf(copy, formerOf(copy.host)) });
+      await copyData(copy);
+    },
+
+    async stopReleases() {
+      const site = withOffline(context.site, dead);
+      // Without an API that outlives the replacement, no pod starts again before the second `pulumi up`.
+      const isReplaced = replacesCluster(context.site, formers);
+      if (isReplaced && (await answeringCluster({ ...context, site })) === undefined) return;
+      // Their pods would start on an empty `path` as soon as the new node has joined. A stopped release gets no backup either.
+      for (const name of releases) {
+        say(`Stopping ${name}.`);
+        await withLease(
+          { name: "restore", stack },
+          releaseNamed(site, name),
+          { ...context, site },
+          (leased) => leased.stop(),
+        );
+      }
+    },
+
+    async retire() {
+      for (const former of running.map(formerOf)) {
+        say(`Disabling the site's services on ${former.name}.`);
+        await run(former, "disabling the services", { text: hostScript("retire_machine") });
+      }
+    },
+
+    async copyRest(copy) {
+      const { host, folder } = copy;
+      const [former, successor] = [formerOf(host), successorOf(host)];
+      say(`Copying the rest of ${sourceOf(copy)} to the new ${host}.`);
+      await run(successor, "finding the recent files", {
+        text: hostScript('distrust_recent "$folder" "$since"'),
+        vars: { folder, since: String(startedAt) },
+      });
+      if (!(await copyData(copy)))
+        throw new Error(`something still writes to ${sourceOf(copy)} on ${former.name}; stop that`);
+      await copySecrets(copy, former, successor, context);
+      await run(successor, "flushing the copy", { text: "sync" });
+    },
+
+    async accept(copy) {
+      await run(successorOf(copy.host), "flushing the copy", folderScript("mark_finished", copy));
+    },
+
+    clear: (folder) => setAside("set_aside", folder),
+  };
+}
+
+/** What a chart has generated is beside the `data` of a local volume. */
+async function copySecrets(
+  copy: HostFolder,
+  from: Host,
+  to: Host,
+  { site, session }: SiteContext,
+): Promise<void> {
+  for (const release of site.releases) {
+    const file = release.chart && secretsPlaceOf(site, release)?.file;
+    if (!file || copy.folder !== posix.join(file, "../data")) continue;
+    const source = posix.join(sourceOf(copy), "..", posix.basename(file));
+    const { kept } = await readKept(session, { file: source, hosts: [accessOf(from)] });
+    await keep(session, { file, hosts: [accessOf(to)] }, kept);
+  }
+}

@@ -1,0 +1,60 @@
+/** A new volume must not take the place of files that the running container has written. */
+import { posix } from "node:path";
+import type { Reader } from "../../../provider/kind";
+import { quote, shellScripts } from "../../../provider/shell-file";
+import { localFolder, parseLocation } from "../../volumes/live/local-disk";
+import type { ReleaseDataInputs } from "../kinds/release-data/resource";
+import { type DataVolumes, type Source, type StoredMount, storedMounts } from "./changes";
+
+const FIND_HIDDEN = shellScripts(__dirname, "../live/written.sh")("find_hidden");
+
+type Declared = Pick<ReleaseDataInputs, "directory" | "namespaces" | "workers">;
+
+/** The volumes that containers get at paths where they had none. */
+export const addedMounts = (before: DataVolumes, after: DataVolumes): StoredMount[] =>
+  storedMounts(after).filter(
+    ({ key, release, mountPath }) =>
+      key !== release && key in before && !(mountPath in before[key]!),
+  );
+
+/** Asks the workers. One that does not answer is reported by its own resources. @returns the refusal, if there is one */
+export async function hiddenFilesFault(
+  reader: Reader,
+  mount: StoredMount,
+  { directory, namespaces, workers }: Declared,
+): Promise<string | undefined> {
+  const { key, release, mountPath, source } = mount;
+  const destination = destinationOf(source, directory);
+  const vars = {
+    namespace: namespaces[release]!,
+    container: key.slice(release.length + 1),
+    mount_path: mountPath,
+    destination: "path" in source ? source.path : "",
+  };
+  const answers = workers
+    .filter(({ offline }) => offline !== true)
+    .map(async (access) => {
+      const answer = await reader.probe(access, { text: FIND_HIDDEN, vars }).catch(() => undefined);
+      return { host: access.host, folder: answer?.stdout.trim() };
+    });
+  const found = (await Promise.all(answers)).find(({ folder }) => folder);
+  if (found === undefined) return undefined;
+  const { host = found.host, folder } = destination;
+  const create = "claim" in source ? "install -d -m 0700" : "mkdir -p";
+  const copy =
+    host === found.host
+      ? `run \`${create} ${quote(posix.dirname(folder))} && cp -aT ${quote(found.folder!)} ${quote(folder)}\` as root on ${host}`
+      : `copy ${found.host}:${found.folder} to ${host}:${folder}, with the owners of the files`;
+  return (
+    `${key} has written files to ${mountPath}, and would lose them when it starts on the new, empty volume. To keep them, ${copy}, ` +
+    `while nobody uses the application, and then run this again. To go on without them, add ${key} to \`volumes.abandon\``
+  );
+}
+
+/** Without a host unless the volume is local. */
+function destinationOf(source: Source, directory: string): { host?: string; folder: string } {
+  if ("path" in source) return { folder: source.path };
+  if (source.host === undefined) return { folder: `${directory}/${source.claim}/data` };
+  const { host, disk } = parseLocation(source.host);
+  return { host, folder: localFolder(source.claim, disk) };
+}

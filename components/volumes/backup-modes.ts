@@ -1,0 +1,54 @@
+/** What `backups` says about a volume or a folder. */
+import type { Site } from "../../inventory/site";
+import { isWithin } from "../../inventory/validate/mounts";
+
+/**
+ * How data get into a backup:
+ * - `stopped` and `live`: with their own release, which is stopped or keeps running meanwhile.
+ * - `folder`: as a part of a folder in the backup of a host, or of another release.
+ * - `none`: the inventory says that they need none.
+ * - `uncovered`: they do not, and nobody has decided that.
+ */
+export type Coverage = "stopped" | "live" | "folder" | "none" | "uncovered";
+
+export const isBackedUp = (coverage: Coverage) => coverage !== "none" && coverage !== "uncovered";
+
+/** Whether they are in the backups of their own release. */
+export const isWithRelease = (coverage: Coverage) => coverage === "stopped" || coverage === "live";
+
+const backupOf = ({ backups }: Site, release: string | undefined) =>
+  backups?.releases?.find(({ name }) => name === release);
+
+/** What the inventory says about a volume, without the default. @param key a volume's name, or its `path` */
+export function declaredMode(site: Site, release: string | undefined, key: string) {
+  const { volumes = {} } = backupOf(site, release) ?? {};
+  return Object.hasOwn(volumes, key) ? volumes[key] : undefined;
+}
+
+/**
+ * @param release undefined for a volume that none is known to own
+ * @param key a volume's name, or its `path`
+ * @param isInFolder whether another backup has a folder that contains it
+ */
+export function coverageOf(
+  site: Site,
+  release: string | undefined,
+  key: string,
+  isInFolder: boolean,
+): Coverage {
+  const usual = backupOf(site, release) && !key.startsWith("/") ? "stopped" : "uncovered";
+  const mode = declaredMode(site, release, key) ?? usual;
+  return isInFolder && !isBackedUp(mode) ? "folder" : mode;
+}
+
+/** The entry of `backups.exclude` that contains a path. */
+export const exclusionOf = ({ backups }: Site, path: string) =>
+  backups?.exclude?.find((folder) => isWithin(path, folder));
+
+/** Whether the hosts' own backups have a folder, which may have several paths. */
+export function isInFolders(site: Site, ...paths: readonly string[]): boolean {
+  if (paths.some((path) => exclusionOf(site, path))) return false;
+  return (site.backups?.folders ?? []).some(
+    (folder) => folder === "/" || paths.some((path) => isWithin(path, folder)),
+  );
+}

@@ -1,0 +1,188 @@
+/** The model of a site's data: whose they are, where they are, and how they are backed up. */
+import type { Site } from "../../inventory/site";
+import { isWithin } from "../../inventory/validate/mounts";
+import { type Coverage, coverageOf, isInFolders, isWithRelease } from "./backup-modes";
+import { chartClaims } from "./charts";
+import { type Folders, type Location, sharedStorage } from "./live/folders";
+import { locationOf } from "./live/local-disk";
+import { localVolumes } from "./local";
+import { type Place, placeAt, placeOfPath, sharedFilesAt } from "./places";
+import { claimFolder } from "./plan";
+
+type Release = Site["releases"][number];
+
+export interface Mount {
+  readonly container: string;
+  readonly mountPath: string;
+  readonly readOnly: boolean;
+}
+
+interface Located extends Place {
+  readonly location: Location;
+  readonly coverage: Coverage;
+}
+
+interface OfRelease extends Located {
+  readonly release: Release;
+  /** As in its backups: the claim's name, or the `path`. */
+  readonly name: string;
+  /** In the order of the containers. Empty for a chart, whose containers the inventory does not show. */
+  readonly mounts: readonly Mount[];
+}
+
+/** A volume with a size, or a claim that a chart renders and Croft serves. */
+export interface ClaimVolume extends OfRelease {
+  readonly kind: "claim";
+  /** "NAMESPACE/NAME" */
+  readonly claim: string;
+  readonly size: string;
+}
+
+/** A `path`. Its `folder` is another one on the host that exports it. */
+export interface PathVolume extends OfRelease {
+  readonly kind: "path";
+}
+
+export type Volume = ClaimVolume | PathVolume;
+
+/** The folder of a claim that the inventory does not declare at this location, such as that of a removed release. */
+export interface UndeclaredClaim extends Located {
+  readonly kind: "undeclared";
+  readonly claim: string;
+}
+
+/** A folder in which a layer keeps data of its own. */
+export interface LayerData extends Place {
+  readonly kind: "layer";
+  readonly layer: "backups" | "nfs" | "builds" | "monitoring" | "logs";
+  /** For people: "Prometheus' history". */
+  readonly description: string;
+}
+
+export type Data = Volume | UndeclaredClaim | LayerData;
+
+const known = new WeakMap<Site, readonly Volume[]>();
+
+/** The volumes that the inventory declares. One that several releases mount is listed for each of them. */
+export function siteVolumes(site: Site): readonly Volume[] {
+  if (!known.has(site)) known.set(site, planVolumesOf(site));
+  return known.get(site)!;
+}
+
+export const volumesOf = (site: Site, { name }: Pick<Release, "name">): Volume[] =>
+  siteVolumes(site).filter(({ release }) => release.name === name);
+
+export const isClaim = (volume: Volume): volume is ClaimVolume => volume.kind === "claim";
+
+export const isPath = (volume: Volume): volume is PathVolume => volume.kind === "path";
+
+export const isWritten = ({ mounts }: Volume) =>
+  mounts.length === 0 || mounts.some(({ readOnly }) => !readOnly);
+
+/** The volume that a container mounts at a path. */
+export const volumeAt = (site: Site, release: Release, container: string, mountPath: string) =>
+  volumesOf(site, release).find(({ mounts }) =>
+    mounts.some((one) => one.container === container && one.mountPath === mountPath),
+  );
+
+/** The volume that a release's backup means by a name. Of a `path` on several nodes, that is the one of the last container. */
+export const volumeNamed = (site: Site, release: Pick<Release, "name">, name: string) =>
+  namedAmong(siteVolumes(site), release, name);
+
+function namedAmong(
+  volumes: readonly Volume[],
+  release: Pick<Release, "name">,
+  name: string,
+): Volume | undefined {
+  const lastOf = ({ mounts }: Volume) => mounts.at(-1)?.container ?? "";
+  return volumes
+    .filter((one) => one.release.name === release.name && one.name === name)
+    .sort((a, b) => (lastOf(a) < lastOf(b) ? 1 : -1))[0];
+}
+
+/** How a claim at a location is backed up. @param release undefined if none is known to own it */
+export function coverageOfClaim(
+  site: Site,
+  release: Release | undefined,
+  claim: string,
+  location: Location,
+): Coverage {
+  const { folder } = placeAt(site, location, claim);
+  const mounted = location === sharedStorage ? claimFolder(site, claim) : folder;
+  return coverageOf(site, release?.name, claim.split("/")[1]!, isInFolders(site, folder, mounted));
+}
+
+/** The claims that have files in these folders, and that the inventory does not declare there. */
+export function undeclaredClaims(site: Site, folders: Folders): UndeclaredClaim[] {
+  const declared = siteVolumes(site).filter(isClaim);
+  return [...folders].flatMap(([location, its]) =>
+    [...its]
+      .filter(([, { content }]) => content === "files")
+      .filter(
+        ([claim]) => !declared.some((one) => one.claim === claim && one.location === location),
+      )
+      .map(([claim]) => ({
+        ...placeAt(site, location, claim),
+        ...({ kind: "undeclared", claim, location } as const),
+        coverage: coverageOfClaim(site, undefined, claim, location),
+      })),
+  );
+}
+
+function planVolumesOf(site: Site): Volume[] {
+  const local = new Map(localVolumes(site).map((one) => [one.claim, locationOf(one)]));
+  const claimOf = (release: Release, claim: string, size: string): ClaimVolume => {
+    const location = local.get(claim) ?? sharedStorage;
+    return {
+      ...placeAt(site, location, claim),
+      ...{ kind: "claim", release, name: claim.split("/")[1]!, claim, size, location, mounts: [] },
+      coverage: coverageOfClaim(site, release, claim, location),
+    };
+  };
+  const all = new Map<string, Volume>();
+  const add = (volume: Volume, ...mounts: Mount[]) => {
+    const key = [volume.release.name, volume.name, volume.location].join("\n");
+    all.set(key, { ...volume, mounts: [...(all.get(key)?.mounts ?? []), ...mounts] });
+  };
+  const ofCharts = chartClaims(site).filter(({ location }) => location !== undefined);
+  for (const release of site.releases) {
+    const { namespace, programs = [] } = release;
+    for (const { name: container, pod, volumes } of programs)
+      for (const { mountPath, readOnly, ...source } of volumes)
+        add(
+          "claim" in source
+            ? claimOf(release, `${namespace}/${source.claim}`, source.size)
+            : pathOf(site, release, source.path, programs.find(({ name }) => name === pod)?.host),
+          { container, mountPath, readOnly },
+        );
+    for (const { claim, size } of ofCharts.filter((one) => one.release === release))
+      add(claimOf(release, claim, size));
+  }
+  return withEnclosingPaths(site, [...all.values()]);
+}
+
+function pathOf(site: Site, release: Release, path: string, host: string | undefined): PathVolume {
+  const place = placeOfPath(site, path, host);
+  return {
+    ...{ ...place, kind: "path", release, name: path, mounts: [] },
+    location: sharedFilesAt(site, path) ? sharedStorage : place.host.name,
+    coverage: coverageOf(site, release.name, path, isInFolders(site, place.folder, path)),
+  };
+}
+
+/** A release's backup has a `path` on one node only, and with all other paths that lie in it. */
+function withEnclosingPaths(site: Site, volumes: readonly Volume[]): Volume[] {
+  const saved = volumes
+    .filter(isPath)
+    .filter(({ coverage }) => isWithRelease(coverage))
+    .filter((one) => namedAmong(volumes, one.release, one.name) === one);
+  return volumes.map((one) => {
+    if (one.kind === "claim" || saved.includes(one)) return one;
+    const isEnclosed = saved.some(
+      (outer) => outer.location === one.location && isWithin(one.name, outer.name),
+    );
+    if (isEnclosed || isInFolders(site, one.folder, one.name))
+      return { ...one, coverage: "folder" };
+    return isWithRelease(one.coverage) ? { ...one, coverage: "uncovered" } : one;
+  });
+}
