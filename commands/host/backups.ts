@@ -10,6 +10,8 @@ import {
   type StoredBackup,
 } from "../../components/lifecycle/data/repositories";
 import { isInFolders } from "../../components/volumes/backup-modes";
+import { removedAdvice } from "../restore/release";
+import type { Dialogue } from "../run";
 import type { SiteContext } from "../site";
 import { allClaims, archivedName, type HostVolume, sourceOf } from "./transfers";
 
@@ -87,4 +89,15 @@ export class SiteBackups implements Backups {
       releases.filter((name) => !declared.includes(name)).map((name) => [name, of(name).at(-1)!]),
     );
   }
+}
+
+/** Their volumes may have been on a dead machine. */
+export async function describeRemovedReleases(
+  backups: SiteBackups,
+  { say }: Dialogue,
+): Promise<void> {
+  for (const [name, { time }] of await backups.ofRemovedReleases().catch(() => []))
+    say(
+      `${name} is not in the inventory, so its backup of ${time} is not restored. To get its data back later, ${removedAdvice(name)}.`,
+    );
 }

@@ -7,7 +7,7 @@
 # Prints the folder that gets Croft's marks and what it sets aside. That of a `path` is inside, since its parent may be on another disk.
 notes_folder() { if [ -n "$claim" ]; then echo "${folder%/*}"; else echo "$folder/$NOTES"; fi; }
 
-has_files() { [ -n "$(find "$folder/" -name "$NOTES" -prune -o ! -type d -print -quit)" ]; }
+has_files() { [ -n "$(find "$folder/" -ignore_readdir_race -name "$NOTES" -prune -o ! -type d -print -quit)" ]; }
 
 # Facts `content`, which is a `Content` of judge.ts; `filesystem`, the mount point that it is or would be on; and `leftovers`.
 describe_folder() {

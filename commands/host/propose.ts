@@ -8,12 +8,11 @@ import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 import type { Machine } from "../init/arguments";
-import { removedAdvice } from "../restore/release";
 import { agreed, type CommandContext } from "../run";
-import { withSession } from "../site";
+import { type SiteContext, withSession } from "../site";
 import { dataPlacesIn, exportState, storedBackups } from "../stack-state";
 import { whoAnswers } from "../trust/handshake";
-import { SiteBackups } from "./backups";
+import { describeRemovedReleases, SiteBackups } from "./backups";
 import { chooseBackups } from "./choose";
 import { chooseVersions, restartedReleases } from "./choose-versions";
 import { surveyReleases } from "./cluster";
@@ -79,56 +78,64 @@ export async function propose(
   const entries = Object.fromEntries(
     machines.map((one) => [one.name, withMachine(data.hosts[one.name]!, one, data)]),
   );
+  const { replacement, site } = await withSession(env, (session) =>
+    planReplacement(
+      args,
+      { formers, running, dead, entries },
+      { ...context, session, site: before },
+    ),
+  );
+  for (const line of describe(replacement, site)) say(line);
+  return yes || (await agreed(context, `replace ${names.join(" and ")}`)) ? replacement : undefined;
+}
+
+type Machines = Pick<Replacement, "formers" | "dead" | "entries"> & {
+  readonly running: readonly Host[];
+};
+
+/** Runs all refusals, and then asks what only the owner can decide. @returns with the site as it will be */
+async function planReplacement(
+  args: ReplaceArgs,
+  { formers, running, dead, entries }: Machines,
+  context: CommandContext & SiteContext,
+): Promise<{ replacement: Replacement; site: Site }> {
+  const { stack } = args;
+  const names = formers.map(({ name }) => name);
   const state = await exportState(stack, context);
   const stored = dataPlacesIn(state);
-  const without = names.filter((name) => !running.some((host) => host.name === name));
+  const silent = names.filter((name) => !running.some((host) => host.name === name));
+  const present = { ...context, site: withOffline(withStoredBackups(context.site, state), silent) };
+  refuseMovedBackups(context.site, names, storedBackups(state));
+  await refuseLostData(stack, names, stored, present);
+  await previewNewSite(stack, entries, context);
 
-  return withSession(env, async (session) => {
-    const former = {
-      ...context,
-      session,
-      site: withOffline(withStoredBackups(before, state), without),
-    };
-    refuseMovedBackups(before, names, storedBackups(state));
-    await refuseLostData(stack, names, stored, former);
-    await previewNewSite(stack, entries, context);
-    const site = withRenderedCharts(siteWith(entries, stack, context), context.project);
-    const future = { ...context, session, site };
-    const transfers = transfersOf(site, names, state);
-    const releases = transfers.flatMap((transfer) =>
-      transfer.kind === "volume" ? transfer.release : [],
-    );
-    const inCluster = await surveyReleases(restartedReleases(site, { formers, releases }), former);
-    const backups = new SiteBackups(args, former);
-    const situation = { transfers, stored: stored?.volumes ?? {}, running, backups, ...inCluster };
-    let replacement: Replacement = {
-      ...{ line: lineOf(args), startedAt: Math.floor(Date.now() / 1000), entries, formers, dead },
-      running: running.map(({ name }) => name),
-      keys: keysOf(state, names),
-      ...inCluster,
-      ...(await surveyData(situation, future)),
-      ...{ damaged: [], gaps: [], done: [] },
-    };
-    const registryOf = registriesBefore(replacement);
-    await refuseLostPins(registryOf, future);
-    if (replacement.lost.length === 0 || canReadBackups(replacement, transfers, site)) {
-      replacement = { ...replacement, choices: await chooseBackups(replacement, backups, future) };
-      const sources = versionSources(stack, state, registryOf, future);
-      replacement = {
-        ...replacement,
-        versions: await chooseVersions(replacement, backups, sources, future),
-      };
-    }
-    const removed = dead.length > 0 ? await backups.ofRemovedReleases().catch(() => []) : [];
-    for (const [name, { time }] of removed)
-      say(
-        `${name} is not in the inventory, so its backup of ${time} is not restored. To get its data back later, ${removedAdvice(name)}.`,
-      );
-    for (const line of describe(replacement, site)) say(line);
-    return yes || (await agreed(context, `replace ${names.join(" and ")}`))
-      ? replacement
-      : undefined;
-  });
+  const site = withRenderedCharts(siteWith(entries, stack, context), context.project);
+  const future = { ...context, site };
+  const transfers = transfersOf(site, names, state);
+  const releases = transfers.flatMap((transfer) =>
+    transfer.kind === "volume" ? transfer.release : [],
+  );
+  const inCluster = await surveyReleases(restartedReleases(site, { formers, releases }), present);
+  const backups = new SiteBackups(args, present);
+  const situation = { transfers, stored: stored?.volumes ?? {}, running, backups, ...inCluster };
+  const replacement: Replacement = {
+    ...{ line: lineOf(args), startedAt: Math.floor(Date.now() / 1000), entries, formers, dead },
+    running: running.map(({ name }) => name),
+    keys: keysOf(state, names),
+    ...inCluster,
+    ...(await surveyData(situation, future)),
+    ...{ damaged: [], gaps: [], done: [] },
+  };
+  const registryOf = registriesBefore(replacement);
+  await refuseLostPins(registryOf, future);
+  if (replacement.lost.length > 0 && !canReadBackups(replacement, transfers, site))
+    return { replacement, site };
+
+  const choices = await chooseBackups(replacement, backups, future);
+  if (dead.length > 0) await describeRemovedReleases(backups, context);
+  const sources = versionSources(stack, state, registryOf, future);
+  const versions = await chooseVersions({ ...replacement, choices }, backups, sources, future);
+  return { replacement: { ...replacement, choices, versions }, site };
 }
 
 /** The site with its backups where they are, whatever folder the inventory declares for the new machine. */

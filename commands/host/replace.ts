@@ -30,6 +30,8 @@ const READY_SECONDS = 300;
 /** The CRDs are applied again, since their refresh asks the former address of the API, and would not miss them. None is deleted. */
 const withNewCrds = ["--replace", "**:ReleaseCrds::*"];
 
+const unsavedData = "all that no backup has, if its disks can still be read";
+
 /** Puts new machines in the place of hosts, with their data. @throws UsageError, InventoryError */
 export async function replaceHosts(args: ReplaceArgs, given: CommandContext): Promise<boolean> {
   const { stack } = args;
@@ -69,7 +71,11 @@ export async function replaceHosts(args: ReplaceArgs, given: CommandContext): Pr
   journal.remove();
   const site = siteOfStack(stack, context);
   for (const host of replacement.formers) {
-    const steps = ownersSteps(site, host, replacement.leftBehind[host.name] ?? []);
+    const leftBehind = [
+      ...(replacement.leftBehind[host.name] ?? []),
+      ...(replacement.dead.includes(host.name) ? [unsavedData] : []),
+    ];
+    const steps = ownersSteps(site, host, leftBehind);
     say([`\n${host.name} is replaced. This is left on your side:`, ...steps].join("\n  - "));
   }
   if (problems.length > 0)

@@ -30,7 +30,7 @@ import { describeGaps, listDamaged } from "../restore/gaps";
 import { agreed, type CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import { exportState } from "../stack-state";
-import { SiteBackups } from "./backups";
+import { describeRemovedReleases, SiteBackups } from "./backups";
 import { chooseBackups } from "./choose";
 import { chooseVersions } from "./choose-versions";
 import type { Choice, Journal, Replacement } from "./journal";
@@ -56,6 +56,7 @@ export async function restoreLost(
   if (journal.read().versions === undefined) {
     const earlier = journal.read().choices ?? [];
     const choices = await chooseBackups(journal.read(), backups, given);
+    if (choices.length > earlier.length) await describeRemovedReleases(backups, given);
     const sources = versionSources(stack, await exportState(stack, given), (host) => host, given);
     const versions = await chooseVersions({ ...journal.read(), choices }, backups, sources, given);
     if (choices.length > earlier.length && !args.yes && !(await agreed(context, "restore these")))

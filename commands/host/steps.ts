@@ -19,8 +19,8 @@ import { replacesCluster, withOffline } from "./plan";
 import { folderScript, hostScript, notesFolder, originOf } from "./script";
 import { type HostFolder, sourceOf } from "./transfers";
 
-/** Under a name of its own, since connections are shared by name. */
-export const asFormer = (host: Host): Host => ({
+/** Under a name of its own, since a copy between two hosts of one name would be a local one. */
+const asFormer = (host: Host): Host => ({
   ...host,
   name: `the former ${host.name}`,
   state: "present",

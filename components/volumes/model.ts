@@ -59,8 +59,6 @@ export interface LayerData extends Place {
   readonly description: string;
 }
 
-export type Data = Volume | UndeclaredClaim | LayerData;
-
 const known = new WeakMap<Site, readonly Volume[]>();
 
 /** The volumes that the inventory declares. One that several releases mount is listed for each of them. */

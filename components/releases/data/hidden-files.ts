@@ -1,5 +1,7 @@
 /** A new volume must not take the place of files that the running container has written. */
 import { posix } from "node:path";
+import { command } from "../../../inventory/suggest";
+import type { HostAccess } from "../../../provider/access";
 import type { Reader } from "../../../provider/kind";
 import { quote, shellScripts } from "../../../provider/shell-file";
 import { localFolder, parseLocation } from "../../volumes/live/local-disk";
@@ -35,20 +37,37 @@ export async function hiddenFilesFault(
     .filter(({ offline }) => offline !== true)
     .map(async (access) => {
       const answer = await reader.probe(access, { text: FIND_HIDDEN, vars }).catch(() => undefined);
-      return { host: access.host, folder: answer?.stdout.trim() };
+      return { access, folder: answer?.stdout.trim() ?? "" };
     });
-  const found = (await Promise.all(answers)).find(({ folder }) => folder);
+  const found = (await Promise.all(answers)).find(({ folder }) => folder !== "");
   if (found === undefined) return undefined;
-  const { host = found.host, folder } = destination;
-  const create = "claim" in source ? "install -d -m 0700" : "mkdir -p";
-  const copy =
-    host === found.host
-      ? `run \`${create} ${quote(posix.dirname(folder))} && cp -aT ${quote(found.folder!)} ${quote(folder)}\` as root on ${host}`
-      : `copy ${found.host}:${found.folder} to ${host}:${folder}, with the owners of the files`;
   return (
-    `${key} has written files to ${mountPath}, and would lose them when it starts on the new, empty volume. To keep them, ${copy}, ` +
-    `while nobody uses the application, and then run this again. To go on without them, add ${key} to \`volumes.abandon\``
+    `${key} has written files to ${mountPath}, and would lose them when it starts on the new, empty volume. To keep them, ` +
+    `${copyAdvice(mount, found.access, found.folder, destination)} while nobody uses the application, and then run this again. ` +
+    `To go on without them, add ${key} to \`volumes.abandon\``
   );
+}
+
+/** @param written the folder on the container's node */
+function copyAdvice(
+  { key, mountPath, source }: StoredMount,
+  { host, user, address }: HostAccess,
+  written: string,
+  destination: ReturnType<typeof destinationOf>,
+): string {
+  const copyTo = (folder: string) => `cp -aT ${quote(written)} ${quote(folder)}`;
+  if ((destination.host ?? host) === host) {
+    const create = "claim" in source ? "install -d -m 0700" : "mkdir -p";
+    const parent = quote(posix.dirname(destination.folder));
+    return `run \`${create} ${parent} && ${copyTo(destination.folder)}\` as root on ${host}`;
+  }
+  // `import` stops the release, which removes the container's files.
+  const rescued = `/root/${key.replace("/", "-")}${mountPath.replace(/\W+/g, "-")}`;
+  const importIt = command(
+    "import",
+    `--data ${user}@${address}:${rescued} ${quote(`${key}:${mountPath}`)}`,
+  );
+  return `run \`${copyTo(rescued)}\` as root on ${host}, and \`${importIt}\` here,`;
 }
 
 /** Without a host unless the volume is local. */

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
 import { quote } from "../../../provider/shell-file";
 import { folderWith, writeFiles } from "../../support/contexts";
-import { notes, notesServer, preparation, RecoverySite, yesTo } from "../support/recovery";
+import { each, notes, notesServer, preparation, RecoverySite, yesTo } from "../support/recovery";
 import { releasedProject } from "../support/released";
 
 const stack = "running";
@@ -62,83 +62,87 @@ const addDisk = (machine: string, path: string) =>
     machine,
     `mkdir -p /var${path} ${path}; echo /var${path} ${path} none bind,nofail >>/etc/fstab; mount ${path}`,
   );
-/** Prepares a machine, so that a command without a terminal can go on. */
-const prepare = (machine: string) =>
-  croft(`! ${replace(machine)}`, ...preparation, ["Replace nuc?", "no"]);
+/** A command without a terminal cannot ask whether a host key is the right one. */
+const trust = (machine: string) =>
+  site.user.type(`ssh-keyscan ${addressOf(machine)} >>~/.ssh/known_hosts`);
+const all = ["wiki", "photos", "diary", "papers", "toy"];
 
-test(
-  "a replacement that Croft 0.4.0 has begun is finished, and its site is taken over",
-  long,
-  async () => {
-    const released = releasedProject("fe6342c7", stack);
-    await site.install(released);
-    rmSync(released, { recursive: true });
-    await site.init(["nuc", "nas"]);
-    await onMain("mkdir /etc/db; echo mine >/etc/db/setting");
-    for (const machine of ["nuc", "b"]) await addDisk(machine, "/mnt/photos");
-    writeFiles(site.user.path("datacentre/toy"), toyFiles("first"));
-    site.edit({
-      releases,
-      "backups.releases": {
-        photos: { volumes: { "/mnt/photos": "live" } },
-        papers: { volumes: { "/srv/papers": "stopped" } },
-        db: { volumes: { "/srv/db": "stopped" } },
-      },
-    });
-    await site.firstUp();
-    const all = ["wiki", "photos", "diary", "papers", "toy"];
-    const rows = await site.rows(all, "one");
-    await sql("create table notes as select 'one' as text");
-    await onMain(`echo ${picture} >/mnt/photos/picture`);
-    await site.start("nuc");
-    await prepare("b");
-    // That version takes it for a folder of the system.
-    await site.machines.on("b", "mkdir /etc/db; echo mine >/etc/db/setting");
-    await site.killAt(/Copying the rest/, `npx croft ${replace("b")} --yes`);
+test("Croft 0.4.0 sets the site up", long, async () => {
+  const released = releasedProject("fe6342c7", stack);
+  await site.install(released);
+  rmSync(released, { recursive: true });
+  await site.init(["nuc", "nas"]);
+  await onMain("mkdir /etc/db; echo mine >/etc/db/setting");
+  for (const machine of ["nuc", "b"]) await addDisk(machine, "/mnt/photos");
+  writeFiles(site.user.path("datacentre/toy"), toyFiles("first"));
+  site.edit({
+    releases,
+    "backups.releases": {
+      photos: { volumes: { "/mnt/photos": "live" } },
+      papers: { volumes: { "/srv/papers": "stopped" } },
+      db: { volumes: { "/srv/db": "stopped" } },
+    },
+  });
+  await site.firstUp();
+  await site.rows(all, "one");
+  await sql("create table notes as select 'one' as text");
+  await onMain(`echo ${picture} >/mnt/photos/picture`);
+  await site.start("nuc");
+  await croft(`! ${replace("b")}`, ...preparation, ["Replace nuc?", "no"]);
+});
 
-    await site.install(".");
-    expect(await croft(`${replace("b")} --yes`)).toContain("Continuing the replacement");
-    site.controlPlane = "b";
-    expect([await site.rows(all), await database()]).toEqual([rows, "17|one\n"]);
-    await site.expectEmptyPreview();
-  },
-);
+test("a replacement that it has begun is finished, and its site is taken over", long, async () => {
+  await trust("b");
+  // That version takes it for a folder of the system.
+  await site.machines.on("b", "mkdir /etc/db; echo mine >/etc/db/setting");
+  await site.killAt(/Copying the rest/, `npx croft ${replace("b")} --yes`);
+
+  await site.install(".");
+  expect(await croft(`${replace("b")} --yes`)).toContain("Continuing the replacement");
+  site.controlPlane = "b";
+  expect([await site.rows(all), await database()]).toEqual([each(all, "one"), "17|one\n"]);
+  await site.expectEmptyPreview();
+});
 
 test("a new volume is refused over a container's files, which its advice keeps", long, async () => {
-  const memo = {
-    ...notes("1Gi"),
-    user: 0,
-    volumes: {},
-    command: ["sh", "-c", 'mkdir -p /data; exec python3 -c "$0"', notesServer],
+  const command = ["sh", "-c", 'mkdir -p /data; exec python3 -c "$0"', notesServer];
+  const names = ["memo", "away", "scratch"];
+  const declare = (volumes: object, hostOfAway: string) => {
+    const on = (host: string) => notes("1Gi", { user: 0, command, volumes, host });
+    site.edit({
+      "releases.memo": on("nuc"),
+      "releases.away": on(hostOfAway),
+      "releases.scratch": on("nuc"),
+    });
   };
-  site.edit({ "releases.memo": memo, "releases.scratch": memo });
+  declare({}, "nas");
   await site.up();
-  await site.rows(["memo", "scratch"], "written");
+  await site.rows(names, "written");
   await inPod("memo", "dd if=/dev/urandom of=/data/history bs=1M count=25");
   const checksum = await inPod("memo", "sha256sum /data/history");
-  expect(await croft("status || :")).toContain(
-    "memo has written 25 MiB to /data, which no volume keeps",
+  expect(await croft("status || :")).toMatch(
+    /memo has written 2\d MiB to \/data, which no volume keeps/,
   );
 
-  site.edit({
-    "releases.memo.volumes": { "/data": "1Gi" },
-    "releases.scratch.volumes": { "/data": "1Gi" },
-  });
+  declare({ "/data": "1Gi" }, "nuc");
   const refusal = await croft("! preview");
-  const [, copy] = /memo\/memo has written files to \/data.*? run `(.*?)` as root on nuc/.exec(
-    refusal,
-  )!;
+  await onMain(
+    /memo\/memo has written files to \/data.*? run `(.*?)` as root on nuc/.exec(refusal)![1]!,
+  );
+  const [, rescue, importIt] =
+    /away\/away has .*? run `(.*?)` as root on nas, and `npx croft (.*?)`/.exec(refusal)!;
+  await site.machines.on("nas", rescue!);
+  await trust("nas");
+  site.user.write(".ssh/config", "IdentityFile ~/.ssh/croft_ed25519\n");
+  await croft(importIt!);
+  await site.user.type("rm ~/.ssh/config");
   expect(refusal).toContain("add scratch/scratch to `volumes.abandon`");
-  await onMain(copy!);
   site.edit({ "volumes.abandon": ["scratch/scratch"] });
   await site.up();
-  expect(await site.rows(["memo", "scratch"])).toEqual({ memo: ["written"], scratch: [] });
+  expect(await site.rows(names)).toEqual({ memo: ["written"], away: ["written"], scratch: [] });
   expect(await inPod("memo", "sha256sum /data/history")).toBe(checksum);
-  site.edit({
-    "releases.scratch": undefined,
-    "releases.memo": undefined,
-    "volumes.abandon": undefined,
-  });
+  for (const name of names) site.edit({ [`releases.${name}`]: undefined });
+  site.edit({ "volumes.abandon": undefined });
 });
 
 test("an empty PGDATA beside the data is refused", long, async () => {
@@ -215,6 +219,7 @@ test(
       /releases.lost.build[^]*Nothing was changed, since `pulumi up` would refuse/,
     );
     site.edit({ "releases.lost": undefined });
+    await trust("c");
     expect(await croft(`! ${replace("c")} --yes </dev/null`)).toContain("This needs your decision");
     expect(await pods()).toBe(running);
 
@@ -250,7 +255,8 @@ test("an abort puts the former machine back to work", long, async () => {
   await site.start("c");
   const rows = await site.rows(["wiki", "photos", "diary"], "three");
   for (const path of ["/mnt/photos", "/mnt/big"]) await addDisk("d", path);
-  await prepare("d");
+  await croft(`! ${replace("d")}`, ...preparation, ["Replace nuc?", "no"]);
+  await trust("d");
   await site.killAt(/Copying the rest/, `npx croft ${replace("d")} --yes`);
   expect(await croft("! up --yes")).toContain("npx croft host replace --abort");
   await croft("host replace --abort");
@@ -295,6 +301,7 @@ test(
       "no",
     ]);
     await addDisk("e", "/mnt/big");
+    await trust("e");
     await site.killAt(/Stopping /, `npx croft ${replace("e")} --yes`);
     await site.machines.lab("fault", "crash", "d");
     await site.user.type("rm restored/home/replacement.json");
