@@ -1,11 +1,15 @@
 /** Chooses the versions that releases start with: those that their data belong to, whatever the inventory declares by now. */
+import type { Archive } from "../../components/lifecycle/data/archives";
+import { chartImages, parseChartImage } from "../../components/releases/charts/images";
 import type { Release } from "../../components/releases/schema";
 import {
+  chartVersionKey,
   describeVersions,
   sameVersions,
   type Versions,
 } from "../../components/releases/upgrade/versions";
 import { isWritten, volumesOf } from "../../components/volumes/model";
+import { taggedImage } from "../../inventory/image-reference";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import { planVersions } from "../rollback/plan";
@@ -96,8 +100,11 @@ async function obstacleTo(
     if (!(error instanceof UsageError)) throw error;
     return `${others} ${error.message}`;
   }
-  if (versions === undefined)
-    return `Nothing records which versions the data of ${release.name} belong to. Another version may not find them, or may convert them without a backup.`;
+  if (versions === undefined) {
+    const images = Object.values(recorded).map((image) => image.split("@")[0]);
+    const hint = images.length > 0 ? `, except that it ran ${images.join(", ")}` : "";
+    return `Nothing records which versions the data of ${release.name} belong to${hint}. Another version may not find them, or may convert them without a backup.`;
+  }
   if (sameVersions(versions, declared)) return undefined;
   const obstacle = await sources.obstacle(release, versions, recorded);
   return obstacle && `${others} Those are not available: ${obstacle}.`;
@@ -108,10 +115,13 @@ async function versionsOfData(
   release: Release,
   { lost, installed, choices = [] }: Known,
   backups: Backups,
-  { stored }: VersionSources,
+  sources: VersionSources,
   context: Context,
 ): Promise<Versions | "no data"> {
   const { name } = release;
+  const { stored } = sources;
+  const isCurrent = (archive: Archive | undefined) =>
+    archive !== undefined && timeOf(archive) >= (stored.get(name)?.changedAt ?? Infinity);
   const present = installed[name] ?? stored.get(name)?.versions ?? {};
   const choice = choices.find((one) => one.release === name);
   const ownLost = lost.filter((volume) => volume.release === name);
@@ -124,7 +134,15 @@ async function versionsOfData(
   );
   if (choice?.archive !== undefined) {
     const backup = (await backups.of(name)).find((one) => one.name === choice.archive);
-    const recorded = backup ? (await backups.open(backup)).versions : {};
+    const archived = backup ? (await backups.open(backup)).versions : {};
+    // Only the backup before an upgrade has the version of a chart. The others have just its images.
+    const isComplete = release.chart
+      ? chartVersionKey in archived
+      : Object.keys(archived).length > 0;
+    const inferred = isCurrent(backup)
+      ? present
+      : rendersAll(release, archived) && sources.declared(release);
+    const recorded = isComplete ? archived : { ...archived, ...inferred };
     // The backup of a chart also has the images of its containers, which the state does not name.
     const changes = describeVersions(recorded, { ...recorded, ...present });
     if (intact.length === 0 || changes.length === 0 || Object.keys(recorded).length === 0)
@@ -141,12 +159,20 @@ async function versionsOfData(
       isRestoredFromHost(choice, volume.folder) && written.some((one) => one.name === volume.name),
   );
   for (const volume of fromHosts) {
-    const archive = await backups.ofHostWith(volume);
     // The backup of a host records no versions.
-    if (!archive || timeOf(archive) < (stored.get(name)?.changedAt ?? Infinity)) return {};
+    if (!isCurrent(await backups.ofHostWith(volume))) return {};
   }
   const isEmpty = ownLost.length > 0 && intact.length + fromHosts.length === 0;
   return isEmpty || !stored.has(name) ? "no data" : present;
+}
+
+/** Whether the declared chart runs the images of a backup. */
+function rendersAll(release: Release, archived: Versions): boolean {
+  const rendered = chartImages(release).map(({ reference }) => taggedImage(reference));
+  const images = Object.values(archived).map(parseChartImage);
+  return (
+    images.length > 0 && images.every((image) => image && rendered.includes(taggedImage(image)))
+  );
 }
 
 const isRestoredFromHost = (choice: Choice | undefined, folder: string) =>

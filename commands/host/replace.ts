@@ -30,6 +30,8 @@ const READY_SECONDS = 300;
 /** The CRDs are applied again, since their refresh asks the former address of the API, and would not miss them. None is deleted. */
 const withNewCrds = ["--replace", "**:ReleaseCrds::*"];
 
+const unknownData =
+  "files outside volumes, such as /home and the paths of removed releases that had no backup";
 const unsavedData = "all that no backup has, if its disks can still be read";
 
 /** Puts new machines in the place of hosts, with their data. @throws UsageError, InventoryError */
@@ -73,6 +75,7 @@ export async function replaceHosts(args: ReplaceArgs, given: CommandContext): Pr
   for (const host of replacement.formers) {
     const leftBehind = [
       ...(replacement.leftBehind[host.name] ?? []),
+      ...(replacement.running.includes(host.name) ? [unknownData] : []),
       ...(replacement.dead.includes(host.name) ? [unsavedData] : []),
     ];
     const steps = ownersSteps(site, host, leftBehind);

@@ -7,6 +7,7 @@ import { ownersSteps } from "../../../commands/host/plan";
 import { refuseMovedBackups } from "../../../commands/host/refusals";
 import { planTransfers } from "../../../commands/host/transfers";
 import { planDataPlaces } from "../../../components/releases/data/places";
+import type { Site } from "../../../inventory/site";
 import { siteOf } from "./site";
 import { World } from "./world";
 
@@ -36,7 +37,7 @@ async function plan(world: World, answers: string[], sources: Partial<VersionSou
   };
   const choices = await chooseBackups(judged, world.backups, context);
   const all = {
-    stored: new Map([["wiki", { versions: version(2), changedAt: 0 }]]),
+    stored: new Map([["wiki", { versions: version(2), changedAt: Infinity }]]),
     declared: () => version(3),
     obstacle: () => Promise.resolve(undefined),
     ...sources,
@@ -123,3 +124,46 @@ test("what is left on the former disk is named before the advice to erase it", (
   ).toMatch(
     /were not copied[^]*\/var\/lib\/prometheus: its history\nOnly then, erase the former disk/,
   ));
+
+test("the nightly backup of a chart has only its images, so its time or those images decide", async () => {
+  const facts = {
+    images: [{ image: "docker.io/library/shop:3" }],
+    claims: { created: ["data"], mounted: [] },
+    requests: [],
+  };
+  const shop = {
+    name: "shop",
+    namespace: "shop",
+    chart: "shop.tgz",
+    published: {},
+    rendering: { facts },
+  };
+  const context = { site: { ...site, releases: [shop] } as unknown as Site, say: () => undefined };
+  const choose = (image: string, changedAt: number) => {
+    const world = new World();
+    world.archives.set("shop", {
+      volumes: ["data"],
+      versions: { shop: `docker.io/library/${image}` },
+    });
+    const choices = [
+      {
+        release: "shop",
+        archive: "release@shop@2026-12-01T02:00:00Z",
+        volumes: ["data"],
+        folders: [],
+      },
+    ];
+    const known = { formers: [], releases: ["shop"], lost: [], installed: {}, choices };
+    const sources = {
+      stored: new Map([["shop", { versions: { "chart.version": "2.0.0" }, changedAt }]]),
+      declared: () => ({ "chart.version": "3.0.0" }),
+      obstacle: () => Promise.resolve(undefined),
+    };
+    return chooseVersions(known, world.backups, sources, context);
+  };
+  expect(await choose("shop:2", 0)).toMatchObject({ shop: { "chart.version": "2.0.0" } });
+  expect(await choose("shop:3", Infinity)).toEqual({});
+  await expect(choose("shop:1", Infinity)).rejects.toThrow(
+    "except that it ran docker.io/library/shop:1",
+  );
+});
