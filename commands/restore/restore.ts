@@ -94,22 +94,27 @@ async function listAll(plans: readonly HostBackupPlan[], context: SiteContext): 
     }
     context.say(`${name}: ${summary(result.value)}`);
   }
-  const { backups, kubernetes, releases: declared } = context.site;
-  if (kubernetes !== undefined) {
-    const { of, releases, unreadable } = await releaseArchives(context);
-    for (const [host, why] of unreadable)
-      context.say(`Backups of releases that ${host} has made are left out: ${why}`);
-    for (const name of new Set([
-      ...(backups?.releases ?? []).map((one) => one.name),
-      ...releases,
-    ])) {
-      const isRemoved = !declared.some((release) => release.name === name);
-      context.say(
-        `release ${name}: ${summary(of(name))}${isRemoved ? "; it is not in the inventory" : ""}`,
-      );
-    }
-  }
+  if (context.site.kubernetes !== undefined) await listReleases(context);
   return found.every(({ status }) => status === "fulfilled");
+}
+
+/** Those that the inventory backs up, and removed ones that still have backups. */
+async function listReleases(context: SiteContext): Promise<void> {
+  const { site, say } = context;
+  const expected = (site.backups?.releases ?? []).map(({ name }) => name);
+  const found = await releaseArchives(context).catch((error: unknown) => {
+    // Otherwise the lines of the hosts have said what is wrong with the repositories.
+    if (expected.length > 0) throw error;
+  });
+  if (!found) return;
+  for (const [host, why] of found.unreadable)
+    say(`Backups of releases that ${host} has made are left out: ${why}`);
+  for (const name of new Set([...expected, ...found.releases])) {
+    const isRemoved = !site.releases.some((release) => release.name === name);
+    say(
+      `release ${name}: ${summary(found.of(name))}${isRemoved ? "; it is not in the inventory" : ""}`,
+    );
+  }
 }
 
 function summary(archives: readonly Archive[]): string {
