@@ -119,6 +119,7 @@ export class World {
 
   /** Like rsync, it takes an unmounted folder for an empty one. */
   private mirror(copy: HostFolder): void {
+    if (!this.isRunning) throw new Error(`${copy.folder} cannot be copied from a dead machine`);
     const { content, data } = this.former.get(sourceOf(copy))!;
     const readable = content === "unmounted" ? undefined : data;
     this.successor.get(copy.folder)!.data =
