@@ -37,13 +37,20 @@ start*) echo running >"$2" ;;
 kill*) grep -q running "$2" && echo exited >"$2" ;;
 esac`;
 
+/** Has an empty state, and prints any other command. */
+const pulumi = `
+case "$1 $2" in
+"stack export") echo '{"deployment": {}}' ;;
+*) echo "pulumi $*" ;;
+esac`;
+
 /** A folder in place of a project whose lab is up, with stand-ins for the binaries that it calls. */
 async function project() {
   const folder = mkdtempSync(join(tmpdir(), "croft-machines-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const path of ["bin/containers", "stacks"])
     mkdirSync(join(folder, path), { recursive: true });
-  const programs = { docker, ssh: "", pulumi: 'echo "pulumi $*"' };
+  const programs = { docker, ssh: "", pulumi };
   for (const [name, text] of Object.entries(programs)) {
     writeFileSync(join(folder, "bin", name), `#!/bin/sh\n${text}\n`);
     chmodSync(join(folder, "bin", name), 0o755);
@@ -111,7 +118,9 @@ test(
     expect(new Set(first).size).toBe(3);
     expect(owned()).toEqual(first);
 
-    expect(await maas("reset", "opti3", "--yes")).toMatch(/\npulumi up --yes .*--stack maas\n$/);
+    expect(await maas("reset", "opti3", "--yes")).toMatch(
+      /\npulumi up --suppress-outputs --yes .*--stack maas\n$/,
+    );
     expect(pinned().map((key, n) => key === first[n])).toEqual([true, true, false]);
     expect(owned()).toEqual(pinned());
     expect(read(".lab/maas/ssh/known_hosts")).toContain(pinned()[2]);
