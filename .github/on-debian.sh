@@ -25,7 +25,9 @@ swap: { filename: /swapfile, size: 1G }
 packages: [git]
 END
 cloud-localds seed.img user-data
-sudo qemu-system-x86_64 -enable-kvm -cpu host -smp "$(nproc)" -m 12G -display none -daemonize \
+# The runners of private repositories have 8 GB, and those of public ones 16.
+mebibytes=$(awk '$1 == "MemTotal:" { print int($2 / 1024 * 3 / 4) }' /proc/meminfo)
+sudo qemu-system-x86_64 -enable-kvm -cpu host -smp "$(nproc)" -m "$mebibytes" -display none -daemonize \
   -drive "file=$image,if=virtio" -drive file=seed.img,if=virtio,format=raw \
   -nic user,model=virtio-net-pci,hostfwd=tcp:127.0.0.1:2222-:22
 

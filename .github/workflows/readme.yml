@@ -20,7 +20,7 @@ jobs:
               curl -fsS --retry 10 --retry-all-errors "$(pulumi stack output page)"
               pulumi preview --expect-no-changes
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v4
         with: { persist-credentials: false }

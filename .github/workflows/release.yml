@@ -11,7 +11,7 @@ jobs:
       - uses: actions/checkout@v4
         with: { persist-credentials: false }
       - uses: actions/setup-node@v4
-        with: { node-version: 20 }
+        with: { node-version: 22 }
       - run: npm ci && npm test && npm pack
       - name: The package installs, and has the tag's version
         run: |
