@@ -76,7 +76,7 @@ kubernetes:
   # The virtual IP, on one of the two balancers. It serves the API and the web apps.
   address: 192.168.10.10
   version: v1.36.8
-  containerd: 2.3.8
+  containerd: 2.3.9
   # Encrypted Secrets, an audit log, no profiling, and strict file modes.
   hardened: true
   # Releases do not wait for each other, unless they say `after`. This many are installed at a time.

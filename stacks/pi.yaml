@@ -46,7 +46,7 @@ mesh:
 
 kubernetes:
   version: v1.36.8
-  containerd: 2.3.8
+  containerd: 2.3.9
   # Encrypted Secrets, an audit log, no profiling, and strict file modes.
   hardened: true
   # Releases do not wait for each other. Installing only a few at a time keeps the boards responsive.

@@ -38,7 +38,7 @@ kubernetes:
   # The workstation's kubeconfig names pc1. With a virtual IP (a free address of your network), it works with any one PC off:
   # address: 192.168.30.5
   version: v1.36.8
-  containerd: 2.3.8
+  containerd: 2.3.9
   # Encrypted Secrets, an audit log, no profiling, and strict file modes.
   hardened: true
   # Releases do not wait for each other, unless they say `after`. This many are installed at a time.

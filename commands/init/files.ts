@@ -38,7 +38,7 @@ export const cephMountPoint = "/srv/home";
 export type Files = Readonly<Record<string, string>>;
 
 /** The newest release that the lab has. The schema's default stays older, so that no site is upgraded unasked. */
-const containerd = "2.3.8";
+const containerd = "2.3.9";
 
 /** The files that every project has, whatever its sites. @param croft where npm gets Croft from */
 export function projectFiles(croft: string, withBackend = false): Files {

@@ -12,7 +12,7 @@ import { optionFields } from "./options-schema";
 export interface Kubernetes {
   /** "v1.36.2" */
   readonly version: string;
-  /** "2.3.8" */
+  /** "2.3.9" */
   readonly containerd: string;
   readonly podNetwork: string;
   readonly serviceNetwork: string;
@@ -81,13 +81,13 @@ const schema = z
           "are upgraded one at a time.",
       )
       .meta({ examples: [exampleVersion] }),
-    containerd: version(/^2(\.(0|[1-9]\d*)){2}$/, "2.3.8")
+    containerd: version(/^2(\.(0|[1-9]\d*)){2}$/, "2.3.9")
       .optional()
       .describe(
         "Version of containerd, the container runtime. Set a supported version: the default stays at 2.2.0, so that " +
           "existing sites are not upgraded unasked.",
       )
-      .meta({ default: defaults.containerd, examples: ["2.3.8"] }),
+      .meta({ default: defaults.containerd, examples: ["2.3.9"] }),
     podNetwork: network(defaults.podNetwork)
       .optional()
       .describe("Pod network (CIDR). Each node gets a /24 of it, or a /64 with IPv6.")

@@ -21,21 +21,30 @@ const cniPackages = [
 
 const containerdModule = "github.com/containerd/containerd/v2";
 
+/**
+ * 2.3.9 has no pinned build, since its new dependency github.com/containerd/callscreen was unavailable. A lab that cannot download
+ * it runs 2.3.8, as the binary's version and the lock file's `source` say.
+ */
+function containerd(wanted: string): GoBinary {
+  const version = wanted === "2.3.9" ? "2.3.8" : wanted;
+  return {
+    name: "containerd",
+    version,
+    module: `${modules}/${pinned("containerd", version)}`,
+    packages: ["containerd", "containerd-shim-runc-v2", "ctr"].map(
+      (name) => `${containerdModule}/cmd/${name}`,
+    ),
+    stamps: { [`${containerdModule}/version.Version`]: `v${version}` },
+    origin: `${containerdModule}@v${version}`,
+  };
+}
+
 /** What the lab can build in several versions. */
 const versioned: Readonly<Record<string, (version: string) => GoBinary>> = {
   ...Object.fromEntries(
     kubernetesNames.map((name) => [name, (version: string) => kubernetes(name, version)]),
   ),
-  containerd: (version) => ({
-    name: "containerd",
-    version,
-    module: `${modules}/${pinned("containerd", version)}`,
-    packages: ["containerd", "containerd-shim-runc-v2", "ctr"].map(
-      (p) => `${containerdModule}/cmd/${p}`,
-    ),
-    stamps: { [`${containerdModule}/version.Version`]: `v${version}` },
-    origin: `${containerdModule}@v${version}`,
-  }),
+  containerd,
   etcd: (version) => simple("etcd", version, pinned("etcd", version), "go.etcd.io/etcd/server/v3"),
   etcdctl: (version) =>
     simple("etcdctl", version, pinned("etcd", version), "go.etcd.io/etcd/etcdctl/v3"),

@@ -34,7 +34,7 @@ mesh:
     checkIp: https://ip.real.example.org/
 kubernetes:
   version: v1.36.8
-  containerd: 2.3.8
+  containerd: 2.3.9
   address: 192.168.1.9
   serviceAddresses: [192.168.1.240-192.168.1.249]
 nfs: { host: nas, directory: /volume1/real, mountPoint: /srv/home }

@@ -18,7 +18,7 @@ const inventory = {
   classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
   hosts: { solo: { class: "box", address: addressIn(stack, 11), mesh: "10.66.0.11" } },
   mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-  kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
+  kubernetes: { version: "v1.36.8", containerd: "2.3.9" },
 };
 const declare = (more: object = {}) =>
   LabSite.declare(stack, stringify({ ...inventory, ...more }, { aliasDuplicateObjects: false }));

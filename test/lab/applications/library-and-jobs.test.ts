@@ -61,7 +61,7 @@ function inventory({ note = "first", volume = "data", jobs = {}, more = {} } = {
       classes: { box: { architecture: "amd64", roles } },
       hosts: { pi1: { class: "box", address, mesh: "10.66.0.11" } },
       mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-      kubernetes: { version: "v1.36.8", containerd: "2.3.8", parallelReleases: 2 },
+      kubernetes: { version: "v1.36.8", containerd: "2.3.9", parallelReleases: 2 },
       monitoring: {},
       backups: {
         to: "pi1:/srv/backups",

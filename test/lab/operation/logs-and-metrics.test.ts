@@ -60,7 +60,7 @@ function declare(monitoring: object = {}): void {
     },
     hosts: { solo: { class: "box", ...at(11) }, watch: { class: "monitor", ...at(12) } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-    kubernetes: { version: "v1.36.8", containerd: "2.3.8", parallelReleases: 2 },
+    kubernetes: { version: "v1.36.8", containerd: "2.3.9", parallelReleases: 2 },
     monitoring: { alerts, logs: { keep: "14d" }, ...monitoring },
     releases: { talker, measured },
   };

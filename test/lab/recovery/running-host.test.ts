@@ -24,7 +24,11 @@ const toyFiles = (version: string) => ({
 });
 
 beforeAll(() =>
-  site.create({ images: [postgres, newerPostgres], build: folderWith(toyFiles("first")) }),
+  site.create({
+    images: [postgres, newerPostgres],
+    build: folderWith(toyFiles("first")),
+    containerd: "2.3.8",
+  }),
 );
 afterAll(() => site.remove());
 

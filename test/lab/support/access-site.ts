@@ -52,7 +52,7 @@ export function declare(changes: Changes = {}): void {
     neighbours: changes.neighbours ?? { router: { address: router } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24", ...changes.mesh },
     dns: {},
-    kubernetes: { version: "v1.36.8", containerd: "2.3.8", parallelReleases: 3 },
+    kubernetes: { version: "v1.36.8", containerd: "2.3.9", parallelReleases: 3 },
     web: {
       domain,
       certificates: "own",

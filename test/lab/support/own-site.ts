@@ -14,7 +14,7 @@ export const addressesIn = (stack: string, last: number) => ({
 });
 
 /** The section for a cluster with the versions that every lab has. */
-export const kubernetes = { version: "v1.36.8", containerd: "2.3.8" };
+export const kubernetes = { version: "v1.36.8", containerd: "2.3.9" };
 
 /** The same for a lab that only provides the machines and the mirror for what `init` writes. */
 export const kubernetesOfInit = { ...kubernetes, networkPolicies: true };

@@ -63,11 +63,16 @@ export class RecoverySite {
     this.controlPlane = names[0]!;
   }
 
-  /** @param more what the site needs later: further images, BuildKit for a build context, and Ceph with a disk in each machine */
+  /** @param more what the site needs later: further images, BuildKit for a build context, Ceph with a disk in each machine, and an older Croft's containerd */
   async create(
-    more: { images?: { image: string }[]; build?: string; storage?: object } = {},
+    more: {
+      images?: { image: string }[];
+      build?: string;
+      storage?: object;
+      containerd?: string;
+    } = {},
   ): Promise<void> {
-    const { images = [], build, storage } = more;
+    const { images = [], build, storage, containerd = kubernetes.containerd } = more;
     const { stack, names } = this;
     const { busybox, guestbook, mariadb, python } = applicationRecipes;
     // They only fill the mirror.
@@ -86,7 +91,11 @@ export class RecoverySite {
     );
     LabSite.declare(
       stack,
-      inventoryOf(stack, roles, { kubernetes, releases: { ...releases, ...built }, storage }),
+      inventoryOf(stack, roles, {
+        kubernetes: { ...kubernetes, containerd },
+        releases: { ...releases, ...built },
+        storage,
+      }),
     );
     this.machines = await LabSite.bare(stack);
     for (const name of names) await asInstalled(this.machines, name);

@@ -21,7 +21,7 @@ interface Stated {
   readonly containerd?: string;
 }
 const old: Stated = { version: "v1.36.2" };
-const today: Stated = { version: "v1.36.8", containerd: "2.3.8" };
+const today: Stated = { version: "v1.36.8", containerd: "2.3.9" };
 const next: Stated = { ...today, version: "v1.37.3" };
 
 function declare(stated: Stated): void {

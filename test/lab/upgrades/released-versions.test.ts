@@ -25,7 +25,7 @@ const expose = { port: 8000, service: "guestbook", servicePort: 8080 };
 const book = { ...guestbook, expose, programs: { ...guestbook.programs, db: buffered } };
 const backups = { to: "gate:/srv/backups", folders: ["/srv/home"] };
 const sinceVolumes = {
-  kubernetes: { version: "v1.36.8", containerd: "2.3.8" },
+  kubernetes: { version: "v1.36.8", containerd: "2.3.9" },
   volumes: { class: "shared" },
   web: { domain: "home.internal", certificates: "own" },
   monitoring: {},
