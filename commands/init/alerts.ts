@@ -5,7 +5,7 @@ import type { InitArgs } from "./arguments";
 import type { AlertChoice } from "./files";
 
 export const receiverForms = `  https://ntfy.sh/TOPIC  a topic of any ntfy server. Its URL goes into the inventory, and whoever knows it can read it
-  webhook                a webhook, or ntfy with a login. \`up\` asks for its URL, and stores it encrypted
+  webhook                a webhook, or ntfy with a login and ?template=alertmanager. \`up\` asks for its URL, and stores it encrypted
   discord                likewise
   telegram:CHAT_ID       \`up\` asks for the bot's token
   none                   no monitoring. docs/monitoring.md shows how to add it later, also with mail`;
@@ -17,7 +17,7 @@ export function parseReceiver(text: string): AlertChoice | undefined {
   if (text === "discord") return { discord: true };
   const [, chat] = /^telegram:(-?\d{1,15})$/.exec(text) ?? [];
   if (chat !== undefined) return { telegram: { chat: Number(chat) } };
-  // Without the template, ntfy would show Alertmanager's JSON.
+  // By this parameter, the alert proxy knows that ntfy needs a text in place of Alertmanager's JSON.
   const [, topic] = /^(https?:\/\/[^/]+\/[\w-]{1,64})(\?template=alertmanager)?$/.exec(text) ?? [];
   const choice = { webhook: `${topic}?template=alertmanager` };
   if (topic !== undefined && alertsSchema.safeParse(choice).success) return choice;

@@ -1,20 +1,47 @@
-"""Forwards Alertmanager's request for /RECEIVER to that receiver's secret URL. `GET /` returns the last answer of each.
+"""Forwards Alertmanager's request for /RECEIVER to that receiver's URL. `GET /` returns the last answer of each.
 
-Arguments: the port on the loopback interface, and the folder that has each receiver's URL in a file of its name.
+Arguments: the port on the loopback interface, the folder that has each secret URL in a file of its receiver's name, and the file
+with the webhook's URL if that is no secret.
 """
 import json
 import re
 import sys
 from base64 import b64encode
+from collections import Counter
 from contextlib import closing
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from urllib.parse import unquote, urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 PATH = re.compile(r"/(webhook|telegram|discord|heartbeat)(/|$)")
 URL = re.compile(r"https?://[!-~]+")
+NTFY_MARKS = {"template=alertmanager", "tpl=alertmanager"}
+MAX_LISTED = 10
 answers = {}
+
+
+def shortened(text, max_bytes):
+    encoded = text.encode()
+    return text if len(encoded) <= max_bytes else encoded[: max_bytes - 3].decode(errors="ignore") + "..."
+
+
+def ntfy_message(group):
+    """The title and the text of a group of alerts, the newest first. ntfy refuses a text above 4096 bytes."""
+    alerts = sorted(group["alerts"], key=lambda alert: (alert["status"] == "firing", alert["startsAt"]), reverse=True)
+    name = group["groupLabels"].get("alertname", "Alert")
+    statuses = Counter(alert["status"] for alert in alerts)
+    counts = ", ".join("%d %s" % (count, status) for status, count in statuses.items())
+    lines = [
+        ("Resolved: " if alert["status"] == "resolved" else "")
+        + shortened(alert["annotations"].get("summary") or " ".join(alert["labels"].values()), 200)
+        for alert in alerts[:MAX_LISTED]
+    ]
+    if len(alerts) > MAX_LISTED:
+        lines.append("... and %d more. `npx croft status` lists all that are firing." % (len(alerts) - MAX_LISTED))
+    if statuses["firing"]:
+        lines += ["", shortened(alerts[0]["annotations"].get("description", ""), 800)]
+    return "%s: %s" % (shortened(name, 100), counts), "\n".join(lines).strip()
 
 
 def forward(url, body):
@@ -23,6 +50,13 @@ def forward(url, body):
         return 400, "the stack's secret is not an HTTP or HTTPS URL"
     parts = urlsplit(url)
     headers = {"Content-Type": "application/json", "User-Agent": "Alertmanager"}
+    parameters = parts.query.split("&")
+    # ntfy's own template takes about 700 bytes for each alert, and servers up to 2.13 lack it.
+    if NTFY_MARKS.intersection(parameters):
+        title, text = ntfy_message(json.loads(body))
+        kept = [parameter for parameter in parameters if parameter not in NTFY_MARKS]
+        parts = parts._replace(query="&".join([*kept, "title=" + quote(title)]))
+        body, headers["Content-Type"] = text.encode(), "text/plain; charset=utf-8"
     if parts.username is not None:
         login = unquote("%s:%s" % (parts.username, parts.password or ""))
         headers["Authorization"] = "Basic " + b64encode(login.encode()).decode()
@@ -49,7 +83,8 @@ class Proxy(BaseHTTPRequestHandler):
         name, url = match[1], ""
         try:
             # Read each time, so that a changed secret needs no restart.
-            url = Path(sys.argv[2], name).read_text()
+            is_plain = name == "webhook" and len(sys.argv) > 3
+            url = (Path(sys.argv[3]) if is_plain else Path(sys.argv[2], name)).read_text()
             status, text = forward(url, body)
         except (OSError, HTTPException, ValueError) as error:
             status, text = 502, "no answer: %s" % error

@@ -131,7 +131,7 @@ export const alertsSchema = z
     webhook: url(exampleWebhook)
       .optional()
       .describe(
-        "Webhook URL to which Alertmanager posts each alert as JSON. ntfy turns it into a notification with " +
+        "Webhook URL to which Alertmanager posts each alert as JSON. A topic of ntfy gets a short text instead, if its URL has " +
           "`?template=alertmanager`. Discord, Pushover and Slack do not accept this format. With `secret`, the URL is " +
           `the stack secret \`${receiverSettings.webhook}\`.`,
       )

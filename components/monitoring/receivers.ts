@@ -15,17 +15,24 @@ export function receiverNames(receivers: Receivers): ReceiverName[] {
   return (Object.keys(receiverSettings) as ReceiverName[]).filter((name) => name in receivers);
 }
 
-/** Those whose URL has a secret in it. Alertmanager reaches them through the alert proxy. */
-export function proxiedReceivers(receivers: Receivers): ReceiverName[] {
-  return receiverNames(receivers).filter(
+const withSecretUrl = (receivers: Receivers): ReceiverName[] =>
+  receiverNames(receivers).filter(
     (name) => name === "telegram" || name === "discord" || receivers[name] === secretUrl,
   );
+
+/** The webhook's URL, if the inventory has it and it is a topic of ntfy. alert-proxy.py recognises a secret one in the same way. */
+export const ntfyUrl = ({ webhook = "" }: Receivers): string | undefined =>
+  /[?&](template|tpl)=alertmanager(&|$)/.test(webhook) ? webhook : undefined;
+
+/** Those that Alertmanager reaches through the alert proxy. */
+export function proxiedReceivers(receivers: Receivers): ReceiverName[] {
+  return [...(ntfyUrl(receivers) ? (["webhook"] as const) : []), ...withSecretUrl(receivers)];
 }
 
 /** Those that need a secret of the stack. */
 export function secretReceivers(receivers: Receivers): ReceiverName[] {
   const mail = receivers.mail?.username === undefined ? [] : (["mail"] as const);
-  return [...mail, ...proxiedReceivers(receivers)];
+  return [...mail, ...withSecretUrl(receivers)];
 }
 
 export const secretKindOf = (name: ReceiverName) =>

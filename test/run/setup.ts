@@ -7,6 +7,7 @@ import { servers as controlPlane } from "../../lab/toolchain/releases";
 import { ensureToolchain, ensureTools, ensureWireguardGo } from "../../lab/toolchain/toolchain";
 import { installPackages, isInstalled } from "../../lab/toolchain/workstation";
 import { run } from "../../lab/twin/run";
+import { ensureNtfy } from "../support/ntfy";
 import { ensurePostgres } from "../support/postgres";
 import { ensureS3Server } from "../support/s3-server";
 import { serversFolder } from "../support/toolchain";
@@ -127,6 +128,7 @@ export const testSetup: readonly SetupStep[] = [
   ["wireguard-go", ensureWireguardGo],
   ["promtool", ensurePromtool],
   ["an S3 server", ensureS3Server],
+  ["ntfy", ensureNtfy],
   ["PostgreSQL", ensurePostgres],
   ["Pulumi, helm and kubectl", (progress) => ensureToolchain(progress)],
   [

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { beforeEach, test } from "vitest";
 import { cacheFolder } from "../../lab/paths";
 import { promtool } from "../run/setup";
+import { ntfyBinary } from "./ntfy";
 import { postgresFolder, postgresMajors } from "./postgres";
 import { s3ServerBinary } from "./s3-server";
 import { cachedTool } from "./toolchain";
@@ -36,6 +37,7 @@ const prerequisites = {
   rclone: ["rclone", () => succeeds("rclone", "version")],
   inadyn: ["inadyn", () => existsSync("/usr/bin/inadyn")],
   s3Server: ["an rclone that serves S3", () => existsSync(s3ServerBinary)],
+  ntfy: ["ntfy", () => existsSync(ntfyBinary)],
   postgres: ["PostgreSQL 14 and 18", () => postgresMajors.map(postgresFolder).every(existsSync)],
   rsync: ["rsync", () => succeeds("rsync", "--version")],
   registry: ["docker-registry", () => succeeds("docker-registry", "--version")],

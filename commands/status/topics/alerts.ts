@@ -5,11 +5,13 @@ import {
   hasTimedOut,
   type Problem,
   repairAdvice,
+  type Survey,
   type Topic,
   unknown,
 } from "../../../components/health/topic";
 import { receiverNames } from "../../../components/monitoring/receivers";
 import type { Site } from "../../../inventory/site";
+import { command } from "../../../inventory/suggest";
 import { statusScript } from "../script";
 
 const text = statusScript("report_body");
@@ -37,6 +39,37 @@ export function receiverNotes({ monitoring, volumes, hosts }: Site): Problem[] {
   ];
 }
 
+/** Alertmanager repeats a failed notification each minute while its alert fires. */
+const failuresWithin = (period: string) =>
+  `/api/v1/query?query=${encodeURIComponent(`sum by (integration) (increase(alertmanager_notifications_failed_total[${period}])) > 0`)}`;
+
+/** The kinds of receiver in the answer to that query, by the inventory's names. */
+function failedReceivers(survey: Survey, question: string): string[] {
+  const body = askedFor(survey, question)[0]?.facts["body"];
+  if (body === undefined) return [];
+  const { data } = JSON.parse(body) as { data: { result: { metric: { integration: string } }[] } };
+  const webhooks = receiverNames(survey.site.monitoring!).filter(
+    (name) => name === "webhook" || name === "heartbeat",
+  );
+  const names: Record<string, string> = { email: "mail", webhook: webhooks.join(" or ") };
+  return data.result.map(({ metric }) => names[metric.integration] || metric.integration);
+}
+
+function judgeNotifications(survey: Survey, host: string) {
+  const failing = failedReceivers(survey, "failing notifications");
+  const earlier = failedReceivers(survey, "failed notifications").filter(
+    (name) => !failing.includes(name),
+  );
+  const describe =
+    (period: string) =>
+    (receiver: string): Problem => ({
+      subject: "alerts",
+      problem: `notifications by ${receiver} have failed in the last ${period}`,
+      advice: `\`journalctl -u prometheus-alertmanager -u croft-alert-proxy\` on ${host} says why, and \`${command("alert", "--test")}\` tries each receiver.`,
+    });
+  return { problems: failing.map(describe("five minutes")), notes: earlier.map(describe("day")) };
+}
+
 /** Alertmanager's. Without Prometheus it has none, which must not look like a healthy site. */
 export const alerts: Topic = {
   questions(site, host) {
@@ -48,6 +81,8 @@ export const alerts: Topic = {
     return {
       Prometheus: at(ports.prometheus, "/-/ready"),
       Alertmanager: at(ports.alertmanager, "/api/v2/alerts"),
+      "failing notifications": at(ports.prometheus, failuresWithin("5m")),
+      "failed notifications": at(ports.prometheus, failuresWithin("1d")),
     };
   },
 
@@ -73,19 +108,22 @@ export const alerts: Topic = {
     const away = survey.site.hosts
       .filter((one) => !survey.answered.some(({ host }) => host === one))
       .map(({ name }) => name);
+    const { problems, notes } = judgeNotifications(survey, watcher.host.name);
     return {
+      notes,
       summary: `${firing.length} firing, ${all.length - firing.length} silenced`,
       problems: firing
         .filter(
           ({ labels }) => labels.alertname !== "HostAway" || !away.includes(labels.instance ?? ""),
         )
-        .map(({ labels, annotations }) => ({
+        .map(({ labels, annotations }): Problem => ({
           subject: `alert ${labels.alertname}`,
           problem: annotations?.summary ?? "is firing",
           advice:
             annotations?.description ||
             `http://${inMesh(watcher.host, ports.alertmanager)}/ says more.`,
-        })),
+        }))
+        .concat(problems),
     };
   },
 };

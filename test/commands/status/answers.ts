@@ -102,6 +102,13 @@ export const page = (days: number, changes = {}) =>
   });
 export const kubelet = (days: number) =>
   answer({ certificates: `# kubelet\n${certifiedFor("node", -9, days).certificate}` });
+export const failedNotifications = (...integrations: string[]) =>
+  answer({
+    body: JSON.stringify({
+      data: { result: integrations.map((integration) => ({ metric: { integration } })) },
+    }),
+  });
+
 export const alert = (alertname: string, state: string, summary = "it burns") =>
   answer({
     body: JSON.stringify([
@@ -142,6 +149,8 @@ export const healthy: Answers = {
   unkept: answer({ unkept: "" }),
   Prometheus: answer({ body: "ready" }),
   Alertmanager: answer({ body: "[]" }),
+  "failing notifications": failedNotifications(),
+  "failed notifications": failedNotifications(),
 };
 
 /** @param changes by host, or for "all" */

@@ -9,6 +9,7 @@ import { inventories, siteOf, stackDocument } from "../../support/stacks";
 import {
   ago,
   alert,
+  failedNotifications,
   type Answers,
   ceph,
   DAY,
@@ -179,6 +180,19 @@ test("a repository that has replaced another one needs its first backup at once"
   const gate = { backup: answer({ since: ago(60), replaced: "yes" }) };
   expect(problems(report({ all, gate }))).toEqual([
     expect.stringContaining("gate: has no backup yet"),
+  ]);
+});
+
+test("failed notifications are a problem while they fail, and a note afterwards", () => {
+  const gate = {
+    "failing notifications": failedNotifications("webhook"),
+    "failed notifications": failedNotifications("webhook", "email"),
+  };
+  expect(problems(report({ gate }))).toEqual([
+    "alerts: notifications by webhook have failed in the last five minutes",
+  ]);
+  expect(report({ gate }).notes.map(({ problem }) => problem)).toEqual([
+    "notifications by mail have failed in the last day",
   ]);
 });
 

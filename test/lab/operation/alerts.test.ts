@@ -1,11 +1,10 @@
 /**
  * The site that `init` writes tells its owner what is wrong, and the advice leads out. Each test continues where the one before has ended.
- * Not proved here: ntfy itself, in whose place a server of the test takes the requests.
+ * The receiver is Debian's ntfy.
  */
-import { createServer } from "node:http";
-import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { twinNetwork } from "../../../lab/twin/plan";
+import { ensureNtfy, startNtfy } from "../../support/ntfy";
 import { guestbook } from "../support/applications";
 import { notes, RecoverySite } from "../support/recovery";
 
@@ -16,29 +15,18 @@ const { gateway } = twinNetwork(stack);
 const port = 18_080;
 const patiently = { timeout: 240_000, interval: 2000 };
 
-const messages: string[] = [];
-const receiver = createServer((request, response) => {
-  void text(request).then((body) => {
-    const { alerts } = JSON.parse(body) as {
-      alerts: { status: string; annotations: { summary: string } }[];
-    };
-    if (request.url === "/home?template=alertmanager")
-      messages.push(
-        ...alerts.map(({ status, annotations }) => `${status}: ${annotations.summary}`),
-      );
-    response.end();
-  });
-});
-const expectMessage = (message: string) =>
-  expect.poll(() => messages, patiently).toContain(message);
+let ntfy: Awaited<ReturnType<typeof startNtfy>>;
+const lines = async () => (await ntfy.messages()).flatMap(({ message }) => message.split("\n"));
+const expectMessage = (line: string) => expect.poll(lines, patiently).toContain(line);
 
 beforeAll(async () => {
   await site.create();
-  receiver.listen(port, gateway);
+  await ensureNtfy();
+  ntfy = await startNtfy(`${gateway}:${port}`);
 });
 afterAll(async () => {
-  receiver.close();
   await site.remove();
+  await ntfy.stop();
 });
 
 const on = (machine: string, line: string) => site.machines.on(machine, line);
@@ -53,7 +41,7 @@ test(
   "the first `up` sends a test message, and the new site has no problem",
   { timeout: 3_600_000 },
   async () => {
-    await site.init(["nuc", "nas"], `http://${gateway}:${port}/home`);
+    await site.init(["nuc", "nas"], ntfy.topic);
     site.edit({
       releases: {
         book: { ...guestbook, page: { name: "book", service: "guestbook", port: 8080 } },
@@ -61,7 +49,7 @@ test(
       },
     });
     await site.firstUp();
-    expect(messages).toContain("firing: This is a test of the alerts of home");
+    expect(await lines()).toContain("This is a test of the alerts of home");
     await site.rows(["book/guestbook", "wiki"], "first");
     expect(await croft("status")).not.toMatch(/!!|no receiver/);
   },
@@ -97,6 +85,16 @@ test("a container that cannot write to its data is reported", async () => {
   await croft("status");
 });
 
+test("30 pods begin to fail, which takes ten minutes to become an alert", async () => {
+  await kubectl("create deployment broken --replicas 0 --image Invalid/IMAGE/name");
+  await kubectl(
+    `patch deployment broken -p '{"spec":{"replicas":30,"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"nuc"}}}}}'`,
+  );
+  await expect
+    .poll(async () => (await kubectl("get pods")).match(/InvalidImageName/g), patiently)
+    .toHaveLength(30);
+});
+
 test("a release's failed backup and a damaged repository are sent, and resolved", async () => {
   await site.start("nas");
   await on(
@@ -111,22 +109,22 @@ test("a release's failed backup and a damaged repository are sent, and resolved"
     "The backup repository of nas is damaged",
     "The backup of the release wiki has failed",
   ];
-  for (const summary of summaries) await expectMessage(`firing: ${summary}`);
+  for (const summary of summaries) await expectMessage(summary);
 
   await on("nas", "echo YES | sh /usr/local/lib/croft/backup-check.sh --repair");
   await site.start("nas");
   await on("nuc", "cd /srv/croft-local/wiki/wiki-data; mv away data");
   await croft("backup --release wiki");
-  for (const summary of summaries) await expectMessage(`resolved: ${summary}`);
+  for (const summary of summaries) await expectMessage(`Resolved: ${summary}`);
 });
 
 test("without the backup machine, the application answers, and the owner is told", async () => {
   await site.machines.lab("fault", "crash", "nas");
   const night = expect(site.start("nuc")).rejects.toThrow();
-  await expectMessage("firing: nas does not answer");
+  await expectMessage("nas does not answer");
   for (let n = 0; n < 10; n++) expect(await visit()).toBe(page);
   await night;
-  await expectMessage("firing: The backup of nuc has failed");
+  await expectMessage("The backup of nuc has failed");
 });
 
 test("the preview says that an upgrade cannot be backed up then, and its advice works", async () => {
@@ -147,4 +145,26 @@ test("the preview says that an upgrade cannot be backed up then, and its advice 
     "The changes are applied, but the state is not backed up",
   );
   expect(await kubectl("-n book get cronjobs -o name")).toContain("tidy");
+});
+
+test("the 30 pods arrive as one short message", async () => {
+  const outage = async () =>
+    (await ntfy.messages()).find(({ title }) => /^PodFailing: 3\d firing/.test(title))?.message ??
+    "";
+  await expect
+    .poll(outage, { ...patiently, timeout: 840_000 })
+    .toMatch(/^(The pod \S+ keeps failing\n){10}\.\.\. and 2\d more.*\n\n.*says why.*$/);
+  expect(await croft("! status")).not.toContain("notifications by");
+});
+
+test("`status` reports failed notifications, and its advice shows the cause", async () => {
+  await ntfy.stop();
+  await kubectl("delete deployment broken");
+  const problem = /notifications by webhook have failed in the last five minutes\s+`(.*?)` on nuc/;
+  await expect
+    .poll(() => croft("status || :"), { timeout: 360_000, interval: 20_000 })
+    .toMatch(problem);
+  expect(await on("nuc", problem.exec(await croft("! status"))![1]!)).toContain(
+    "Connection refused",
+  );
 });
