@@ -12,7 +12,7 @@ import { unit, unitText } from "./node-rules";
 import { planPolicies } from "./plan";
 import { renderEnforcer } from "./render-enforcer";
 import { renderPolicies } from "./render-policies";
-import { blockedWarnings } from "./warnings";
+import { blockedWarnings, openChartWarnings } from "./warnings";
 
 export interface NetworkPoliciesArgs {
   /** A site with `kubernetes.networkPolicies`. */
@@ -40,7 +40,8 @@ export class NetworkPolicies extends pulumi.ComponentResource {
   constructor(name: string, args: NetworkPoliciesArgs, opts?: pulumi.ComponentResourceOptions) {
     super(NetworkPolicies.type, name, {}, opts);
     const { site, hosts, kubernetes, artifacts } = args;
-    for (const text of blockedWarnings(site)) void pulumi.log.warn(text, this);
+    for (const text of [...blockedWarnings(site), ...openChartWarnings(site)])
+      void pulumi.log.warn(text, this);
     const after = (dependsOn: readonly pulumi.Resource[]) => ({
       parent: this,
       dependsOn: [...dependsOn],

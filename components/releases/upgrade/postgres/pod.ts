@@ -5,6 +5,7 @@ import { rows } from "../../../../provider/text";
 import { type Pod, troubleOf } from "../../../kubernetes/live/pods/pod";
 import { nodeConstants } from "../../../kubernetes/live/shell";
 import type { Named } from "../../../lifecycle/steps";
+import { listAt } from "../../charts/objects";
 import { filled, literally, type Values } from "../../render/values";
 import { pullSecretOf } from "../../secrets/secrets";
 import { type Cluster, itemsAt } from "../cluster";
@@ -32,7 +33,27 @@ export interface Task {
 
 const containerOf = (name: string) => name.replace("_", "-");
 
-function renderPod({ release, namespace }: Named, task: Task) {
+/** flannel's image is on every node, and has `ip`. */
+async function networkImage({ get }: Cluster): Promise<string> {
+  const path = "/apis/apps/v1/namespaces/kube-flannel/daemonsets/kube-flannel";
+  const [container] = listAt(await get(path, "application/json"), "spec.template.spec.containers");
+  if (container === undefined)
+    throw new Error("the cluster lacks the DaemonSet kube-flannel; run `npx croft up`");
+  return String(container["image"]);
+}
+
+/** The servers load the database's libraries and replay its dump, and need only Unix sockets. No later container can undo this. */
+const disconnection = (image: string): Values => ({
+  name: "disconnect",
+  image,
+  command: ["ip", "link", "set", "eth0", "down"],
+  resources: { requests: { memory: "16Mi" } },
+  securityContext: { runAsUser: 0, capabilities: { drop: ["ALL"], add: ["NET_ADMIN"] } },
+});
+
+const unprivileged = { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } };
+
+function renderPod({ release, namespace }: Named, task: Task, imageWithIp: string) {
   const { database, images, vars, owner, isExclusive } = task;
   const { pod, volume, securityContext } = database;
   const [runAsUser, runAsGroup] = owner ?? [
@@ -55,6 +76,7 @@ function renderPod({ release, namespace }: Named, task: Task) {
     image,
     command: ["sh", "-c", literally(renderVars({ text: "", vars }) + convertScript(name))],
     resources: { requests: { memory: "16Mi" } },
+    ...(owner && { securityContext: unprivileged }),
     volumeMounts: [
       ...["volume", "work", "croft"].map((one) => ({ name: one, mountPath: `/${one}` })),
       ...(owner ? [{ name: "croft", mountPath: "/etc/passwd", subPath: "passwd" }] : []),
@@ -87,6 +109,7 @@ function renderPod({ release, namespace }: Named, task: Task) {
         tolerations: pod["tolerations"],
         imagePullSecrets: pod["private"] === true && [{ name: pullSecretOf(release) }],
       }),
+      initContainers: [disconnection(imageWithIp)],
       containers,
       volumes: [
         { name: "volume", ...volume },
@@ -122,7 +145,7 @@ export async function runTask(
   task: Task,
   onStep: (text: string) => void,
 ): Promise<string> {
-  const manifest = renderPod(named, task);
+  const manifest = renderPod(named, task, await networkImage(cluster));
   const path = `/api/v1/namespaces/${named.namespace}/pods/${manifest.metadata.name}`;
   const main = containerOf(Object.keys(task.images).at(-1)!);
   const logOf = async (container: string) =>
@@ -132,14 +155,14 @@ export async function runTask(
   const findEnded = async () => {
     const pod = (await cluster.get(path, "application/json")) as Pod | undefined;
     if (pod === undefined || pod.metadata.deletionTimestamp) throw new Error("its pod was deleted");
-    const { phase, message, containerStatuses = [] } = pod.status ?? {};
+    const { phase, message, initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
     if (phase === "Failed" && message) throw new Error(message);
     if (phase === "Pending" && Date.now() > begun + startSeconds * 1000)
       throw new Error(troubleOf(pod));
     const step =
       phase === "Running" && ++polls % 5 === 0 && linesOf("step", await logOf(main)).at(-1);
     if (step && step !== shown) onStep((shown = step));
-    return containerStatuses.find(({ name, state }) =>
+    return [...initContainerStatuses, ...containerStatuses].find(({ name, state }) =>
       name === main ? state.terminated : state.terminated?.exitCode,
     );
   };
