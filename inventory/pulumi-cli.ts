@@ -97,17 +97,35 @@ export const isPassphraseExported = (env: NodeJS.ProcessEnv) =>
 /** What was typed, by configuration file, so that a command asks once. */
 const passphrases = new Map<string, Promise<string>>();
 
+/** Whether the stack's secrets provider is a passphrase. */
+export const hasPassphrase = (stack: string, workspace: Workspace) =>
+  configTextOf(stack, workspace).includes("encryptionsalt:");
+
+/** @see readPassphrase in pkg/secrets/passphrase of Pulumi */
+export function exportedPassphrase({ project, env }: Workspace): string | undefined {
+  const file = env["PULUMI_CONFIG_PASSPHRASE_FILE"];
+  return (
+    env["PULUMI_CONFIG_PASSPHRASE"] ?? (file ? textAt(resolve(project, file)).trim() : undefined)
+  );
+}
+
+/** For the rest of the command, in place of a question and of the environment's. */
+export function usePassphrase(stack: string, workspace: Workspace, passphrase: string): void {
+  passphrases.set(configFileOf(stack, workspace), Promise.resolve(passphrase));
+}
+
 /** The variable with the stack's passphrase, unless it has none or the environment has it. */
 export async function passphraseVariable(
   stack: string,
   workspace: Workspace,
 ): Promise<NodeJS.ProcessEnv> {
   const { env, askSecretly } = workspace;
-  const isNeeded = configTextOf(stack, workspace).includes("encryptionsalt:");
-  if (!isNeeded || isPassphraseExported(env) || askSecretly === undefined) return {};
   const file = configFileOf(stack, workspace);
-  if (!passphrases.has(file))
+  if (!passphrases.has(file)) {
+    if (!hasPassphrase(stack, workspace) || isPassphraseExported(env) || askSecretly === undefined)
+      return {};
     passphrases.set(file, askSecretly(`Passphrase of the stack ${stack}: `));
+  }
   return { PULUMI_CONFIG_PASSPHRASE: await passphrases.get(file)! };
 }
 

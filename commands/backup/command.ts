@@ -17,7 +17,8 @@ A copy in a bucket follows at its usual time.
 ${command("backup", "state [--stack STACK]")}
 
 Saves the stack's Pulumi state, and the files of the project that it needs, to the site's backups. The stack's secrets stay
-encrypted with its own passphrase. \`${command("recover")}\` brings back all of them, and \`${command("restore", "state")}\` the state.
+encrypted with its own passphrase, which also authenticates the backup. Without that, it is saved with a warning.
+\`${command("recover")}\` brings back all of them, and \`${command("restore", "state")}\` the state.
 
 ${command("backup", "--release RELEASE [--stack STACK]")}
 

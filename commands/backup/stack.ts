@@ -1,5 +1,13 @@
 import { readInventory } from "../../inventory/project";
-import { configTextOf, type Workspace } from "../../inventory/pulumi-cli";
+import {
+  configTextOf,
+  exportedPassphrase,
+  hasPassphrase,
+  passphraseVariable,
+  runPulumi,
+  type Workspace,
+} from "../../inventory/pulumi-cli";
+import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { publicKeysFor } from "../../provider/ssh/credentials";
 import type { SiteContext } from "../site";
@@ -18,6 +26,8 @@ export interface Stack {
   readonly project: Buffer;
   /** The workstation's public SSH keys, which `recover` offers to remove from the hosts. */
   readonly keys: readonly string[];
+  /** Authenticates the backup, and is no part of it. @default absent: it is unknown, or the stack has none */
+  readonly passphrase?: string | undefined;
 }
 
 /** Prints what it leaves out. @throws Error with Pulumi's error message if there is no such stack */
@@ -29,9 +39,31 @@ export async function readStack(name: string, context: Workspace & SiteContext):
   return {
     name,
     state: await exportState(name, context),
+    passphrase: await provenPassphrase(name, context),
     settings: configTextOf(name, context),
     inventory: readInventory(project, name),
     project: await packProject(project, paths),
     keys: await publicKeysFor(site.hosts.map(accessOf), env),
   };
+}
+
+/** A mistyped one would make the backup look altered on the day of a recovery. */
+async function provenPassphrase(
+  stack: string,
+  context: Workspace & SiteContext,
+): Promise<string | undefined> {
+  const typed = (await passphraseVariable(stack, context))["PULUMI_CONFIG_PASSPHRASE"];
+  const passphrase = typed ?? exportedPassphrase(context);
+  const isUsed = hasPassphrase(stack, context);
+  if (
+    isUsed &&
+    passphrase &&
+    (await runPulumi(stack, ["stack", "export", "--show-secrets"], context)).succeeded
+  )
+    return passphrase;
+  const reason = isUsed
+    ? `the stack's passphrase is ${passphrase ? "wrong" : "missing or empty"}; run \`${command("backup", "state")}\` with it`
+    : "the stack's secrets provider is not a passphrase";
+  context.say(`warning: \`recover\` cannot verify this backup of the state, since ${reason}.`);
+  return undefined;
 }

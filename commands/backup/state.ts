@@ -4,6 +4,7 @@ import { archiveScript, TIMEOUT_SECONDS } from "../../components/lifecycle/data/
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import { lastUpOf } from "../stack-state";
+import { authenticate } from "./authentication";
 import type { Stack } from "./stack";
 
 const KEEP = archiveScript("keep_state");
@@ -14,7 +15,7 @@ const KEEP = archiveScript("keep_state");
  * @throws UsageError
  */
 export async function backUpState(
-  { name, state, settings, inventory, project, keys }: Stack,
+  { name, state, settings, inventory, project, keys, passphrase }: Stack,
   { site, session, say }: SiteContext,
   failedAfter?: string,
 ): Promise<boolean> {
@@ -26,7 +27,17 @@ export async function backUpState(
     throw new UsageError(`the backups of ${name} are not set up yet; run \`npx croft up\` first`);
   const { host, repository } = plan;
   const { daily, weekly, monthly } = site.backups!.keep;
+  // As `keep_state` writes them.
+  const files = new Map([
+    ["state.json", Buffer.from(state)],
+    [`Pulumi.${name}.yaml`, Buffer.from(settings)],
+    ["inventory.yaml", Buffer.from(inventory)],
+    ["project.tar", project],
+    ["ssh-keys", Buffer.from(keys.join("\n"))],
+  ]);
+  const origin = { time: new Date().toISOString(), isOfFailedRun: failedAfter !== undefined };
   const vars = {
+    proof: passphrase === undefined ? "" : authenticate(files, origin, passphrase),
     ...{ repository, stack: name, settings, inventory, last_up, keys: keys.join("\n") },
     failed_after: failedAfter === undefined ? "" : failedAfter || "nothing",
     ...{ daily: String(daily), weekly: String(weekly), monthly: String(monthly) },

@@ -13,6 +13,7 @@ import { renderingFaults, renderingWarnings } from "../../components/releases/ch
 import { imageWarnings } from "../../components/releases/containers/images";
 import { sharedWriterWarnings } from "../../components/releases/data/shared-writers";
 import { lockFaults } from "../../components/validate-lock";
+import { nestedPathWarnings } from "../../components/volumes/writable";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { textsOf } from "../../inventory/load";
@@ -73,7 +74,11 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
   for (const { path, reason } of ofCharts) say(`warning: ${path}: ${reason}`);
   for (const text of [...imageWarnings(site, artifacts), ...renderingWarnings(site, artifacts)])
     say(`warning: ${text}`);
-  for (const text of [...sharedWriterWarnings(site), ...uncoveredWarnings(site)])
+  for (const text of [
+    ...sharedWriterWarnings(site),
+    ...nestedPathWarnings(site),
+    ...uncoveredWarnings(site),
+  ])
     say(`warning: ${text}`);
   for (const text of [
     ...unprotectedWarnings(site),

@@ -18,7 +18,7 @@ import type { Backups } from "./backups";
 import { timeOf } from "./choose";
 import type { Choice, Replacement } from "./journal";
 import { replacesCluster } from "./plan";
-import { decides } from "./questions";
+import { decides } from "../questions";
 import { isData } from "./transfers";
 
 /** What the state says about a release. */

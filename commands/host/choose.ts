@@ -11,7 +11,7 @@ import type { Dialogue } from "../run";
 import { table } from "../table";
 import { type Backups, doubtOf } from "./backups";
 import type { Choice, Replacement } from "./journal";
-import { decides } from "./questions";
+import { decides } from "../questions";
 import {
   allClaims,
   archivedName,

@@ -6,7 +6,7 @@ import { UsageError } from "../command-line";
 import type { Dialogue } from "../run";
 import type { Journal, Replacement } from "./journal";
 import { confirmEmptyRepositories } from "./judge";
-import { decides } from "./questions";
+import { decides } from "../questions";
 import { type HostFolder, isCopiedWith, labelOf, sourceOf, type Transfer } from "./transfers";
 
 /** What the hand-over does on the machines. Each step can be repeated. */

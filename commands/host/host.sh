@@ -30,19 +30,19 @@ make_notes_folder() {
   case $folder in */"$DISK_DIRECTORY"/*) note_disk "${folder%/"$DISK_DIRECTORY"/*}" ;; esac
 }
 
-# Leaves $folder without files. Fact `kept`: where they are now, if it had any.
+# Leaves $folder without files. Prints where they are now, if it had any.
 set_aside() {
   set -eu
   kept=before-move-$(date +%Y-%m-%dT%H.%M.%S)
   if [ -e "$folder" ] && [ ! -d "$folder" ]; then
     mv -T "$folder" "$folder.$kept"
-    fact kept "$folder.$kept"
+    echo "$folder.$kept"
   elif [ -d "$folder" ] && has_files; then
     make_notes_folder
     mkdir "$notes/$kept"
     # The entries, since the folder may be a mount point.
     find "$folder/" -mindepth 1 -maxdepth 1 ! -name "$NOTES" -exec mv -t "$notes/$kept" {} +
-    fact kept "$notes/$kept"
+    echo "$notes/$kept"
   fi
   mark_finished
 }

@@ -7,7 +7,7 @@ import { isWithin } from "../../inventory/validate/mounts";
 import { UsageError } from "../command-line";
 import type { Dialogue } from "../run";
 import type { DataPlan } from "./journal";
-import { decides } from "./questions";
+import { decides } from "../questions";
 import { type HostVolume, isCopiedWith, labelOf, sourceOf, type Transfer } from "./transfers";
 
 /** What a folder has. `unfinished` is what an interrupted copy, restore, move or import has left. */

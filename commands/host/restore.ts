@@ -36,7 +36,7 @@ import { chooseVersions } from "./choose-versions";
 import type { Choice, Journal, Replacement } from "./journal";
 import { replacesCluster } from "./plan";
 import type { ReplaceArgs } from "./propose";
-import { folderScript, hostScript, notesFolder } from "./script";
+import { changeScript, hostScript, notesFolder } from "./script";
 import { allClaims, archivedName, type HostFolder, sourceOf } from "./transfers";
 import { versionSources } from "./versions";
 
@@ -158,7 +158,7 @@ async function whileUnfinished<T>(
       const host = site.hosts.find(({ name }) => name === folder.host)!;
       await session.run(
         accessOf(host),
-        folderScript(step, folder, { origin: `a restore of ${archive}` }),
+        changeScript(site, step, folder, { origin: `a restore of ${archive}` }),
       );
     }
   };
@@ -196,7 +196,9 @@ async function restoreToOtherFolder(
 ) {
   const notes = folder.claim ? posix.dirname(folder.folder) : `${folder.folder}/${notesFolder}`;
   const findings = await restoreHostFiles(archive, sourceOf(folder), `${notes}/unpacked`, context);
-  const script = folderScript("take_unpacked", folder, { name: posix.basename(sourceOf(folder)) });
+  const script = changeScript(context.site, "take_unpacked", folder, {
+    name: posix.basename(sourceOf(folder)),
+  });
   await runWatched(context, accessOf(archive.by.host), "moving the files", script);
   return findings;
 }

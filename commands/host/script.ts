@@ -1,8 +1,11 @@
 import { buildConstants } from "../../components/builds/live/places";
+import { commandLine, confiningTo } from "../../components/lifecycle/data/rsync";
 import { tincNetwork } from "../../components/mesh/live/names";
 import { interfaceOf } from "../../components/mesh/plan";
 import { folderConstants } from "../../components/volumes/live/folders";
-import type { Host } from "../../inventory/site";
+import { writablePathsOn } from "../../components/volumes/writable";
+import type { Host, Site } from "../../inventory/site";
+import type { Script } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";
 import { type HostFolder, sourceOf } from "./transfers";
 
@@ -22,11 +25,31 @@ export const hostScript = shellScripts(__dirname, "host.sh", {
   MESH_UNITS: Object.values(meshUnits),
 });
 
-/** A function of host.sh for one folder. */
+/** A function of host.sh that only measures one folder. */
 export const folderScript = (step: string, { folder, claim = "" }: HostFolder, more = {}) => ({
   text: hostScript(step),
   vars: { folder, claim, ...more },
 });
+
+/** Where an application can have made links on the way into a folder. A claim's parent belongs to root. */
+export function writableAround(site: Site, { host, folder, claim }: HostFolder): string[] {
+  return claim
+    ? [folder]
+    : [
+        ...writablePathsOn(
+          site,
+          site.hosts.find(({ name }) => name === host)!,
+        ),
+        folder,
+      ];
+}
+
+/** One that changes it. Those for a claim work beside its data, and only rename or link what is inside. */
+export function changeScript(site: Site, step: string, target: HostFolder, more = {}): Script {
+  const { text, vars } = folderScript(step, target, more);
+  const writable = target.claim ? [] : writableAround(site, target);
+  return { text: confiningTo({ ...target, writable }) + commandLine(text, vars) };
+}
 
 /** What the mark of an unfinished copy says. */
 export const originOf = (copy: HostFolder, former: Host) =>

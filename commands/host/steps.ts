@@ -16,7 +16,7 @@ import { answeringCluster } from "./cluster";
 import type { Steps } from "./hand-over";
 import type { Replacement } from "./journal";
 import { replacesCluster, withOffline } from "./plan";
-import { folderScript, hostScript, notesFolder, originOf } from "./script";
+import { changeScript, hostScript, notesFolder, originOf, writableAround } from "./script";
 import { type HostFolder, sourceOf } from "./transfers";
 
 /** Under a name of its own, since a copy between two hosts of one name would be a local one. */
@@ -40,25 +40,49 @@ export function stepsOf(
   const run = (host: Host, step: string, script: Script) =>
     runWatched(context, accessOf(host), step, script);
 
+  const withPython = new Set<string>();
+
+  /** Runs a function of host.sh on the new machine, which is not set up yet. */
+  async function change(step: string, folder: HostFolder, vars = {}): Promise<string> {
+    const successor = successorOf(folder.host);
+    if (!withPython.has(folder.host))
+      await run(successor, "installing Python", {
+        text: machineScript("ensure_binary python3 python3"),
+      });
+    withPython.add(folder.host);
+    const script = changeScript(context.site, step, folder, vars);
+    return (await run(successor, `preparing ${folder.folder}`, script)).stdout.trim();
+  }
+
   async function setAside(step: string, folder: HostFolder, vars = {}): Promise<void> {
-    const script = folderScript(step, folder, vars);
-    const { facts } = await run(successorOf(folder.host), `preparing ${folder.folder}`, script);
-    if (facts["kept"] !== undefined)
+    const kept = await change(step, folder, vars);
+    if (kept !== "")
       say(
-        `  What the new ${folder.host} had in ${folder.folder} stays in ${facts["kept"]} until you remove it.`,
+        `  What the new ${folder.host} had in ${folder.folder} stays in ${kept} until you remove it.`,
       );
   }
 
   async function copyData(copy: HostFolder): Promise<boolean> {
-    const from = { host: formerOf(copy.host), folder: sourceOf(copy) };
-    const route = routeBetween(from, { ...copy, host: successorOf(copy.host) }, pool);
+    const endOn = (host: Host, folder: string) => ({
+      ...copy,
+      host,
+      folder,
+      writable: writableAround(context.site, { ...copy, folder }),
+    });
+    const route = routeBetween(
+      endOn(formerOf(copy.host), sourceOf(copy)),
+      endOn(successorOf(copy.host), copy.folder),
+      pool,
+    );
     return (await mirror({ ...route, excluded: notesFolder }, context)).complete;
   }
 
   return {
     async prepare() {
       for (const host of running.flatMap((name) => [formerOf(name), successorOf(name)]))
-        await run(host, "installing rsync", { text: machineScript("ensure_binary rsync rsync") });
+        await run(host, "installing rsync and Python", {
+          text: machineScript("ensure_binary rsync rsync && ensure_binary python3 python3"),
+        });
     },
 
     async copyFirst(copy) {
@@ -92,13 +116,10 @@ export function stepsOf(
     },
 
     async copyRest(copy) {
-      const { host, folder } = copy;
+      const { host } = copy;
       const [former, successor] = [formerOf(host), successorOf(host)];
       say(`Copying the rest of ${sourceOf(copy)} to the new ${host}.`);
-      await run(successor, "finding the recent files", {
-        text: hostScript('distrust_recent "$folder" "$since"'),
-        vars: { folder, since: String(startedAt) },
-      });
+      await change('distrust_recent "$folder" "$since"', copy, { since: String(startedAt) });
       if (!(await copyData(copy)))
         throw new Error(`something still writes to ${sourceOf(copy)} on ${former.name}; stop that`);
       await copySecrets(copy, former, successor, context);
@@ -106,7 +127,7 @@ export function stepsOf(
     },
 
     async accept(copy) {
-      await run(successorOf(copy.host), "flushing the copy", folderScript("mark_finished", copy));
+      await change("mark_finished", copy);
     },
 
     clear: (folder) => setAside("set_aside", folder),

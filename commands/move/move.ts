@@ -173,9 +173,10 @@ async function requireRoom(copies: readonly Copy[], context: Context): Promise<v
 async function copyData({ claim, from, to }: Copy, pool: Pool, context: Context) {
   const { site } = context;
   const { host, parent } = placeAt(site, to, claim);
+  const source = placeAt(site, from, claim);
   const route = routeBetween(
-    placeAt(site, from, claim),
-    { host, folder: `${parent}/incoming` },
+    { ...source, writable: [source.folder] },
+    { host, folder: `${parent}/incoming`, writable: [] },
     pool,
   );
   const { complete } = await mirror(route, context, claim.split("/")[1]);

@@ -19,14 +19,14 @@ import { printSummary } from "../up/preview";
 const usage = `${command("recover", "BACKUPS [--at TIME] [--region REGION] [--yes]")}
 
 Brings back a site's project and its Pulumi state, in a folder that has only Croft. It asks for the passphrases of the
-backups and of the stack, gives this workstation's key to the hosts, and names those that are dead. If it is interrupted,
-run it again. BACKUPS is one of these:
+backups and of the stack, verifies the backup, gives this workstation's key to the hosts, and names those that are dead.
+If it is interrupted, run it again. BACKUPS is one of these:
 
 ${sourceForms}
 
   --at TIME        use the newest state whose time starts with TIME, like 2026-11-30
   --region REGION  the region of the bucket, if its server needs one
-  --yes            do not ask for confirmation, except before it removes the former workstation's key`;
+  --yes            do not ask for confirmation, except before it runs an unverified project or removes the former workstation's key`;
 
 export const recoverCommand: Command<RecoverArgs> = {
   usage,

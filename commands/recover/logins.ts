@@ -12,6 +12,10 @@ import { whoAnswers } from "../trust/handshake";
 
 const script = shellScripts(__dirname, "keys.sh");
 
+const theftAdvice =
+  "If it was stolen, the thief has root. Then take its keys out of ~/.ssh and the SSH agent here, and recover again in a new folder " +
+  "before the next `up`: that installs a new key, and offers to remove the former ones that it finds.";
+
 const depthOf = ({ jump }: Host): number => (jump ? 1 + depthOf(jump) : 0);
 
 /**
@@ -55,17 +59,21 @@ export async function logIn(
 }
 
 /**
- * The keys in an authorized_keys that only the lost workstation had.
+ * The lost workstation's keys in an authorized_keys: those that only it had, and those that this workstation has too.
  * @param former undefined if they are unknown, and so recognised by the comment that `init` writes
  */
-export function lostKeysIn(
+export function formerKeysIn(
   authorized: string,
   former: readonly string[] | undefined,
   present: readonly string[],
-): string[] {
+) {
   const candidates =
     former ?? rows(authorized).flatMap((line) => /^(\S+ \S+) croft$/.exec(line)?.[1] ?? []);
-  return candidates.filter((key) => authorized.includes(key) && !present.includes(key));
+  const valid = candidates.filter((key) => authorized.includes(key));
+  return {
+    lost: valid.filter((key) => !present.includes(key)),
+    reused: former ? valid.filter((key) => present.includes(key)) : [],
+  };
 }
 
 /** Reads the keys of all hosts first, which proves that the new key and sudo work on each. @throws UnreachableError */
@@ -81,22 +89,35 @@ export function offerToRemoveKeys(
         text: script("print_keys"),
         vars: { user: access.user },
       });
-      return { access, keys: lostKeysIn(stdout, former, present) };
+      return { access, ...formerKeysIn(stdout, former, present) };
     });
-    const found = (await Promise.all(read)).filter(({ keys }) => keys.length > 0);
-    if (found.length === 0) return;
+    const found = await Promise.all(read);
+    const linesOf = (kind: "lost" | "reused") =>
+      found
+        .flatMap(({ access, [kind]: keys }) =>
+          keys.map(
+            (key) => `\n  ${access.user}@${access.host}: ${fingerprint(parseHostKey(key).blob)}`,
+          ),
+        )
+        .join("");
+    if (former === undefined)
+      say(
+        `\nwarning: the backup does not record the former workstation's SSH keys, so some may still be valid. ${theftAdvice}`,
+      );
+    if (linesOf("reused") !== "")
+      say(
+        `\nwarning: these SSH keys of the former workstation are still valid, since this one has them too:${linesOf("reused")}\n${theftAdvice}`,
+      );
+    if (linesOf("lost") === "") return;
     say(
-      "\nThis workstation's key works on every host that answers. These keys of the former workstation still do too:",
+      `\nThis workstation's key works on every host that answers. These keys of the former workstation still do too:${linesOf("lost")}`,
     );
-    for (const { access, keys } of found)
-      for (const key of keys)
-        say(`  ${access.user}@${access.host}: ${fingerprint(parseHostKey(key).blob)}`);
     if (!isYes((await ask?.("Remove them? [yes, no] ")) ?? ""))
-      return say("They stay in ~/.ssh/authorized_keys there.");
-    for (const { access, keys } of found)
+      return say("They stay in ~/.ssh/authorized_keys there, and whoever has them has root.");
+    for (const { access, lost } of found.filter(({ lost }) => lost.length > 0))
       await session.run(access, {
         text: script("remove_keys"),
-        vars: { user: access.user, keys: keys.join("\n") },
+        vars: { user: access.user, keys: lost.join("\n") },
       });
     say("They are removed.");
   });

@@ -1,22 +1,32 @@
 /** Turns a backup of the state into a project. */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
-import { extract, list } from "tar";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { basename, join, resolve } from "node:path";
 import { failedStateSeries } from "../../components/backups/live/places";
-import { dependenciesOf, inventoryOf, packageRoot, stacksOf } from "../../inventory/project";
-import { pulumiOutput } from "../../inventory/pulumi-cli";
+import { printable } from "../../inventory/one-line";
+import { dependenciesOf, packageRoot, stacksOf } from "../../inventory/project";
+import { pulumiOutput, usePassphrase } from "../../inventory/pulumi-cli";
 import { rows } from "../../provider/text";
 import { UsageError } from "../command-line";
-import { projectFiles } from "../init/files";
+import { decides } from "../questions";
 import { sourceOf } from "../init/write";
+import { type SavedState, timeOf } from "../restore/saved-state";
 import { agreed, type CommandContext } from "../run";
 import { exportState, resourcesIn } from "../stack-state";
 import { ensurePulumi } from "../up/cli";
 import { ensureBackend } from "../up/stack";
-import type { SavedState } from "./states";
+import { unpackProject } from "./unpack";
 
-/** Has the files of the backup while they are put in place, and then until all hosts have the new key. */
+/** Has the files of the backup until the user agrees, then while they are put in place, and then until all hosts have the new key. */
+const reviewing = (project: string) => join(project, "restored/review");
 const unpacking = (project: string) => join(project, "restored/unpacking");
 const recovering = (project: string) => join(project, "restored/recovering");
 
@@ -32,51 +42,56 @@ export function unfinishedStack(project: string): string | undefined {
 
 /** Lists the files, asks, and writes them. @returns the stack; undefined if the user does not agree */
 export async function writeProject(
-  { name, time, content }: SavedState,
+  saved: SavedState,
   yes: boolean,
   context: CommandContext,
 ): Promise<string | undefined> {
   const { project, say } = context;
-  const folder = unpacking(project);
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  extract({ cwd: folder, sync: true, preserveOwner: false }).end(content);
-  const stack = stacksOf(folder)[0]!;
-  const [settings, archive] = [`Pulumi.${stack}.yaml`, join(folder, "project.tar")];
-  const read = (file: string) => readFileSync(join(folder, file), "utf8");
-  const saved: string[] = [];
-  if (existsSync(archive))
-    list({ file: archive, sync: true, onReadEntry: ({ path }) => saved.push(join(path)) });
+  const { name, stack, files, verified } = saved;
   const running = dependenciesOf(project)["croft"] ?? sourceOf(packageRoot());
-  const own = { [settings]: read(settings), [inventoryOf(folder, stack)]: read("inventory.yaml") };
-  const names = new Set([...Object.keys(own), ...saved].map((path) => path.replace(/\/.*/, "/")));
+  const draft = reviewing(project);
+  const draftProject = join(draft, "project");
+  rmSync(draft, { recursive: true, force: true });
+  mkdirSync(draftProject, { recursive: true, mode: 0o700 });
+  for (const file of ["state.json", `Pulumi.${stack}.yaml`, "ssh-keys"])
+    if (files.has(file)) writeFileSync(join(draft, file), files.get(file)!);
+  for (const warning of unpackProject(saved, draftProject, running)) say(`warning: ${warning}`);
+  const names = printable(readdirSync(draftProject).sort().join(", "));
   say(
-    `\nThe backup of ${time} has the state of the stack ${stack}, and ${[...names].sort().join(", ")}.`,
+    `\nThe ${verified ? "verified " : ""}backup of ${timeOf(saved)} has the state of the stack ${stack}, and ${names}.`,
   );
-  if (name.startsWith(failedStateSeries))
+  if (verified?.isOfFailedRun ?? name.startsWith(failedStateSeries))
     say("It is of a run that has failed, so the preview shows what that run has left to do.");
-  if (saved.length === 0)
+  if (!files.has("project.tar"))
     say(
       "An older Croft has made it. Copy the lock file, charts, values files and your own code from elsewhere, if you have them.\n" +
         "Without the lock file, a tag like `latest` may resolve to a newer image.",
     );
-  if (!yes && !(await agreed(context, `write them to ${project}`))) {
-    rmSync(folder, { recursive: true });
-    return undefined;
-  }
-  if (saved.length > 0) extract({ file: archive, cwd: project, sync: true, preserveOwner: false });
-  // An older backup has no program, and that of a site in a clone of Croft has the clone's settings.
-  const hasProgram = saved.length > 0 && "croft" in dependenciesOf(project);
-  for (const [path, text] of Object.entries({
-    ...(!hasProgram && projectFiles(running)),
-    ...own,
-  })) {
-    mkdirSync(dirname(resolve(project, path)), { recursive: true });
-    writeFileSync(resolve(project, path), text);
-  }
+  const isAgreed = verified
+    ? yes || (await agreed(context, `write them to ${project}`))
+    : await isTrusted(draft, context);
+  if (!isAgreed) return undefined;
+
+  const folder = unpacking(project);
+  rmSync(draftProject, { recursive: true });
+  rmSync(folder, { recursive: true, force: true });
+  renameSync(draft, folder);
+  unpackProject(saved, project, running);
   writeFileSync(join(folder, "croft-source"), croftSource(project, running, say));
   renameSync(folder, recovering(project));
+  if (verified) usePassphrase(stack, context, verified.passphrase);
   return stack;
+}
+
+async function isTrusted(draft: string, context: CommandContext): Promise<boolean> {
+  const situation =
+    "\nNothing proves that this backup is yours: root on any host can have written it. Its program would run on this workstation,\n" +
+    "with your SSH keys and the stack's passphrase, and so with root on every host.\n" +
+    `Before you answer, read its files in ${draft}: above all package.json, package-lock.json,\n` +
+    "Pulumi.yaml, the program, and the inventory's addresses and host keys. Compare Croft's package with one that you trust.";
+  if (await decides(context, situation, "Run this unverified project?")) return true;
+  context.say("Nothing was run, and the files stay there. --at takes an earlier backup.");
+  return false;
 }
 
 /** A package that was outside the project is now in it. */

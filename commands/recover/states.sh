@@ -2,6 +2,7 @@
 
 . ../../components/backups/live/bucket.sh
 . ../../components/backups/live/server.sh
+. ../../components/backups/live/state.sh
 
 require_binary() {
   command -v "$1" >/dev/null || { echo "$1 is missing on this workstation; install it, on Debian with \`apt install $2\`" >&2; exit 1; }
@@ -32,14 +33,9 @@ list_repository() {
   read_despite_lock list --json "$repository"
 }
 
-# Prints $archive as a compressed tar archive in Base64.
-export_archive() {
-  read_despite_lock export-tar "$repository::$archive" "$work/archive.tar.gz" && base64 <"$work/archive.tar.gz"
-}
-
 export_state() {
   open_backups
-  export_archive
+  print_state read_despite_lock
 }
 
 open_bucket() {
@@ -58,6 +54,5 @@ list_bucket_states() {
 
 export_bucket_state() {
   open_bucket
-  repository=$work/repository
-  ask_bucket copyto "copy:$STATES_FOLDER/$archive.tar" state.tar && tar -xf state.tar && export_archive
+  ask_bucket copyto "copy:$STATES_FOLDER/$archive.tar" state.tar && unpack_copied_state && print_state read_despite_lock
 }

@@ -3,12 +3,7 @@ import { once } from "node:events";
 import { text } from "node:stream/consumers";
 import { bucketConstants } from "../../components/backups/live/bucket";
 import { backupConstants, isUsableState } from "../../components/backups/live/places";
-import {
-  type Archive,
-  chosen,
-  parseArchives,
-  TIMEOUT_SECONDS,
-} from "../../components/lifecycle/data/archives";
+import { parseArchives, TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
 import type { Script } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";
 import { renderVars } from "../../provider/ssh/script";
@@ -18,6 +13,7 @@ import { inspect } from "../init/inspect";
 import { prepare } from "../init/prepare";
 import { machineScript } from "../init/script";
 import { askForKeys, parseCopiedStates } from "../restore/copy";
+import { chooseState, type ListedState, type SavedState } from "../restore/saved-state";
 import { type CommandContext, onTerminal } from "../run";
 import { withSession } from "../site";
 import type { Source } from "./source";
@@ -30,9 +26,6 @@ export interface RecoverArgs {
   readonly at: string | undefined;
   readonly yes: boolean;
 }
-
-/** A backup of the state, as a compressed tar archive. */
-export type SavedState = Archive & { readonly content: Buffer };
 
 /** Runs a script, and returns its output. */
 type Shell = (script: Script) => Promise<string>;
@@ -47,12 +40,11 @@ export async function fetchState(
   if ("repository" in source) return newestIn([source.repository], at, local, context);
   if ("bucket" in source) {
     const vars = await askForKeys("this workstation", source.bucket, context);
-    const archive = chosen(
-      "the state",
-      parseCopiedStates(await local({ text: script("list_bucket_states"), vars })),
-      at,
+    const states = parseCopiedStates(
+      await local({ text: script("list_bucket_states"), vars }),
+      (archive) => download(archive, "export_bucket_state", vars, local),
     );
-    return download(archive, "export_bucket_state", vars, local, context);
+    return chooseState({ states, backupPassphrase: vars.passphrase }, at, context);
   }
   const { machine, folder } = source;
   say(`Inspecting ${machine.address}.`);
@@ -91,7 +83,7 @@ async function newestIn(
   if (askSecretly === undefined)
     throw new UsageError("the backups need their passphrase; run this in a terminal");
   const passphrase = await askSecretly("Passphrase of the backups: ");
-  const [states, failures] = [new Array<Archive & { repository: string }>(), new Array<string>()];
+  const [states, failures] = [new Array<ListedState>(), new Array<string>()];
   for (const repository of repositories) {
     say(`Reading ${repository}.`);
     try {
@@ -101,7 +93,12 @@ async function newestIn(
       states.push(
         ...archives
           .filter(({ name }) => isUsableState(name))
-          .map((one) => ({ ...one, repository })),
+          .map(({ name, time }) => ({
+            name,
+            time: `${time} UTC`,
+            place: repository,
+            download: () => download(name, "export_state", { repository, passphrase }, shell),
+          })),
       );
     } catch (error) {
       failures.push(`${repository} cannot be read: ${explain(error as Error)}`);
@@ -113,36 +110,14 @@ async function newestIn(
         `There is no backup of the state in ${repositories.join(", ")}. On an external server, it is in the repository of the first host by name.`,
     );
   for (const failure of failures) say(`warning: ${failure}`);
-  const { repository, name, time } = chosen(
-    "the state",
-    states.sort((a, b) => a.time.localeCompare(b.time)),
-    at,
-  );
-  return download(
-    { name, time: `${time} UTC` },
-    "export_state",
-    { repository, passphrase },
-    shell,
-    context,
-  );
+  states.sort((a, b) => a.time.localeCompare(b.time));
+  return chooseState({ states, backupPassphrase: passphrase }, at, context);
 }
 
-async function download(
-  archive: Archive,
-  step: string,
-  vars: Script["vars"],
-  shell: Shell,
-  { say }: CommandContext,
-): Promise<SavedState> {
-  say(`Downloading the state of ${archive.time}.`);
-  const encoded = await shell({
-    text: script(step),
-    vars: { ...vars, archive: archive.name },
-  }).catch((error: Error) => {
-    throw new UsageError(`${archive.name} cannot be read: ${explain(error)}`);
+const download = (archive: string, step: string, vars: Script["vars"], shell: Shell) =>
+  shell({ text: script(step), vars: { ...vars, archive } }).catch((error: Error) => {
+    throw new UsageError(`${archive} cannot be read: ${explain(error)}`);
   });
-  return { ...archive, content: Buffer.from(encoded, "base64") };
-}
 
 const explain = ({ message }: Error) =>
   message.includes("is incorrect")

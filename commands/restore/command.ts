@@ -112,8 +112,7 @@ export const restoreCommand: Command<RestoreArgs> = {
   parse: parseRestore,
   work: onSite(async (args, context) => {
     if (args.fetchCopy) return fetchCopy(args, context);
-    if (args.host === "state" && args.path === undefined)
-      return restoreState(args, context, context.project);
+    if (args.host === "state" && args.path === undefined) return restoreState(args, context);
     return restore(args, args.fromCopy ? await withFetchedCopy(args.stack, context) : context);
   }),
 };

@@ -1,6 +1,7 @@
 # Reads the copy of the backups. components/backups/live/bucket.sh describes what is in the bucket.
 
 . ../../components/backups/live/bucket.sh
+. ../../components/backups/live/state.sh
 . ../../components/volumes/live/folders.sh
 
 # Facts `missing` and `fetched:HOST`, the name of the copy that $restored has of that host.
@@ -75,7 +76,6 @@ list_copied_states() {
 fetch_copied_state() {
   open_bucket_on_fresh_host
   ask_bucket copyto "copy:$STATES_FOLDER/$archive.tar" state.tar
-  tar -xf state.tar
-  borg extract "repository::$archive"
-  for file in state.json "Pulumi.$stack.yaml" inventory.yaml; do factf "$file" <"$file"; done
+  unpack_copied_state
+  print_state run_borg
 }

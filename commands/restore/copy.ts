@@ -5,13 +5,9 @@ import {
   renderRclone,
   restoredFolder,
 } from "../../components/backups/live/bucket";
+import { backupConstants } from "../../components/backups/live/places";
 import { type CopyPlan, planCopy } from "../../components/backups/plan-copy";
-import {
-  type Archive,
-  chosen,
-  lastOf,
-  TIMEOUT_SECONDS,
-} from "../../components/lifecycle/data/archives";
+import { chosen, lastOf, TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
 import { size } from "../../components/units";
 import { folderConstants } from "../../components/volumes/live/folders";
 import { command } from "../../inventory/suggest";
@@ -22,8 +18,13 @@ import { UsageError } from "../command-line";
 import { agreed, type Dialogue } from "../run";
 import type { SiteContext } from "../site";
 import { type Copy, parseCopies } from "./copies";
+import type { ListedState, StateSource } from "./saved-state";
 
-const script = shellScripts(__dirname, "copy.sh", { ...bucketConstants, ...folderConstants });
+const script = shellScripts(__dirname, "copy.sh", {
+  ...backupConstants,
+  ...bucketConstants,
+  ...folderConstants,
+});
 
 const PROGRESS_SECONDS = 30;
 
@@ -151,28 +152,35 @@ export async function withFetchedCopy(stack: string, context: SiteContext): Prom
   return { ...context, site: { ...context.site, backups: { ...backups, to } } };
 }
 
-/** Reads a backup of the state from the bucket. The host needs nothing but Borg and rclone. @throws UsageError */
-export async function readCopiedState(
-  stack: string,
-  at: string | undefined,
-  context: SiteContext,
-): Promise<{ archive: Archive; files: Readonly<Record<string, string>> }> {
+/** The backups of the state in the bucket. The host needs nothing but Borg and rclone. @throws UsageError */
+export async function openCopiedStates(stack: string, context: SiteContext): Promise<StateSource> {
   const { plan, run, isSetUp } = await openCopy(stack, context);
   const secrets = isSetUp
     ? { config_with_keys: "", passphrase: "" }
     : await askForKeys(plan.host.name, plan.bucket, context);
   const { stdout } = await run("list_copied_states", secrets);
-  const archive = chosen("the state", parseCopiedStates(stdout), at);
-  const { facts } = await run("fetch_copied_state", { ...secrets, stack, archive: archive.name });
-  return { archive, files: facts };
+  const states = parseCopiedStates(
+    stdout,
+    async (archive) => (await run("fetch_copied_state", { ...secrets, archive })).stdout,
+  );
+  return { states, backupPassphrase: secrets.passphrase };
 }
 
 /** Oldest first. @param listing the names of their files in the bucket */
-export const parseCopiedStates = (listing: string): Archive[] =>
+export const parseCopiedStates = (
+  listing: string,
+  download: (archive: string) => Promise<string>,
+): ListedState[] =>
   rows(listing)
+    .filter((file) => /^state@[\d:T-]+\.tar$/.test(file))
     .sort()
     .map((file) => file.replace(/\.tar$/, ""))
-    .map((name) => ({ name, time: name.replace(/.*@/, "").replace("T", " ") }));
+    .map((name) => ({
+      name,
+      time: name.replace(/.*@/, "").replace("T", " "),
+      place: "the bucket",
+      download: () => download(name),
+    }));
 
 /** @param reader who lacks them @returns the variables of `open_bucket_on_fresh_host` */
 export async function askForKeys(reader: string, bucket: BucketFolder, { askSecretly }: Dialogue) {

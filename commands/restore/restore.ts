@@ -1,4 +1,5 @@
 import { type HostBackupPlan, planBackups } from "../../components/backups/plan";
+import { confining } from "../../components/lifecycle/confine";
 import {
   type Archive,
   archiveScript,
@@ -15,6 +16,7 @@ import {
   type RepositoryChoice,
 } from "../../components/lifecycle/data/repositories";
 import { restoreHostFiles } from "../../components/lifecycle/data/restore-steps";
+import { writableFoldersOn } from "../../components/volumes/writable";
 import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { shellFile } from "../../provider/shell-file";
@@ -53,7 +55,7 @@ export interface RestoreArgs extends RepositoryChoice {
 
 const SURVEY = archiveScript(`cat >"$work/survey.py" <<'END' || exit
 ${shellFile(__dirname, "survey.py")}END
-survey_path`);
+survey_path "$@"`);
 
 /**
  * Lists backups, or restores a file or folder.
@@ -144,10 +146,11 @@ async function restorePath(
   const archive = chosen(host.name, archives, at);
   const vars = { ...readerVars(archive.by), archive: archive.name, path };
   const options = { timeoutSeconds: TIMEOUT_SECONDS };
+  const target = to === undefined ? path : to + path.slice(path.lastIndexOf("/"));
   const surveyed = await session.run(
     accessOf(host),
     {
-      text: SURVEY,
+      text: `set -- ${confining({ paths: [target], writable: writableFoldersOn(context.site, host) })}\n${SURVEY}`,
       vars: {
         ...vars,
         cut: String(to === undefined ? 0 : path.lastIndexOf("/")),

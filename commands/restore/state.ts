@@ -5,15 +5,16 @@ import { planBackups, stateBackupPlan } from "../../components/backups/plan";
 import { accessOf } from "../../provider/access";
 import {
   archiveScript,
-  chosen,
   parseArchives,
   TIMEOUT_SECONDS,
 } from "../../components/lifecycle/data/archives";
 import { openRepository, readerVars } from "../../components/lifecycle/data/readers";
 import { UsageError } from "../command-line";
+import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
-import { readCopiedState } from "./copy";
+import { openCopiedStates } from "./copy";
 import type { RestoreArgs } from "./restore";
+import { chooseState, type StateSource, timeOf } from "./saved-state";
 
 const LIST = archiveScript("list_states");
 const FETCH = archiveScript("fetch_state");
@@ -21,33 +22,42 @@ const FETCH = archiveScript("fetch_state");
 /**
  * Writes a stack's state into a folder of the project, and prints how to import it. Needs nothing from the state: the host
  * may have been reinstalled, as long as the folder with the backups or their copy survived.
+ * @returns false if the state does not match its proof
  * @throws UsageError
  */
 export async function restoreState(
   { stack, at, fromCopy }: Pick<RestoreArgs, "stack" | "at" | "fromCopy">,
-  context: SiteContext,
-  project: string,
+  context: CommandContext & SiteContext,
 ): Promise<boolean> {
-  const { say } = context;
-  const { archive, files } = await (fromCopy ? readCopiedState : readState)(stack, at, context);
+  const { project, say } = context;
+  const source = await (fromCopy ? openCopiedStates : openStates)(stack, context);
+  const saved = await chooseState(source, at, context);
+  if (saved.stack !== stack)
+    throw new UsageError(
+      `the state of ${timeOf(saved)} is of the stack ${saved.stack}; --at takes an earlier one`,
+    );
+  const { files, verified, isMismatch } = saved;
   const folder = join("restored", stack);
-  mkdirSync(join(project, folder), { recursive: true, mode: 0o700 });
-  for (const [name, text] of Object.entries(files))
-    writeFileSync(join(project, folder, name), text, { mode: 0o600 });
-  say(`The state of ${archive.time} is in ${folder}, with its settings and its inventory.`);
-  say("These commands put it into use, and ask for the stack's own passphrase:");
   const settings = `Pulumi.${stack}.yaml`;
+  mkdirSync(join(project, folder), { recursive: true, mode: 0o700 });
+  for (const name of ["state.json", settings, "inventory.yaml"])
+    writeFileSync(join(project, folder, name), files.get(name)!, { mode: 0o600 });
+  say(
+    `The ${verified ? "verified " : ""}state of ${timeOf(saved)} is in ${folder}, with its settings and its inventory.`,
+  );
+  if (!verified) say("Any host can have written these files, so read them first.");
+  say("These commands put it into use, and ask for the stack's own passphrase:");
   const own = join(project, settings);
   if (!existsSync(own)) say(`  cp ${folder}/${settings} .`);
-  else if (readFileSync(own, "utf8") !== files[settings])
+  else if (!readFileSync(own).equals(files.get(settings)!))
     say(`  cp ${folder}/${settings} .   # yours differs: compare them first`);
   say(`  pulumi stack select --create ${stack}`);
   say(`  pulumi stack import --file ${folder}/state.json`);
   say("  npx croft preview");
-  return true;
+  return !isMismatch;
 }
 
-async function readState(stack: string, at: string | undefined, context: SiteContext) {
+async function openStates(stack: string, context: SiteContext): Promise<StateSource> {
   const { site, session, askSecretly } = context;
   const plan = stateBackupPlan(planBackups(site));
   if (plan === undefined)
@@ -60,12 +70,17 @@ async function readState(stack: string, at: string | undefined, context: SiteCon
   if (facts["reinstalled"] !== undefined && askSecretly === undefined)
     throw new UsageError(`${host.name} has no passphrase for its backups; run this in a terminal`);
   const passphrase = facts["reinstalled"] && (await askSecretly!("Passphrase of the backups: "));
-  const vars = { stack, passphrase: passphrase ?? "" };
+  const vars = { passphrase: passphrase ?? "" };
   const [listed, by] = await openRepository(plan, context, (more) =>
     run(LIST, { ...vars, ...more }),
   );
-  const states = parseArchives(listed.stdout).filter(({ name }) => isUsableState(name));
-  const archive = chosen("the state", states, at);
-  const files = (await run(FETCH, { ...vars, ...readerVars(by), archive: archive.name })).facts;
-  return { archive, files };
+  const states = parseArchives(listed.stdout)
+    .filter(({ name }) => isUsableState(name))
+    .map((archive) => ({
+      ...archive,
+      place: plan.repository,
+      download: async () =>
+        (await run(FETCH, { ...vars, ...readerVars(by), archive: archive.name })).stdout,
+    }));
+  return { states, backupPassphrase: vars.passphrase };
 }

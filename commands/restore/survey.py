@@ -3,6 +3,7 @@
 Arguments: how many characters to take from the front of each path, and what to put there instead.
 """
 
+import errno
 import json
 import os
 import stat
@@ -20,7 +21,10 @@ for line in sys.stdin:
     path = into + kept["path"][cut:]
     try:
         live = os.lstat(path)
-    except (FileNotFoundError, NotADirectoryError):
+    except OSError as error:
+        # An application's link in the way is replaced by the backup's folder.
+        if error.errno not in (errno.ENOENT, errno.ENOTDIR, errno.ELOOP):
+            raise
         missing += 1
         continue
     same = stat.filemode(live.st_mode)[0] == kept["type"]

@@ -1,5 +1,5 @@
 # One backup of this host. With `cluster=yes`, a snapshot of the cluster's etcd comes first, and its failure, which does not
-# keep the files from being backed up, still counts.
+# keep the files from being backed up, still counts. So does a folder behind an application's link, which `confined` leaves out.
 cri() { crictl --config /dev/null --runtime-endpoint unix:///run/containerd/containerd.sock "$@"; }
 snapshot() {
   data=/var/lib/etcd pki=/etc/kubernetes/pki/etcd
@@ -15,7 +15,7 @@ snapshot() {
 }
 configuration=$1
 export BORG_WORKAROUNDS="$RENAME_WORKAROUND"
-matic() { borgmatic --config "$configuration" --verbosity 0 --syslog-verbosity -1 "$@"; }
+matic() { confined borgmatic --config "$configuration" --verbosity 0 --syslog-verbosity -1 "$@"; }
 files() {
   case $(borgmatic --version) in
     # Ubuntu 22.04's frees no space by itself, and would read the whole repository every night.
@@ -42,7 +42,7 @@ saved=yes
 if [ "${cluster-}" = yes ]; then snapshot || saved=no; fi
 # The backup of a release may have the repository for days.
 [ ! -e "$HOME/releases.lock" ] || flock "$HOME/releases.lock" true
-log=$({ { files || { heal && files; }; } && sizes && check_archives; } 2>&1)
+log=$({ { files || { heal && files; }; } && sizes && check_archives && refuse_links; } 2>&1)
 code=$?
 [ -z "$log" ] || printf '%s\n' "$log" >&2
 failed=1 damaged=0

@@ -10,6 +10,7 @@ import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
 import type { StackSecret } from "../releases/secrets/values";
 import type { CephStorage } from "../storage/ceph-storage";
+import { writableFoldersOn } from "../volumes/writable";
 import { BucketCopy } from "./bucket-copy";
 import { HostBackup } from "./kinds/host-backup/resource";
 import { restoredFolder } from "./live/bucket";
@@ -30,9 +31,9 @@ import { type HostBackupPlan, planBackups, stateBackupPlan } from "./plan";
 import { type CopyPlan, planCopy } from "./plan-copy";
 import { planReleaseBackups } from "./plan-releases";
 import {
-  backupScript,
   checkScript,
   healScript,
+  renderBackupScript,
   renderBorgmatic,
   renderKeyOptions,
   renderKnownHosts,
@@ -94,7 +95,7 @@ export class Backups extends pulumi.ComponentResource {
           set: "backups",
           files: {
             [configuration]: renderBorgmatic(plan, keep),
-            [backupScriptPath]: backupScript,
+            [backupScriptPath]: renderBackupScript(plan, writableFoldersOn(site, host)),
             [checkScriptPath]: checkScript,
             [healScriptPath]: healScript,
             [sizesScriptPath]: sizesScript,

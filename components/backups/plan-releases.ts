@@ -3,6 +3,7 @@ import { writablePaths } from "../releases/data/host-folders";
 import type { Allowance } from "../releases/schema/allowances";
 import { sharedFilesOf } from "../shared-files";
 import { volumesDirectory } from "../volumes/plan";
+import { writablePathsOn } from "../volumes/writable";
 import { type HostBackupPlan, placeOf, planBackups } from "./plan";
 import type { ReleaseBackup } from "./schema";
 import { nodesOf, pathNodes } from "./volume-nodes";
@@ -17,6 +18,8 @@ export interface ReleaseBackupsPlan {
   readonly nodes: readonly string[];
   /** The directory that holds all volumes but the local ones. */
   readonly directory: string;
+  /** By host: where applications could redirect the way to a `path`. */
+  readonly writablePaths: Readonly<Record<string, readonly string[]>>;
   readonly releases: readonly ReleaseBackupPlan[];
 }
 
@@ -41,8 +44,16 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
   const by = all.find(({ host }) => host.state === "present") ?? all[0]!;
   const usual = controlPlanes[0]!;
   const isStandIn = usual !== by.host && usual.state !== "present";
+  const readers = named
+    .flatMap((backup) => Object.values(pathNodes(site, backup)))
+    .map((node) => node ?? by.host.name);
   return {
     by,
+    writablePaths: Object.fromEntries(
+      site.hosts
+        .filter(({ name }) => readers.includes(name))
+        .map((host) => [host.name, writablePathsOn(site, host)]),
+    ),
     ...(isStandIn && { borrowed: placeOf(site, by.host, site.backups!.to, usual) }),
     nodes: named.flatMap((one) => nodesOf(site, one)),
     directory: volumesDirectory(site),

@@ -30,7 +30,7 @@ export function renderReleaseFiles(
 
 /** The class `Settings` of components/lifecycle/croft_lifecycle/settings.py. */
 function settingsOf(
-  { by, borrowed, directory, releases }: ReleaseBackupsPlan,
+  { by, borrowed, directory, releases, writablePaths }: ReleaseBackupsPlan,
   keep: Backups["keep"],
 ) {
   const misplacedScript = shellScripts(__dirname, "../releases/live/misplaced.sh");
@@ -57,6 +57,7 @@ function settingsOf(
         ],
       ),
     ),
+    writable_paths: writablePaths,
     stall_seconds: stallSeconds,
     resume_unit: resumeUnit,
     backup_unit: backupConstants.BACKUP_UNIT,

@@ -1,6 +1,7 @@
 import { stringify } from "yaml";
 import type { Host } from "../../inventory/site";
 import { shellFile, shellScripts } from "../../provider/shell-file";
+import { confining } from "../lifecycle/confine";
 import {
   alias,
   backupConstants,
@@ -92,8 +93,28 @@ export function renderKeyOptions({ meshAddress }: Host, ...folders: readonly str
   return `restrict,from="${meshAddress}",command="borg serve ${limits}"`;
 }
 
-/** The script that the unit runs. */
-export const backupScript = shellFile(__dirname, "backup.sh", {
+/**
+ * The script that the unit runs. Borg follows links only on the way to one of its folders, so few hosts need to confine it.
+ * @param writable the host's `writableFoldersOn`
+ */
+export function renderBackupScript(
+  { folders }: Pick<HostBackupPlan, "folders">,
+  writable: readonly string[],
+): string {
+  const isInside = (folder: string, outer: string) =>
+    outer.split("/").every((name, n) => [folder.split("/")[n], "*"].includes(name)) &&
+    folder.split("/").length > outer.split("/").length;
+  const paths = folders.filter((folder) => writable.some((outer) => isInside(folder, outer)));
+  const confinement = {
+    paths,
+    writable: writable.filter((outer) => paths.some((path) => isInside(path, outer))),
+  };
+  return `confined() { ${confining({ ...confinement, may_refuse: false })}"$@"; }
+refuse_links() { ${confining(confinement)}true; }
+${backupScript}`;
+}
+
+const backupScript = shellFile(__dirname, "backup.sh", {
   CHECK_PROGRAM: checkScriptPath,
   DAMAGE_PATTERN: backupConstants.DAMAGE_PATTERN,
   HEAL_PROGRAM: healScriptPath,

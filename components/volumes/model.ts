@@ -77,6 +77,10 @@ export const isPath = (volume: Volume): volume is PathVolume => volume.kind === 
 export const isWritten = ({ mounts }: Volume) =>
   mounts.length === 0 || mounts.some(({ readOnly }) => !readOnly);
 
+/** False for the paths of the kernel and of running processes. */
+export const isData = ({ folder }: Pick<Place, "folder">) =>
+  !/^\/(dev|proc|run|sys|var\/run)\//.test(folder);
+
 /** The volume that a container mounts at a path. */
 export const volumeAt = (site: Site, release: Release, container: string, mountPath: string) =>
   volumesOf(site, release).find(({ mounts }) =>

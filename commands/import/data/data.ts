@@ -6,6 +6,7 @@ import { runWatched } from "../../../components/lifecycle/watchdog";
 import { isWithin } from "../../../components/releases/containers/containers";
 import type { Volume } from "../../../components/volumes/model";
 import type { Place } from "../../../components/volumes/places";
+import { writableFoldersOn, writablePathsOn } from "../../../components/volumes/writable";
 import { isNode } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { Pool } from "../../../provider/ssh/pool";
@@ -72,8 +73,18 @@ async function importInto(
     throw new UsageError(`one of ${from} and ${where} is inside the other; name another folder`);
 
   const send = (flags: string) => sendFrom(source, env, flags);
-  const destination = { host, folder, ...(volume.kind === "claim" && { claim: name }) };
-  const route = { from: local ? source.folder : send, to: destination, pool: new Pool(env) };
+  const paths = volume.kind === "path" ? writablePathsOn(context.site, host) : [];
+  const destination = {
+    host,
+    folder,
+    writable: [...paths, folder],
+    ...(volume.kind === "claim" && { claim: name }),
+  };
+  const nearby = {
+    folder: source.folder,
+    writable: [...writableFoldersOn(context.site, host), source.folder],
+  };
+  const route = { from: local ? nearby : send, to: destination, pool: new Pool(env) };
   try {
     const losses = new Losses();
     if (target.exists)

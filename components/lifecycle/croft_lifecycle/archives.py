@@ -72,7 +72,7 @@ class Archives:
 
     def mark(self, kind: str, time: str, comment: str) -> None:
         """The main archive's comment is older than this, and slow to list. For components/backups/live/archive-comment.ts."""
-        self.main.copier.create(self.part_name(f"_{kind}", time), "/", [], [], "", comment, in_stop=False)
+        self.main.copier.create(self.part_name(f"_{kind}", time), "/", [], [], "", comment, in_stop=False, writable=[])
 
     def measure_whole(self, backup: str) -> dict[str, int]:
         """The bytes of each volume of a backup. A part that cannot be read any more counts as empty."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -26,6 +26,8 @@ class Borg:
     bypasses_lock: bool = False
     # Called after a failure. Returns whether it has removed a cause, so that the command runs again.
     heal: Callable[[], bool] = field(default=lambda: False)
+    # From `command_prefix` of confine.py.
+    confinement: Sequence[str] = ()
 
     def location(self, archive: str) -> str:
         return f"{self.repository}::{archive}"
@@ -59,7 +61,7 @@ class Borg:
                 (accepted if accepts(event["message"]) else refused).append(event["message"])
 
         lock = ["--bypass-lock"] if self.bypasses_lock else ["--lock-wait", str(self.lock_wait)]
-        command = ["env", "-C", folder, "borg", action, *lock, "--log-json", *arguments]
+        command = [*self.confinement, "env", "-C", folder, "borg", action, *lock, "--log-json", *arguments]
         env = {"BORG_FILES_CACHE_SUFFIX": cache or "none", "PYTHONUTF8": "1"}
         result = self.runner.run(f"`borg {action}`", command, env, on_line, take)
         if result.code == 0 or (result.code == WARNING and accepted and not refused):

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Any, TypedDict
 
 from .borg import Borg
+from .confine import command_prefix
 from .errors import Failure
 from .process import Runner
 
@@ -57,8 +58,9 @@ class Copier:
     def test(self, path: str, *expression: str) -> bool:
         return self.runner.run(f"reading {path}", ["test", *expression]).code == 0
 
-    def resolve(self, path: str) -> str:
-        return self.runner.output(f"reading {path}", "realpath", "-m", path)
+    def resolve(self, path: str, writable: Sequence[str] = ()) -> str:
+        """Follows no link in the `writable` folders."""
+        return self.runner.output(f"reading {path}", *command_prefix([f"{path}/"], [*writable]), "realpath", "-m", path)
 
     def read_text(self, path: str) -> str:
         return self.runner.output(f"reading {path}", "cat", path)
@@ -76,13 +78,22 @@ class Copier:
         (found,) = json.loads("".join(self.borg.run("info", "--json", self.borg.location(archive))))["archives"]
         return found["stats"]["original_size"], found["comment"]
 
-    def mark_recent(self, folders: list[str], since: int) -> None:
+    def mark_recent(self, folders: list[str], since: int, writable: list[str]) -> None:
         """A second write to a mapped page changes no time of its file, so Borg has to read all recent files again."""
-        recent = ["-type", "f", "-newerct", f"@{since - 600}", "-exec", "touch", "-ac", "{}", "+"]
-        self.runner.output("marking the recent files", "find", *folders, *recent)
+        recent = ["-type", "f", "-newerct", f"@{since - 600}", "-exec", "touch", "-ach", "{}", "+"]
+        confinement = command_prefix(folders, [*writable, *folders])
+        self.runner.output("marking the recent files", *confinement, "find", *folders, *recent)
 
     def create(
-        self, archive: str, folder: str, paths: list[str], changing: list[str], cache: str, comment: str, in_stop: bool
+        self,
+        archive: str,
+        folder: str,
+        paths: list[str],
+        changing: list[str],
+        cache: str,
+        comment: str,
+        in_stop: bool,
+        writable: list[str],
     ) -> Created:
         """`changing` are those of the paths that may be written to meanwhile."""
         created = Created(files=0, bytes=0, unreadable="")
@@ -115,6 +126,7 @@ class Copier:
             *[f"--exclude=pf:{path}/{RESTORE_FOLDER}" for path in paths],
         ]
         borg = replace(self.borg, lock_wait=1, heal=lambda: False) if in_stop else self.borg
+        borg = replace(borg, confinement=command_prefix([f"{folder}/{path}/" for path in paths], writable))
         arguments = [*options, borg.location(archive), *paths]
         lines = borg.run("create", *arguments, folder=folder, cache=cache, accepts=accepts, on_event=on_event)
         if lost := next((text for path, text in stale.items() if not self.has_vanished(folder, path, paths)), ""):

@@ -5,13 +5,13 @@ from __future__ import annotations
 import errno
 import json
 import os
-import re
 import shlex
 import stat
 from collections.abc import Collection
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from .confine import is_within, mounts
 from .differences import children, is_folder
 from .listing import Entry, ancestors, database_of
 from .process import Runner
@@ -26,10 +26,8 @@ def permissions(mode: str) -> int:
 
 
 def mount_points_in(data: str) -> list[str]:
-    """Like the path of an Entry, so "" is the folder itself. See proc_pid_mountinfo(5)."""
-    lines = Path("/proc/self/mountinfo").read_bytes().split(b"\n")[:-1]
-    points = (re.sub(rb"\\(\d{3})", lambda one: bytes([int(one[1], 8)]), line.split(b" ")[4]) for line in lines)
-    return [point[len(data) :] for point in map(os.fsdecode, points) if f"{point}/".startswith(f"{data}/")]
+    """Like the path of an Entry, so "" is the folder itself."""
+    return [point[len(data) :] for point, _ in mounts() if is_within(point, data)]
 
 
 def is_file(path: str) -> bool:
@@ -75,13 +73,15 @@ class Merge:
             os.utime(path, (entry.mtime, entry.mtime))
         self.staging.remove()
 
-    def write_undo(self, confined_to: str) -> str:
-        """Returns a script that puts back what was replaced. It is beside the notes, where no application can change it."""
-        script = self.staging.notes.parent / f"{os.path.basename(self.former)}.undo"
+    def write_undo(self, notes: Path, confinement: list[str]) -> str:
+        """Returns a script that puts back what was replaced. It is among the notes, where no application can change it."""
+        notes.mkdir(0o700, parents=True, exist_ok=True)
+        script = notes / f"{os.path.basename(self.former)}.undo"
         Path(f"{script}-files").write_bytes(b"".join(os.fsencode(f".{path}\0") for path in self.written))
         steps = 'cd "$1" && ls "$2/" >/dev/null && xargs -0r rm -rf <"$0" && cp -a "$2/." .'
-        confine = ["python3", "-ISc", Path(__file__).with_name("confine.py").read_text(), confined_to]
-        script.write_text(shlex.join([*confine, "sh", "-c", steps, f"{script}-files", self.data, self.former]) + "\n")
+        script.write_text(
+            shlex.join([*confinement, "sh", "-c", steps, f"{script}-files", self.data, self.former]) + "\n"
+        )
         return str(script)
 
     def is_stale_journal(self, path: str, added: Collection[str]) -> bool:
@@ -104,7 +104,7 @@ class Merge:
             for name in children(self.data + path):
                 self.set_aside(f"{path}/{name}")
             return
-        # With the owners of the originals, since `cp -a` gives them these when somebody copies the files back.
+        # With the owners of the originals, since `cp -a` gives them these when the undo script copies the files back.
         for folder in ancestors(path):
             if not os.path.lexists(self.former + folder):
                 os.mkdir(self.former + folder)

@@ -52,7 +52,9 @@ class Passes:
     def final(self, parts: Iterable[Part], comment: list[str], in_stop: bool) -> None:
         for part in parts:
             if in_stop and part.still:
-                part.repository.copier.mark_recent([f"{part.folder}/{one}" for one in part.still], self.began[part.key])
+                part.repository.copier.mark_recent(
+                    [f"{part.folder}/{one}" for one in part.still], self.began[part.key], part.writable
+                )
             text = "" if part.key else "\n".join([*comment, *map(self.describe, self.parts[:-1])])
             if warning := self.create(part, self.name_of(part), text, in_stop):
                 self.unreadable.update(dict.fromkeys(part.volumes, warning))
@@ -76,7 +78,9 @@ class Passes:
         meter = self.archives.repositories.meter = Meter(", ".join(part.volumes))
         changing = [path for path in part.paths if not (in_stop and path in part.still)]
         copier = part.repository.copier
-        created = copier.create(name, part.folder, part.paths, changing, self.cache_of(part), comment, in_stop)
+        created = copier.create(
+            name, part.folder, part.paths, changing, self.cache_of(part), comment, in_stop, part.writable
+        )
         part.repository.archives.append(name)
         if part.volumes and not in_stop:
             meter.files, meter.bytes = created["files"], created["bytes"]

@@ -9,12 +9,12 @@ import math
 import os
 import sys
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from .borg import Borg
-from .confine import confine
+from .confine import command_prefix, confine
 from .errors import DiskFull, Failure, describe
 from .extraction import Extraction
 from .host_files import restore_files
@@ -49,10 +49,9 @@ class Steps:
     is_nfs: bool = False
     keeps_added: bool = False
     by_content: bool = False
-    # The outermost writable `path` that contains this one.
-    enclosing: str = ""
+    # The folders that applications can write to, besides the one that is restored.
+    writable: list[str] = field(default_factory=list)
     needed_mebibytes: int = 0
-    confined_to: str = ""
 
     def borg(self) -> Borg:
         return Borg(self.repository, RUNNER, self.lock_wait, self.bypasses_lock)
@@ -60,18 +59,14 @@ class Steps:
     def enter(self) -> Staging:
         """Resolves the owner's symbolic links. From then on, none is followed that an application could have made."""
         is_inside = os.path.dirname(self.parent) == self.data
-        given = self.enclosing or (self.data if is_inside else self.parent)
-        self.confined_to = os.path.realpath(given)
-        self.parent = self.confined_to + self.parent[len(given) :]
-        self.data = self.data and self.confined_to + self.data[len(given) :]
-        confine(self.confined_to)
+        given = self.data if is_inside else self.parent
+        self.writable.append(given)
+        (real,) = confine([f"{given}/"], self.writable)
+        self.parent = real + self.parent[len(given) :]
+        self.data = self.data and real + self.data[len(given) :]
         folder = Path(self.parent, "restoring")
         if not is_inside:
             return Staging(folder, folder)
-        if os.path.realpath(self.data) != self.data:
-            raise Failure(
-                f"{self.data} is behind a symbolic link in {given}, where an application can write; restore it with --to FOLDER"
-            )
         if os.path.islink(self.parent):
             os.unlink(self.parent)
         os.makedirs(self.parent, 0o700, exist_ok=True)
@@ -131,7 +126,7 @@ class Steps:
         present = int(RUNNER.output("measuring the copy", "du", "-sk", str(staging.folder)).split()[0]) // 1024
         with unpacker.removed_if_full():
             unpacker.require_space(self.needed_mebibytes - present)
-        return {"target": {"folder": f"{staging.folder}/data", "confinedTo": self.confined_to}}
+        return {"target": {"folder": f"{staging.folder}/data", "writable": self.writable}}
 
     def end_receiving(self) -> dict[str, Any]:
         staging = self.enter()
@@ -141,6 +136,7 @@ class Steps:
         return {}
 
     def unpack_elsewhere(self) -> dict[str, Any]:
+        confine([self.data], self.writable)
         suffixes = ["", *(SQLITE_SUFFIXES if self.is_file else [])]
         for target in (self.data + suffix for suffix in suffixes):
             if os.path.lexists(target):
@@ -156,6 +152,7 @@ class Steps:
         return damage_of(unpacker)
 
     def unpack_host_files(self) -> dict[str, Any]:
+        confine([f"{self.parent}/{os.path.basename(self.root)}" if self.parent else f"/{self.root}"], self.writable)
         return {"damaged": restore_files(self.borg(), self.archive, self.root, self.parent)}
 
     def merge(self) -> dict[str, Any]:
@@ -167,8 +164,9 @@ class Steps:
         merge = Merge(staging, self.data, former, self.selected, self.keeps_added, RUNNER)
         merge.run()
         outcome = {"former": former} if os.path.lexists(former) else {}
-        if outcome and self.by_content:
-            outcome["undo"] = merge.write_undo(self.confined_to)
+        if outcome:
+            notes = self.exposed(staging.folder).notes.parent
+            outcome["undo"] = merge.write_undo(notes, command_prefix([f"{self.data}/"], self.writable))
         # A volume may have several filesystems.
         RUNNER.output("flushing the files", "sync", "-f", self.parent, *(merge.data + one for one in merge.pinned))
         return outcome

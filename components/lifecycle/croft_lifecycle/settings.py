@@ -37,6 +37,7 @@ class Settings:
     database_folders: list[str]
     files: dict[str, Path]
     scripts: dict[str, str]
+    writable_paths: dict[str, list[str]] = field(default_factory=dict)
 
     @staticmethod
     def load(path: str) -> Settings:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import sys
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from .errors import Failure
@@ -50,6 +50,8 @@ class Part:
     # Those of the paths that must not change during the copy.
     still: list[str]
     needs_stop: bool
+    # Where applications could redirect the way to the paths. Below them, Borg itself follows no link.
+    writable: list[str] = field(default_factory=list)
 
 
 class Sources:
@@ -100,7 +102,7 @@ class Sources:
                 unmounted = f"the claim {name} has no folder in {self.shared}: that is not mounted, or the claim is of another class"
                 raise Failure(f"{node} has no folder {folder}/data" if node else unmounted)
             if is_link:
-                parts.append(self.resolved_part(name, name, f"{folder}/data", repository, needs_stop))
+                parts.append(self.resolved_part(name, name, f"{folder}/data", repository, needs_stop, []))
             elif needs_stop and repository is self.repositories.main:
                 together.append(name)
             else:
@@ -124,12 +126,15 @@ class Sources:
         if not repository.copier.test(path, "-d", path):
             raise Failure(f"{node or self.settings.node} has no folder {path}")
         key = f"path_{hashlib.sha256(path.encode()).hexdigest()[:8]}"
-        return self.resolved_part(key, path, path, repository, needs_stop)
+        others = [other for other in self.settings.writable_paths.get(node or self.settings.node, []) if other != path]
+        return self.resolved_part(key, path, path, repository, needs_stop, others)
 
-    def resolved_part(self, key: str, volume: str, folder: str, repository: Repository, needs_stop: bool) -> Part:
+    def resolved_part(
+        self, key: str, volume: str, folder: str, repository: Repository, needs_stop: bool, writable: list[str]
+    ) -> Part:
         """A container sees what a symbolic link leads to, where Borg would store the link."""
-        paths = [repository.copier.resolve(folder)[1:]]
-        return Part(key, [volume], repository, "/", paths, paths if needs_stop else [], needs_stop)
+        paths = [repository.copier.resolve(folder, writable)[1:]]
+        return Part(key, [volume], repository, "/", paths, paths if needs_stop else [], needs_stop, writable)
 
     def main_part(self, volumes: list[str]) -> Part:
         main, folder = self.repositories.main, self.shared

@@ -1,6 +1,7 @@
 # Operations on the Borg repository $repository. A running backup locks it, so each of them waits for the lock.
 
 . ../../backups/live/server.sh
+. ../../backups/live/state.sh
 
 list_repositories() {
   repository_names | grep . || { echo "$folder has no Borg repository; mount its disk, or run \`npx croft up\` first" >&2; exit 1; }
@@ -67,12 +68,12 @@ print_cache_version() {
   read_borg extract --stdout "$repository::$archive" "${CACHE_VERSION_NOTE#/}" || [ $? = 1 ]
 }
 
-# Prints, as JSON, what restoring $path from $archive would change.
+# Prints, as JSON, what restoring $path from $archive would change. The arguments are a prefix for the command that compares.
 survey_path() {
   use_borg
   set -e
   read_borg list --json-lines --format '{size}{mtime}{source}' "$repository::$archive" "${path#/}" >"$work/files"
-  python3 "$work/survey.py" "$cut" "$into" <"$work/files"
+  "$@" python3 "$work/survey.py" "$cut" "$into" <"$work/files"
 }
 
 # Prints the first of $archives that has a snapshot of the cluster. One that was made while etcd was down has none.
@@ -106,6 +107,7 @@ keep_state() {
   printf '%s' "$settings" >"Pulumi.$stack.yaml"
   printf '%s' "$inventory" >inventory.yaml
   printf '%s' "$keys" >ssh-keys
+  [ -z "$proof" ] || printf '%s' "$proof" >authentication.json
   series=$(series_of_state)
   # With small chunks, the files of the project that have not changed take no new space.
   set -- create --lock-wait "$LOCK_WAIT" --chunker-params 12,20,16,4095 "$repository::$series{now:%Y-%m-%dT%H:%M:%S}" ./*
@@ -141,7 +143,5 @@ list_states() {
 
 fetch_state() {
   open_on_fresh_host
-  set -- state.json "Pulumi.$stack.yaml" inventory.yaml
-  read_borg extract "$repository::$archive" "$@"
-  for file; do factf "$file" <"$file"; done
+  print_state read_borg
 }

@@ -6,6 +6,7 @@ import { allowAdvice, allows } from "../../releases/schema/allowances";
 import { declaredMode, exclusionOf } from "../../volumes/backup-modes";
 import {
   isClaim,
+  isData,
   isPath,
   isWritten,
   type PathVolume,
@@ -15,9 +16,7 @@ import {
 
 /** The writable `path` volumes of all releases, each once, without those of the kernel and of running processes. */
 export function pathVolumes(site: Site): PathVolume[] {
-  const all = siteVolumes(site)
-    .filter(isPath)
-    .filter((one) => isWritten(one) && !/^\/(dev|proc|run|sys|var\/run)\//.test(one.folder));
+  const all = siteVolumes(site).filter(isPath).filter(isWritten).filter(isData);
   return [...new Map(all.map((one) => [`${one.host.name}:${one.folder}`, one])).values()];
 }
 

@@ -6,6 +6,7 @@ import { shellScripts } from "../../../provider/shell-file";
 import { rows } from "../../../provider/text";
 import { backupConstants, home } from "../../backups/live/places";
 import { folderConstants, foldersScript } from "../../volumes/live/folders";
+import { writableFoldersOn } from "../../volumes/writable";
 import type { DataContext } from "../context";
 import { sendPackage } from "../package";
 import { runWatched } from "../watchdog";
@@ -36,7 +37,7 @@ export interface Outcome extends Findings {
   readonly former?: string | undefined;
   readonly undo?: string;
   /** Where a copy from another host goes. */
-  readonly target?: { readonly folder: string; readonly confinedTo: string };
+  readonly target?: { readonly folder: string; readonly writable: readonly string[] };
   /** Whether the unpacked backup is as it was left. */
   readonly isSealed?: boolean;
 }
@@ -91,7 +92,11 @@ export function unpackElsewhere(
   path: string,
   context: DataContext,
 ): Promise<Findings> {
-  const folders = { parent: posix.dirname(path), data: path };
+  const folders = {
+    parent: posix.dirname(path),
+    data: path,
+    writable: writableFoldersOn(context.site, one.by.host),
+  };
   return runRestoreStep("unpack_elsewhere", one.by.host, one, context, folders);
 }
 
@@ -103,5 +108,8 @@ export function restoreHostFiles(
   context: DataContext,
 ): Promise<Findings> {
   const one = { by, archive, root: path.slice(1), name: path, selected: "", isFile: false };
-  return runRestoreStep("unpack_host_files", by.host, one, context, { parent: into ?? "" });
+  return runRestoreStep("unpack_host_files", by.host, one, context, {
+    parent: into ?? "",
+    writable: writableFoldersOn(context.site, by.host),
+  });
 }

@@ -1,5 +1,4 @@
 import { posix } from "node:path";
-import { isWithin } from "../../../inventory/validate/mounts";
 import { accessOf } from "../../../provider/access";
 import { quote } from "../../../provider/shell-file";
 import { Pool } from "../../../provider/ssh/pool";
@@ -8,10 +7,10 @@ import { sharedStorage } from "../../volumes/live/folders";
 import { localDirectory } from "../../volumes/live/local-disk";
 import { placeAt } from "../../volumes/places";
 import { claimFolder } from "../../volumes/plan";
+import { writablePathsOn } from "../../volumes/writable";
 import type { DataContext } from "../context";
 import { runWatched } from "../watchdog";
 import { isHostPath, type Selection } from "./contents";
-import { pathVolumes } from "./coverage";
 import type { Destination } from "./destinations";
 import { refreshFolder } from "./locations";
 import {
@@ -72,22 +71,11 @@ async function run(
   ).stdout;
 }
 
-/** The outermost writable `path` around a `path`. Its application could redirect the inner one. */
-const enclosingPath = (one: Restored, { site }: DataContext) =>
-  pathVolumes(site)
-    .flatMap(({ host, folder, name }) =>
-      one.location === sharedStorage || host === one.host ? [folder, name] : [],
-    )
-    .filter(
-      (folder) => isHostPath(one) && folder !== one.directory && isWithin(one.directory, folder),
-    )
-    .sort()[0];
-
 const runInPlace = (step: RestoreStep, one: Restored, context: DataContext, more = {}) =>
   runRestoreStep(step, one.host, one, context, {
     ...foldersOf(one),
     ...more,
-    enclosing: enclosingPath(one, context),
+    writable: isHostPath(one) ? writablePathsOn(context.site, one.host) : [],
     is_nfs: one.location === sharedStorage && context.site.nfs !== undefined,
     keeps_added: keepsAdded(one),
     by_content: one.byContent === true,
@@ -166,7 +154,7 @@ async function deliver(one: Restored, context: DataContext): Promise<Findings> {
     const { target } = await runInPlace("begin_receiving", one, context, {
       needed_mebibytes: mebibytes,
     });
-    const from = { host: by.host, folder: `${parent}/restoring/data` };
+    const from = { host: by.host, folder: `${parent}/restoring/data`, writable: [] };
     if (!(await mirror(routeBetween(from, { host, ...target! }, pool), context, name)).complete)
       throw new Error(`the unpacked backup of ${name} has changed meanwhile; run this again`);
     await runInPlace("end_receiving", one, context);
@@ -218,7 +206,7 @@ export async function exchange(all: readonly Restored[], context: DataContext): 
       context.say(`  The former data stay in ${where}${former} until you remove them.`);
     if (undo !== undefined)
       context.say(
-        `  That has only the replaced files. To undo the restore, stop the release, and run as root on ${host.name}: sh ${quote(undo)}`,
+        `  That has only the replaced files. To undo the restore, which deletes the restored ones, stop the release, and run as root on ${host.name}: sh ${quote(undo)}`,
       );
     if (location === sharedStorage)
       await refreshFolder(

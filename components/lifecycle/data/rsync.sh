@@ -8,7 +8,6 @@ receive_files() {
   # To find holes, rsync writes 1 KiB at a time, and ceph-fuse waits for the OSDs after each write.
   ! findmnt --types fuse.ceph-fuse --target "$folder" >/dev/null 2>&1 || set -- "$@" --no-sparse
   [ -z "$excluded" ] || set -- "$@" --exclude="$excluded"
-  [ -z "$confined_to" ] || set -- python3 -ISc "$CONFINE" "$confined_to" "$@"
   exec 3<&0 4>&1 >&2
   # Replaces ssh: prints the command that the workstation must start on the sending machine, then relays the bytes. rsync waits
   # for it, so it has to exit when the other side does.
@@ -26,7 +25,7 @@ list_changes() { receive_files --dry-run --out-format='%i %l %n'; }
 
 copy_changes() {
   umask 022
-  [ -n "$confined_to" ] || mkdir -p "$folder" || exit
+  mkdir -p "$folder" || exit
   # The mode that the provisioner would set. It adopts the folder if the claim is created later.
   [ -z "$claim" ] || chmod 0700 "${folder%/*}" || exit
   receive_files --info=progress2

@@ -3,19 +3,17 @@ import type { Readable, Writable } from "node:stream";
 import type { ClientChannel } from "ssh2";
 import type { Host } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
-import { quote, shellFile, shellScripts } from "../../../provider/shell-file";
+import { quote, shellScripts } from "../../../provider/shell-file";
 import type { Pool } from "../../../provider/ssh/pool";
 import { rows } from "../../../provider/text";
 import { counted, size } from "../../units";
 import { folderConstants } from "../../volumes/live/folders";
+import { confining } from "../confine";
 import type { DataContext } from "../context";
 import { stalledCode, watched } from "../watchdog";
 
 /** The functions of rsync.sh. */
-export const rsyncScript = shellScripts(__dirname, "rsync.sh", {
-  ...folderConstants,
-  CONFINE: shellFile(__dirname, "../croft_lifecycle/confine.py"),
-});
+export const rsyncScript = shellScripts(__dirname, "rsync.sh", folderConstants);
 
 /** Stdin carries the files, so the script and its paths are on the command line. */
 export function commandLine(text: string, vars: Readonly<Record<string, string>>): string {
@@ -31,17 +29,29 @@ export interface Sender {
   stop(): Promise<string>;
 }
 
-/** A folder of a host. */
-export interface HostFolder {
-  readonly host: Host;
+/** One end of a copy. */
+interface Folder {
   readonly folder: string;
+  /** The folders of its host that applications can write to, which may include this one. No link in them is followed. */
+  readonly writable: readonly string[];
 }
+
+export interface HostFolder extends Folder {
+  readonly host: Host;
+}
+
+/** Shell text that runs the command after it on these folders of one host. */
+export const confiningTo = (...folders: readonly Folder[]) =>
+  confining({
+    paths: folders.map(({ folder }) => `${folder}/`),
+    writable: folders.flatMap(({ writable }) => writable),
+  });
 
 export interface Route {
   /** A folder of the receiving host, or what starts the sender on another machine with rsync's flags. */
-  readonly from: string | ((flags: string) => Sender | Promise<Sender>);
-  /** With `claim`, the folder is the `data` of a volume with a size. No symbolic link in `confinedTo` is followed. */
-  readonly to: HostFolder & { readonly claim?: string; readonly confinedTo?: string };
+  readonly from: Folder | ((flags: string) => Sender | Promise<Sender>);
+  /** With `claim`, the folder is the `data` of a volume with a size. */
+  readonly to: HostFolder & { readonly claim?: string };
   /** Files of this name are neither copied nor deleted. @default absent: none */
   readonly excluded?: string;
   readonly pool: Pool;
@@ -69,13 +79,13 @@ async function start(pool: Pool, host: Host, line: string) {
 export function routeBetween(from: HostFolder, to: Route["to"], pool: Pool): Route {
   const send = async (flags: string): Promise<Sender> => {
     const line = commandLine(rsyncScript("send_files"), { folder: from.folder, flags });
-    const { channel } = await start(pool, from.host, line);
+    const { channel } = await start(pool, from.host, confiningTo(from) + line);
     let stderr = "";
     channel.stderr.on("data", (data: Buffer) => (stderr = (stderr + String(data)).slice(-2000)));
     const stop = () => (channel.resume().close(), Promise.resolve(stderr));
     return { stdin: channel, stdout: channel, stop };
   };
-  return { from: from.host.name === to.host.name ? from.folder : send, to, pool };
+  return { from: from.host.name === to.host.name ? from : send, to, pool };
 }
 
 /**
@@ -85,21 +95,22 @@ export function routeBetween(from: HostFolder, to: Route["to"], pool: Pool): Rou
  * @returns whether no file has vanished meanwhile
  */
 export async function rsync(
-  { from, to: { host, folder, claim = "", confinedTo = "" }, excluded = "", pool }: Route,
+  { from, to, excluded = "", pool }: Route,
   step: "list_changes" | "copy_changes",
   take: (line: string) => boolean,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const vars = {
+  const { host, folder, claim = "" } = to;
+  const local = typeof from === "function" ? [] : [from];
+  const line = commandLine(rsyncScript(step), {
     folder,
     claim,
-    confined_to: confinedTo,
     excluded,
-    source: typeof from === "string" ? from : "",
-  };
+    source: local[0]?.folder ?? "",
+  });
   signal.throwIfAborted();
-  const text = watched(`the copy to ${folder}`, rsyncScript(step));
-  const { channel, exit } = await start(pool, host, commandLine(text, vars));
+  const text = watched(`the copy to ${folder}`, `exec ${confiningTo(to, ...local)}${line}`);
+  const { channel, exit } = await start(pool, host, commandLine(text, {}));
   const close = () => void channel.close();
   signal.addEventListener("abort", close);
   // A process that cannot be killed keeps the channel open. The watchdog's message may arrive after the exit code.
@@ -113,7 +124,7 @@ export async function rsync(
   channel.on("data", function begin(data: Buffer) {
     head += data.toString("latin1");
     const [asked, flags = ""] = /^[^]*?rsync --server --sender (-[\w.]+) .*\n/.exec(head) ?? [];
-    if (asked === undefined || typeof from === "string") return;
+    if (asked === undefined || typeof from !== "function") return;
     channel.off("data", begin).pause();
     const connect = (sender: Sender) => {
       sender.stdin.write(head.slice(asked.length), "latin1");

@@ -1,3 +1,4 @@
+import { posix } from "node:path";
 import { printable } from "../../../inventory/one-line";
 import { sha256 } from "../../../provider/text";
 import { annotationsOf, fieldsOf } from "../../kubernetes/live/api/fields";
@@ -57,6 +58,7 @@ export function factsOf(
       )
       .map(({ metadata }) => metadata.name),
     privileges: objects.flatMap(privilegesOf),
+    writableHostPaths: objects.flatMap(writableHostPathsOf),
     generated: generatedKeys(ofKind(objects, "Secret"), again),
     crds: Object.fromEntries(
       crds.map(({ metadata, spec }) => [
@@ -108,6 +110,19 @@ function privilegesOf(object: Released): string[] {
       .flatMap((one) => at(one, "hostPath.path") ?? [])
       .map((path) => `mounts the host path ${String(path)}`),
   ].map((text) => printable(`${nameOf(object)} ${text}`));
+}
+
+function writableHostPathsOf(object: Released): string[] {
+  const written = containersOf(object)
+    .flatMap((container) => listAt(container, "volumeMounts"))
+    .flatMap(({ name, readOnly }) => (readOnly === true ? [] : [name]));
+  const volumes =
+    object.kind === "PersistentVolume"
+      ? [object["spec"]]
+      : listAt(podSpecOf(object), "volumes").filter(({ name }) => written.includes(name));
+  return volumes
+    .flatMap((volume) => at(volume, "hostPath.path") ?? at(volume, "local.path") ?? [])
+    .map((path) => posix.resolve("/", String(path)));
 }
 
 function imagesOf(object: Released): ChartImage[] {

@@ -78,6 +78,8 @@ export interface ChartFacts {
   readonly openPolicies: readonly string[];
   /** What gives its pods power over their node: "DaemonSet agent mounts the host path /". */
   readonly privileges: readonly string[];
+  /** The folders of a node that its pods can write to. */
+  readonly writableHostPaths: readonly string[];
   readonly generated: GeneratedKeys;
   /** A digest of each definition in its `crds/`, by name. */
   readonly crds: Readonly<Record<string, string>>;

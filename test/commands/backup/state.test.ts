@@ -21,6 +21,7 @@ const stack: Stack = {
   inventory: "hosts: {}\n",
   project: Buffer.alloc(0),
   keys: [],
+  passphrase: "staple",
 };
 
 const listed = [{ name: "state@1", start: "2026-12-01T10:12:00.000000" }];
@@ -29,7 +30,7 @@ const borg = `
 echo "$*" >>"$host/log"
 case $1 in
   create) mkdir "$host/kept" && cp * "$host/kept/" ;;
-  extract) cp "$host/kept/"* . ;;
+  export-tar) for file; do :; done; tar -czf "$file" -C "$host/kept" . ;;
   list) echo '${JSON.stringify({ archives: listed })}' ;;
 esac`;
 
@@ -43,10 +44,10 @@ const passphrase = { "borgmatic/passphrase": "horse" };
 async function restored(host: StandInHost, typed?: string): Promise<string[]> {
   const lines: string[] = [];
   const around = {
-    ...{ site, session: host, say: (line: string) => lines.push(line) },
+    ...{ site, project, env: {}, session: host, say: (line: string) => lines.push(line) },
     ...(typed !== undefined && { askSecretly: () => Promise.resolve(typed) }),
   };
-  await restoreState({ stack: "home" }, around, project);
+  await restoreState({ stack: "home" }, around);
   return lines;
 }
 const backUp = (host: StandInHost, what = stack) =>
@@ -57,7 +58,10 @@ test("the state comes back as it was, with what its passphrase needs", async () 
   await backUp(host);
   expect(host.text("backups/state")).toBe("2026-12-01T10:00:00Z");
   expect(await restored(host)).toEqual([
+    "Downloading the state of 2026-12-01 10:12:00.",
+    "warning: the state of 2026-12-01 10:12:00 in /srv/kept/gate2 is NOT VERIFIED: that needs the stack's passphrase.",
     "The state of 2026-12-01 10:12:00 is in restored/home, with its settings and its inventory.",
+    "Any host can have written these files, so read them first.",
     "These commands put it into use, and ask for the stack's own passphrase:",
     "  cp restored/home/Pulumi.home.yaml .",
     "  pulumi stack select --create home",
@@ -70,6 +74,20 @@ test("the state comes back as it was, with what its passphrase needs", async () 
     stack.settings,
     stack.inventory,
   ]);
+});
+
+test("with the stack's passphrase, a state is verified, and an altered one fails the command", async () => {
+  const host = new StandInHost({ borg }, passphrase);
+  await backUp(host);
+  writeFileSync(join(project, "secret"), "staple\n");
+  const lines: string[] = [];
+  const env = { PULUMI_CONFIG_PASSPHRASE_FILE: "secret" };
+  const context = { site, project, env, session: host, say: (line: string) => lines.push(line) };
+  expect(await restoreState({ stack: "home" }, context)).toBe(true);
+  expect(lines[1]).toMatch(/^The verified state of .* UTC is in/);
+  host.write("kept/inventory.yaml", "hosts: { mine: {} }\n");
+  expect(await restoreState({ stack: "home" }, context)).toBe(false);
+  expect(lines.join()).toContain("it has been altered");
 });
 
 test("settings that are there already are not to be copied", async () => {
@@ -95,7 +113,7 @@ test("a reinstalled host is given the passphrase, and does not keep it", async (
   );
   await expect(restored(host)).rejects.toThrow(/run this in a terminal/);
   await expect(restored(host, "another")).rejects.toThrow(/incorrect/);
-  expect((await restored(host, "horse")).length).toBe(6);
+  expect(await restored(host, "horse")).toContain("  npx croft preview");
   expect(host.text("borgmatic/passphrase")).toBeUndefined();
 });
 

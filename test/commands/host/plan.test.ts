@@ -5,7 +5,7 @@ import { parseHost } from "../../../commands/host/command";
 import { type InventoryData, newEntry, withMachine } from "../../../commands/host/entries";
 import { Journal } from "../../../commands/host/journal";
 import { keysOf, replacementFault } from "../../../commands/host/plan";
-import { decides } from "../../../commands/host/questions";
+import { decides } from "../../../commands/questions";
 import { labelOf, planTransfers } from "../../../commands/host/transfers";
 import { inventoryStep, restoredStep, unfinishedReplacement } from "../../../inventory/replacement";
 import { folderWith } from "../../support/contexts";

@@ -1,11 +1,18 @@
 /** A project goes into a real Borg repository, and comes back over SSH as from an external server. test/lab/recovery/recovery.test.ts has the hosts. */
 import { execFileSync } from "node:child_process";
-import { chmodSync, existsSync, readFileSync, symlinkSync, truncateSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  truncateSync,
+} from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { findProjectFiles, packProject } from "../../../commands/backup/project";
 import { backUpState } from "../../../commands/backup/state";
-import { lostKeysIn } from "../../../commands/recover/logins";
+import { formerKeysIn } from "../../../commands/recover/logins";
 import { formerKeys, unfinishedStack, writeProject } from "../../../commands/recover/project";
 import { parseSource } from "../../../commands/recover/source";
 import { fetchState } from "../../../commands/recover/states";
@@ -52,12 +59,13 @@ async function setUp() {
     ...declared,
     backups: { ...declared.backups!, to: { host: "nas", folder: home } },
   };
+  const borgEnv = { ...process.env, HOME: home, BORG_PASSPHRASE: "it's $horse" };
   const borg = (...args: string[]) =>
     String(
       execFileSync("borg", args, {
         cwd: home,
         stdio: "pipe",
-        env: { ...process.env, HOME: home, BORG_PASSPHRASE: "it's $horse" },
+        env: borgEnv,
       }),
     );
   borg("init", "--encryption", "repokey-blake2", repository);
@@ -71,7 +79,7 @@ async function setUp() {
   };
   const say = () => undefined;
 
-  async function save(lastUp: string, failedAfter?: string) {
+  async function save(lastUp: string, failedAfter?: string, passphrase = "staple") {
     const state = JSON.stringify({ deployment: { resources: [{ inputs: { lastUp } }] } });
     const stack = {
       name: "home",
@@ -79,6 +87,7 @@ async function setUp() {
       settings: "salt: 1",
       inventory,
       keys: ["a b"],
+      passphrase,
       project: await packProject(project, paths),
     };
     await backUpState(stack, { site, session, say }, failedAfter);
@@ -86,20 +95,35 @@ async function setUp() {
     await new Promise((resolve) => setTimeout(resolve, 1000));
   }
 
-  async function recover(typed = "it's $horse") {
-    const folder = folderWith({ "package.json": '{ "dependencies": { "croft": "9.9.9" } }' });
-    const context = { project: folder, env, say, askSecretly: async () => typed };
+  /** With --yes. It expects to be asked for exactly these passphrases and answers. */
+  async function recover(passphrases = ["it's $horse", "staple"], ...answers: string[]) {
+    const parent = folderWith({ "site/package.json": '{ "dependencies": { "croft": "9.9.9" } }' });
+    const folder = join(parent, "site");
+    const lines: string[] = [];
+    const context = {
+      ...{ project: folder, env, say: (line: string) => void lines.push(line) },
+      askSecretly: async (question: string) => passphrases.shift() ?? expect.fail(question),
+      ask: async (question: string) => answers.shift() ?? expect.fail(question),
+    };
     const source = parseSource(`ssh://root@127.0.0.1:${sshd.port}${repository}`);
-    expect(
-      await writeProject(
-        (await fetchState({ source, at: undefined, yes: true }, context))!,
-        true,
-        context,
-      ),
-    ).toBe("home");
-    return { folder, read: (path: string) => readFileSync(join(folder, path), "utf8") };
+    const saved = await fetchState({ source, at: undefined, yes: true }, context);
+    expect(readdirSync(folder)).toEqual(["package.json"]);
+    const stack = await writeProject(saved!, true, context);
+    expect([passphrases, answers, readdirSync(parent)]).toEqual([[], [], ["site"]]);
+    return {
+      folder,
+      stack,
+      shown: lines.join("\n"),
+      read: (path: string) => readFileSync(join(folder, path), "utf8"),
+    };
   }
-  return { home, project, repository, site, omissions, borg, save, recover };
+
+  /** Adds a newer archive, made of the last one by a shell text, as a host could. */
+  function forge(change: string) {
+    const text = `borg extract $0::$(borg list --short --last 1 $0); (${change}); borg create --timestamp 2099-01-01T00:00:00 $0::state@later *`;
+    execFileSync("sh", ["-ec", text, repository], { cwd: folderWith({}), env: borgEnv });
+  }
+  return { home, project, repository, site, omissions, borg, save, recover, forge };
 }
 
 test("all that the project needs comes back, and nothing else", async () => {
@@ -109,7 +133,7 @@ test("all that the project needs comes back, and nothing else", async () => {
     expect.stringMatching(/^films is too large: it has 40/),
   ]);
   await save("1");
-  await expect(recover("wrong")).rejects.toThrow("the passphrase is wrong");
+  await expect(recover(["wrong"])).rejects.toThrow("the passphrase is wrong");
   const { folder, read } = await recover();
   expect(Object.keys(needed).map(read)).toEqual(Object.values(needed));
   expect(Object.keys(others).filter((path) => existsSync(join(folder, path)))).toEqual([]);
@@ -148,15 +172,65 @@ test("an archive of three files gets the program that `init` writes, also beside
   writeFiles(home, files);
   borg("create", `${repository}::state@2026-12-01T10:12:00`, ...Object.keys(files));
   writeFiles(repository, { "lock.exclusive/dead@1.1-0": "" });
-  const { folder, read } = await recover();
+  const { folder, read } = await recover(["it's $horse"], "yes");
   expect([read("my.yaml"), formerKeys(folder)]).toEqual(["site: home", undefined]);
   expect(read("index.js") + read("package.json")).toMatch(/require\("croft"\)[^]*"9.9.9"/);
 });
 
+test("a mistyped passphrase is asked for again, and a replayed state shows its own time", async () => {
+  const { save, recover, forge } = await setUp();
+  await save("1");
+  forge(":");
+  const { shown } = await recover(["it's $horse", "stable", "staple"]);
+  expect(shown).toMatch(/state of 2099-[^]*The verified backup of 20[2-8]\d-.* UTC has/);
+});
+
+test("a state without its proof is not run without consent, and stays inside the project", async () => {
+  const { save, recover, forge } = await setUp();
+  await save("1");
+  forge(`rm authentication.json; echo 'config: { croft:inventory: ../outside.yaml }' >Pulumi.home.yaml
+    mkdir -p own/node_modules; cd own; : >node_modules/a; ln -s .. stacks; ln -s . here; ln -s here/.. up; ln -s ../own/node_modules/a b
+    tar -rPf ../project.tar * ../ssh-keys`);
+  const typed = () => ["it's $horse", "staple"];
+  expect((await recover(typed(), "yes")).read("Pulumi.home.yaml")).toBe("salt: 1");
+
+  const refused = await recover(typed(), "no", "no");
+  expect([
+    refused.stack,
+    readdirSync(refused.folder).sort(),
+    unfinishedStack(refused.folder),
+  ]).toEqual([undefined, ["package.json", "restored"], undefined]);
+  expect(refused.read("restored/review/project/index.ts")).toBe(needed["index.ts"]);
+
+  const { shown, read } = await recover(typed(), "no", "yes");
+  expect(shown.match(/(?<=")\S+(?=" leads outside)/g)).toEqual([
+    "b",
+    "node_modules/",
+    "node_modules/a",
+    "stacks",
+    "up",
+    "../ssh-keys",
+  ]);
+  expect([read("Pulumi.home.yaml"), read("stacks/home.yaml")]).toEqual([
+    "config: { croft:inventory: stacks/home.yaml }\n",
+    inventory,
+  ]);
+});
+
+test("a proof with the backups' passphrase, which every host has, does not count", async () => {
+  const { save, recover } = await setUp();
+  await save("1", undefined, "it's $horse");
+  const { stack, shown } = await recover(["it's $horse", "it's $horse", "staple"], "no");
+  expect([stack, shown]).toEqual([undefined, expect.stringContaining("it has been altered")]);
+});
+
 test("only the keys of the lost workstation are offered for removal", () => {
   const authorized = "t OLD croft\nt NEW croft\nrestrict t OWN me@laptop\nt OTHER somebody\n";
-  expect(lostKeysIn(authorized, ["t OWN", "t NEW", "t UNUSED"], ["t NEW"])).toEqual(["t OWN"]);
-  expect(lostKeysIn(authorized, undefined, ["t NEW"])).toEqual(["t OLD"]);
+  expect(formerKeysIn(authorized, ["t OWN", "t NEW", "t UNUSED"], ["t NEW"])).toEqual({
+    lost: ["t OWN"],
+    reused: ["t NEW"],
+  });
+  expect(formerKeysIn(authorized, undefined, ["t NEW"]).lost).toEqual(["t OLD"]);
 });
 
 test("the location of the backups", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { checkScriptPath } from "../../../components/backups/live/places";
-import { backupScript } from "../../../components/backups/render";
+import { renderBackupScript } from "../../../components/backups/render";
 import { access } from "../../provider/support/world";
 import { scriptFrom } from "../../support/scripts";
 import { StandInHost } from "../kubernetes/stand-in-host";
@@ -12,7 +12,7 @@ const make = (host: StandInHost, cluster: string) =>
   host.run(access, {
     text: `set -- config.yaml; mkdir -p /var/lib/croft/backups /var/lib/etcd/member/wal; export HOME=/var/lib/croft/backups
 mkdir -p /usr/local/lib/croft; touch ${checkScriptPath}
-${backupScript}`,
+${renderBackupScript({ folders: [] }, [])}`,
     vars: { cluster },
   });
 

@@ -10,6 +10,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { parseSource } from "../../../commands/recover/source";
+import { fetchState } from "../../../commands/recover/states";
 import { fetchCopy } from "../../../commands/restore/copy";
 import { restoreState } from "../../../commands/restore/state";
 import { kind } from "../../../components/backups/kinds/backup-bucket/kind";
@@ -254,15 +256,12 @@ describe.runIf(has("borg", "rclone", "s3Server"))("with a bucket", { timeout: 60
     expect(readFileSync(tar, "latin1"), Object.keys(objects()).join()).not.toContain("my state");
 
     const session = new StandInHost();
-    const restore = (...typed: string[]) => {
-      const context = {
-        site,
-        session,
-        say: () => undefined,
-        askSecretly: () => Promise.resolve(typed.shift()!),
-      };
-      return restoreState({ stack: "home", fromCopy: true }, context, folder);
-    };
+    const typing = (...typed: string[]) => ({
+      ...{ site, session, project: folder, env: process.env, say: () => undefined },
+      askSecretly: () => Promise.resolve(typed.shift()!),
+    });
+    const restore = (...typed: string[]) =>
+      restoreState({ stack: "home", fromCopy: true }, typing(...typed));
     const { keyId, secretKey } = S3Server.keys;
     await expect(restore(keyId, "another", "horse")).rejects.toThrow(
       /the bucket refuses the keys.*; run this again with the right ones/,
@@ -270,5 +269,27 @@ describe.runIf(has("borg", "rclone", "s3Server"))("with a bucket", { timeout: 60
     await restore(keyId, secretKey, "horse");
     expect(readFileSync(join(folder, "restored/home/state.json"), "utf8")).toBe("my state.json\n");
     expect(session.text("borgmatic/rclone.conf")).toBeUndefined();
+
+    // Broken by: unpacking the bucket's file beside the passphrase.
+    const source = parseSource(`${server.endpoint}/${S3Server.bucket}/state`);
+    const recover = (...typed: string[]) =>
+      fetchState({ source, at: undefined, yes: true }, typing(...typed));
+    const name = "state@2026-12-02T00:00:00";
+    await sh(`cd _state; export BORG_PASSPHRASE=theirs; borg init -e repokey repository 2>&1
+      borg create repository::${name} *.*; printf theirs >passphrase`);
+    for (const [change, refusal] of [
+      [":", /passphrase.* is (wrong|incorrect)/],
+      ["ln -s ../.. repository/link", /it has links or devices/],
+    ] as const) {
+      await sh(`cd _state; ${change}; tar -cf state.tar repository passphrase
+        rclone --config /etc/borgmatic/croft/rclone.conf copyto state.tar copy:_state/${name}.tar`);
+      for (const read of [restore, recover])
+        await expect(read(keyId, secretKey, "horse")).rejects.toThrow(refusal);
+    }
+    const earlier = await fetchState(
+      { source, at: "2026-12-01", yes: true },
+      typing(keyId, secretKey, "horse"),
+    );
+    expect(String(earlier!.files.get("state.json"))).toBe("my state.json\n");
   });
 });

@@ -19,7 +19,7 @@ needs("python", "rsync");
 vi.mock("../../../components/lifecycle/data/rsync", async (original) => ({
   ...(await original<object>()),
   async mirror({ from, to }: Route, { session }: DataContext) {
-    const text = `rsync ${folderConstants.RSYNC_OPTIONS} ${String(from)}/ ${to.folder}/`;
+    const text = `rsync ${folderConstants.RSYNC_OPTIONS} ${"folder" in from ? from.folder : ""}/ ${to.folder}/`;
     await session.run(accessOf(to.host), { text });
     return { bytes: 0, files: 0, complete: true };
   },

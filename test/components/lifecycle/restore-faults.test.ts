@@ -74,7 +74,7 @@ describe.runIf(has("borg", "python", "root"))("a restore", { timeout: 600_000 },
   });
 
   test("keeps owners and hard links, also for the files that are copied back", async () => {
-    const { sh, kinds, restore } = await threeKinds(
+    const { sh, kinds, restore, output } = await threeKinds(
       "mkdir 2026; echo a >2026/a; ln 2026/a b; echo c >c; ln c 2026/d; chown -R 1000:1001 .",
     );
     for (const { name, tree, sh } of kinds) {
@@ -83,7 +83,7 @@ describe.runIf(has("borg", "python", "root"))("a restore", { timeout: 600_000 },
       await restore(name);
       expect(await tree(), name).toBe(was);
     }
-    const copyBack = "cd volumes/web/files; cp -a before-restore-*/. data/";
+    const copyBack = `${/run as root on node1: (.*)/.exec(output())![1]}; cd volumes/web/files`;
     expect(await sh(`${copyBack}; stat -c %u:%g data data/2026 data/2026/new`)).toBe(
       "1000:1001\n".repeat(3),
     );

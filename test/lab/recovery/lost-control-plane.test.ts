@@ -84,6 +84,6 @@ test("the state of a failed run is saved, and a restore takes it", long, async (
   expect(await site.user.type("! npx croft up --yes", unlock)).toContain(
     "The state of this failed run is in the backups of b",
   );
-  await site.user.type("npx croft restore state");
+  expect(await site.user.type("npx croft restore state", unlock)).toContain("The verified state");
   expect(site.user.read("datacentre/restored/home/state.json")).toContain("releases-broken");
 });

@@ -115,6 +115,7 @@ test(
   long,
   async () => {
     await site.newWorkstation();
+    const wrong = [unlock[0], "wrong"] as const;
     const line = `npx croft recover me@${addressOf("nuc")}:/mnt/usb/backups`;
     expect(
       await site.user.type(`! ${line}`, ...login, changes, [
@@ -123,10 +124,15 @@ test(
       ]),
     ).toContain("the passphrase is wrong");
     expect(
-      await site.user.type(`! ${line}`, login[0]!, typeBackups(), yesTo("Write them to"), [
-        unlock[0],
-        "wrong",
-      ]),
+      await site.user.type(
+        `! ${line}`,
+        login[0]!,
+        typeBackups(),
+        wrong,
+        wrong,
+        yesTo("Run this unverified project?"),
+        wrong,
+      ),
     ).toContain("not the passphrase of the stack");
     await site.killAt(/Installing the project's packages/, line);
     expect(await site.user.type(line, unlock, yesTo("Remove them?"))).toMatch(
@@ -150,8 +156,8 @@ test("the machine is reinstalled, and the replacement is killed in each phase", 
     `npx croft recover me@${addressOf("nuc")}:/mnt/usb/backups`,
     ...preparation,
     typeBackups(),
-    yesTo("Write them to"),
     unlock,
+    yesTo("Write them to"),
   );
   await site.user.type(`ssh-keyscan ${addressOf("nuc")} >>~/.ssh/known_hosts`);
   const line = `npx croft host replace nuc me@${addressOf("nuc")} --yes`;
@@ -299,8 +305,8 @@ test(
       ["Key ID", S3Server.keys.keyId],
       ["Secret key", S3Server.keys.secretKey],
       typeBackups(),
-      yesTo("Write them to"),
       unlock,
+      yesTo("Write them to"),
     );
     const line = `npx croft host replace nuc me@${addressOf("f")} pi me@${addressOf("g")}`;
     // The download fails.

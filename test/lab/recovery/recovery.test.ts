@@ -95,8 +95,8 @@ test("the first command brings back the project, and names the dead host", long,
     ...login,
     changes,
     ["Passphrase of the backups:", site.backupPassphrase],
-    yesTo("Write them to"),
     unlock,
+    yesTo("Write them to"),
     yesTo("Remove them?"),
   );
   expect(shown).toMatch(/nuc does not answer at .*\n +npx croft host replace nuc me@ADDRESS/);

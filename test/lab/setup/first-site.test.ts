@@ -185,7 +185,7 @@ test("an upgrade is rolled back", async () => {
 
 test("the repository is back after a restore", async () => {
   const [backup, restore] = blocksOf("6.");
-  expect(await user.type(backup!)).toMatch(/the cluster, git\n[^]*nuc: backed up/);
+  expect(await user.type(backup!, unlock)).toMatch(/the cluster, git\n[^]*nuc: backed up/);
   await api("DELETE", "repos/me/notes");
   expect(await api("GET", "user/repos")).toBe("[]\n");
   await user.type(restore!, yes);

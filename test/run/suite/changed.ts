@@ -7,12 +7,12 @@ import { slowIntegrationTests } from "./slow-integration";
 const upgrades = `applications/application-life upgrades/application-upgrades
   applications/chart-life backups/operation-pairs upgrades/postgres-upgrade`;
 const backups = `backups/backup-copy backups/hosts backups/bad-days backups/database-restore
-  backups/large-volumes storage/local-volumes backups/release-backups`;
+  backups/large-volumes storage/local-volumes backups/release-backups recovery/intruder`;
 const migrations = "applications/compose-migration applications/docker-migration";
 const takeovers = `upgrades/moving-databases upgrades/released-builds upgrades/released-rollback
   upgrades/released-versions`;
 const recovery = `recovery/recovery recovery/lost-only-host recovery/lost-control-plane
-  recovery/running-host`;
+  recovery/running-host recovery/intruder`;
 const power = "operation/power-off-on operation/stopped-host";
 
 /** By folder. For a path, only the longest folder that contains it counts, and "" has the files at the top level. */

@@ -1,6 +1,6 @@
 import { appendFileSync } from "node:fs";
 import { restore } from "../../../../commands/restore/restore";
-import { backupScript } from "../../../../components/backups/render";
+import { renderBackupScript } from "../../../../components/backups/render";
 import type { BackupMode } from "../../../../components/backups/schema";
 import type { Call } from "./simulated-host";
 import { SimulatedSite } from "./simulated-site";
@@ -23,7 +23,7 @@ export async function borgSite(
     stops.count += 1;
     appendFileSync(`${site.root}/volumes/web/db/data/table`, "closed\n");
   };
-  host.write("night.sh", host.moved(backupScript));
+  host.write("night.sh", host.moved(renderBackupScript({ folders: [] }, [])));
   host.write("croft/backup-check.sh", "");
   await sh("borg init --encryption none node1");
   const context = site.context(user);

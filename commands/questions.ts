@@ -1,7 +1,7 @@
-import { UsageError } from "../command-line";
-import { type Dialogue, isYes } from "../run";
+import { UsageError } from "./command-line";
+import { type Dialogue, isYes } from "./run";
 
-/** A question about data, which has no default, and which --yes does not answer. @throws UsageError if nobody is there */
+/** A question that has no default, and that --yes does not answer. @throws UsageError if nobody is there */
 export async function decides(
   { say, ask }: Dialogue,
   situation: string,
