@@ -4,7 +4,7 @@ import { archiveScript, TIMEOUT_SECONDS } from "../../components/lifecycle/data/
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import { lastUpOf } from "../stack-state";
-import { authenticate } from "./authentication";
+import { authenticate } from "../state-authentication";
 import type { Stack } from "./stack";
 
 const KEEP = archiveScript("keep_state");

@@ -3,9 +3,9 @@ import { posix } from "node:path";
 import { list } from "tar";
 import { type Archive, chosen } from "../../components/lifecycle/data/archives";
 import { exportedPassphrase } from "../../inventory/pulumi-cli";
-import { type Origin, proofFile, type StateFiles, verify } from "../backup/authentication";
 import { UsageError } from "../command-line";
 import { type CommandContext, isYes } from "../run";
+import { type Origin, proofFile, type StateFiles, verify } from "../state-authentication";
 
 /** Its name and time are what its writer has chosen. */
 export interface ListedState extends Archive {

@@ -30,12 +30,6 @@ const recover = `npx croft recover me@${addressOf("nas")}:/srv/backups`;
 const ofBackups = (): Answer => ["Passphrase of the backups:", site.backupPassphrase];
 const has = (path: string) => existsSync(site.user.path(path));
 
-/** On the same workstation. */
-async function newFolder(): Promise<void> {
-  await site.user.type("cd; rm -rf datacentre; mkdir datacentre");
-  await site.install(".");
-}
-
 test("Croft 0.4.0 sets the site up, with a link of the owner's to another disk", long, async () => {
   const released = releasedProject("fe6342c7", stack);
   await site.install(released);
@@ -158,7 +152,7 @@ test("a release's backup does not read through it, and takes a bind mount instea
   const rows = await site.rows(["inner"], "two");
   await croft("backup --release inner");
   await site.rows(["inner"], "three");
-  await croft("restore --release inner --yes");
+  await croft("restore --release inner /srv/media/in/new --yes");
   expect(await site.rows(["inner"])).toEqual(rows);
 });
 
@@ -203,7 +197,7 @@ test(
     tar -cf project.tar -C project .; rm -r project
     borg create /srv/backups/nuc::state@later *`,
     );
-    await newFolder();
+    await site.newFolder();
     const shown = await site.user.type(recover, login[0]!, ofBackups(), ...olderState);
     expect(has("datacentre/marker")).toBe(false);
     expect(shown).toMatch(
@@ -217,7 +211,7 @@ test(
 
 test("that advice revokes the key", long, async () => {
   await site.user.type("rm ~/.ssh/croft_ed25519*");
-  await newFolder();
+  await site.newFolder();
   await site.user.type(
     recover,
     ...login,

@@ -58,7 +58,7 @@ test("`move` takes a chart to another host's disk, and a volume to its own host'
   expect(await croft("! up --yes -- --skip-preview")).toContain(
     "ledger/data-db-0 on nas:/mnt/big, but its data are on nuc",
   );
-  await croft("move --yes");
+  expect(await croft("move --yes")).toContain("The state of home is in the backups");
   await ledger.expectData(["first"]);
   expect(await bookRows()).toEqual(["first"]);
   expect(await nodesOf("ledger")).toEqual(["nas"]);

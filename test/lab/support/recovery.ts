@@ -118,6 +118,12 @@ export class RecoverySite {
     this.user.useMirrorOf(this.stack);
   }
 
+  /** The project is lost, and the workstation keeps its SSH key. */
+  async newFolder(): Promise<void> {
+    await this.user.type("cd; rm -rf datacentre; mkdir datacentre");
+    await this.install(".");
+  }
+
   /** Installs the Croft of a checkout that is built, in place of the present one. */
   async install(checkout: string): Promise<void> {
     const folder = mkdtempSync(this.user.path("package-"));

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { authenticate, proofFile, verify } from "../../../commands/backup/authentication";
+import { authenticate, proofFile, verify } from "../../commands/state-authentication";
 
 const origin = { time: "2027-01-02T03:04:05.000Z", isOfFailedRun: false };
 /** The MAC was computed with Python's hashlib and hmac. */
