@@ -1,7 +1,10 @@
 import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { cacheFolder } from "../paths";
 import type { Progress } from "../progress";
 import { osRelease } from "../twin/debian-sources";
 import { run } from "../twin/run";
+import { withFileLock } from "./file-lock";
 
 /** A binary that the lab calls, and the Debian package that contains it. */
 type Need = readonly [binary: string, packageName: string];
@@ -86,7 +89,10 @@ export async function installPackages(
   const env = { ...process.env, DEBIAN_FRONTEND: "noninteractive" };
   // Waits until another apt, such as unattended upgrades, has released its lock.
   const wait = ["-o", "DPkg::Lock::Timeout=300", "-q", "-y"];
-  await run("apt-get", [...wait, "update"], { env, timeoutSeconds: 300 });
   const install = [...wait, "install", "--no-install-recommends", ...missing];
-  await run("apt-get", install, { env, timeoutSeconds: 900 });
+  // That option does not cover the lock of `update`, for which two labs on a new workstation would compete.
+  await withFileLock(join(cacheFolder(), "apt.lock"), async () => {
+    await run("apt-get", [...wait, "update"], { env, timeoutSeconds: 300 });
+    await run("apt-get", install, { env, timeoutSeconds: 900 });
+  });
 }
