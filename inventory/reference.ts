@@ -38,7 +38,7 @@ hosts:
 \`\`\`
 
 An overlay that changes a host's \`address\` describes other machines, so \`backups.copyTo\` is left out. The lab's overlay has the
-field \`twinNetwork\`, which leaves out [every outside endpoint](lab.md#a-twin-and-the-real-world).
+fields \`twinNetwork\` and \`twinLacks\`, which leave out [every outside endpoint](lab.md#a-twin-and-the-real-world) and what the workstation cannot have.
 
 `;
 

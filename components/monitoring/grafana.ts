@@ -10,7 +10,12 @@ import type { ManagedHost } from "../host/managed-host";
 import type { Dashboard } from "./dashboards";
 import { PackageSource } from "./kinds/package-source/resource";
 import { ports } from "../metrics-ports";
-import { grafanaPassword, renderGrafana, renderGrafanaUnit } from "./render-grafana";
+import {
+  grafanaPassword,
+  grafanaRepository,
+  renderGrafana,
+  renderGrafanaUnit,
+} from "./render-grafana";
 
 export interface GrafanaArgs {
   readonly host: Host;
@@ -43,8 +48,8 @@ export class Grafana extends pulumi.ComponentResource {
       {
         access,
         name: "grafana",
-        url: "https://apt.grafana.com",
-        keys: "https://apt.grafana.com/gpg-full.key",
+        url: grafanaRepository,
+        keys: `${grafanaRepository}/gpg-full.key`,
         fingerprint: "B53AE77BADB630A683046005963FA27710458545",
       },
       { parent: this, dependsOn: [...ready] },

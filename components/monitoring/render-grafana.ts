@@ -103,3 +103,6 @@ function placesOf(panels: readonly Panel[]): { x: number; y: number; w: number; 
     return place;
   });
 }
+
+/** Its APT repository, since Debian has no package. */
+export const grafanaRepository = "https://apt.grafana.com";

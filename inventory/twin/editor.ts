@@ -68,9 +68,10 @@ export class TwinEditor {
       else mapping[key] = value;
   }
 
-  drop(path: Keys): void {
+  drop(path: Keys, cause?: string): void {
     this.set(path.slice(0, -1), { [path.at(-1)!]: undefined });
-    this.changes.push({ path, reason: "is left out of the twin", warning: true });
+    const reason = `is left out of the twin${cause ? `, since ${cause}` : ""}`;
+    this.changes.push({ path, reason, warning: true });
   }
 
   /** Records that `path` is replaced, and sets these fields beside it. */

@@ -2,6 +2,7 @@
 import type { Finding } from "../fault";
 import { hostIn, type Keys, placeholderFor, TwinEditor } from "./editor";
 import { twinBackupFolder, twinNasFolder } from "./folders";
+import { substitute, type Unavailable } from "./substitutes";
 
 type Decision = (twin: TwinEditor, path: Keys) => void;
 
@@ -46,6 +47,9 @@ const certificates: Decision = (twin, path) => {
   const hasRealProvider = !["", "exec"].includes(twin.text("web", "dnsProvider"));
   if (twin.isInTwin(twin.text("web", "acme", "server")) && !hasRealProvider) return;
   twin.replace(path, "the site's own CA", { certificates: "own" });
+  // Without its provider, `defaults` would give the twin a start page that the site lacks.
+  if (twin.get("web", "dnsProvider") && twin.get("defaults") && !twin.get("web", "startPage"))
+    twin.set(["web"], { startPage: false });
   for (const field of ["acme", "email", "dnsProvider", "dnsResolvers"])
     twin.set(["web"], { [field]: undefined });
 };
@@ -106,7 +110,12 @@ export interface Isolated {
  * @param network the twin's own, as a CIDR
  * @param hosts the names of the hosts that the twin has. Its overlay gives them their addresses.
  */
-export function isolate(inventory: unknown, network: string, hosts: readonly string[]): Isolated {
+export function isolate(
+  inventory: unknown,
+  network: string,
+  hosts: readonly string[],
+  unavailable: Unavailable = {},
+): Isolated {
   const twin = new TwinEditor(inventory, network);
   for (const [pattern, decide] of Object.entries(decisions))
     for (const path of twin.find(pattern)) decide(twin, path);
@@ -115,6 +124,7 @@ export function isolate(inventory: unknown, network: string, hosts: readonly str
     twin.set(["monitoring"], { alerts: undefined });
   for (const name of twin.keys("hosts").filter((name) => !hosts.includes(name)))
     disconnected(twin, ["hosts", name, "address"]);
+  substitute(twin, unavailable);
   return { value: twin.value, changes: twin.changes };
 }
 

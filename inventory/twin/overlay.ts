@@ -4,6 +4,7 @@ import { isMapping, type Source } from "../source";
 import { command } from "../suggest";
 import { TwinEditor } from "./editor";
 import { isolate } from "./endpoints";
+import type { Unavailable } from "./substitutes";
 
 /**
  * Merges the overlay of a twin, which the lab marks with `twinNetwork`. Outside endpoints are removed here, and not when the lab
@@ -14,10 +15,15 @@ export function overlaidAsTwin(
   inventory: Source,
   overlay: Source,
 ): { source: Source; findings: Finding[] } | undefined {
-  const { twinNetwork, ...rest } = isMapping(overlay.value) ? overlay.value : {};
+  const { twinNetwork, twinLacks, ...rest } = isMapping(overlay.value) ? overlay.value : {};
   if (typeof twinNetwork !== "string") return undefined;
   const hosts = Object.keys(rest["hosts"] ?? {});
-  const { value, changes } = isolate(inventory.value, twinNetwork, hosts);
+  const { value, changes } = isolate(
+    inventory.value,
+    twinNetwork,
+    hosts,
+    twinLacks as Unavailable | undefined,
+  );
   const real = new TwinEditor(inventory.value, twinNetwork);
   const missing = real
     .keys("hosts")

@@ -1,13 +1,18 @@
+import { availableParallelism, totalmem } from "node:os";
 import { join } from "node:path";
 import { chartsIn } from "../../artifacts/charts";
 import { statedIn, versionsOf } from "../../artifacts/stated";
+import { Upstream } from "../../artifacts/upstream";
+import { pathText } from "../../inventory/fault";
 import { inventoryData } from "../../inventory/parse";
 import { readInventory } from "../../inventory/project";
+import { isolate } from "../../inventory/twin/endpoints";
 import { Engine } from "../engine/engine";
 import { dueBuilds, withForecast } from "../forecast";
 import { ensureMirror } from "../mirror/fill";
 import { chartImagesIn } from "../mirror/images/applications/recipes";
 import { serveMirror } from "../mirror/mirror";
+import { findUnavailable } from "../mirror/unavailable";
 import { hostsLock, limitsRecord, projectRoot } from "../paths";
 import { ensurePlugins } from "../plugins/install";
 import type { Progress } from "../progress";
@@ -16,9 +21,11 @@ import { goBinary } from "../toolchain/go-binaries";
 import { requireGoFor } from "../toolchain/go-build";
 import { ensureToolchain, ensureWireguardGo } from "../toolchain/toolchain";
 import { ensureWorkstation } from "../toolchain/workstation";
+import { hostFacts } from "../twin/inventory";
 import { raiseLimits } from "../twin/limits";
 import type { MirrorFacts } from "../twin/overlay";
-import { requireWorkstation } from "../twin/requirements";
+import { twinNetwork } from "../twin/plan";
+import { requireWorkstation, sizeWarning } from "../twin/requirements";
 import { Twin } from "../twin/twin";
 import type { Command, CommandInput } from "./command";
 
@@ -36,6 +43,8 @@ export const hosts: Command = {
 export interface Raised {
   readonly twin: Twin;
   readonly engine: Engine;
+  /** A sentence for each field of the inventory that the twin replaces or leaves out. */
+  readonly differences: readonly string[];
 }
 
 /**
@@ -47,10 +56,15 @@ export async function raiseHosts(
   inventory?: string,
 ): Promise<Raised> {
   // Checks that may fail come before the slow steps.
-  const stated = inventoryData(readInventory(projectRoot(), stack, inventory)) as unknown;
+  const text = readInventory(projectRoot(), stack, inventory);
+  const stated = inventoryData(text);
   const site = statedIn(stated);
+  const names = hostFacts(text).map(({ name }) => name);
   progress("checking the workstation");
   await requireWorkstation(site.kubernetes !== undefined);
+  const workstation = { cpus: availableParallelism(), memoryGiB: totalmem() / 2 ** 30 };
+  const tooLarge = site.kubernetes && sizeWarning(names.length, workstation);
+  if (tooLarge) progress(`warning: ${tooLarge}`);
   // This binary is always built from source, so every new cache needs Go.
   await requireGoFor(goBinary("registry"), "amd64");
   await ensureWorkstation(progress);
@@ -58,25 +72,32 @@ export async function raiseHosts(
   const bin = await ensureToolchain(building);
   // Charts are rendered with its Helm.
   process.env["PATH"] = `${bin}:${process.env["PATH"]}`;
+  const unavailable = await findUnavailable(stated, projectRoot(), new Upstream());
+  const { value: ofTwin, changes } = isolate(stated, twinNetwork(stack).subnet, names, unavailable);
+  const differences = changes.map(({ path, reason }) => `${pathText(path)} ${reason}`);
+  for (const line of differences) progress(`twin: ${line}`);
   await ensureWireguardGo(building);
   const content = await ensureMirror(
     building,
-    versionsOf(site),
-    chartsIn(stated),
+    versionsOf(statedIn(ofTwin)),
+    chartsIn(ofTwin),
     site,
-    chartImagesIn(stated, projectRoot()),
+    chartImagesIn(ofTwin, projectRoot()),
   );
   // Two runs at once would both create a host that neither has found.
-  return withFileLock(hostsLock(), () => raise(stack, bin, content, progress, inventory));
+  const raised = await withFileLock(hostsLock(), () =>
+    raise(stack, bin, { ...content, unavailable }, progress, inventory),
+  );
+  return { ...raised, differences };
 }
 
 async function raise(
   stack: string,
   bin: string,
-  content: Pick<MirrorFacts, "lock" | "ceph">,
+  content: Pick<MirrorFacts, "lock" | "ceph" | "unavailable">,
   progress: Progress,
   inventory?: string,
-): Promise<Raised> {
+): Promise<Pick<Raised, "twin" | "engine">> {
   raiseLimits(limitsRecord(), progress);
   const twin = await Twin.open(stack, progress, inventory);
   await twin.up(progress, async (gateway) => {

@@ -8,7 +8,7 @@ export const up: Command = {
   summary: "create the hosts and converge the stack on them (the default)",
   async run(input) {
     const { progress } = input;
-    const { twin, engine } = await raiseHosts(input);
+    const { twin, engine, differences } = await raiseHosts(input);
     progress("engine: pulumi up");
     const code = await engine.up();
     const outputs = await engine.writeKubeconfig();
@@ -20,17 +20,24 @@ export const up: Command = {
     }
     await twin.removeStrays(await engine.resourceNames(), progress);
     progress("done");
-    process.stdout.write(closing(input, outputs));
+    process.stdout.write(closing(input, outputs, differences));
     return 0;
   },
 };
 
-/** What to try next. */
-function closing({ stack }: CommandInput, outputs: Readonly<Record<string, unknown>>): string {
+/** What the twin does not show, and what to try next. */
+function closing(
+  { stack }: CommandInput,
+  outputs: Readonly<Record<string, unknown>>,
+  differences: readonly string[],
+): string {
   const option = stack === "lab" ? "" : ` --stack ${stack}`;
   const { page } = outputs;
   return [
     "",
+    ...(differences.length > 0
+      ? ["The twin differs from the inventory:", ...differences.map((line) => `  ${line}`), ""]
+      : []),
     `Stack ${stack} is up. Things to try:`,
     `  eval "$(${command("lab", `env${option}`)})"    # makes pulumi and kubectl in this shell use the lab`,
     "  pulumi preview    # no changes: every host was read and is as declared",

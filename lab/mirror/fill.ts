@@ -68,15 +68,6 @@ export async function ensureMirror(
   site: Stating = {},
   chartImages: readonly ArtifactRow[] = [],
 ): Promise<{ lock: string; ceph?: string }> {
-  // No copy or substitute has the digest that an inventory states, so the hosts must get such an image themselves.
-  for (const { repository, sha256 } of stated.images ?? [])
-    if (
-      sha256 !== undefined &&
-      !(await new Upstream().answers(`https://${repository.split("/")[0]}/`))
-    )
-      throw new Error(
-        `the registry of ${repository} does not answer, and the lab cannot build an image with a given digest; connect to the internet, or remove its release`,
-      );
   const ceph =
     site.storage === undefined
       ? stated.ceph

@@ -1,4 +1,5 @@
 import { stringify } from "yaml";
+import type { Unavailable } from "../../inventory/twin/substitutes";
 import { twinVirtualIp, type TwinPlan } from "./plan";
 import type { TwinServices } from "./service-addresses";
 
@@ -10,6 +11,8 @@ export interface MirrorFacts {
   readonly registry: string;
   /** The version of Ceph that the mirror has in place of the inventory's. @default absent: it has the inventory's */
   readonly ceph?: string;
+  /** What neither the mirror nor upstream provides. @default nothing */
+  readonly unavailable?: Unavailable;
 }
 
 /**
@@ -50,6 +53,9 @@ export function renderOverlay(
     stringify(
       {
         twinNetwork: plan.network.subnet,
+        ...(Object.keys(mirror?.unavailable ?? {}).length > 0 && {
+          twinLacks: mirror!.unavailable,
+        }),
         hosts,
         ...services,
         ...(kubernetes && { kubernetes }),

@@ -77,6 +77,25 @@ export function kernelFaults(kernel: Kernel, hasCluster: boolean): string[] {
   ].filter((fault) => fault !== false);
 }
 
+/** On two slow cores, the eight nodes and load balancers of the example `optiplex` leave no processor time even when idle. */
+const HOSTS_PER_CPU = 3;
+
+/** A control plane that is also a worker uses about this much. */
+const GIB_PER_HOST = 1.2;
+
+/** Why the twin of a site with Kubernetes may be too large. It is no fault, since machines and roles differ. */
+export function sizeWarning(
+  hosts: number,
+  { cpus, memoryGiB }: { readonly cpus: number; readonly memoryGiB: number },
+): string | undefined {
+  const capacity = Math.floor(Math.min(cpus * HOSTS_PER_CPU, memoryGiB / GIB_PER_HOST));
+  if (hosts <= capacity) return undefined;
+  return (
+    `this twin has ${hosts} hosts, and ${cpus} CPUs with ${Math.round(memoryGiB)} GiB of memory carry about ${capacity}. ` +
+    `Expect timeouts. Use ${Math.ceil(hosts / HOSTS_PER_CPU)} CPUs and ${Math.ceil(hosts * GIB_PER_HOST)} GiB, or a copy of the inventory with fewer hosts.`
+  );
+}
+
 async function readKernel(): Promise<Kernel> {
   const controllers = "/sys/fs/cgroup/cgroup.controllers";
   const missingModules = [];

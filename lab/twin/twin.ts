@@ -1,9 +1,7 @@
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
-import { pathText } from "../../inventory/fault";
 import { inventoryData } from "../../inventory/parse";
 import { readInventory } from "../../inventory/project";
 import { command } from "../../inventory/suggest";
-import { isolate } from "../../inventory/twin/endpoints";
 import { projectRoot, stackPaths, type StackPaths } from "../paths";
 import type { Progress } from "../progress";
 import { ensureDaemon, findDaemon } from "./daemon";
@@ -75,9 +73,6 @@ export class Twin {
     mkdirSync(this.paths.folder, { recursive: true, mode: 0o700 });
     const image = await ensureImage(this.docker, progress);
     await this.ensureFirewall();
-    const names = this.plan.hosts.map(({ name }) => name);
-    const { changes } = isolate(inventoryData(this.inventory), this.plan.network.subnet, names);
-    for (const { path, reason } of changes) progress(`twin: ${pathText(path)} ${reason}`);
     const hostKeys = await ensureHosts(
       this.docker,
       image,

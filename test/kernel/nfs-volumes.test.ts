@@ -51,7 +51,8 @@ const { must, rows } = bookOn(() => site, stack);
 function declare(hostKey?: string): void {
   const sections = {
     kubernetes,
-    nfs: { host: "one", directory, mountPoint: "/srv/home" },
+    // The lab would replace a server that it finds when it creates the container.
+    nfs: hostKey && { host: "one", directory, mountPoint: "/srv/home" },
     volumes: { class: "shared" },
     backups: { to: "one:/srv/backups", allReleases: true },
     releases: { book: { ...guestbook, timeout: "30m" } },
