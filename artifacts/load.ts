@@ -27,10 +27,11 @@ function readLock(file: string): string {
   try {
     return readFileSync(file, "utf8");
   } catch (error) {
-    const reason = (error as NodeJS.ErrnoException).code;
-    throw new RunError(
-      `${file}: cannot be read (${reason}); create it from upstream with "${command("lock")}", or set ` +
-        "artifacts.lock in the inventory to your mirror's lock file",
-    );
+    throw new RunError(unreadableLock(file, (error as NodeJS.ErrnoException).code));
   }
 }
+
+/** @param code of the system's error */
+export const unreadableLock = (file: string, code: string | undefined): string =>
+  `${file}: cannot be read (${code}); create it from upstream with "${command("lock")}", or set ` +
+  "artifacts.lock in the inventory to your mirror's lock file";

@@ -4,8 +4,6 @@ import type { ArtifactSources } from "../artifacts/resolve";
 import { projectFolder } from "../inventory/project";
 import type { Site } from "../inventory/site";
 import { Backups } from "./backups/backups";
-import { passphraseFaults } from "./backups/plan";
-import { bucketKeyFaults } from "./backups/plan-copy";
 import { Builds } from "./builds/builds";
 import { withBuiltTags } from "./builds/tags";
 import { NameServers } from "./dns/name-servers";
@@ -17,12 +15,11 @@ import { LoadBalancer } from "./loadbalancer/load-balancer";
 import { proxyHosts, webAppUrl } from "./loadbalancer/plan";
 import { VirtualIp } from "./loadbalancer/virtual-ip";
 import { LogCollection } from "./logs/log-collection";
-import { DynamicDnsClient, dynamicDnsFaults } from "./mesh/dynamic-dns";
+import { DynamicDnsClient } from "./mesh/dynamic-dns";
 import { dynamicDnsSetting } from "./mesh/endpoint-schema";
 import { Mesh } from "./mesh/mesh";
 import { MetricsServer } from "./metrics-server/metrics-server";
 import { Monitoring } from "./monitoring/monitoring";
-import { grafanaFaults, receiverFaults } from "./monitoring/plan";
 import { NetworkPolicies } from "./network-policies/network-policies";
 import { NfsShare } from "./nfs/nfs-share";
 import type { DatacentreOutputs } from "./outputs";
@@ -31,32 +28,22 @@ import type { PowerPasswords } from "./power/switching";
 import { refuse } from "./refuse";
 import { renderingFaults } from "./releases/charts/validate";
 import { Releases } from "./releases/releases";
-import { secretValueFaults, type StackSecret } from "./releases/secrets/values";
 import { Scripts } from "./scripts/scripts";
 import { ServiceAddresses } from "./service-addresses/service-addresses";
 import { CephStorage } from "./storage/ceph-storage";
 import { objectsUrl } from "./storage/objects";
-import { upsPasswordFaults, UpsShutdown } from "./ups/ups-shutdown";
+import { UpsShutdown } from "./ups/ups-shutdown";
 import { lockFaults } from "./validate-lock";
+import { secretFaults, type SiteSecrets } from "./validate-secrets";
 import { hasVolumes } from "./volumes/plan";
 import { recordsSizes } from "./volumes/sizes/plan";
 import { VolumeSizes } from "./volumes/sizes/volume-sizes";
 import { Volumes } from "./volumes/volumes";
-import { userPasswordFaults } from "./web/login";
-import { dnsVariableFaults } from "./web/plan";
 import { Web } from "./web/web";
 
-export interface DatacentreArgs {
+export interface DatacentreArgs extends SiteSecrets {
   readonly site: Site;
   readonly artifacts: ArtifactSources;
-  /** Encrypts the backups; secret. @default absent: a site with backups is refused */
-  readonly backupPassphrase?: pulumi.Output<string>;
-  /** Password of Grafana's user "admin"; secret. @default absent: a site with Grafana is refused */
-  readonly grafanaPassword?: pulumi.Output<string>;
-  /** Variables of `web.dnsProvider`, by name; secret. @default {}: a site with one is refused */
-  readonly dnsVariables?: Readonly<Record<string, pulumi.Output<string>>>;
-  /** Where the secrets of releases, logins and dynamic DNS come from. @default absent: a site with any is refused */
-  readonly stackSecret?: StackSecret;
   /** Passwords of the power devices; secret. @default {} */
   readonly powerPasswords?: PowerPasswords;
   /** When this run began. @default absent: it is not recorded, and no preview warns that the state was not backed up after it */
@@ -92,15 +79,7 @@ export class Datacentre extends pulumi.ComponentResource {
       ...lockFaults(site, artifacts),
       ...contextFaults,
       ...renderingFaults(site, artifacts),
-      ...secretValueFaults(site, stackSecret),
-      ...dynamicDnsFaults(site, dynamicDnsPassword !== undefined),
-      ...userPasswordFaults(site, stackSecret),
-      ...upsPasswordFaults(site, stackSecret),
-      ...dnsVariableFaults(site, Object.keys(dnsVariables)),
-      ...passphraseFaults(site, args.backupPassphrase !== undefined),
-      ...bucketKeyFaults(site, stackSecret),
-      ...grafanaFaults(site, args.grafanaPassword !== undefined),
-      ...receiverFaults(site, (setting) => stackSecret?.(setting) !== undefined),
+      ...secretFaults(site, args),
     ]);
     super(Datacentre.type, name, {}, opts);
     const within = { parent: this };

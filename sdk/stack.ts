@@ -6,8 +6,11 @@ import { forwardingAdvice } from "../components/exposure";
 import { unprotectedWarnings } from "../components/exposure";
 import { layers } from "../components/layers";
 import { withRenderedCharts } from "../components/releases/charts/prerender";
-import { loadSite } from "../inventory/load";
+import type { SiteSecrets } from "../components/validate-secrets";
+import { renderFault } from "../inventory/fault";
+import { textsOf } from "../inventory/load";
 import { projectFolder } from "../inventory/project";
+import { examine } from "../inventory/read";
 import {
   previewedInventory,
   replacingVariable,
@@ -16,6 +19,7 @@ import {
 import type { Site } from "../inventory/site";
 import { dropDebugMessages } from "../program/debug-log";
 import { refuseEarlyEnd } from "../program/early-end";
+import { preparedSite } from "./prepared-site";
 
 /** Reads the stack's configuration, loads its site, and creates the `Datacentre`. */
 export function declareStack(): { site: Site; component: Datacentre } {
@@ -32,7 +36,10 @@ export function declareStack(): { site: Site; component: Datacentre } {
     inventory: previewedInventory(stack) ?? (config.get("inventory") || `stacks/${stack}.yaml`),
     ...(overlay === undefined || overlay === "" ? {} : { overlay }),
   };
-  const declared = loadSite(layers, files, (line) => void pulumi.log.warn(line));
+  const examination = examine(layers, textsOf(files));
+  for (const warning of examination.warnings) void pulumi.log.warn(renderFault(warning));
+  const secrets = secretsOf(config);
+  const declared = preparedSite(examination, secrets);
   const site = withRenderedCharts(declared, projectFolder(process.cwd()));
 
   const startedAt = new Date().toISOString();
@@ -40,26 +47,13 @@ export function declareStack(): { site: Site; component: Datacentre } {
   for (const text of outOfSupport(site, startedAt.slice(0, 10))) void pulumi.log.warn(text);
   for (const text of forwardingAdvice(site)) void pulumi.log.info(text);
 
-  const backupPassphrase = config.getSecret("backupPassphrase");
-  const grafanaPassword = config.getSecret("grafanaPassword");
   const ipmi = config.getSecret("ipmiPassword");
   const digitalLoggers = config.getSecret("digitalLoggersPassword");
-  const lego = new pulumi.Config("lego");
-  const dnsVariables = Object.fromEntries(
-    Object.entries(pulumi.runtime.allConfig()).flatMap(([key, value]) => {
-      const [namespace, name = ""] = key.split(":");
-      return namespace === lego.name && value !== "" ? [[name, lego.requireSecret(name)]] : [];
-    }),
-  );
-
   const component = new Datacentre(site.name, {
     site,
     artifacts: loadArtifacts(site),
     startedAt,
-    stackSecret: (setting) => config.getSecret(setting),
-    ...(backupPassphrase && { backupPassphrase }),
-    ...(grafanaPassword && { grafanaPassword }),
-    dnsVariables,
+    ...secrets,
     powerPasswords: {
       ...(ipmi && { ipmi }),
       ...(digitalLoggers && { "digital-loggers": digitalLoggers }),
@@ -70,6 +64,24 @@ export function declareStack(): { site: Site; component: Datacentre } {
   if (site.maas !== undefined && pulumi.runtime.getStackResource() !== undefined)
     void warnOfMaas(site, config);
   return { site, component };
+}
+
+function secretsOf(config: pulumi.Config): SiteSecrets {
+  const backupPassphrase = config.getSecret("backupPassphrase");
+  const grafanaPassword = config.getSecret("grafanaPassword");
+  const lego = new pulumi.Config("lego");
+  const dnsVariables = Object.fromEntries(
+    Object.entries(pulumi.runtime.allConfig()).flatMap(([key, value]) => {
+      const [namespace, name = ""] = key.split(":");
+      return namespace === lego.name && value !== "" ? [[name, lego.requireSecret(name)]] : [];
+    }),
+  );
+  return {
+    stackSecret: (setting) => config.getSecret(setting),
+    ...(backupPassphrase && { backupPassphrase }),
+    ...(grafanaPassword && { grafanaPassword }),
+    dnsVariables,
+  };
 }
 
 async function warnOfMaas(site: Site, config: pulumi.Config): Promise<void> {

@@ -1,0 +1,50 @@
+import { readFileSync } from "node:fs";
+import * as pulumi from "@pulumi/pulumi";
+import { expect, test } from "vitest";
+import { stringify } from "yaml";
+import { layers } from "../../components/layers";
+import { examine } from "../../inventory/read";
+import { preparedSite } from "../../sdk/prepared-site";
+import { stackDocument } from "../support/stacks";
+
+const examined = (text: string) => examine(layers, { inventory: { file: "pi.yaml", text } });
+/** Any file that exists: its rows are checked later. */
+const artifacts = { lock: "package.json" };
+
+function commandsFor(text: string, secrets = {}): string[] {
+  try {
+    preparedSite(examined(text), secrets);
+    return [];
+  } catch (error) {
+    return (error as Error).message.match(/(?<=npx croft )[^`"]+/g)!;
+  }
+}
+
+test("the first preview of pi names its host keys, its lock file and its secrets at once", () =>
+  expect(commandsFor(readFileSync("stacks/pi.yaml", "utf8"))).toEqual([
+    ...["pi1", "pi2", "pi3", "pi4"].map((host) => `trust --stack STACK ${host}`),
+    "lock",
+    "preview",
+    "secret set backupPassphrase",
+    "secret set grafanaPassword",
+  ]));
+
+test("it names only what is still missing", () => {
+  const secret = pulumi.secret("set");
+  const secrets = { stackSecret: () => secret, backupPassphrase: secret };
+  expect(commandsFor(stringify(stackDocument("pi")), secrets)).toEqual([
+    "lock",
+    "secret set grafanaPassword",
+  ]);
+  expect(preparedSite(examined(stringify({ ...stackDocument("pi"), artifacts })), {}).name).toBe(
+    "pi",
+  );
+});
+
+test("a host key that is not one is a fault of the inventory", () => {
+  const document = stackDocument("pi");
+  document.hosts["pi1"]!["hostKey"] = "secret";
+  expect(() => preparedSite(examined(stringify(document)), {})).toThrow(
+    /^The inventory has 1 fault.*\n.*hosts.pi1.hostKey: [^\n]*$/,
+  );
+});
