@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { defaults } from "../components/kubernetes/schema";
+import { expandDefaults } from "../inventory/default-flags";
 import { type ImageReference, parseImage } from "../inventory/image-reference";
 import { inventoryData } from "../inventory/parse";
 import { inventoryOf, stacksOf } from "../inventory/project";
@@ -121,7 +122,8 @@ export function inventoriesOf(project: string): { stack: string; inventory: unkn
 
 /** The versions that an inventory states. @param inventory as parsed from YAML; it may have faults */
 export function statedIn(inventory: unknown): Stating {
-  const { kubernetes, storage, monitoring, web } = (inventory ?? {}) as Partial<Stating>;
+  const expanded = expandDefaults(inventory).value ?? {};
+  const { kubernetes, storage, monitoring, web } = expanded as Partial<Stating>;
   const { dnsProvider } = (web ?? {}) as { dnsProvider?: unknown };
   const programs = containersIn(inventory);
   return {

@@ -1,6 +1,7 @@
 import { withDefaultHost } from "../components/releases/schema/default-host";
 import { withValuesFiles } from "../components/releases/schema/values-files";
 import { siteOf } from "./build";
+import { expandDefaults } from "./default-flags";
 import { type Draft, draftOf } from "./draft";
 import { withFittingExamples } from "./examples";
 import { type Fault, type Finding, inReadingOrder, type Path, renderFault } from "./fault";
@@ -59,7 +60,7 @@ export interface Examination {
 export function examine(layers: readonly LayerValidation[], texts: Texts): Examination {
   const { source: written, faults: unreadable, twin } = sourceOf(texts);
   const { source, faults: ofValues } = withValuesFiles(
-    { ...written, value: withDefaultHost(written.value) },
+    { ...written, value: withDefaultHost(expandDefaults(written.value).value) },
     texts.textAt ?? (() => ""),
   );
   const files = [texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];

@@ -3,6 +3,9 @@
 # host keys and disks of the twin's hosts come from the overlay that the lab writes.
 site: lab
 
+# The protections of a new site. `npx croft check --expand --stack lab` prints the fields that this line stands for.
+defaults: 2027
+
 classes:
   gate:
     architecture: amd64
@@ -43,8 +46,6 @@ mesh:
 kubernetes:
   version: v1.36.8
   containerd: 2.3.9
-  # Encrypted Secrets, an audit log, no profiling, and strict file modes.
-  hardened: true
   # Releases do not wait for each other, unless they say `after`. This many are installed at a time.
   parallelReleases: 8
   podNetwork: 10.244.0.0/16

@@ -3,8 +3,11 @@
 # networks, so the OptiPlexes are reached through it.
 #
 # Before the first preview: put your addresses here, and run `npx croft trust --stack maas` to add each machine's
-# public host key. A twin of this site needs neither.
+# public host key. A twin of this site needs neither: `npx croft lab --stack maas`.
 site: maas
+
+# The protections of a new site. `npx croft check --expand --stack maas` prints the fields that this line stands for.
+defaults: 2027
 
 classes:
   # Two bonded NICs; the only machine that the home network can reach.
@@ -59,8 +62,6 @@ mesh:
 kubernetes:
   version: v1.36.8
   containerd: 2.3.9
-  # Encrypted Secrets, an audit log, no profiling, and strict file modes.
-  hardened: true
   # Releases do not wait for each other, unless they say `after`. This many are installed at a time.
   parallelReleases: 8
   podNetwork: 10.244.0.0/16

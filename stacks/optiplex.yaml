@@ -4,8 +4,11 @@
 #
 # Before the first preview: put your addresses and disks here, and run `npx croft trust --stack optiplex` to add each
 # machine's public host key. The preview then names the secrets to set.
-# A twin of this site needs none of these, but it needs internet access for Grafana.
+# A twin of this site needs none of these: `npx croft lab --stack optiplex`.
 site: optiplex
+
+# The protections of a new site. `npx croft check --expand --stack optiplex` prints the fields that this line stands for.
+defaults: 2027
 
 classes:
   balancer:
@@ -77,8 +80,6 @@ kubernetes:
   address: 192.168.10.10
   version: v1.36.8
   containerd: 2.3.9
-  # Encrypted Secrets, an audit log, no profiling, and strict file modes.
-  hardened: true
   # Releases do not wait for each other, unless they say `after`. This many are installed at a time.
   parallelReleases: 8
   podNetwork: 10.244.0.0/16
@@ -120,7 +121,6 @@ ups:
 # Each night, Borg backs up every machine and both releases to m93-watch, which copies the backups to a bucket at Backblaze B2.
 backups:
   to: m93-watch:/srv/backups
-  releases: { mosquitto: {}, home-assistant: {} }
   copyTo:
     endpoint: https://s3.eu-central-003.backblazeb2.com
     region: eu-central-003
@@ -133,7 +133,6 @@ dns: {}
 web:
   domain: optiplex.internal
   certificates: own
-  from: home
   pages:
     grafana: http://10.67.0.12:3000
 
@@ -143,6 +142,7 @@ releases:
     image: docker.io/library/eclipse-mosquitto:2.0.21
     ports: [1883]
     expose: { port: 1883 }
+    networkPolicy: { from: [home-assistant] }
     secrets: { password: given }
     user: 1883
     # It reads only hashed passwords.

@@ -3,8 +3,11 @@
 #
 # Before the first preview: put your addresses here, and run `npx croft trust --stack pi` to add each machine's public
 # host key. The preview then names the secrets to set.
-# A twin of this site needs none of these, but it needs internet access for Drupal and Grafana.
+# A twin of this site needs none of these: `npx croft lab --stack pi`.
 site: pi
+
+# The protections of a new site. `npx croft check --expand --stack pi` prints the fields that this line stands for.
+defaults: 2027
 
 classes:
   # arm64 is the architecture of the userland. The 32-bit Raspberry Pi OS runs under a 64-bit kernel on the same board,
@@ -47,8 +50,6 @@ mesh:
 kubernetes:
   version: v1.36.8
   containerd: 2.3.9
-  # Encrypted Secrets, an audit log, no profiling, and strict file modes.
-  hardened: true
   # Releases do not wait for each other. Installing only a few at a time keeps the boards responsive.
   parallelReleases: 4
   podNetwork: 10.244.0.0/16
@@ -56,7 +57,8 @@ kubernetes:
   # For releases with an `address`, and Services of type LoadBalancer (MetalLB). The router must not hand them out.
   serviceAddresses: [192.168.1.240-192.168.1.250]
 
-# One board is the NFS server for all, with a USB disk. Releases get their volumes there.
+# One board is the NFS server for all, and releases get their volumes there. Before the first run, mount a USB disk at the
+# directory, with a line in pi1's /etc/fstab.
 nfs:
   host: pi1
   directory: /srv/share
@@ -70,6 +72,11 @@ monitoring:
   keep: 14d
   grafana: true
 
+# Each night, Borg backs up every board and Drupal's volumes to another board than the one with the data. Mount a USB disk
+# there too. Drupal stops for a moment meanwhile.
+backups:
+  to: pi2:/srv/backups
+
 # pi1 and pi2 serve DNS for pi.internal. Have the router's DHCP hand out their addresses.
 dns: {}
 
@@ -77,7 +84,6 @@ dns: {}
 web:
   domain: pi.internal
   certificates: own
-  from: home
   pages:
     grafana: http://10.66.0.24:3000
 

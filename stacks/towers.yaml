@@ -4,8 +4,11 @@
 #
 # Before the first preview: put your addresses and disks here, and run `npx croft trust --stack towers` to add each
 # machine's public host key. The preview then names the secrets to set.
-# A twin of this site needs none of these, but it needs internet access for Jellyfin.
+# A twin of this site needs none of these: `npx croft lab --stack towers`.
 site: towers
+
+# The protections of a new site. `npx croft check --expand --stack towers` prints the fields that this line stands for.
+defaults: 2027
 
 classes:
   tower:
@@ -71,8 +74,6 @@ mesh:
 kubernetes:
   version: v1.36.8
   containerd: 2.3.9
-  # Encrypted Secrets, an audit log, no profiling, and strict file modes.
-  hardened: true
   # Releases do not wait for each other, unless they say `after`. This many are installed at a time.
   parallelReleases: 8
   podNetwork: 10.244.0.0/16
@@ -110,18 +111,19 @@ volumes:
 web:
   domain: towers.example.org
   certificates: own
-  from: home
 
 # The towers serve DNS for the site at home. Have the router's DHCP hand out their addresses.
 dns: {}
 
-# Each night, Borg backs up every machine onto Ceph.
+# Each night, Borg backs up every machine and both releases onto Ceph.
 backups:
   to: /srv/home/backups
   # That includes one copy of the shared files.
   folders: [/]
   # Jellyfin's transcodes are temporary. If the films are too large, add /srv/home/films.
   exclude: [/srv/home/volumes/films/films-cache/data/transcodes]
+  releases:
+    films: { volumes: { films-cache: none } }
   # A copy that survives the loss of the home. The preview names the secrets for the bucket's keys.
   copyTo:
     endpoint: https://s3.eu-central-003.backblazeb2.com

@@ -4,8 +4,12 @@
 # API's name resolves to its own API server first.
 #
 # Before the first preview: put your addresses and disks here, and run `npx croft trust --stack trio` to add each
-# machine's public host key. A twin of this site needs none of these, but it needs internet access for Cassandra.
+# machine's public host key. The preview then names the secrets to set.
+# A twin of this site needs none of these: `npx croft lab --stack trio`.
 site: trio
+
+# The protections of a new site. `npx croft check --expand --stack trio` prints the fields that this line stands for.
+defaults: 2027
 
 classes:
   pc:
@@ -39,8 +43,6 @@ kubernetes:
   # address: 192.168.30.5
   version: v1.36.8
   containerd: 2.3.9
-  # Encrypted Secrets, an audit log, no profiling, and strict file modes.
-  hardened: true
   # Releases do not wait for each other, unless they say `after`. This many are installed at a time.
   parallelReleases: 8
   podNetwork: 10.244.0.0/16
@@ -59,20 +61,51 @@ storage:
 volumes:
   class: shared
 
-# Each has one member on each PC, and requires no password. Their other values are in charts/*/values.yaml.
+# Each night, Borg backs up every machine and Cassandra onto Ceph, since the system disks are small. Cassandra stops for a
+# moment meanwhile.
+backups:
+  to: /srv/home/backups
+  # A copy that survives the loss of Ceph, or of the home. The preview names the secrets for the bucket's keys.
+  copyTo:
+    endpoint: https://s3.eu-central-003.backblazeb2.com
+    region: eu-central-003
+    bucket: trio-backups
+
+# pc1 and pc2 serve DNS for trio.internal. Have the router's DHCP hand out their addresses.
+dns: {}
+
+# Traefik on every PC. With a domain of yours, `certificates: letsencrypt` and `dnsProvider: cloudflare` need no open port.
+web:
+  domain: trio.internal
+  certificates: own
+  users: [me]
+
+# Kafka and Cassandra have one member on each PC. They require no password, so they accept only the releases in their
+# `networkPolicy.from`: add your own applications there. Their other values are in charts/*/values.yaml.
 releases:
-  # Pods reach it at kafka.kafka:9092.
+  # Its clients reach it at kafka.kafka:9092.
   kafka:
     namespace: kafka
     chart: charts/kafka
+    networkPolicy: { from: [kafka-ui] }
+    # A consistent backup would stop all brokers each night. Each message is on all three, so treat them as a queue and not as an archive.
+    allow: [no-backup]
     values:
       image: docker.io/apache/kafka:4.1.0
       heap: 1G
       memory: 2Gi
-  # Pods reach it at cassandra.cassandra:9042.
+  # At https://kafka.trio.internal. It can delete topics, so it has a login.
+  kafka-ui:
+    image: ghcr.io/kafbat/kafka-ui:v1.3.0
+    page: { name: kafka, port: 8080, login: {} }
+    environment:
+      KAFKA_CLUSTERS_0_NAME: trio
+      KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka.kafka:9092
+  # Its clients reach it at cassandra.cassandra:9042.
   cassandra:
     namespace: cassandra
     chart: charts/cassandra
+    networkPolicy: { from: [] }
     values:
       image: docker.io/library/cassandra:5.0.5
       heap: 2G

@@ -14,9 +14,12 @@ import { imageWarnings } from "../../components/releases/containers/images";
 import { sharedWriterWarnings } from "../../components/releases/data/shared-writers";
 import { lockFaults } from "../../components/validate-lock";
 import { nestedPathWarnings } from "../../components/volumes/writable";
+import { expandDefaults } from "../../inventory/default-flags";
+import { withValues } from "../../inventory/edit";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { textsOf } from "../../inventory/load";
+import { inventoryData } from "../../inventory/parse";
 import { settingsOf } from "../../inventory/project";
 import { wasCreated } from "../../inventory/pulumi-cli";
 import { examine } from "../../inventory/read";
@@ -29,31 +32,41 @@ import { filesOf } from "../site";
 import { renderSummary } from "./render";
 import { missingHelm } from "../../components/releases/charts/helm";
 
-const usage = `${command("check", "[--stack STACK]")}
+const usage = `${command("check", "[--stack STACK] [--expand]")}
 
 Validates the stack's inventory and lock file, renders its charts, and lists what the site would have. It warns of volumes that no backup
 covers. It contacts no host, and needs neither the Pulumi CLI nor a secret, so it also suits a CI job.
 The exit status is 1 if there is a fault, and otherwise 0.
 
-A new site, which has no host keys and no lock file yet, is valid without them.`;
+A new site, which has no host keys and no lock file yet, is valid without them.
+
+  --expand  print only the inventory, with the fields that its \`defaults\` stand for written out`;
 
 interface CheckArgs {
   readonly stack: string;
+  readonly expand: boolean;
 }
 
 function parseCheck(line: readonly string[]): CheckArgs {
-  const { stack, positionals } = parseStackLine(line, {});
+  const { stack, positionals, values } = parseStackLine(line, { expand: { type: "boolean" } });
   if (positionals.length > 0)
     throw new UsageError(`check validates the entire site; leave out ${positionals.join(" ")}`);
-  return { stack };
+  return { stack, expand: values.expand === true };
 }
 
-async function check({ stack }: CheckArgs, context: CommandContext): Promise<boolean> {
+async function check({ stack, expand }: CheckArgs, context: CommandContext): Promise<boolean> {
   const { say } = context;
   // As under the engine: paths of the lock file and of charts are relative to the project.
   process.chdir(context.project);
   const files = filesOf(stack, context);
-  const examination = examine(layers, textsOf(files));
+  const texts = textsOf(files);
+  const examination = examine(layers, texts);
+  if (expand) {
+    siteWithoutHostKeys(examination);
+    const { text } = texts.inventory;
+    say(withValues(text, ...expandDefaults(inventoryData(text)).added).trimEnd());
+    return true;
+  }
   for (const warning of examination.warnings) say(`warning: ${renderFault(warning)}`);
   const site = withRenderedCharts(siteWithoutHostKeys(examination), context.project);
   requireNone(withBuiltTags(site, context.project).faults);

@@ -1,5 +1,6 @@
 import { stringify } from "yaml";
 import { versions } from "../../artifacts/versions";
+import { defaultsYear } from "../../inventory/default-flags";
 import { isPublic, parseAddress } from "../../inventory/network";
 import { onOneLine } from "../../inventory/one-line";
 import { localBackend } from "../local-backend";
@@ -120,6 +121,10 @@ function renderInventory(
 # The inventory of ${site}. node_modules/croft/docs/inventory.md describes every field.
 site: ${site}
 
+# A firewall, a hardened cluster, isolated releases, private web apps and backups of every release.
+# \`npx croft check --expand\` prints the fields that this line stands for. Write one as \`false\` to turn it off.
+defaults: ${defaultsYear}
+
 # Settings that several hosts share. Roles, users and labels can be set here too.
 classes:
 ${architectures.map((name) => `  ${name}:\n    architecture: ${name}\n`).join("")}
@@ -129,35 +134,23 @@ ${machines.map((machine, index) => renderHost(machine, index, someAway)).join(""
 mesh:
   kind: wireguard
   network: 10.66.0.0/24
-
-# The home network reaches only what is published, and not the mesh, the pods or the Services.
-firewall: true
 `,
     having("control-plane", "worker") > 0 &&
       `
 kubernetes:
   version: v${versions.kubernetes}
   containerd: ${containerd}
-  # Encrypted Secrets, an audit log, no profiling, and strict file modes.
-  hardened: true
-  # A release accepts connections only from itself, Traefik and the releases in its \`networkPolicy.from\`.
-  networkPolicies: true
-  # So does a chart that has a \`namespace\` of its own.
-  chartPolicies: true
-  kubeletConfig:
-    # Pods that name no seccomp profile get the runtime's default, as under Docker.
-    seccompDefault: true
   # Releases do not wait for each other, unless they say \`after\`. This many are installed at a time.
   parallelReleases: ${parallelReleases(machines)}
 `,
     having("worker") > 0 &&
       `
 # HTTPS for each release that has a \`page\`. Only the home network and the mesh may visit, unless it says \`from: internet\`.
+# The domain itself has a start page, with the web apps and the root certificate.
 web:
   domain: ${site}.internal
   certificates: own
-  from: home
-${complete ? "  # A page at the domain itself, with the web apps and the root certificate.\n  startPage: true\n  # The Ingress of a Helm chart gets a name and a certificate too, and is private as well.\n  chartIngresses: true\n  # If it leads to an application that has a `login`, it gets that too.\n  chartLogins: true\n" : ""}`,
+`,
     having("storage") > 0 &&
       `
 # Ceph, with one filesystem that every node of the cluster mounts.
@@ -201,20 +194,17 @@ dns:
       (dataHost === undefined
         ? "\n# Volumes are on the CephFS.\nvolumes: {}\n"
         : `
-# The volumes of a container or chart are on the disk of its \`host\`, or else of this one.
+# The volumes of a container or chart are on the disk of its \`host\`, or else of this one. The release's other containers
+# run there too, so that it needs no second machine.
 volumes:
   defaultHost: ${dataHost}
-  localCharts: true
-  # A release's other containers run there too, so that it needs no second machine.
-  colocate: true
 `),
     backups !== "none" &&
       `
 # Every night: /etc and /home of each host, the cluster, and the volumes of every release.
 backups:
   to: ${onOneLine(backups.to)}
-${backups.hostKey ? `  hostKey: ${backups.hostKey}\n` : ""}  allReleases: true
-`,
+${backups.hostKey ? `  hostKey: ${backups.hostKey}\n` : ""}`,
   ];
 }
 

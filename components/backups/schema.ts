@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { shown } from "../../inventory/one-line";
 import { hostKey, withoutComment } from "../../inventory/schema/ssh-key";
-import { absolutePath, httpUrl, named, text } from "../../inventory/schema/texts";
+import { absolutePath, httpUrl, named, oneOf, text } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { sortedEntries } from "../../inventory/sorted-entries";
 
@@ -34,7 +34,7 @@ export interface ReleaseBackup {
   readonly volumes?: Readonly<Record<string, BackupMode>>;
 }
 
-const backupMode = z.enum(["stopped", "live", "none"]);
+const backupMode = oneOf(["stopped", "live", "none"]);
 
 /** Whether a volume is copied while its release is stopped, while it runs, or not at all. */
 export type BackupMode = z.infer<typeof backupMode>;

@@ -10,13 +10,15 @@ import { isPublicRelease } from "./public-release";
 
 function policyFindings(draft: Draft): Finding[] {
   const { kubernetes, releases = {} } = draft.inventory;
+  // Either may have been meant to turn the policies on.
+  const isUndecided = draft.isRefused(["defaults"]) || draft.isRefused(["kubernetes"]);
   return Object.entries(releases).flatMap(([name, release = {}]) => {
     const path: Path = ["releases", name, "networkPolicy"];
-    const isWritten = release.networkPolicy !== undefined;
+    const isIneffective = release.networkPolicy !== undefined && !isUndecided;
     if (release.chart !== undefined && !kubernetes?.chartPolicies)
       return found(
         path,
-        isWritten &&
+        isIneffective &&
           "has no effect on a chart; add `chartPolicies: true` to `kubernetes`, or remove this",
       );
     const faults = nameFindings(draft, name, release, path);
@@ -26,7 +28,7 @@ function policyFindings(draft: Draft): Finding[] {
     const isOff = kubernetes !== undefined && !draft.isRefused(["kubernetes", "networkPolicies"]);
     return warned(
       path,
-      isWritten &&
+      isIneffective &&
         isOff &&
         "has no effect, since no release is isolated; add `networkPolicies: true` to `kubernetes`, or remove this",
     );

@@ -50,6 +50,7 @@ function settingFindings(
   const isServed =
     inventory.web?.chartIngresses === true ||
     isRefused(["web"]) ||
+    isRefused(["defaults"]) ||
     isRefused(["web", "chartIngresses"]);
   return [
     ...found(

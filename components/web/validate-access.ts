@@ -28,6 +28,7 @@ function audienceFindings(draft: Draft, pages: readonly DraftPage[]): Finding[] 
   const { hosts, inventory, isRefused, rolesKnown } = draft;
   const { from, certificates, dnsProvider, fromInternet = [], domain } = inventory.web!;
   const deciding = [
+    ["defaults"],
     ["mesh"],
     ["mesh", "endpoint"],
     ...["certificates", "dnsProvider", "from"].map((field) => ["web", field]),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { sections } from "../../components/schema";
+import { defaultFlags, defaultsYear } from "../default-flags";
 import { defaults } from "../defaults";
 import { sectionSchemas } from "../sections";
 import { artifacts } from "./artifacts";
@@ -12,6 +13,14 @@ import { addressOrName, dnsLabel, domainName, named } from "./texts";
 export const inventory = z
   .strictObject({
     site: dnsLabel.describe("Name of the site and of its cluster.").meta({ examples: ["home"] }),
+    defaults: z
+      .literal(defaultsYear)
+      .optional()
+      .describe(
+        "Turns on [the settings of a new site](security.md#the-defaults-of-2027) in the sections that the inventory has, where they are " +
+          `valid: ${defaultFlags.map(({ field, value }) => `\`${field}: ${value}\``).join(", ")}. A field that you write wins.`,
+      )
+      .meta({ examples: [defaultsYear] }),
     classes: named(hostClass)
       .optional()
       .describe("Host classes, by name. Hosts of one class are configured identically."),

@@ -20,7 +20,9 @@ test("a site that is only at home opens nothing", () =>
   expect(planExposure(siteOf(stackDocument("pi")))).toEqual({}));
 
 test("a rented server's ports are listed, with the public web apps and their exempt paths", () =>
-  expect(planExposure(siteOf({ ...stackDocument("towers"), web, releases }))).toEqual({
+  expect(
+    planExposure(siteOf({ ...stackDocument("towers"), web, releases, backups: undefined })),
+  ).toEqual({
     "edge:22/tcp": { purpose: "SSH", login: true },
     "edge:80/tcp": { purpose: "web apps", login: false },
     "edge:443/tcp": { purpose: "web apps", login: false },

@@ -44,7 +44,7 @@ test.each(inventories)("each resource of %s has exactly the inputs of its kind",
 // Broken by: an undefined output, about which the engine warns in every run.
 test.each([
   ["lab", ["kubeconfig", "page", "roaming"]],
-  ["trio", ["kubeconfig", "roaming"]],
+  ["trio", ["dns", "kubeconfig", "pages", "roaming", "webAuthority"]],
 ])("the outputs of %s are exactly %j", async (name, outputs) => {
   const found = await recordingOf(stackDocument(name));
   expect(Object.keys(found.outputs).sort()).toEqual(outputs);
@@ -79,11 +79,13 @@ test("one more worker adds its own resources and changes only those that name it
       "croft:host:File mesh-node4",
       "croft:host:File node4-hosts",
       "croft:host:Files node4",
+      "croft:host:Firewall node4",
       "croft:host:Kernel node4",
       "croft:host:Machine node4",
       "croft:host:NoSwap node4",
       "croft:host:Packages node4",
       "croft:host:Service node4",
+      "croft:host:Service node4.firewall",
       "croft:loadbalancer:Server balancer-gate.release-visits.node4",
       "croft:mesh:MeshInterface mesh-node4",
       "croft:mesh:MeshPeer mesh-node4",

@@ -59,7 +59,7 @@ const other = {
 };
 
 test.each([
-  ["the lab's site", lab, ["ceph"]],
+  ["the lab's site", lab, ["ceph", "kube-network-policies"]],
   ["a site with options and no Ceph", other, ["lego", "metrics-server", "kube-network-policies"]],
 ])("the forecast counts what is built for %s", async (_, inventory, optional) => {
   const cache = mkdtempSync(join(tmpdir(), "croft-cache-"));

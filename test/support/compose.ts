@@ -3,9 +3,16 @@ import { stringify } from "yaml";
 import type { ReadPath } from "../../commands/import/compose/files";
 import { convert } from "../../commands/import/import-file";
 import { renderRelease } from "../../commands/import/render";
-import { stackDocument } from "./stacks";
+import { withoutDefaults } from "./stacks";
 
 type Files = Readonly<Record<string, string>>;
+
+/** Without backups and policies, which the tests add where they matter. */
+const site = {
+  ...withoutDefaults("pi"),
+  backups: undefined,
+  web: { domain: "pi.internal", certificates: "own", from: "home" },
+};
 
 function readerOf(files: Files): ReadPath {
   return (path) => {
@@ -29,7 +36,12 @@ export function imported(
 ) {
   const { plan, report, admissions } = convert(
     { stack: "home", file: "compose.yml", old: { host, folder: "/srv/shop" } },
-    { inventory: { file: "home.yaml", text: stringify({ ...stackDocument("pi"), ...sections }) } },
+    {
+      inventory: {
+        file: "home.yaml",
+        text: stringify({ ...site, ...sections }),
+      },
+    },
     readerOf({ "compose.yml": `services:\n  ${services.trim()}\n`, ...beside }),
   );
   const said = report.join("\n");

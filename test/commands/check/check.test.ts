@@ -7,12 +7,18 @@ import { expect, onTestFinished, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { renderLock } from "../../../artifacts/lock";
 import { everyArtifact } from "../../support/artifacts";
-import { type Document, inventories, siteOf, stackDocument } from "../../support/stacks";
+import {
+  type Document,
+  documentOf,
+  inventories,
+  siteOf,
+  stackDocument,
+} from "../../support/stacks";
 
 const root = join(__dirname, "../../..");
 
-function check(stack: string, cwd = root) {
-  const args = [join(root, "dist/program/croft.js"), "check", "--stack", stack];
+function check(stack: string, cwd = root, ...options: string[]) {
+  const args = [join(root, "dist/program/croft.js"), "check", "--stack", stack, ...options];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, {
     cwd,
     env: {},
@@ -40,6 +46,20 @@ test.each(inventories)("the example %s is valid as a new site", (name) => {
   expect([status, stderr]).toEqual([0, ""]);
   expect(stdout).toContain(
     `stacks/${name}.yaml is valid. Before the first \`npx croft up\`, run \`npx croft trust`,
+  );
+});
+
+test.each(inventories)("the example %s has the defaults, and causes no warning", (name) => {
+  // Without a PATH, there may be no Helm.
+  const warnings = check(name).stdout.match(/^warning: (?!.*has no Helm).*/gm);
+  expect([stackDocument(name)["defaults"], warnings]).toEqual([2027, null]);
+});
+
+test("--expand prints an inventory that means the same without its `defaults`", () => {
+  const { status, stdout } = check("pi", root, "--expand");
+  expect([status, stdout]).toEqual([0, expect.stringContaining("# Four Raspberry Pi")]);
+  expect(siteOf(documentOf(stdout.replace("defaults: 2027", "")))).toEqual(
+    siteOf(stackDocument("pi")),
   );
 });
 

@@ -5,6 +5,7 @@ import { suggestedDestination } from "../../../commands/init/backups";
 import { siteFiles } from "../../../commands/init/files";
 import { nameOf, parseFacts, roleFaults, unfitness } from "../../../commands/init/plan";
 import { subjectsOf } from "../../../commands/trust/subjects";
+import { expandDefaults } from "../../../inventory/default-flags";
 
 test.each([
   ["den=me@192.168.1.11", "debian", "den"],
@@ -80,7 +81,11 @@ test.each([
     "stacks/home.yaml"
   ]!;
   expect(subjectsOf({ file: "home.yaml", text }).size).toBe(texts.length);
-  const written = parse(text) as { volumes?: object; dns?: { hosts: string[] }; backups: object };
+  const written = expandDefaults(parse(text)).value as {
+    volumes?: object;
+    dns?: { hosts: string[] };
+    backups: object;
+  };
   expect([written.volumes, written.dns?.hosts, written.backups]).toEqual([
     volumes,
     servers,

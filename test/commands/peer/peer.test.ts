@@ -34,6 +34,7 @@ test("peers get mesh addresses, which no foreign network hides", () =>
       { name: "a8.towers.internal", addresses: ["10.69.0.12"] },
       { name: "edge.towers.internal", addresses: ["10.69.0.20"] },
       { name: "i7.towers.internal", addresses: ["10.69.0.11"] },
+      { name: "towers.example.org", addresses: ["10.69.0.12", "10.69.0.11"] },
       { name: "films.towers.example.org", addresses: ["10.69.0.12", "10.69.0.11"] },
     ],
   }));

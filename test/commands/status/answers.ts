@@ -4,7 +4,7 @@ import type { Survey } from "../../../components/health/topic";
 import type { Answer } from "../../../provider/kind";
 import { documents } from "../../components/storage/golden-cluster";
 import { certifiedFor } from "../../support/certificate";
-import { siteOf, stackDocument } from "../../support/stacks";
+import { siteOf, withoutDefaults } from "../../support/stacks";
 
 export const DAY = 86_400;
 export const now = Math.floor(Date.now() / 1000);
@@ -12,9 +12,9 @@ export const ago = (seconds: number) => String(now - seconds);
 export const inDays = (days: number) => new Date((now + days * DAY) * 1000).toUTCString();
 export const WEB_APP = "https://files.home.internal/";
 
-export const lab = siteOf(stackDocument("lab"));
+export const lab = siteOf(withoutDefaults("lab"));
 export const monitoredLab = {
-  ...stackDocument("lab"),
+  ...withoutDefaults("lab"),
   classes: {
     gate: { architecture: "amd64", roles: ["load-balancer", "monitoring"] },
     node: { architecture: "amd64", roles: ["control-plane", "worker", "storage"] },

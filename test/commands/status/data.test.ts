@@ -1,7 +1,7 @@
 /** What the status says about applications' data. That hosts answer like this is shown in test/lab/storage/data-guards and its neighbours. */
 import { describe, expect, test } from "vitest";
 import { renderReport } from "../../../commands/status/render";
-import { siteOf, stackDocument } from "../../support/stacks";
+import { siteOf, withoutDefaults } from "../../support/stacks";
 import {
   ago,
   answer,
@@ -269,7 +269,7 @@ describe("volumes that may be intended as they are", () => {
 });
 
 describe("ARP", () => {
-  const lab = stackDocument("lab");
+  const lab = withoutDefaults("lab");
   const kubernetes = {
     ...(lab["kubernetes"] as object),
     address: "10.77.0.9",

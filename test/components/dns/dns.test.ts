@@ -10,7 +10,7 @@ import { planCluster } from "../../../components/kubernetes/plan";
 import type { Host, Site } from "../../../inventory/site";
 import { ancestors, difference } from "../../support/graph";
 import { host, nodes, smallSite } from "../../support/site";
-import { recordingOf, stackDocument } from "../../support/stacks";
+import { recordingOf, withoutDefaults } from "../../support/stacks";
 
 const release = { namespace: "web", chart: "charts/visits", values: {}, pages: [] };
 const wiki = { ...release, name: "wiki", pages: [{ name: "wiki", service: "http", port: 80 }] };
@@ -113,8 +113,8 @@ test("CoreDNS queries the servers for the site's domains only, and the owner's C
 });
 
 test("`dns` changes two hosts, one after another, and then CoreDNS", async () => {
-  const before = await recordingOf(stackDocument("lab"));
-  const { resources } = await recordingOf({ ...stackDocument("lab"), dns: {} });
+  const before = await recordingOf(withoutDefaults("lab"));
+  const { resources } = await recordingOf({ ...withoutDefaults("lab"), dns: {} });
   const [first, second] = ["croft:host:Service dns-gate", "croft:host:Service dns-node1"];
   const cluster = "croft:kubernetes:Cluster kubernetes";
   const { added, changed } = difference(before.resources, resources);
@@ -134,7 +134,7 @@ test("`dns` changes two hosts, one after another, and then CoreDNS", async () =>
 });
 
 test("a single host without a cluster answers alone", async () => {
-  const { site, mesh, hosts } = stackDocument("lab");
+  const { site, mesh, hosts } = withoutDefaults("lab");
   const classes = { gate: { architecture: "arm64" } };
   const { resources } = await recordingOf({
     site,

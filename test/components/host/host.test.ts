@@ -9,7 +9,7 @@ import type { Host, Role, Site } from "../../../inventory/site";
 import { golden } from "../../support/golden";
 import { record } from "../../support/record";
 import { host, smallSite } from "../../support/site";
-import { siteOf, stackDocument } from "../../support/stacks";
+import { siteOf, withoutDefaults } from "../../support/stacks";
 
 const site = smallSite();
 const [gate1, , node1] = site.hosts;
@@ -30,7 +30,7 @@ test("a host gets the packages of its roles, of the mesh's carriers, and for wha
   ];
   const ofStorage = ["catatonit", "crun", "lvm2", "podman", "python3-rados"];
   const packagesOf = (of: Host, on = site) => planHost(layers, on, of).packages;
-  const lab = siteOf(stackDocument("lab"));
+  const lab = siteOf(withoutDefaults("lab"));
   const [, labNode] = lab.hosts;
   expect(packagesOf(gate1!)).toEqual([...everywhere, "haproxy", "socat"].sort());
   expect(packagesOf(node1!)).toEqual([...everywhere, ...ofNode].sort());

@@ -1,9 +1,9 @@
 /** The provider of the cluster's objects. What its settings do is shown in test/lab/setup/single-node.test.ts. */
 import { expect, test } from "vitest";
-import { recordingOf, stackDocument } from "../../support/stacks";
+import { recordingOf, withoutDefaults } from "../../support/stacks";
 
 test("the provider adopts objects that exist, and puts edited fields back", async () => {
-  const { one } = await recordingOf(stackDocument("lab"));
+  const { one } = await recordingOf(withoutDefaults("lab"));
   expect(one("pulumi:providers:kubernetes", "kubernetes").inputs).toMatchObject({
     upsertExistingObjects: "true",
     enablePatchForce: "true",
@@ -15,7 +15,7 @@ test("the provider adopts objects that exist, and puts edited fields back", asyn
 test("each object keeps the resource that existing sites have for it", async () => {
   const page = { name: "visits", service: "visits", port: 80 };
   const { resources } = await recordingOf({
-    ...stackDocument("lab"),
+    ...withoutDefaults("lab"),
     web: {
       domain: "lab.internal",
       certificates: "own",

@@ -86,6 +86,8 @@ test("every workload of the platform ranks above applications", async () => {
     ...document,
     kubernetes: { ...(document["kubernetes"] as object), metricsServer: true },
     monitoring: { ...(document["monitoring"] as object), logs: {} },
+    // No application depends on it.
+    web: { ...(document["web"] as object), startPage: false },
   });
   const podsIn = (
     value: unknown,
@@ -99,6 +101,7 @@ test("every workload of the platform ranks above applications", async () => {
     Object.fromEntries(pods.map((pod) => [pod.containers[0]!.name, pod.priorityClassName])),
   ).toEqual({
     "kube-flannel": "system-node-critical",
+    "kube-network-policies": "system-node-critical",
     speaker: "system-node-critical",
     traefik: "system-node-critical",
     vlagent: "system-node-critical",

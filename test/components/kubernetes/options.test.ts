@@ -8,11 +8,11 @@ import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind
 import { type ClusterPlan, planCluster } from "../../../components/kubernetes/plan";
 import { renderKubeadm } from "../../../components/kubernetes/render-kubeadm";
 import { renderKubeletOptions } from "../../../components/kubernetes/render-kubelet";
-import { siteOf, stackDocument } from "../../support/stacks";
+import { siteOf, withoutDefaults } from "../../support/stacks";
 import { access, FakeSession } from "./fake-session";
 import { controlPlaneInputs, nodeInputs } from "./node-inputs";
 
-const plan = planCluster(siteOf(stackDocument("lab")))!;
+const plan = planCluster(siteOf(withoutDefaults("lab")))!;
 const kubeadm = (fields: Partial<ClusterPlan>) =>
   renderKubeadm({ ...plan, ...fields }, plan.controlPlanes[0]!);
 
@@ -54,7 +54,7 @@ const hardened = { ...controlPlaneInputs, configuration: kubeadm({ hardened: tru
 const plain = { ...controlPlaneInputs, configuration: kubeadm({ hardened: false }) };
 const oneOff = { ...hardened, peers: [access("node1"), access("node2", { offline: true })] };
 const refusal =
-  "node2 may be unable to decrypt Secrets; run `npx croft up` without `kubernetes.hardened` while all control planes are on, and then add it again";
+  "node2 may be unable to decrypt Secrets; run `npx croft up` with `kubernetes.hardened: false` while all control planes are on, and then write `true` again";
 
 test.each([
   ["begins to encrypt beside others with the key", hardened, plain, {}, []],

@@ -10,11 +10,12 @@ import { planWeb } from "../../../components/web/plan";
 import { renderExemptIngress, renderIngress } from "../../../components/web/render";
 import { exemptPattern, renderLogin } from "../../../components/web/render-access";
 import { renderOutside } from "../../../components/web/render-outside";
-import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
+import { recordingOf, siteOf, withoutDefaults } from "../../support/stacks";
 
 /** The towers, whose load balancer faces the internet, with one release. */
 const documentWith = (web: object, page: object = {}) => ({
-  ...stackDocument("towers"),
+  ...withoutDefaults("towers"),
+  backups: undefined,
   web: { domain: "example.org", certificates: "own", ...web },
   releases: { notes: { image: "a:1", page: { name: "notes", port: 80, ...page } } },
 });

@@ -70,6 +70,7 @@ freeText:
 # These name nothing outside the twin, or do so only together with a field above.
 noOutsideAddress:
   - site
+  - defaults
   - firewall
   - classes.*.architecture
   - classes.*.roles

@@ -4,6 +4,7 @@
  */
 import { existsSync, rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { defaultFlags } from "../../../inventory/default-flags";
 import { quote } from "../../../provider/shell-file";
 import { writeFiles } from "../../support/contexts";
 import type { Answer } from "../support/new-user";
@@ -91,6 +92,17 @@ test("the site is taken over, and told what stays open", long, async () => {
   ]);
   expect(await site.expectEmptyPreview()).toContain("releases.open is not isolated");
   expect(await croft("check")).toContain("its path /srv/media/in/new is inside /srv/media");
+});
+
+test("`defaults` in place of the flags that it has written changes nothing", async () => {
+  const flags = defaultFlags.map(({ field }) => [field, undefined] as const);
+  site.edit({
+    ...Object.fromEntries(flags),
+    "kubernetes.kubeletConfig": undefined,
+    defaults: 2027,
+  });
+  expect(site.user.read("datacentre/stacks/home.yaml")).not.toMatch(/: true|from: home/);
+  expect(await site.expectEmptyPreview()).toContain("No changes.");
 });
 
 test.each([

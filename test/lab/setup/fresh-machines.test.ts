@@ -101,7 +101,8 @@ test("after a wrong password for su, the same command continues", async () => {
       raspberrypi: { address: pi, user: "me" },
     },
     volumes: { defaultHost: "laptop" },
-    backups: { to: "laptop:/mnt/backups", allReleases: true },
+    defaults: 2027,
+    backups: { to: "laptop:/mnt/backups" },
   });
   expect(
     await machines.on(
@@ -137,12 +138,12 @@ test("a script that names its hosts gets the minimal inventory", async () => {
   await user.type(`npx croft init plain a=${laptop} </dev/null`);
   expect(Object.keys(written("plain"))).toEqual([
     "site",
+    "defaults",
     "classes",
     "hosts",
     "mesh",
-    "firewall",
     "kubernetes",
     "web",
   ]);
-  expect(user.read("datacentre/stacks/plain.yaml")).not.toMatch(/hostKey|startPage/);
+  expect(user.read("datacentre/stacks/plain.yaml")).not.toMatch(/hostKey/);
 });

@@ -93,7 +93,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
     web/foreign-ingress network/isolation`,
   devices: `setup/maas ${power}`,
   inventory: "twin/isolation setup/first-up setup/first-site",
-  lab: "twin/twin twin/isolation setup/first-up",
+  lab: "twin/twin twin/isolation setup/first-up setup/pi",
   "lab/machine": "kernel/arm64 kernel/only-host kernel/worker kernel/workstation",
   "lab/plugins": "preview/preview-matches-up applications/chart-life",
   program: "setup/installed-package applications/library-and-jobs setup/first-site",
@@ -101,7 +101,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
     preview/interruptions preview/killed-engine hosts/lockout hosts/transient-units
     upgrades/released-versions`,
   sdk: "applications/library-and-jobs",
-  stacks: "setup/first-up applications/examples",
+  stacks: "setup/first-up setup/pi applications/examples",
   "test/kernel/support": "kernel/worker",
   "test/lab/support": "applications/application-life setup/first-up",
   "test/support": `backups/backup-copy applications/container-fields applications/library-and-jobs`,

@@ -66,7 +66,7 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
   },
   alone: {
     preloaded: "operation/ups",
-    bare: `network/mesh-relay setup/growth storage/local-and-shared storage/two-storage-hosts
+    bare: `network/mesh-relay setup/growth setup/pi storage/local-and-shared storage/two-storage-hosts
       upgrades/ceph-upgrade upgrades/kubernetes-upgrade upgrades/moving-databases
       upgrades/released-versions kernel/arm64 kernel/cephfs-consistency kernel/nas
       kernel/network-policies kernel/nfs kernel/nfs-volumes kernel/only-host kernel/virtual-disk

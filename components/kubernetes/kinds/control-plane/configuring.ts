@@ -66,7 +66,7 @@ export async function encryptionFaults(
   const names = declared.peers.filter((_, i) => keyless[i]).map(({ host }) => host);
   if (names.length === 0) return [];
   return [
-    `${names.join(" and ")} may be unable to decrypt Secrets; run \`npx croft up\` without \`kubernetes.hardened\` while all ` +
-      "control planes are on, and then add it again",
+    `${names.join(" and ")} may be unable to decrypt Secrets; run \`npx croft up\` with \`kubernetes.hardened: false\` while all ` +
+      "control planes are on, and then write `true` again",
   ];
 }
