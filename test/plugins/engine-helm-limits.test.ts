@@ -6,6 +6,7 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { outageWarning } from "../../components/releases/kinds/release-objects/outage";
 import { packageRoot } from "../../inventory/project";
 import { everyArtifact } from "../support/artifacts";
 import { type EngineProject, standInProject } from "../support/engine-project";
@@ -49,6 +50,7 @@ spec:
 describe.runIf(has("engine", "controlPlane"))("a published chart", { timeout: 300_000 }, () => {
   let plane: ControlPlane;
   let project: EngineProject;
+  let lastOutput = "";
   const write = (file: string, text: string) => writeFileSync(join(project.folder, file), text);
   const balancer = createServer((client) => {
     if (existsSync(join(project.folder, "outage"))) return void client.destroy();
@@ -91,6 +93,7 @@ describe.runIf(has("engine", "controlPlane"))("a published chart", { timeout: 30
       "--skip-preview",
       "--refresh",
     ]);
+    lastOutput = output;
     return code === 0 ? "" : output;
   }
   const object = (name = "a") =>
@@ -134,6 +137,7 @@ describe.runIf(has("engine", "controlPlane"))("a published chart", { timeout: 30
   test("is neither edited nor added by a run that began without the API, and the run says so", async () => {
     const during = (values: Record<string, object>) => (write("outage", ""), up(values));
     expect(await during({ a: {} })).toBe("");
+    expect(lastOutput).toContain(`warning: ${outageWarning}`);
     expect(await during({ a: {}, b: {} })).toMatch(
       /b was left as it is, .* run `npx croft up` again/,
     );
@@ -142,6 +146,7 @@ describe.runIf(has("engine", "controlPlane"))("a published chart", { timeout: 30
     );
     expect(await up({ a: { word: "hej" }, b: { hook: true } })).toBe("");
     expect((await object())["data"]).toEqual({ word: "hej" });
+    expect(lastOutput).not.toContain(outageWarning);
   });
 
   test("with an install hook is not installed a second time", async () => {

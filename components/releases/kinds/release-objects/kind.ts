@@ -12,8 +12,9 @@ import { beginUpgrade } from "../../upgrade/begin";
 import { emptyPgdataFaults } from "../../upgrade/postgres/pgdata";
 import { awaitForeignLease } from "./busy";
 import { resetContainers } from "./containers";
+import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";
-import { noteAvailability, refuseSkippedEdit } from "./outage";
+import { noteAvailability, outageWarning, refuseSkippedEdit } from "./outage";
 import { find, type Found, readRelease, readWithRetries } from "./read";
 import { forget, forgetUninstalled, supersedeBy, wasApplied } from "./record";
 import { repair } from "./repair";
@@ -54,10 +55,16 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     noteAvailability(declared, "api" in seen && !seen.isDetour);
     if ("reasons" in seen) {
       const reasons = seen.reasons.map(({ message }) => message);
-      return { inputs: { ...declared, comparison: `unknown: ${reasons.join("; ")}` } };
+      const isOutage = !seen.reasons.some((reason) => reason instanceof ManifestError);
+      return {
+        inputs: { ...declared, comparison: `unknown: ${reasons.join("; ")}` },
+        ...(isOutage && { warnings: [outageWarning] }),
+      };
     }
-    const { api, ...found } = seen;
+    const { api, ...answered } = seen;
     api.close();
+    const warnings = [...answered.warnings, ...(answered.isDetour ? [outageWarning] : [])];
+    const found = { ...answered, warnings };
     const live = liveOf(found, declared);
     return live && withUpgrade(reader, live, found, declared);
   },

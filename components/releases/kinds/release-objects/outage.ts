@@ -8,6 +8,11 @@ import type { ReleaseObjectsInputs } from "./resource";
 export const skippedAfterOutage = (release: string): string =>
   `${release} was left as it is, because the Kubernetes API was unavailable when this run began; run \`npx croft up\` again`;
 
+/** Without it, a run that has repaired the API would pass for one that has applied everything. */
+export const outageWarning =
+  "The Kubernetes API was unavailable when this run began, so Pulumi skips the Kubernetes objects, even if the run repairs the API. " +
+  "Run `pulumi up` again afterwards; `npx croft up` does that by itself.";
+
 /** The releases whose kubeconfig did not work in this run's refresh, each with that kubeconfig. */
 const unavailable = new Map<string, string>();
 
