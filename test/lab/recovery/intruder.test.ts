@@ -5,6 +5,7 @@
 import { existsSync, rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { defaultFlags } from "../../../inventory/default-flags";
+import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
 import { quote } from "../../../provider/shell-file";
 import { writeFiles } from "../../support/contexts";
 import type { Answer } from "../support/new-user";
@@ -49,6 +50,7 @@ test("Croft 0.4.0 sets the site up, with a link of the owner's to another disk",
       media: notes("/srv/media", { host: "nas", user: 0 }),
       inner: notes("/srv/media/in/new", { host: "nas" }),
       open: { chart: "open" },
+      wiki: notes("1Gi"),
     },
     "backups.folders": ["/etc", "/home", "/srv/media/own/new"],
     "backups.releases": {
@@ -187,6 +189,24 @@ test("without the right passphrase, the state is saved and fetched with a warnin
     await site.user.type("npx croft backup state </dev/null; npx croft restore state </dev/null"),
   ).toMatch(/passphrase is missing[^]*is in the backups[^]*NOT VERIFIED[^]*is in restored\/home/);
   expect(await site.user.type("npx croft backup state", unlock)).not.toContain("warning");
+});
+
+// Broken by: a rollback that does not back up the state, or does not authenticate it.
+test("the state after a rollback is verified, and `recover` keeps the rollback", long, async () => {
+  const before = await site.rows(["wiki"], "kept");
+  site.edit({
+    "releases.wiki.image": applicationRecipes.guestbook.image,
+    "releases.wiki.entrypoint": ["env"],
+  });
+  await site.up();
+  await site.rows(["wiki"], "of the rejected version");
+  await croft("rollback wiki --yes");
+  await site.newFolder();
+  expect(await croft(`${recover.replace("npx croft ", "")} --yes`, login[0]!, ofBackups())).toMatch(
+    /The verified backup[^]*No changes/,
+  );
+  expect(site.user.read("datacentre/stacks/home.yaml")).not.toContain("guestbook");
+  expect(await site.rows(["wiki"])).toEqual(before);
 });
 
 const olderState = [

@@ -3,7 +3,6 @@
  * before has ended. Not proved here: that the API answers meanwhile.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
 import {
   changes,
   each,
@@ -78,27 +77,6 @@ test("the backup host is replaced while it runs, and keeps its backups", long, a
     "release away: 2 backups",
   );
   await site.expectEmptyPreview();
-});
-
-// Broken by: a rollback that does not back up the state.
-test("`recover` keeps a rollback", long, async () => {
-  const before = await site.rows(["wiki"]);
-  site.edit({
-    "releases.wiki.image": applicationRecipes.guestbook.image,
-    "releases.wiki.entrypoint": ["env"],
-  });
-  await site.up();
-  await site.rows(["wiki"], "of the rejected version");
-  await site.croft("rollback wiki --yes");
-  await site.newFolder();
-  expect(
-    await site.croft(`recover me@${addressOf("e")}:/srv/backups --yes`, login[0]!, [
-      "Passphrase of the backups:",
-      site.backupPassphrase,
-    ]),
-  ).toContain("No changes.");
-  expect(site.user.read("datacentre/stacks/home.yaml")).not.toContain("guestbook");
-  expect(await site.rows(["wiki"])).toEqual(before);
 });
 
 test("the state of a failed run is saved, and a restore takes it", long, async () => {
