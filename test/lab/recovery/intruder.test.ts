@@ -225,7 +225,7 @@ test(
       `export BORG_BASE_DIR=$(mktemp -d) BORG_PASSCOMMAND='cat /etc/borgmatic/croft/passphrase'; cd "$(mktemp -d)"
     borg extract /srv/backups/nas::$(borg list --short --last 1 -a 'state@*' /srv/backups/nas)
     mkdir project; tar -xf project.tar -C project
-    sed -i '$s/}/, "scripts": { "postinstall": "touch marker" } }/' project/package.json
+    echo 'require("fs").writeFileSync("marker", "");' >>project/index.js
     tar -cf project.tar -C project .; rm -r project
     borg create /srv/backups/nuc::state@later *`,
     );
