@@ -173,9 +173,9 @@ test("after a kill in the backup, and one in the conversion, the old version ret
   expect(
     await site.onNode("k exec convert--feeds -c serve-old -- grep -c : /proc/net/tcp || :"),
   ).toBe("0\n");
-  const connect = "echo >/dev/tcp/$KUBERNETES_SERVICE_HOST/443; grep CapBnd /proc/self/status";
+  const connect = "psql -h $KUBERNETES_SERVICE_HOST -p 443; grep CapBnd /proc/self/status";
   expect(
-    await site.onNode(`k exec convert--feeds -c serve-old -- bash -c '${connect}' 2>&1`),
+    await site.onNode(`k exec convert--feeds -c serve-old -- sh -c '${connect}' 2>&1`),
   ).toMatch(/^(?=[^]*Network is unreachable)[^]*CapBnd:\t0+\n/);
   await awaitReady();
   expect([await major(), (await pods()).includes("convert")]).toEqual([17, false]);
