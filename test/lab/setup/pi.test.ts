@@ -27,7 +27,7 @@ test("it comes up, and says what its twin lacks", long, async () => {
 });
 
 test("each worker serves Drupal's route and the start page", async () => {
-  for (const worker of [22, 23, 24]) {
+  for (const worker of ["pi2", "pi3", "pi4"]) {
     await expect
       .poll(() => example.visit("drupal.pi.internal", worker, "-L"), patiently)
       .toMatch(/for docker.io\/library\/drupal|Drupal/);
@@ -50,7 +50,7 @@ test("a drift is shown and repaired", async () => {
   await example.site.on("pi3", "echo 10.0.0.1 evil >>/etc/hosts");
   await kubectl("scale deployment/drupal --replicas=0");
   const shown = await example.site.preview();
-  expect(shown.map(({ name }) => name)).toEqual(["releases-drupal", "pi3-hosts"]);
+  expect(shown.map(({ name }) => name)).toEqual(["pi3-hosts", "releases-drupal"]);
   expect(await example.site.up()).toEqual(expect.arrayContaining([...shown]));
   expect(await example.site.on("pi3", "cat /etc/hosts")).not.toContain("evil");
   await kubectl("rollout status deployment/drupal --timeout=150s");

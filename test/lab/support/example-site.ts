@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { addressIn } from "./own-site";
+import { Twin } from "../../../lab/twin/twin";
 import { LabSite } from "./site";
 
 /** The twin of an example stack, used with plain `pulumi`. */
@@ -19,12 +19,10 @@ export class ExampleSite {
   /** The inventory stays. */
   remove = () => LabSite.unopened(this.stack).lab("down");
 
-  /** The twin's address for the real one that ends in this number. */
-  address = (last: number) => addressIn(this.stack, last);
-
-  /** A web app's answer, with the site's own root certificate. @param last of the address that serves it */
-  visit(host: string, last: number, ...options: readonly string[]): Promise<string> {
-    const resolve = `--resolve ${host}:443:${this.address(last)}`;
+  /** A web app's answer, with the site's own root certificate. @param server the host that is asked */
+  async visit(host: string, server: string, ...options: readonly string[]): Promise<string> {
+    const { address } = (await Twin.existing(this.stack)).host(server);
+    const resolve = `--resolve ${host}:443:${address}`;
     return this.site.on(
       "workstation",
       `pulumi stack output webAuthority | curl -sS --max-time 20 --cacert /dev/stdin ${resolve} ${options.join(" ")} https://${host}/ 2>&1 || true`,
