@@ -73,7 +73,17 @@ const layers = [
     "lifecycle/data",
     "scripts",
   ],
-  ...["health", "power", "ups", "schema", "layers", "exposure", "validate-lock", "datacentre"],
+  ...[
+    "health",
+    "power",
+    "ups",
+    "schema",
+    "layers",
+    "exposure",
+    "validate-lock",
+    "validate-secrets",
+    "datacentre",
+  ],
 ];
 
 /** Imports against that order that are intended, as paths below components/. */

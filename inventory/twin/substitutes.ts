@@ -1,6 +1,4 @@
 /** What a twin has in place of the things that its workstation cannot provide. docs/lab.md has the same list. */
-import { startPageImage } from "../../artifacts/versions";
-import { ports } from "../../components/metrics-ports";
 import { parseImage, taggedImage } from "../image-reference";
 import { valueAt } from "../source";
 import { type Keys, placeholderFor, type TwinEditor } from "./editor";
@@ -8,25 +6,27 @@ import { twinNasFolder } from "./folders";
 
 /** What the lab has found to be unavailable. It is the field `twinLacks` of its overlay. */
 export interface Unavailable {
-  /** Those of containers, each with its tag and without a digest. */
-  readonly images?: readonly string[];
+  /** Those of containers, each with its tag and without a digest, and the image of BusyBox that takes its place. */
+  readonly images?: Readonly<Record<string, string>>;
   /** The releases whose chart needs such an image. */
   readonly charts?: readonly string[];
-  readonly grafana?: true;
+  /** With the port by which a route to it is recognised. */
+  readonly grafana?: { readonly port: number };
   readonly nfsServer?: true;
 }
 
 export function substitute(twin: TwinEditor, unavailable: Unavailable): void {
-  const { images = [], charts = [], grafana, nfsServer } = unavailable;
+  const { images = {}, charts = [], grafana, nfsServer } = unavailable;
   if (nfsServer && twin.get("hosts", twin.text("nfs", "host"))) replaceNfsServer(twin);
-  if (grafana && twin.get("monitoring", "grafana")) dropGrafana(twin);
+  if (grafana && twin.get("monitoring", "grafana")) dropGrafana(twin, grafana.port);
   for (const name of charts) if (twin.get("releases", name, "chart")) dropRelease(twin, name);
   for (const path of [
     ...twin.find("releases.*.image"),
     ...twin.find("releases.*.programs.*.image"),
   ]) {
     const image = parseImage(twin.text(...path));
-    if (image && images.includes(taggedImage(image))) replaceImage(twin, path.slice(0, -1));
+    const busybox = image && images[taggedImage(image)];
+    if (busybox) replaceImage(twin, path.slice(0, -1), busybox);
   }
 }
 
@@ -42,11 +42,11 @@ function replaceNfsServer(twin: TwinEditor): void {
   );
 }
 
-function dropGrafana(twin: TwinEditor): void {
+function dropGrafana(twin: TwinEditor, port: number): void {
   twin.drop(["monitoring", "grafana"], "its package repository does not answer");
   const urls = twin
     .keys("hosts")
-    .map((name) => `http://${twin.text("hosts", name, "mesh")}:${ports.grafana}`);
+    .map((name) => `http://${twin.text("hosts", name, "mesh")}:${port}`);
   for (const path of twin.find("web.pages.*")) {
     if (!urls.includes(twin.text(...path).replace(/\/$/, ""))) continue;
     const name = path.at(-1)!;
@@ -76,7 +76,7 @@ function removeFromLists(twin: TwinEditor, pattern: string, item: string): void 
 const placeholderFolder = "/croft-placeholder";
 
 /** The container keeps its volumes, secrets, ports and routes, so that all but the application itself is tried. */
-function replaceImage(twin: TwinEditor, path: Keys): void {
+function replaceImage(twin: TwinEditor, path: Keys, busybox: string): void {
   const [release, name] = [path[1]!, path.at(-1)!];
   const field = (key: string) => twin.get(...path, key);
   // The container's `command` becomes the arguments of this script, which ignores them.
@@ -90,7 +90,7 @@ function replaceImage(twin: TwinEditor, path: Keys): void {
         ].join("; ");
   const page = `This is the twin's placeholder for ${twin.text(...path, "image")}.\n`;
   twin.replace([...path, "image"], "a placeholder web server, since its registry does not answer", {
-    image: taggedImage(startPageImage),
+    image: busybox,
     entrypoint: ["sh", "-ec", script],
     files: { ...(field("files") as object), [`${placeholderFolder}/index.html`]: page },
     ...((field("sidecar") || field("healthcheck")) !== undefined && { healthcheck: ["true"] }),

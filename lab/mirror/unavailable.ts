@@ -2,7 +2,8 @@
 import { catalogue } from "../../artifacts/catalogue";
 import { statedIn, versionsOf } from "../../artifacts/stated";
 import type { Upstream } from "../../artifacts/upstream";
-import { versions } from "../../artifacts/versions";
+import { startPageImage, versions } from "../../artifacts/versions";
+import { ports } from "../../components/metrics-ports";
 import { grafanaRepository } from "../../components/monitoring/render-grafana";
 import { chartImages } from "../../components/releases/charts/images";
 import { renderedChartsIn } from "../../components/releases/charts/lock";
@@ -20,9 +21,10 @@ export async function findUnavailable(
   project: string,
   upstream: Sites,
 ): Promise<Unavailable> {
-  const images = new Set<string>();
+  const images = new Map<string, string>();
   for (const image of versionsOf(statedIn(inventory)).images ?? [])
-    if (!(await isAvailable(image, upstream))) images.add(taggedImage(image));
+    if (!(await isAvailable(image, upstream)))
+      images.set(taggedImage(image), taggedImage(startPageImage));
 
   const charts = new Set<string>();
   for (const release of renderedChartsIn(inventory, project))
@@ -34,9 +36,9 @@ export async function findUnavailable(
     !(await upstream.answers(grafanaRepository));
   const nfsHost = String(valueAt(inventory, ["nfs", "host"]));
   return {
-    ...(images.size > 0 && { images: [...images] }),
+    ...(images.size > 0 && { images: Object.fromEntries(images) }),
     ...(charts.size > 0 && { charts: [...charts] }),
-    ...(lacksGrafana && { grafana: true }),
+    ...(lacksGrafana && { grafana: { port: ports.grafana } }),
     // Even if the workstation's kernel has the server, a container's root filesystem cannot be exported.
     ...(valueAt(inventory, ["hosts", nfsHost]) !== undefined && { nfsServer: true }),
   };

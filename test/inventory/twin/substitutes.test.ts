@@ -13,6 +13,9 @@ import { twinOverlay } from "../../support/twin-overlay";
 const offline = { answers: () => Promise.resolve(false) };
 const online = { answers: () => Promise.resolve(true) };
 
+const grafana = { port: 3000 };
+const replaced = (image: string) => ({ [image]: "docker.io/library/busybox:1.37.0" });
+
 function twinOf(document: Document, unavailable: Unavailable) {
   const text = stringify(document);
   const { source, faults, warnings } = examine(layers, {
@@ -33,7 +36,7 @@ function withUnknownImage(stack: string, release: object): Document {
 
 test("the twin of pi keeps its database, and lists what it replaces", () => {
   const drupal = "docker.io/library/drupal:11.3-apache";
-  const twin = twinOf(stackDocument("pi"), { images: [drupal], grafana: true, nfsServer: true });
+  const twin = twinOf(stackDocument("pi"), { images: replaced(drupal), grafana, nfsServer: true });
   expect(twin.changed).toEqual([
     "nfs.host",
     "monitoring.grafana",
@@ -65,7 +68,7 @@ test("a placeholder listens on each TCP port, and has none of the application's 
     }),
     backups: { to: "m93-watch:/srv/backups", releases: { app: { before: { app: "dump" } } } },
   };
-  const twin = twinOf(document, { images: ["x.invalid/app:1"] });
+  const twin = twinOf(document, { images: replaced("x.invalid/app:1") });
   expect(String(twin.at("releases.app.entrypoint")).match(/(?<=-p )\d+/g)).toEqual([
     "8080",
     "1883",
@@ -80,7 +83,7 @@ test("a placeholder listens on each TCP port, and has none of the application's 
 
 test("the placeholder of a scheduled job ends", () => {
   const twin = twinOf(withUnknownImage("pi", { schedule: "@daily" }), {
-    images: ["x.invalid/app:1"],
+    images: replaced("x.invalid/app:1"),
   });
   expect(twin.at("releases.app.entrypoint")).toEqual(["sh", "-ec", "true"]);
 });
@@ -109,11 +112,11 @@ test("a chart is left out together with what names it", () => {
 test("without the internet, the lab lacks Grafana and the images that it cannot build", async () => {
   const document = withUnknownImage("pi", {});
   expect(await findUnavailable(document, ".", offline)).toEqual({
-    images: ["x.invalid/app:1"],
-    grafana: true,
+    images: replaced("x.invalid/app:1"),
+    grafana,
     nfsServer: true,
   });
-  expect(await findUnavailable(stackDocument("optiplex"), ".", offline)).toEqual({ grafana: true });
+  expect(await findUnavailable(stackDocument("optiplex"), ".", offline)).toEqual({ grafana });
 });
 
 // Broken by: hiding a mistyped image behind a placeholder.
@@ -123,7 +126,7 @@ test("an image whose registry answers is never replaced", async () =>
 test("an image with a digest cannot be built", async () => {
   const image = `docker.io/library/mariadb:11.8@sha256:${"0".repeat(64)}`;
   expect(await findUnavailable(withUnknownImage("trio", { image }), ".", offline)).toEqual({
-    images: ["docker.io/library/mariadb:11.8"],
+    images: replaced("docker.io/library/mariadb:11.8"),
   });
 });
 
