@@ -97,6 +97,9 @@ export const isPassphraseExported = (env: NodeJS.ProcessEnv) =>
 /** What was typed, by configuration file, so that a command asks once. */
 const passphrases = new Map<string, Promise<string>>();
 
+/** Those that have verified a backup, by configuration file. */
+const verifiedPassphrases = new Map<string, string>();
+
 /** Whether the stack's secrets provider is a passphrase. */
 export const hasPassphrase = (stack: string, workspace: Workspace) =>
   configTextOf(stack, workspace).includes("encryptionsalt:");
@@ -111,7 +114,7 @@ export function exportedPassphrase({ project, env }: Workspace): string | undefi
 
 /** For the rest of the command, in place of a question and of the environment's. */
 export function usePassphrase(stack: string, workspace: Workspace, passphrase: string): void {
-  passphrases.set(configFileOf(stack, workspace), Promise.resolve(passphrase));
+  verifiedPassphrases.set(configFileOf(stack, workspace), passphrase);
 }
 
 /** The variable with the stack's passphrase, unless it has none or the environment has it. */
@@ -121,11 +124,12 @@ export async function passphraseVariable(
 ): Promise<NodeJS.ProcessEnv> {
   const { env, askSecretly } = workspace;
   const file = configFileOf(stack, workspace);
-  if (!passphrases.has(file)) {
-    if (!hasPassphrase(stack, workspace) || isPassphraseExported(env) || askSecretly === undefined)
-      return {};
+  const verified = verifiedPassphrases.get(file);
+  if (verified !== undefined) return { PULUMI_CONFIG_PASSPHRASE: verified };
+  if (!hasPassphrase(stack, workspace) || isPassphraseExported(env) || askSecretly === undefined)
+    return {};
+  if (!passphrases.has(file))
     passphrases.set(file, askSecretly(`Passphrase of the stack ${stack}: `));
-  }
   return { PULUMI_CONFIG_PASSPHRASE: await passphrases.get(file)! };
 }
 
