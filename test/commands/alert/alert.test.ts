@@ -112,7 +112,7 @@ describe.runIf(has("sshd", "alertmanager"))("on a host", () => {
 
   test("each receiver gets one message, and the heartbeat none of the others", async () => {
     const facts = await send({
-      webhook: `${services.url.replace("//", "//me:p%40ss@")}/hook/home?template=alertmanager\n`,
+      webhook: `${services.url.replace("//", "//me:p%40ss@")}/hook/home?key=value\n`,
       mail: password,
       telegram: botToken,
       discord: `${services.url}${discordPath}`,
@@ -134,7 +134,7 @@ describe.runIf(has("sshd", "alertmanager"))("on a host", () => {
       { url: `/bot${botToken}/sendMessage`, body: { chat_id: "-100123", text: `${text}\n\n` } },
       { url: "/hook/beat", body: { commonLabels: { alertname: "Watchdog" } } },
       {
-        url: "/hook/home?template=alertmanager",
+        url: "/hook/home?key=value",
         authorization: `Basic ${btoa("me:p@ss")}`,
         body: { receiver: "home", commonLabels: { alertname: "Test" } },
       },
