@@ -62,6 +62,7 @@ async function check({ stack, expand }: CheckArgs, context: CommandContext): Pro
   const texts = textsOf(files);
   const examination = examine(layers, texts);
   if (expand) {
+    // It throws the faults of the inventory.
     siteWithoutHostKeys(examination);
     const { text } = texts.inventory;
     say(withValues(text, ...expandDefaults(inventoryData(text)).added).trimEnd());
