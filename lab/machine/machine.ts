@@ -16,7 +16,7 @@ import { QemuProcess } from "./qemu-process";
 import type { MachineRelease } from "./recipe";
 
 /** A machine to start on a lab's network. */
-export interface MachineFacts extends Pick<Hardware, "memoryMiB" | "slowdown"> {
+export interface MachineFacts extends Pick<Hardware, "memoryMiB" | "cpus" | "slowdown"> {
   readonly name: string;
   readonly architecture: Architecture;
   /** @default "bookworm" */

@@ -11,6 +11,8 @@ export interface Hardware {
   readonly disks: readonly string[];
   /** @default 2048 */
   readonly memoryMiB?: number;
+  /** @default that of its architecture */
+  readonly cpus?: number;
   /**
    * How many times slower all its clocks run, which lengthens every timeout on it, and makes periodic work rarer. Such a
    * machine is always emulated.
@@ -31,6 +33,7 @@ interface Processor {
   /** QEMU's binary, and the Debian package that contains it. */
   readonly binary: readonly [name: string, packageName: string];
   readonly options: readonly string[];
+  readonly cpus: number;
   readonly console: string;
 }
 
@@ -38,14 +41,16 @@ export const processors: Readonly<Record<Architecture, Processor>> = {
   // Later processors have AVX and fast string instructions, which programs prefer and QEMU emulates slowly.
   amd64: {
     binary: ["qemu-system-x86_64", "qemu-system-x86"],
-    options: ["-machine", "q35", "-cpu", "Westmere", "-smp", "2"],
+    options: ["-machine", "q35", "-cpu", "Westmere"],
+    cpus: 2,
     console: "ttyS0",
   },
   // A Raspberry Pi 4's processor, which is emulated faster than later ones. One core, since QEMU stops all of them for each
   // TLB flush, and on a busy workstation each then waits until the others have been scheduled.
   arm64: {
     binary: ["qemu-system-aarch64", "qemu-system-arm"],
-    options: ["-machine", "virt", "-cpu", "cortex-a72", "-smp", "1"],
+    options: ["-machine", "virt", "-cpu", "cortex-a72"],
+    cpus: 1,
     console: "ttyAMA0",
   },
 };
@@ -93,6 +98,7 @@ export function qemuArguments({
   folder,
   disks,
   memoryMiB = 2048,
+  cpus = processors[architecture].cpus,
   kernelArgs = [],
   slowdown,
   emulated = slowdown !== undefined || !supportsKvm(architecture),
@@ -108,6 +114,7 @@ export function qemuArguments({
   const card = `virtio-net-pci,netdev=lan,romfile=,mac=${macOf(folder)}`;
   return [
     ...options,
+    ...["-smp", String(cpus)],
     ...["-accel", emulated ? "tcg,thread=multi,tb-size=512" : "kvm"],
     ...["-m", String(memoryMiB), "-display", "none", "-monitor", "none"],
     ...["-serial", `file:${folder}/console.log`],

@@ -27,6 +27,15 @@ const ofWorker = [
   ...["kube-proxy", "coredns", "pause", "flannel", "local-path-provisioner", "visits"],
 ];
 
+/** What the only node of a site with `defaults` downloads. */
+const ofControlPlane = [
+  ...ofWorker,
+  ...["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"],
+  "kube-network-policies",
+];
+
+type NodeRole = "worker" | "control-plane";
+
 /** The mirror's registry server, and the tool that writes to it. */
 export async function ensureRegistryBinaries(
   progress: Progress,
@@ -77,17 +86,22 @@ export async function ensureMirror(
   return { lock, ...(ceph !== stated.ceph && { ceph }) };
 }
 
-/** The rows of the catalogue that a virtual machine needs as a worker. */
-export const workerRows = (processor: Architecture, stated: Versions): ArtifactRow[] =>
-  catalogue(stated).filter((row) => row.architecture === processor && ofWorker.includes(row.name));
+/** The rows of the catalogue that a virtual machine needs as a node. */
+export function nodeRows(processor: Architecture, role: NodeRole, stated: Versions): ArtifactRow[] {
+  const names = role === "worker" ? ofWorker : ofControlPlane;
+  return catalogue(stated).filter(
+    (row) => row.architecture === processor && names.includes(row.name),
+  );
+}
 
-/** Adds {@link workerRows} to the mirror and to its lock file. All other rows stay as they are. */
-export async function ensureWorkerArtifacts(
+/** Adds {@link nodeRows} to the mirror and to its lock file. All other rows stay as they are. */
+export async function ensureNodeArtifacts(
   processor: Architecture,
+  role: NodeRole,
   stated: Versions,
   progress: Progress,
 ): Promise<void> {
-  await fill(workerRows(processor, stated), [], progress);
+  await fill(nodeRows(processor, role, stated), [], progress);
 }
 
 /** Adds images that no inventory names to the mirror. */

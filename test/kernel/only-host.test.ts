@@ -3,7 +3,6 @@
  * AppArmor. Each test continues where the one before has ended. Not proved here: upstream's binaries, firmware and a boot loader.
  */
 import { appendFileSync, mkdirSync } from "node:fs";
-import { resolve } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import type { VirtualMachine } from "../../lab/machine/machine";
@@ -13,7 +12,7 @@ import { addUser, NewUser, password } from "../lab/support/new-user";
 import { addressIn } from "../lab/support/own-site";
 import { installPackage } from "../lab/support/package";
 import { LabSite } from "../lab/support/site";
-import { slowdown, startStandardDebian } from "./support/standard-debian";
+import { slowClockOf, slowdown, startStandardDebian } from "./support/standard-debian";
 
 /** Its lab provides only the network and the mirror. */
 const stack = "only";
@@ -36,9 +35,7 @@ beforeAll(async () => {
   machine = await startStandardDebian(stack, { name: "nuc", number: 50, memoryMiB: 4096 });
   await machine.sh(addUser);
   user.useMirrorOf(stack);
-  user.environment["NODE_OPTIONS"] +=
-    ` --require ${resolve("dist/test/kernel/support/slow-clock.js")}`;
-  user.environment["CROFT_TEST_CLOCK"] = JSON.stringify({ since: machine.startedAt, slowdown });
+  Object.assign(user.environment, slowClockOf(machine, user.environment));
   user.environment["PULUMI_CONFIG_PASSPHRASE"] = "a passphrase of the test";
 });
 afterAll(async () => {

@@ -1,9 +1,9 @@
-/** What the mirror holds for a worker with another processor. That it runs is shown by test/kernel/arm64.test.ts. */
+/** What the mirror holds for a node with another processor. That it runs is shown by test/kernel/arm64.test.ts. */
 import { expect, test } from "vitest";
 import { rowKey } from "../../artifacts/lock";
 import { versionsOf } from "../../artifacts/stated";
 import { clusterArtifactFaults } from "../../components/kubernetes/artifacts";
-import { workerRows } from "../../lab/mirror/fill";
+import { nodeRows } from "../../lab/mirror/fill";
 import { taggedFor } from "../../lab/mirror/image-fill";
 import { goBinaryKey } from "../../lab/toolchain/go-build";
 import { goBinary } from "../../lab/toolchain/go-binaries";
@@ -11,12 +11,17 @@ import { everyArtifact } from "../support/artifacts";
 import { host, smallSite } from "../support/site";
 
 test.each([
-  ["worker", []],
-  ["control-plane", ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"]],
-] as const)("with a worker's rows, an arm64 %s lacks %j", (role, missing) => {
+  ["worker", "worker", []],
+  ["control-plane", "control-plane", []],
+  [
+    "worker",
+    "control-plane",
+    ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"],
+  ],
+] as const)("with the rows of a %s, an arm64 %s lacks %j", (rowsOf, role, missing) => {
   const pi = { ...host("pi", 50, [role]), architecture: "arm64" } as const;
   const site = smallSite({ hosts: [...smallSite().hosts, pi] });
-  const added = workerRows("arm64", versionsOf(site)).map(rowKey);
+  const added = nodeRows("arm64", rowsOf, versionsOf(site)).map(rowKey);
   const all = everyArtifact(site);
   const lock = all.lock.filter(
     (row) => row.architecture === "amd64" || added.includes(rowKey(row)),

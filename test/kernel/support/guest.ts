@@ -3,7 +3,7 @@ import { parse, parseDocument } from "yaml";
 import { statedIn, versionsOf } from "../../../artifacts/stated";
 import type { Architecture } from "../../../inventory/site";
 import type { VirtualMachine } from "../../../lab/machine/machine";
-import { ensureWorkerArtifacts } from "../../../lab/mirror/fill";
+import { ensureNodeArtifacts } from "../../../lab/mirror/fill";
 import { stderrProgress } from "../../../lab/progress";
 import { addressIn, inventoryOf, kubernetes } from "../../lab/support/own-site";
 import { eventually, LabSite } from "../../lab/support/site";
@@ -61,7 +61,7 @@ export class Guest {
   /** Writes it into the inventory as a worker, whose programs the mirror then has for its processor. */
   async declareWorker(): Promise<void> {
     const stated = versionsOf(statedIn(parse(inventory)));
-    await ensureWorkerArtifacts(this.architecture, stated, stderrProgress());
+    await ensureNodeArtifacts(this.architecture, "worker", stated, stderrProgress());
     this.declare({ roles: ["worker"] });
   }
 

@@ -1,9 +1,16 @@
 import assert from "node:assert/strict";
+import { resolve } from "node:path";
 import type { VirtualMachine } from "../../../lab/machine/machine";
 import { type MachineArgs, startMachine } from "./site";
 
 /** An emulated processor is many times slower than a real one, and the timeouts of Kubernetes are not made for that. */
 export const slowdown = 8;
+
+/** The variables that give Croft the slow clock of this machine. */
+export const slowClockOf = (machine: VirtualMachine, { NODE_OPTIONS = "" }: NodeJS.ProcessEnv) => ({
+  NODE_OPTIONS: `${NODE_OPTIONS} --require ${resolve("dist/test/kernel/support/slow-clock.js")}`,
+  CROFT_TEST_CLOCK: JSON.stringify({ since: machine.startedAt, slowdown }),
+});
 
 /** A swap device as the installer sets it up, and the resolver and apt sources of a cloud image. */
 const setUp = String.raw`set -e
