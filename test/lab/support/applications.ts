@@ -68,15 +68,24 @@ export const kafka = {
   },
 };
 
-/** Pods that wait for `kubectl exec … kcat`, named like their hosts. One is left if any host is off. */
-export const kafkaClients = {
+/** Pods that wait for `kubectl exec`, named like their hosts. One is left if any host is off. */
+const clientsOf = (image: string) => ({
   programs: Object.fromEntries(
-    ["node1", "node2"].map((host) => [
-      host,
-      { image: applicationRecipes.kcat.image, host, memory: "128Mi" },
-    ]),
+    ["node1", "node2"].map((host) => [host, { image, host, memory: "128Mi" }]),
   ),
+});
+
+export const kafkaClients = clientsOf(applicationRecipes.kcat.image);
+
+/** Three small members. */
+export const cassandra = {
+  namespace: "cassandra",
+  chart: "charts/cassandra",
+  timeout: "15m",
+  values: { image: applicationRecipes.cassandra.image, heap: "512M", memory: "1536Mi" },
 };
+
+export const cassandraClients = clientsOf(applicationRecipes.cql.image);
 
 /** Home Assistant and Mosquitto as `optiplex` has them, but both at the load balancer. */
 export function smartHome(): Record<string, object> {

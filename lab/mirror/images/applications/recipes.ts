@@ -58,6 +58,25 @@ const gitea = (version: string): ApplicationRecipe => ({
   },
 });
 
+/** Those that Cassandra requires, and those in which its distribution differs from the built-in defaults. */
+const cassandraSettings = `num_tokens: 16
+allocate_tokens_for_local_replication_factor: 3
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+endpoint_snitch: SimpleSnitch
+commitlog_sync: periodic
+commitlog_sync_period: 10000ms
+rpc_address: 0.0.0.0
+`;
+
+/** Without it, Logback prints debug messages too. */
+const cassandraLogging = `<configuration>
+  <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder><pattern>%date %level %logger{0}: %message%n</pattern></encoder>
+  </appender>
+  <root level="INFO"><appender-ref ref="out"/></root>
+</configuration>
+`;
+
 /** Each has the entry point, variables, paths and user of the official image, as far as Croft's examples use them. */
 export const applicationRecipes = {
   mosquitto: {
@@ -143,6 +162,31 @@ export const applicationRecipes = {
   kcat: {
     image: "croft.internal/kcat:1.0.0",
     packages: java,
+    programs: {},
+    start: { cmd: ["sh", "-c", "trap exit TERM; sleep 365d & wait"] },
+  },
+  cassandra: {
+    image: "docker.io/library/cassandra:5.0.5",
+    // Cassandra 5 supports no Java after 17, which Debian 13 no longer has.
+    release: "bookworm",
+    packages: ["openjdk-17-jre-headless", "bash", "libc-bin"],
+    programs: { "usr/local/bin/docker-entrypoint.sh": "cassandra.sh" },
+    user: { name: "cassandra", id: 999, folders: ["etc/cassandra", "var/lib/cassandra"] },
+    texts: {
+      "etc/cassandra/cassandra.yaml": cassandraSettings,
+      "etc/cassandra/logback.xml": cassandraLogging,
+    },
+    downloads: jars("cassandra-jars.txt", "opt/cassandra/lib"),
+    start: {
+      entrypoint: ["docker-entrypoint.sh"],
+      cmd: ["cassandra", "-f"],
+      env: [searchPath, "CASSANDRA_CONF=/etc/cassandra"],
+    },
+  },
+  // The lab's own, with Python's driver for Cassandra.
+  cql: {
+    image: "croft.internal/cql:1.0.0",
+    packages: ["python3", "python3-cassandra"],
     programs: {},
     start: { cmd: ["sh", "-c", "trap exit TERM; sleep 365d & wait"] },
   },
