@@ -28,22 +28,18 @@ test("it comes up, and says what its twin lacks", long, async () => {
 
 test("each worker serves Drupal's route and the start page", async () => {
   for (const worker of ["pi2", "pi3", "pi4"]) {
+    const address = await example.addressOf(worker);
     await expect
-      .poll(() => example.visit("drupal.pi.internal", worker, "-L"), patiently)
+      .poll(() => example.visit("drupal.pi.internal", address, "-L"), patiently)
       .toMatch(/for docker.io\/library\/drupal|Drupal/);
     await expect
-      .poll(() => example.visit("pi.internal", worker), patiently)
+      .poll(() => example.visit("pi.internal", address), patiently)
       .toContain("drupal.pi.internal");
   }
 });
 
 test("Prometheus reaches all its targets through the firewall", async () => {
-  const query = (text: string) =>
-    example.site.on(
-      "pi4",
-      `curl -sG http://10.66.0.24:9090/api/v1/query --data-urlencode query=${quote(text)}`,
-    );
-  await expect.poll(() => query("min(up)"), patiently).toContain(',"1"]');
+  await expect.poll(() => example.unreachedTargets("pi4"), patiently).toEqual([]);
 });
 
 test("a drift is shown and repaired", async () => {

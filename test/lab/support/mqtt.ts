@@ -9,12 +9,17 @@ function packet(type: number, ...parts: readonly (string | readonly number[])[])
 }
 
 /** Whether the broker at this address hands a message back to the client that has subscribed to it and sent it. */
-export function brokerAnswers(host: string, seconds = 2): Promise<boolean> {
+export function brokerAnswers(
+  host: string,
+  seconds = 2,
+  login: readonly [user: string, password: string] | [] = [],
+): Promise<boolean> {
+  const flags = login.length > 0 ? 0xc2 : 0x02;
   const message = packet(0x30, "croft/test", "hello");
   const socket = connect({ host, port: 1883, signal: AbortSignal.timeout(seconds * 1000) });
   socket.write(
     Buffer.concat([
-      packet(0x10, "MQTT", [4, 2, 0, 60], ""),
+      packet(0x10, "MQTT", [4, flags, 0, 60], "", ...login),
       packet(0x82, [0, 1], "croft/test", [0]),
       message,
     ]),

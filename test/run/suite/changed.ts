@@ -20,7 +20,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "": "setup/installed-package setup/first-site",
   artifacts: "applications/container-fields setup/first-site",
   charts: `applications/container-fields applications/examples applications/image-releases
-    applications/kafka`,
+    applications/kafka applications/cassandra`,
   commands: "applications/application-life setup/first-site",
   "commands/alert": "operation/alerts operation/logs-and-metrics",
   "commands/backup": backups,
@@ -94,14 +94,16 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   devices: `setup/maas ${power}`,
   inventory: "twin/isolation setup/first-up setup/first-site",
   lab: "twin/twin twin/isolation setup/first-up setup/pi",
-  "lab/machine": "kernel/arm64 kernel/only-host kernel/worker kernel/workstation",
+  "lab/machine": `kernel/arm64 kernel/arm64-control-plane kernel/only-host kernel/worker
+    kernel/workstation`,
   "lab/plugins": "preview/preview-matches-up applications/chart-life",
   program: "setup/installed-package applications/library-and-jobs setup/first-site",
   provider: `hosts/host-kinds preview/preview-matches-up preview/drift-core preview/secret-leaks
     preview/interruptions preview/killed-engine hosts/lockout hosts/transient-units
     upgrades/released-versions`,
   sdk: "applications/library-and-jobs",
-  stacks: "setup/first-up setup/pi applications/examples",
+  stacks: `setup/first-up setup/pi setup/optiplex setup/trio setup/towers setup/maas-example
+    applications/examples`,
   "test/kernel/support": "kernel/worker",
   "test/lab/support": "applications/application-life setup/first-up",
   "test/support": `backups/backup-copy applications/container-fields applications/library-and-jobs`,

@@ -40,8 +40,8 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
     preloaded: `applications/image-releases backups/hosts cluster/certificate-renewal
       cluster/cluster-options cluster/worker-join-leave network/dns network/ports network/virtual-ip
       operation/hazards web/wildcard-certificate`,
-    bare: `applications/home-assistant applications/kafka cluster/lost-cluster-state
-      preview/drift-cluster web/acme web/web`,
+    bare: `applications/cassandra applications/home-assistant applications/kafka
+      cluster/lost-cluster-state preview/drift-cluster web/acme web/web`,
   },
   small: {
     preloaded: "network/firewall",
@@ -66,9 +66,11 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
   },
   alone: {
     preloaded: "operation/ups",
-    bare: `network/mesh-relay setup/growth setup/pi storage/local-and-shared storage/two-storage-hosts
+    bare: `network/mesh-relay setup/growth setup/maas-example setup/optiplex setup/pi setup/towers
+      setup/trio storage/local-and-shared storage/two-storage-hosts
       upgrades/ceph-upgrade upgrades/kubernetes-upgrade upgrades/moving-databases
-      upgrades/released-versions kernel/arm64 kernel/cephfs-consistency kernel/nas
+      upgrades/released-versions kernel/arm64 kernel/arm64-control-plane
+      kernel/cephfs-consistency kernel/nas
       kernel/network-policies kernel/nfs kernel/nfs-volumes kernel/only-host kernel/virtual-disk
       kernel/worker kernel/workstation`,
   },
