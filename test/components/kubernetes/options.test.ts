@@ -8,7 +8,7 @@ import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind
 import { type ClusterPlan, planCluster } from "../../../components/kubernetes/plan";
 import { renderKubeadm } from "../../../components/kubernetes/render-kubeadm";
 import { renderKubeletOptions } from "../../../components/kubernetes/render-kubelet";
-import { siteOf, withoutDefaults } from "../../support/stacks";
+import { siteOf, stackDocument, withoutDefaults } from "../../support/stacks";
 import { access, FakeSession } from "./fake-session";
 import { controlPlaneInputs, nodeInputs } from "./node-inputs";
 
@@ -66,6 +66,23 @@ test.each([
 ])("a control plane that %s", async (_, declared, live, node2, faults) => {
   const session = new FakeSession({ node1: {}, node2 });
   expect(await encryptionFaults(session, declared, live)).toEqual(faults);
+});
+
+test("on a site with `defaults`, the advice to write `hardened: false` and then `true` is accepted", async () => {
+  const inputsWith = (fields: object) => {
+    const document = stackDocument("lab");
+    Object.assign(document["kubernetes"] as object, fields);
+    const cluster = planCluster(siteOf(document))!;
+    const configuration = renderKubeadm(cluster, cluster.controlPlanes[0]!);
+    return { ...controlPlaneInputs, configuration };
+  };
+  const withoutKey = new FakeSession({ node1: {}, node2: { keyless: "yes" } });
+  const withKey = new FakeSession({ node1: {}, node2: {} });
+  const unhardened = inputsWith({ hardened: false });
+
+  expect(await encryptionFaults(withoutKey, inputsWith({}), plain)).toEqual([refusal]);
+  expect(await encryptionFaults(withoutKey, unhardened, plain)).toEqual([]);
+  expect(await encryptionFaults(withKey, inputsWith({ hardened: true }), unhardened)).toEqual([]);
 });
 
 test.each([

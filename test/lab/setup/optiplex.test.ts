@@ -38,7 +38,7 @@ async function expectServicesAtVirtualIp(): Promise<void> {
   await expect.poll(() => get(`https://${virtualIp}:6443/readyz`), patiently).toBe("ok");
   await expect
     .poll(() => example.visit("optiplex.internal", virtualIp), patiently)
-    .toContain("home-assistant");
+    .toContain("<h1>optiplex</h1>");
   await expect.poll(() => brokerAnswers(virtualIp, 10, login), patiently).toBe(true);
   await expect
     .poll(() => get(`http://${virtualIp}:7480/`), patiently)
