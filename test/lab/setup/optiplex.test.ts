@@ -16,7 +16,7 @@ const example = new ExampleSite("optiplex", {
   "storage.replicas": 2,
 });
 const long = { timeout: 3_600_000 };
-const patiently = { timeout: 300_000, interval: 5000 };
+const patiently = { timeout: 150_000, interval: 3000 };
 afterAll(() => example.remove());
 
 const balancers = ["m93-edge", "m93-watch"];
@@ -93,10 +93,7 @@ test("a drift is shown and repaired", async () => {
   await example.site.on("m93-watch", "systemctl stop haproxy");
   await kubectl("-n mosquitto scale deployment/mosquitto --replicas=0");
   const shown = await example.site.preview();
-  expect(shown.map(({ name }) => name)).toEqual([
-    expect.stringMatching(/^m93-watch-/),
-    "releases-mosquitto",
-  ]);
+  expect(shown.map(({ name }) => name)).toEqual(["balancer-m93-watch", "releases-mosquitto"]);
   expect(await example.site.up()).toEqual(expect.arrayContaining([...shown]));
   expect(await example.site.on("m93-watch", "systemctl is-active haproxy")).toBe("active\n");
   await expectServicesAtVirtualIp();

@@ -46,7 +46,12 @@ export class ExampleSite {
   /** The targets that Prometheus has not reached in its last attempt. @param host the monitoring host */
   async unreachedTargets(host: string): Promise<object[]> {
     const url = new URL("/api/v1/query", await this.site.output("prometheus")).href;
-    const answer = await this.site.on(host, `curl -sfG ${quote(url)} -d query=up`);
+    // In the lab's image of Ceph, the standby manager serves no metrics.
+    const query = 'query=up{job!="ceph"} or max by (job) (up{job="ceph"})';
+    const answer = await this.site.on(
+      host,
+      `curl -sfG ${quote(url)} --data-urlencode ${quote(query)}`,
+    );
     const { data } = JSON.parse(answer) as {
       data: { result: { metric: object; value: [time: number, up: string] }[] };
     };
