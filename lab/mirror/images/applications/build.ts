@@ -22,9 +22,14 @@ import { type ApplicationRecipe, recipeFile } from "./recipe";
 
 const usualRelease = "trixie";
 
+/** The packages of Debian 12 still have files in /bin and /lib. */
+const mergeUsr =
+  '--setup-hook=cd "$1" && for name in bin sbin lib lib64; do mkdir -p usr/$name && ln -s usr/$name .; done';
+
 /** Packages are only unpacked: these need no maintainer scripts, and so none of the tools that those would call. */
 const rootfsArguments = ({ packages, release = usualRelease }: ApplicationRecipe): string[] => [
   "--variant=extract",
+  ...(release === "bookworm" ? [mergeUsr] : []),
   `--include=${["base-files", "busybox", ...packages].join(",")}`,
   '--extract-hook=chroot "$1" /usr/bin/busybox --install -s /usr/bin',
   '--extract-hook=cd "$1/usr/share" && rm -rf doc info locale man',
