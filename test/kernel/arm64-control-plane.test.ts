@@ -68,7 +68,8 @@ test("it becomes a control plane", async () => {
 
 test("a pod answers another host through its Service", async () => {
   const image = taggedFor(labImage("visits"), "arm64");
-  await kubectl(`run visits --image ${image} --env VISITS_DIRECTORY=/dev/shm --port 8080`);
+  const variables = "--env VISITS_DIRECTORY=/dev/shm --env NODE_NAME=pi";
+  await kubectl(`run visits --image ${image} ${variables} --port 8080`);
   const port = await kubectl(
     "expose pod visits --type NodePort -o jsonpath={.spec.ports[0].nodePort}",
   );
