@@ -7,14 +7,20 @@ const site = ["inventory", "artifacts", "devices", "provider", "components"];
 /** What each folder may import besides itself. For a file, the first entry that contains it counts; without one, nothing is allowed. */
 const allowed = {
   inventory: schemas,
-  // It renders charts for their images.
-  "artifacts/lock-main": site,
   artifacts: ["inventory", ...schemas],
   devices: ["inventory"],
-  // It reads the inventory as strictly as the program does.
-  "provider/address-book": ["provider", "inventory", "devices", "components/layers"],
+  // It reads the inventory as strictly as the program does, and the key of MaaS as commands do.
+  "provider/address-book": [
+    "provider",
+    "inventory",
+    "devices",
+    "components/layers",
+    "commands/device-passwords",
+  ],
   provider: ["inventory", "devices"],
   components: site,
+  "commands/subcommands": ["commands", "lab/main"],
+  "commands/cli-reference": ["commands/subcommands", "commands/secret/names"],
   // It has the host keys of a new site confirmed.
   "commands/init": [...site, "commands/*$", "commands/trust"],
   // It restores a release's volumes, and writes its versions.
@@ -22,29 +28,35 @@ const allowed = {
   // It backs up the state after each run.
   "commands/engine": [...site, "commands/*$", "commands/backup"],
   "commands/(drill|maas|move)": [...site, "commands/*$", "commands/engine"],
-  // It tests new receivers of alerts.
-  "commands/up": [...site, "commands/*$", "commands/(engine|alert)"],
+  // It locks what is new, and tests new receivers of alerts.
+  "commands/up": [...site, "commands/*$", "commands/(engine|lock|alert)"],
   // It creates the stack if that is missing.
   "commands/secret": [...site, "commands/*$", "commands/up"],
   // These two are built from the steps of other commands.
   "commands/host": [...site, "commands/*$", "commands/(init|trust|engine|up|restore|rollback)"],
   "commands/recover": [...site, "commands/*$", "commands/(init|trust|up|restore)"],
   "commands/*": [...site, "commands/*$"],
-  "program/croft": ["program", "commands/run"],
-  "program/subcommands": ["commands", "lab/main", "artifacts/lock-main"],
-  "program/cli-reference": ["program", "commands/secret/names"],
-  "program/start": ["program"],
-  program: [],
+  "program/croft": ["commands/main"],
+  program: site,
   sdk: [...site, "program"],
-  index: ["program", "sdk"],
-  lab: [...site, "commands/(command-line|table)", "program/late"],
+  index: ["program", "components/datacentre"],
+  lab: [...site, "commands/(command-line|table)", "program/sdk-patches"],
   bench: [...site, "lab", "commands/table", "program/start", "test/support", "test/lab/support"],
   test: ["*"],
 };
 
 /** The order inside components/. A folder or module may import only those before it. */
 const layers = [
-  ...["layer", "refuse", "artifact-faults", "api-endpoint", "metrics-ports", "units", "outputs"],
+  ...[
+    "layer",
+    "refuse",
+    "artifact-faults",
+    "api-endpoint",
+    "metrics-ports",
+    "units",
+    "outputs",
+    "secrets",
+  ],
   ...[
     "maas",
     "host",

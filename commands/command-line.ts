@@ -1,6 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
 import { projectFolder, stacksOf } from "../inventory/project";
-import { selectedStack, type Workspace } from "../inventory/pulumi-cli";
+import { selectedStack, type Workspace } from "./pulumi-cli";
 import { didYouMean } from "../inventory/suggest";
 import { UsageError } from "../inventory/usage-error";
 

@@ -1,5 +1,5 @@
 import { createInterface } from "node:readline/promises";
-import { askHidden, interruptible } from "../inventory/hidden-prompt";
+import { askHidden, interruptible } from "./hidden-prompt";
 import { InventoryError } from "../inventory/inventory-error";
 import { projectFolder } from "../inventory/project";
 import { UsageError } from "./command-line";

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import { folderAt } from "../components/backups/live/places";
 import type { DataPlaces } from "../components/releases/data/refusals";
-import { pulumiOutput, type Workspace } from "../inventory/pulumi-cli";
+import { pulumiOutput, type Workspace } from "./pulumi-cli";
 
 /** What commands read of a resource in Pulumi's state. */
 export interface StateResource {

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { configFileOf, pulumiOutput, type Workspace } from "../inventory/pulumi-cli";
+import { configFileOf, pulumiOutput, type Workspace } from "./pulumi-cli";
 import { command } from "../inventory/suggest";
 import { UsageError } from "./command-line";
 

@@ -1,11 +1,9 @@
 import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../artifacts/resolve";
-import { projectFolder } from "../inventory/project";
 import type { Site } from "../inventory/site";
 import { Backups } from "./backups/backups";
 import { Builds } from "./builds/builds";
-import { withBuiltTags } from "./builds/tags";
 import { NameServers } from "./dns/name-servers";
 import { planExposure } from "./exposure";
 import { ManagedHost } from "./host/managed-host";
@@ -16,7 +14,6 @@ import { proxyHosts, webAppUrl } from "./loadbalancer/plan";
 import { VirtualIp } from "./loadbalancer/virtual-ip";
 import { LogCollection } from "./logs/log-collection";
 import { DynamicDnsClient } from "./mesh/dynamic-dns";
-import { dynamicDnsSetting } from "./mesh/endpoint-schema";
 import { Mesh } from "./mesh/mesh";
 import { MetricsServer } from "./metrics-server/metrics-server";
 import { Monitoring } from "./monitoring/monitoring";
@@ -24,28 +21,36 @@ import { NetworkPolicies } from "./network-policies/network-policies";
 import { NfsShare } from "./nfs/nfs-share";
 import type { DatacentreOutputs } from "./outputs";
 import { Ports } from "./ports/ports";
-import type { PowerPasswords } from "./power/switching";
-import { refuse } from "./refuse";
+import { type ComponentFault, refuse } from "./refuse";
+import type { ChartFiles } from "./releases/charts/files";
 import { renderingFaults } from "./releases/charts/validate";
 import { Releases } from "./releases/releases";
 import { Scripts } from "./scripts/scripts";
+import type { Secrets } from "./secrets";
 import { ServiceAddresses } from "./service-addresses/service-addresses";
 import { CephStorage } from "./storage/ceph-storage";
 import { objectsUrl } from "./storage/objects";
 import { UpsShutdown } from "./ups/ups-shutdown";
 import { lockFaults } from "./validate-lock";
-import { secretFaults, type SiteSecrets } from "./validate-secrets";
+import { secretFaults } from "./validate-secrets";
 import { hasVolumes } from "./volumes/plan";
 import { recordsSizes } from "./volumes/sizes/plan";
 import { VolumeSizes } from "./volumes/sizes/volume-sizes";
 import { Volumes } from "./volumes/volumes";
 import { Web } from "./web/web";
 
-export interface DatacentreArgs extends SiteSecrets {
+/** What a site installs: the downloads of its hosts, and its charts. */
+export interface SiteArtifacts extends ArtifactSources {
+  readonly charts: ChartFiles;
+  /** What is wrong with the project's charts and build contexts. */
+  readonly faults: readonly ComponentFault[];
+}
+
+export interface DatacentreArgs {
+  /** With its charts rendered, and with the tags of the images that it builds. */
   readonly site: Site;
-  readonly artifacts: ArtifactSources;
-  /** Passwords of the power devices; secret. @default {} */
-  readonly powerPasswords?: PowerPasswords;
+  readonly artifacts: SiteArtifacts;
+  readonly secrets: Secrets;
   /** When this run began. @default absent: it is not recorded, and no preview warns that the state was not backed up after it */
   readonly startedAt?: string;
 }
@@ -71,27 +76,24 @@ export class Datacentre extends pulumi.ComponentResource {
   private provider: Provider | undefined;
 
   constructor(name: string, args: DatacentreArgs, opts?: pulumi.ComponentResourceOptions) {
-    const { artifacts, dnsVariables = {}, stackSecret } = args;
-    const { site, faults: contextFaults } = withBuiltTags(args.site, projectFolder(process.cwd()));
-    const dynamicDnsPassword = site.mesh.endpoint?.dynamicDns && stackSecret?.(dynamicDnsSetting);
+    const { site, artifacts, secrets, startedAt } = args;
     // Validate all layers before the first resource is created: a run that fails halfway has already changed hosts.
     refuse(`${Datacentre.type} "${name}"`, [
       ...lockFaults(site, artifacts),
-      ...contextFaults,
+      ...artifacts.faults,
       ...renderingFaults(site, artifacts),
-      ...secretFaults(site, args),
+      ...secretFaults(site, secrets),
     ]);
     super(Datacentre.type, name, {}, opts);
     const within = { parent: this };
-    const { powerPasswords: passwords = {}, startedAt } = args;
 
     const hosts: Record<string, ManagedHost> = {};
     for (const host of site.hosts)
-      hosts[host.name] = new ManagedHost(host.name, { site, host, passwords, startedAt }, within);
+      hosts[host.name] = new ManagedHost(host.name, { site, host, secrets, startedAt }, within);
 
     const mesh = new Mesh("mesh", { site, hosts }, within);
-    if (dynamicDnsPassword !== undefined)
-      new DynamicDnsClient("dynamic-dns", { site, hosts, password: dynamicDnsPassword }, within);
+    if (site.mesh.endpoint?.dynamicDns)
+      new DynamicDnsClient("dynamic-dns", { site, hosts, secrets }, within);
 
     const balancers: LoadBalancer[] = [];
     for (const { name: host } of proxyHosts(site)) {
@@ -149,8 +151,7 @@ export class Datacentre extends pulumi.ComponentResource {
           site,
           hosts,
           mesh,
-          passphrase: args.backupPassphrase!,
-          stackSecret,
+          secrets,
           startedAt: startedAt ?? "",
           ...(storage && { storage }),
         },
@@ -164,7 +165,7 @@ export class Datacentre extends pulumi.ComponentResource {
 
     const web =
       provider && site.web
-        ? new Web("web", { site, hosts, artifacts, provider, dnsVariables, stackSecret }, within)
+        ? new Web("web", { site, hosts, artifacts, provider, secrets }, within)
         : undefined;
 
     let releases: Releases | undefined;
@@ -189,11 +190,12 @@ export class Datacentre extends pulumi.ComponentResource {
         backups: backups?.ofReleases,
         caBundles: web?.caBundles,
       };
-      const args = { ...api, ...before, site, artifacts, stackSecret };
+      const { charts } = artifacts;
+      const args = { ...api, ...before, site, artifacts, charts, secrets };
       releases = new Releases("releases", args, within);
       builds?.removeOldAfter(releases.done);
       if (Ports.isNeeded(site))
-        new Ports("ports", { site, hosts, releases: releases.made }, within);
+        new Ports("ports", { site, hosts, charts, releases: releases.made }, within);
     }
 
     web?.addRoutes(releases?.made ?? new Map());
@@ -210,8 +212,7 @@ export class Datacentre extends pulumi.ComponentResource {
           hosts,
           mesh,
           ...(kubernetes && { kubernetes }),
-          ...(args.grafanaPassword && { grafanaPassword: args.grafanaPassword }),
-          stackSecret,
+          secrets,
           ...(provider && releases && { applications: { provider, releases: releases.made } }),
         },
         within,
@@ -223,8 +224,7 @@ export class Datacentre extends pulumi.ComponentResource {
     if (site.scripts !== undefined)
       new Scripts("scripts", { site, hosts, standsOn: [mesh, ...files] }, within);
 
-    if (site.ups !== undefined)
-      new UpsShutdown("ups", { site, hosts, mesh, stackSecret: stackSecret! }, within);
+    if (site.ups !== undefined) new UpsShutdown("ups", { site, hosts, mesh, secrets }, within);
 
     this.hosts = hosts;
     this.releases = releases?.made ?? new Map();

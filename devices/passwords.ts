@@ -1,5 +1,3 @@
-import { readStackSecret, type Workspace } from "../inventory/pulumi-cli";
-
 /** The stack secret and environment variable for the password of each kind of device, and for the MaaS API key. */
 export const names = {
   "digital-loggers": {
@@ -13,26 +11,6 @@ export const names = {
 /** The password of all devices of a kind. @throws Error that says how to set it */
 export type Passwords = (kind: keyof typeof names) => Promise<string>;
 
-/** From the environment, or else the stack's secrets, which are read once. */
-export function passwordsOf(stack: string, workspace: Workspace): Passwords {
-  const known = new Map<string, Promise<string>>();
-  return (kind) => {
-    const { secret, variable } = names[kind];
-    const set = workspace.env[variable];
-    if (set) return Promise.resolve(set);
-    const reading =
-      known.get(kind) ??
-      readStackSecret(
-        stack,
-        secret,
-        workspace,
-        (reason) => `${missingMessage(secret, variable)} (${reason})`,
-      );
-    known.set(kind, reading);
-    return reading;
-  };
-}
-
 /** From the environment, or else what the Pulumi program found in the stack's secrets. */
 export async function knownPassword(
   kind: keyof typeof names,
@@ -45,7 +23,7 @@ export async function knownPassword(
   throw new Error(missingMessage(secret, variable));
 }
 
-function missingMessage(secret: string, variable: string): string {
+export function missingMessage(secret: string, variable: string): string {
   const what = secret === "maasKey" ? "MaaS API key" : "password";
   return `there is no ${what}: set ${variable}, or run \`npx croft secret set ${secret}\``;
 }

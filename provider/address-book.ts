@@ -100,7 +100,7 @@ async function reasonsFor(
 ): Promise<readonly string[]> {
   if (site?.maas === undefined) return [];
   try {
-    const { passwordsOf } = await import("../devices/passwords.js");
+    const { passwordsOf } = await import("../commands/device-passwords.js");
     const { reasonsOfMaas } = await import("../devices/maas/ask.js");
     return await reasonsOfMaas(
       site,

@@ -1,7 +1,9 @@
 import { RunError } from "@pulumi/pulumi";
+import { Datacentre as DatacentreComponent } from "../components/datacentre";
+import { applySafeguards } from "../program/safeguards";
+import { usePlainStacks } from "../program/sdk-patches";
+import { loadStack } from "../program/stack";
 import { byName, connectionOf } from "./lookup";
-import { withPlainStacks } from "../program/plain-stacks";
-import { declareStack } from "./stack";
 import type { Datacentre } from "./types";
 
 export type { DatacentreOutputs } from "../components/outputs";
@@ -19,7 +21,7 @@ export type { Connection, Datacentre, Host, Release, Site } from "./types";
  * @throws with all faults at once if the inventory is invalid or a secret is missing, before any resource is declared
  */
 export function datacentre(): Datacentre {
-  const { site, component } = withPlainStacks(declareStack);
+  const { site, component } = declareSite();
   const hosts = byName("host", Object.entries(component.hosts));
   return {
     site,
@@ -40,4 +42,16 @@ export function datacentre(): Datacentre {
     outputs: component.outputs,
     connectionTo: (host) => connectionOf(hosts[host]!.access),
   };
+}
+
+/** As index.ts does, but the stack traces of the caller's own code keep their source maps. */
+function declareSite() {
+  const restoreStacks = usePlainStacks();
+  try {
+    applySafeguards();
+    const args = loadStack();
+    return { site: args.site, component: new DatacentreComponent(args.site.name, args) };
+  } finally {
+    restoreStacks();
+  }
 }

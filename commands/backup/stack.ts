@@ -6,7 +6,7 @@ import {
   passphraseVariable,
   runPulumi,
   type Workspace,
-} from "../../inventory/pulumi-cli";
+} from "../pulumi-cli";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { publicKeysFor } from "../../provider/ssh/credentials";

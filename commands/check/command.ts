@@ -8,6 +8,7 @@ import { layers } from "../../components/layers";
 import { uncoveredWarnings } from "../../components/lifecycle/data/coverage";
 import { blockedWarnings, openChartWarnings } from "../../components/network-policies/warnings";
 import type { ComponentFault } from "../../components/refuse";
+import { alteredChartFaults } from "../../components/releases/charts/files";
 import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { renderingFaults, renderingWarnings } from "../../components/releases/charts/validate";
 import { imageWarnings } from "../../components/releases/containers/images";
@@ -21,7 +22,7 @@ import { InventoryError } from "../../inventory/inventory-error";
 import { textsOf } from "../../inventory/load";
 import { inventoryData } from "../../inventory/parse";
 import { settingsOf } from "../../inventory/project";
-import { wasCreated } from "../../inventory/pulumi-cli";
+import { wasCreated } from "../pulumi-cli";
 import { examine } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
@@ -120,7 +121,9 @@ function requireNone(faults: readonly ComponentFault[]): void {
 
 /** @throws Error with all faults of the lock file */
 function validateLock(site: Site, artifacts: ArtifactSources): void {
-  const faults = lockFaults(site, artifacts).map(({ path, reason }) => `${path}: ${reason}`);
+  const faults = [...lockFaults(site, artifacts), ...alteredChartFaults(site, artifacts)].map(
+    ({ path, reason }) => `${path}: ${reason}`,
+  );
   if (faults.length > 0)
     throw new UsageError(
       [`${site.artifacts.lock} does not fit the inventory:`, ...faults].join("\n  "),

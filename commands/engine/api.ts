@@ -1,5 +1,5 @@
 import { withApi } from "../../components/releases/live/with-api";
-import { pulumiOutput, type Workspace } from "../../inventory/pulumi-cli";
+import { pulumiOutput, type Workspace } from "../pulumi-cli";
 import { resourcesIn } from "../stack-state";
 
 /**

@@ -2,7 +2,7 @@
 import { registryFolder } from "../../components/builds/live/places";
 import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { listNames } from "../../components/units";
-import { pulumiOutput } from "../../inventory/pulumi-cli";
+import { pulumiOutput } from "../pulumi-cli";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";

@@ -1,11 +1,11 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { MaasClient } from "../../devices/maas/client";
-import { passwordsOf } from "../../devices/passwords";
 import { rewrite, withValues } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
+import { passwordsOf } from "../device-passwords";
 import { converge } from "../engine/converge";
 import type { Command } from "../run";
 import { filesOf } from "../site";

@@ -16,7 +16,7 @@ import { guardTarget, releaseTargets, volumeTargets } from "../engine/selectors"
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import { checkVersions } from "./prepare";
-import { runPulumi } from "../../inventory/pulumi-cli";
+import { runPulumi } from "../pulumi-cli";
 import { dataPlacesIn, exportState } from "../stack-state";
 
 /** Pulumi, limited to some releases and to what records where their volumes are. */

@@ -1,4 +1,4 @@
-import { loginsOfStacks } from "../../artifacts/logins";
+import { loginsOfStacks } from "../registry-logins";
 import { Published } from "../../artifacts/published";
 import { command } from "../../inventory/suggest";
 import { parseStackLine } from "../command-line";

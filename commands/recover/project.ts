@@ -13,7 +13,7 @@ import { basename, join, resolve } from "node:path";
 import { failedStateSeries } from "../../components/backups/live/places";
 import { printable } from "../../inventory/one-line";
 import { dependenciesOf, packageRoot, stacksOf } from "../../inventory/project";
-import { pulumiOutput, usePassphrase } from "../../inventory/pulumi-cli";
+import { pulumiOutput, usePassphrase } from "../pulumi-cli";
 import { rows } from "../../provider/text";
 import { UsageError } from "../command-line";
 import { decides } from "../questions";

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { list } from "tar";
 import { type Archive, chosen } from "../../components/lifecycle/data/archives";
-import { exportedPassphrase } from "../../inventory/pulumi-cli";
+import { exportedPassphrase } from "../pulumi-cli";
 import { UsageError } from "../command-line";
 import { type CommandContext, isYes } from "../run";
 import { type Origin, proofFile, type StateFiles, verify } from "../state-authentication";

@@ -3,7 +3,7 @@ import { readImage } from "../../artifacts/image-config";
 import { rowOf } from "../../artifacts/images";
 import { loadArtifacts } from "../../artifacts/load";
 import type { LockRow } from "../../artifacts/lock";
-import { loginsOfStacks } from "../../artifacts/logins";
+import { loginsOfStacks } from "../registry-logins";
 import { Published } from "../../artifacts/published";
 import { withBuiltTags } from "../../components/builds/tags";
 import { renderContextOf } from "../../components/releases/artifacts";

@@ -9,7 +9,7 @@ import {
 } from "../../components/releases/secrets/secrets";
 import { userPasswordSetting } from "../../components/web/access-schema";
 import { textsOf } from "../../inventory/load";
-import { readStackSecret } from "../../inventory/pulumi-cli";
+import { readStackSecret } from "../pulumi-cli";
 import { examine } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { command, didYouMean } from "../../inventory/suggest";

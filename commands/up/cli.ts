@@ -3,7 +3,7 @@ import { delimiter, join } from "node:path";
 import { installPulumi } from "../../artifacts/pulumi-release";
 import { patientUpstream, withCause } from "../../artifacts/upstream";
 import { workstationVersions } from "../../artifacts/versions";
-import { hasPulumi, pulumiFolder } from "../../inventory/pulumi-cli";
+import { hasPulumi, pulumiFolder } from "../pulumi-cli";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 

@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { loadArtifacts } from "../../artifacts/load";
-import { lockProject } from "../../artifacts/lock-project";
+import { alteredChartFaults } from "../../components/releases/charts/files";
+import { lockProject } from "../lock/project";
 import { missingHelm } from "../../components/releases/charts/helm";
 import { unlockedImages } from "../../components/releases/charts/images";
-import { chartImagesOfStacks } from "../../components/releases/charts/lock";
 import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { lockFaults } from "../../components/validate-lock";
 import { defaults } from "../../inventory/defaults";
@@ -25,11 +25,8 @@ export async function lockedSite(stack: string, context: CommandContext): Promis
   )
     return site;
   say("Locking the hashes of what the hosts download.");
-  const { summary, problems, isComplete } = await lockProject(
-    file,
-    context,
-    (line) => say(`  ${line}`),
-    chartImagesOfStacks,
+  const { summary, problems, isComplete } = await lockProject(file, context, (line) =>
+    say(`  ${line}`),
   );
   // What is missing may belong to another stack. Pulumi reports the faults that locking cannot correct.
   if (!isComplete && !isLocked(site)) throw new UsageError(problems.join("\n"));
@@ -40,10 +37,9 @@ export async function lockedSite(stack: string, context: CommandContext): Promis
 
 function isLocked(site: Site): boolean {
   const charts = site.releases.flatMap(({ published, chart }) => (published ? chart! : []));
-  return (
-    [site.artifacts.lock, ...charts].every(existsSync) &&
-    lockFaults(site, loadArtifacts(site)).length === 0
-  );
+  if (![site.artifacts.lock, ...charts].every(existsSync)) return false;
+  const sources = loadArtifacts(site);
+  return [...lockFaults(site, sources), ...alteredChartFaults(site, sources)].length === 0;
 }
 
 /** Also false if Helm has to be downloaded. */

@@ -1,4 +1,4 @@
-import { passphraseVariable, runPulumi } from "../../inventory/pulumi-cli";
+import { passphraseVariable, runPulumi } from "../pulumi-cli";
 import { loadKinds } from "../../provider/kinds/registry";
 import { type CommandContext, onTerminal } from "../run";
 import { parsePreview } from "./summary/events";

@@ -9,7 +9,7 @@ import {
   pulumiOutput,
   runPulumi,
   wasCreated,
-} from "../../inventory/pulumi-cli";
+} from "../pulumi-cli";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 import { localBackend } from "../local-backend";

@@ -1,4 +1,4 @@
-import { loginsOfStacks } from "../../artifacts/logins";
+import { loginsOfStacks } from "../registry-logins";
 import { Published } from "../../artifacts/published";
 import { inventoriesOf, statedIn, versionsOf } from "../../artifacts/stated";
 import { withCause } from "../../artifacts/upstream";

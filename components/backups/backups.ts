@@ -8,7 +8,7 @@ import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
-import type { StackSecret } from "../releases/secrets/values";
+import type { Secrets } from "../secrets";
 import type { CephStorage } from "../storage/ceph-storage";
 import { writableFoldersOn } from "../volumes/writable";
 import { BucketCopy } from "./bucket-copy";
@@ -27,7 +27,7 @@ import {
   sshKey,
   unit,
 } from "./live/places";
-import { type HostBackupPlan, planBackups, stateBackupPlan } from "./plan";
+import { type HostBackupPlan, passphraseSetting, planBackups, stateBackupPlan } from "./plan";
 import { type CopyPlan, planCopy } from "./plan-copy";
 import { planReleaseBackups } from "./plan-releases";
 import {
@@ -52,10 +52,8 @@ export interface BackupsArgs {
   readonly mesh: Mesh;
   /** @default absent: no shared filesystem on this site */
   readonly storage?: CephStorage;
-  /** A secret. */
-  readonly passphrase: pulumi.Input<string>;
-  /** Has the keys of `backups.copyTo`. */
-  readonly stackSecret: StackSecret | undefined;
+  /** Must have passed `passphraseFaults` and `bucketKeyFaults`. */
+  readonly secrets: Secrets;
   /** When this run began. */
   readonly startedAt: string;
 }
@@ -125,7 +123,7 @@ export class Backups extends pulumi.ComponentResource {
           keeper: server !== undefined && hosts[server.name]!.access,
           ...("folder" in to && to.host !== undefined && { server: to.host }),
           ...(server && { reserve: true }),
-          passphrase: pulumi.secret(args.passphrase),
+          passphrase: pulumi.secret(args.secrets.get(passphraseSetting)!),
           lastUp: plan === stateBackupPlan(plans) ? args.startedAt : "",
           cacheVersion: plan.readsCephfs ? cephfsCacheVersion : 0,
         },
@@ -160,9 +158,9 @@ export class Backups extends pulumi.ComponentResource {
     }
     if (ofReleases) this.ofReleases = { host: ofReleases.by.host, ready: forReleases };
     if (copy !== undefined) {
-      const secrets = { passphrase: args.passphrase, stackSecret: args.stackSecret! };
+      const { secrets } = args;
       const host = hosts[copy.host.name]!;
-      new BucketCopy("bucket", { plan: copy, host, repositories, ...secrets }, { parent: this });
+      new BucketCopy("bucket", { plan: copy, host, repositories, secrets }, { parent: this });
     }
     this.registerOutputs({});
   }

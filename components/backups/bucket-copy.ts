@@ -4,9 +4,10 @@ import { Files } from "../../provider/kinds/files/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
-import type { StackSecret } from "../releases/secrets/values";
+import type { Secrets } from "../secrets";
 import { BackupBucket } from "./kinds/backup-bucket/resource";
 import { copyPassphrase, copyScriptPath, copyUnit, keySettings } from "./live/bucket";
+import { passphraseSetting } from "./plan";
 import type { CopyPlan } from "./plan-copy";
 import { copyTimerText, copyUnitText, renderCopyScript } from "./render-copy";
 
@@ -14,10 +15,8 @@ export interface BucketCopyArgs {
   readonly plan: CopyPlan;
   /** The plan's host. */
   readonly host: ManagedHost;
-  /** That of the backups; a secret. */
-  readonly passphrase: pulumi.Input<string>;
-  /** Has the bucket's keys. */
-  readonly stackSecret: StackSecret;
+  /** They include the backups' passphrase and the bucket's keys. */
+  readonly secrets: Secrets;
   /** What creates the repositories. */
   readonly repositories: readonly pulumi.Resource[];
 }
@@ -34,7 +33,7 @@ export class BucketCopy extends pulumi.ComponentResource {
 
   constructor(name: string, args: BucketCopyArgs, opts?: pulumi.ComponentResourceOptions) {
     super(BucketCopy.type, name, {}, opts);
-    const { plan, stackSecret } = args;
+    const { plan, secrets } = args;
     const { access, ready } = args.host;
     const own = `${name}-${plan.host.name}`;
     const first = { parent: this, dependsOn: [...ready] };
@@ -44,12 +43,12 @@ export class BucketCopy extends pulumi.ComponentResource {
       {
         access,
         bucket: plan.bucket,
-        keyId: pulumi.secret(stackSecret(keySettings.keyId)!),
-        secretKey: pulumi.secret(stackSecret(keySettings.secretKey)!),
+        keyId: pulumi.secret(secrets.get(keySettings.keyId)!),
+        secretKey: pulumi.secret(secrets.get(keySettings.secretKey)!),
       },
       first,
     );
-    const content = pulumi.secret(args.passphrase);
+    const content = pulumi.secret(secrets.get(passphraseSetting)!);
     const passphrase = new File(
       own,
       { access, path: copyPassphrase, content, mode: "0600", sensitive: true },

@@ -1,6 +1,6 @@
 import type { Host, Site } from "../../inventory/site";
 import type { ComponentFault } from "../refuse";
-import type { StackSecret } from "../releases/secrets/values";
+import type { Secrets } from "../secrets";
 import { type BucketFolder, keySettings } from "./live/bucket";
 import { backupServers, planBackups } from "./plan";
 
@@ -29,10 +29,10 @@ export function planCopy(site: Site): CopyPlan | undefined {
 }
 
 /** One for each of the bucket's keys that the stack's configuration lacks. */
-export function bucketKeyFaults({ backups }: Site, secret?: StackSecret): ComponentFault[] {
+export function bucketKeyFaults({ backups }: Site, secrets: Secrets): ComponentFault[] {
   if (backups?.copyTo === undefined) return [];
   return Object.values(keySettings)
-    .filter((setting) => secret?.(setting) === undefined)
+    .filter((setting) => secrets.get(setting) === undefined)
     .map((setting) => ({
       path: "backups.copyTo",
       reason: `needs the bucket's keys; run \`npx croft secret set ${setting}\`, and keep a copy of it outside this site`,

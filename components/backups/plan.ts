@@ -150,6 +150,9 @@ function firstPresent(hosts: readonly Host[]): Host | undefined {
   return hosts.find(({ state }) => state === "present") ?? hosts[0];
 }
 
+/** The name of the stack secret that encrypts the backups. */
+export const passphraseSetting = "backupPassphrase";
+
 /** @param known whether the stack's configuration has a passphrase */
 export function passphraseFaults({ backups }: Site, known: boolean): ComponentFault[] {
   if (backups === undefined || known) return [];

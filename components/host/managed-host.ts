@@ -9,7 +9,8 @@ import { Service } from "../../provider/kinds/service/resource";
 import { reportSaved } from "../../provider/saved";
 import { sha256 } from "../../provider/text";
 import { layers } from "../layers";
-import { type PowerPasswords, switchingOf } from "../power/switching";
+import { switchingOf } from "../power/switching";
+import type { Secrets } from "../secrets";
 import { renderFirewall } from "./firewall";
 import { renderWatchdog, watchdogUnit } from "./firewall-watchdog";
 import { Firewall } from "./kinds/firewall/resource";
@@ -24,8 +25,8 @@ export interface ManagedHostArgs {
   readonly site: Site;
   /** One of the site's hosts. */
   readonly host: Host;
-  /** Passwords of the devices that switch hosts; secret. @default {} */
-  readonly passwords?: PowerPasswords;
+  /** They may have the password of its power switch. @default none */
+  readonly secrets?: Secrets;
   /** When this run began. @default absent: it is not recorded */
   readonly startedAt?: string | undefined;
 }
@@ -69,7 +70,7 @@ export class ManagedHost extends pulumi.ComponentResource {
         minimumMemoryMiB: plan.minimumMemoryMiB,
         demand: plan.demand,
         power: host.state === "stopped" ? "off" : "on",
-        switching: switchingOf(site, host, args.passwords ?? {}),
+        switching: switchingOf(site, host, args.secrets ?? new Map()),
         run,
       },
       { parent: this },

@@ -5,6 +5,7 @@ import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { ComponentFault } from "../refuse";
+import type { Secrets } from "../secrets";
 import { endpointHostOf } from "./endpoint";
 import { dynamicDnsSetting } from "./endpoint-schema";
 import {
@@ -19,8 +20,8 @@ export interface DynamicDnsArgs {
   readonly site: Site;
   /** Every managed host of the site, by name. */
   readonly hosts: Readonly<Record<string, ManagedHost>>;
-  /** Password or token of the account; secret. */
-  readonly password: pulumi.Input<string>;
+  /** Must have passed `dynamicDnsFaults`. */
+  readonly secrets: Secrets;
 }
 
 /** @param known whether the stack's configuration has the password */
@@ -45,7 +46,7 @@ export class DynamicDnsClient extends pulumi.ComponentResource {
     const { address, dynamicDns } = args.site.mesh.endpoint!;
     const { access, ready, host } = args.hosts[endpointHostOf(args.site)!.name]!;
     const content = pulumi
-      .secret(args.password)
+      .secret(args.secrets.get(dynamicDnsSetting)!)
       .apply((password) => renderDynamicDns(address, dynamicDns!, password));
     const file = new File(
       `${name}-${host.name}`,

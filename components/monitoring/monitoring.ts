@@ -6,14 +6,15 @@ import { Service, startedWith } from "../../provider/kinds/service/resource";
 import type { ManagedHost } from "../host/managed-host";
 import type { KubernetesCluster } from "../kubernetes/kubernetes-cluster";
 import type { Mesh } from "../mesh/mesh";
+import type { Secrets } from "../secrets";
 import { ClusterReader } from "./cluster-reader";
 import { Grafana } from "./grafana";
 import { inMesh, ports } from "../metrics-ports";
-import type { StackSecret } from "../releases/secrets/values";
 import { renderRules } from "./alerts";
 import { receiverSettings } from "./alerts-schema";
 import { configuration, daemonsOf } from "./daemons";
 import { AlertRules } from "./kinds/alert-rules/resource";
+import { grafanaPasswordSetting } from "./plan";
 import { PodAccess } from "./pod-access";
 import { renderSecret, secretReceivers, secretsFolder } from "./receivers";
 import { scrapedContainers } from "./targets";
@@ -27,10 +28,8 @@ export interface MonitoringArgs {
   readonly mesh: Mesh;
   /** @default absent: no cluster on this site */
   readonly kubernetes?: KubernetesCluster;
-  /** Of Grafana's user "admin"; secret. @default absent: the site has no Grafana */
-  readonly grafanaPassword?: pulumi.Output<string>;
-  /** Must have passed `receiverFaults`. */
-  readonly stackSecret?: StackSecret | undefined;
+  /** Must have passed `receiverFaults` and `grafanaFaults`. */
+  readonly secrets: Secrets;
   /** The cluster's provider, and the releases by name. @default absent: the site has no releases */
   readonly applications?: {
     readonly provider: Provider;
@@ -111,7 +110,7 @@ export class Monitoring extends pulumi.ComponentResource {
         host: monitoringHost!,
         managed,
         moreDashboards: site.ups ? [upsDashboard] : [],
-        password: pulumi.secret(args.grafanaPassword!),
+        password: pulumi.secret(args.secrets.get(grafanaPasswordSetting)!),
       };
       this.grafana = new Grafana(`${name}-grafana`, own, { parent: this }).url;
     }
@@ -123,12 +122,12 @@ export class Monitoring extends pulumi.ComponentResource {
   private receiverSecrets(
     name: string,
     { access, host, ready }: ManagedHost,
-    { site, stackSecret }: MonitoringArgs,
+    { site, secrets }: MonitoringArgs,
   ): File[] {
     const receivers = site.monitoring!;
     return secretReceivers(receivers).map((receiver) => {
       const content = pulumi
-        .secret(stackSecret!(receiverSettings[receiver])!)
+        .secret(secrets.get(receiverSettings[receiver])!)
         .apply((secret) => renderSecret(receivers, receiver, secret));
       const file = { path: `${secretsFolder}/${receiver}`, content, sensitive: true };
       return new File(

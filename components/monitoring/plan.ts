@@ -122,6 +122,9 @@ function httpProbes(
   }));
 }
 
+/** The name of the stack secret with the password of Grafana's user "admin". */
+export const grafanaPasswordSetting = "grafanaPassword";
+
 /** @param known whether the stack's configuration has a password */
 export function grafanaFaults({ monitoring }: Site, known: boolean): ComponentFault[] {
   if (!monitoring?.grafana || known) return [];

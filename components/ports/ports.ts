@@ -3,7 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type Site, withRole } from "../../inventory/site";
 import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
-import { chartDigest } from "../releases/charts/digest";
+import type { ChartFiles } from "../releases/charts/files";
 import { Entrances } from "./kinds/entrances/resource";
 import { fingerprintOf, missingServiceFaults, planServices } from "./plan";
 
@@ -11,6 +11,7 @@ export interface PortsArgs {
   readonly site: Site;
   /** Every managed host of the site, by name. */
   readonly hosts: Readonly<Record<string, ManagedHost>>;
+  readonly charts: ChartFiles;
   /** By name. */
   readonly releases: ReadonlyMap<string, HelmRelease>;
 }
@@ -38,8 +39,8 @@ export class Ports extends pulumi.ComponentResource {
       const entrances = planServices(site, release);
       if (Object.keys(entrances).length === 0) continue;
       const helm = args.releases.get(release.name)!;
-      const { namespace, chart } = release;
-      const follows = fingerprintOf(release, chart && chartDigest(chart));
+      const { namespace } = release;
+      const follows = fingerprintOf(release, args.charts.ofReleases[release.name]?.digest);
       // They copy from the release's Services.
       const dependsOn = helm.resourceNames.apply((objects) => {
         refuse(`${Ports.type} "${name}"`, missingServiceFaults(release.name, entrances, objects));

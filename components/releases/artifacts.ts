@@ -1,5 +1,4 @@
-import { readFileSync } from "node:fs";
-import { chartRow, sha256Of } from "../../artifacts/charts";
+import { chartRow } from "../../artifacts/charts";
 import { isRead, lockedImage } from "../../artifacts/images";
 import { rowKey } from "../../artifacts/lock";
 import type { ArtifactSources } from "../../artifacts/resolve";
@@ -14,20 +13,14 @@ import { awaitedFolders } from "./data/host-folders";
 import { digestOf, onlyArchitecture } from "./containers/images";
 import type { RenderContext } from "./render/values";
 
-/** Published charts whose file in the project is not the locked one. */
+/** Published charts that the lock file lacks. */
 export function chartFaults({ releases }: Site, { lock }: ArtifactSources): ComponentFault[] {
-  return releases.flatMap(({ name, chart, published }) => {
-    if (chart === undefined || published === undefined) return [];
+  return releases.flatMap(({ name, published }) => {
+    if (published === undefined) return [];
     const key = rowKey(chartRow(published));
-    const locked = lock.find((row) => rowKey(row) === key);
-    const path = `releases.${name}.chart`;
-    if (locked === undefined) {
-      const reason = `${key} has no hash in the lock file; add it with "${command("lock")}"`;
-      return [{ path, reason }];
-    }
-    if (sha256Of(readFileSync(chart)) === locked.sha256) return [];
-    const reason = `${chart} is not the locked file; delete it, and run "${command("lock")}"`;
-    return [{ path, reason }];
+    if (lock.some((row) => rowKey(row) === key)) return [];
+    const reason = `${key} has no hash in the lock file; add it with "${command("lock")}"`;
+    return [{ path: `releases.${name}.chart`, reason }];
   });
 }
 

@@ -1,13 +1,10 @@
 import type { Release as HelmRelease } from "@pulumi/kubernetes/helm/v3/release";
 import * as pulumi from "@pulumi/pulumi";
 import { registryOf } from "../../inventory/image-reference";
-import { projectFolder } from "../../inventory/project";
 import { locationOf } from "../volumes/live/local-disk";
 import { localVolumesOf } from "../volumes/local";
 import { chartImages } from "./charts/images";
-import { type ChartPlan, planChart, planEdits } from "./charts/plan";
-import { hasEdits } from "./charts/post-render";
-import { writePostRenderer } from "./charts/post-renderer";
+import { type ChartPlan, planChart } from "./charts/plan";
 import { ChartSecrets } from "./kinds/chart-secrets/resource";
 import { ReleaseCrds } from "./kinds/release-crds/resource";
 import type { ChartInputs } from "./live/chart/render";
@@ -32,16 +29,8 @@ export class ChartParts {
   /** For its ReleaseObjects. Only the secret parts are outputs, so that the others stay readable in the state. */
   inputs(secrets: pulumi.Output<string[]>): ChartInputs | undefined {
     const registries = chartImages(this.release).map(({ reference }) => registryOf(reference));
-    const logins = loginsFor(this.args.site, registries, this.args.stackSecret);
+    const logins = loginsFor(this.args.site, registries, this.args.secrets);
     return this.plan && { ...this.plan, logins, secrets: secrets as unknown as string[] };
-  }
-
-  /** With `prerender: false` too, or its Ingresses would be open. */
-  helmInputs(): { postrender?: string } {
-    const edits = planEdits(this.args.site, this.args.artifacts, this.release);
-    return hasEdits(edits)
-      ? { postrender: writePostRenderer(projectFolder(process.cwd()), edits) }
-      : {};
   }
 
   /** None for a chart without `crds/`. */

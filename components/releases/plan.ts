@@ -1,3 +1,4 @@
+import type { ChartFiles } from "./charts/files";
 import { privateRegistries, renderContainers, renderSecret } from "./render";
 import type { RenderContext } from "./render/values";
 import type { Release } from "./schema";
@@ -52,9 +53,22 @@ export function withCharts(
   });
 }
 
-/** The files of Croft's own chart that render nothing for a release. */
-export function unusedTemplates({ secretsOf, values }: ChartRelease): string[] {
-  return secretsOf !== undefined && !("jobs" in values) ? ["templates/cronjobs.yaml"] : [];
+/**
+ * By release. A published chart has none, since it never changes without its version, and may forbid values that it does not know.
+ */
+export function chartDigests(
+  releases: readonly ChartRelease[],
+  { own, ofReleases }: ChartFiles,
+): Record<string, string> {
+  const digestOf = ({ name, secretsOf, values }: ChartRelease) => {
+    if (secretsOf === undefined) return ofReleases[name]!.digest;
+    return "jobs" in values ? own.digest : own.digestWithoutJobs;
+  };
+  return Object.fromEntries(
+    releases
+      .filter(({ published }) => published === undefined)
+      .map((release) => [release.name, digestOf(release)]),
+  );
 }
 
 /**

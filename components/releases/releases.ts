@@ -1,15 +1,13 @@
-import { join, relative } from "node:path";
 // Imported by module: the whole package also loads code that reads and renders YAML, a third of Croft's start-up time.
 import { Release as HelmRelease } from "@pulumi/kubernetes/helm/v3/release";
 import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
-import { packageRoot } from "../../inventory/project";
 import type { Host, Site } from "../../inventory/site";
+import type { Secrets } from "../secrets";
 import { renderContextOf } from "./artifacts";
 import { ChartParts } from "./chart-parts";
-import { chartDigest } from "./charts/digest";
-import { chartMetadata } from "./charts/metadata";
+import type { ChartFiles } from "./charts/files";
 import { renderingWarnings } from "./charts/validate";
 import { imageWarnings } from "./containers/images";
 import { trustsSiteCa } from "./containers/site-ca";
@@ -19,14 +17,13 @@ import { Installations } from "./install/installation";
 import { helmSecondsOf } from "./install/slow-images";
 import { ReleaseCheck } from "./kinds/release-check/resource";
 import { ReleaseObjects } from "./kinds/release-objects/resource";
-import { planReleases, unusedTemplates, withCharts } from "./plan";
+import { chartDigests, planReleases, withCharts } from "./plan";
 import { mentionsIn } from "./secrets/secrets";
 import {
   pullSecretValues,
   registryPasswords,
   secretsOfRelease,
   secretValuesOf,
-  type StackSecret,
   valuesWithSecrets,
 } from "./secrets/values";
 import { planUpgrade } from "./upgrade/plan";
@@ -43,8 +40,9 @@ export interface ReleasesArgs {
   readonly serverName: string;
   readonly site: Site;
   readonly artifacts: ArtifactSources;
-  /** Undefined only if no release has secrets. */
-  readonly stackSecret: StackSecret | undefined;
+  readonly charts: ChartFiles;
+  /** Must have passed `secretValueFaults`. */
+  readonly secrets: Secrets;
   /** What every release needs: nodes that can run its pods, the storage they mount. */
   readonly standsOn: readonly pulumi.Resource[];
   /** The images that are built for each release, by its name. @default none */
@@ -75,16 +73,13 @@ export class Releases extends pulumi.ComponentResource {
   readonly done: ReadonlyMap<string, readonly pulumi.Resource[]>;
 
   constructor(name: string, args: ReleasesArgs, opts?: pulumi.ComponentResourceOptions) {
-    const { site } = args;
-    // Relative, since the path is an input: the project's folder may move without a difference.
-    const ownChart = relative("", join(packageRoot(), "charts", "programs"));
-    const releases = withCharts(site.releases, ownChart, renderContextOf(site, args.artifacts));
-    const digests = Object.fromEntries(
-      releases
-        // A published chart never changes without its version, and may forbid values that it does not know.
-        .filter(({ published }) => published === undefined)
-        .map((release) => [release.name, chartDigest(release.chart, unusedTemplates(release))]),
+    const { site, charts } = args;
+    const releases = withCharts(
+      site.releases,
+      charts.own.path,
+      renderContextOf(site, args.artifacts),
     );
+    const digests = chartDigests(releases, charts);
     const limit = site.kubernetes?.parallelReleases;
     const plans = planReleases(releases, digests, limit !== undefined);
     super(Releases.type, name, {}, opts);
@@ -98,7 +93,7 @@ export class Releases extends pulumi.ComponentResource {
     const { provider } = args;
     const made = new Map<string, HelmRelease>();
     const done = new Map<string, pulumi.Resource[]>();
-    const secretValues = secretValuesOf(site, args.stackSecret);
+    const secretValues = secretValuesOf(site, args.secrets);
     const guard = dataGuard(name, site, secretValues, this);
     const guarded = [...args.standsOn, ...(guard ? [guard] : [])];
     const bindings = volumeBindings(name, site, args.kubeconfig, {
@@ -107,7 +102,7 @@ export class Releases extends pulumi.ComponentResource {
     });
     const installations = new Installations(limit ?? 1, args.kubeconfig, [
       ...secretValues.values(),
-      ...registryPasswords(site, args.stackSecret),
+      ...registryPasswords(site, args.secrets),
     ]);
     for (const plan of plans) {
       const resourceName = `${name}-${plan.name}`;
@@ -115,9 +110,10 @@ export class Releases extends pulumi.ComponentResource {
       const timeout = helmSecondsOf(release);
       const values = {
         ...valuesWithSecrets(plan, secretValues),
-        ...pullSecretValues(site, plan, args.stackSecret),
+        ...pullSecretValues(site, plan, args.secrets),
       };
-      const metadata = chartMetadata(plan.chart);
+      const { metadata, postRenderer } =
+        plan.secretsOf === undefined ? charts.ofReleases[plan.name]! : charts.own;
       const versions = pulumi.unsecret(
         pulumi.output(values).apply((known) => versionsOf(metadata, known)),
       );
@@ -177,7 +173,7 @@ export class Releases extends pulumi.ComponentResource {
         createNamespace: true,
         chart: plan.chart,
         values,
-        ...chart?.helmInputs(),
+        ...(postRenderer && { postrender: postRenderer }),
         // Given no values, Helm would keep those of the previous revision.
         ...(Object.keys(values).length === 0 && { resetValues: true }),
         // Helm's plugin only compares declared inputs with the last ones. This one changes

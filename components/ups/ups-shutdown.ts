@@ -7,7 +7,7 @@ import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
 import type { Mesh } from "../mesh/mesh";
 import type { ComponentFault } from "../refuse";
-import type { StackSecret } from "../releases/secrets/values";
+import type { Secrets } from "../secrets";
 import { nutFolder, scripts, units } from "./places";
 import { planUps, type UpsPlan } from "./plan";
 import {
@@ -30,11 +30,11 @@ export interface UpsShutdownArgs {
   readonly hosts: Readonly<Record<string, ManagedHost>>;
   readonly mesh: Mesh;
   /** Of a stack without `upsPasswordFaults`. */
-  readonly stackSecret: StackSecret;
+  readonly secrets: Secrets;
 }
 
-export function upsPasswordFaults({ ups }: Site, secret?: StackSecret): ComponentFault[] {
-  if (ups === undefined || secret?.(upsPasswordSetting) !== undefined) return [];
+export function upsPasswordFaults({ ups }: Site, secrets: Secrets): ComponentFault[] {
+  if (ups === undefined || secrets.get(upsPasswordSetting) !== undefined) return [];
   const set = `npx croft secret set ${upsPasswordSetting}`;
   const reason =
     "server" in ups
@@ -75,7 +75,7 @@ export class UpsShutdown extends pulumi.ComponentResource {
   private onHost(name: string, args: UpsShutdownArgs, plan: UpsPlan, host: Host): void {
     const { access, ready } = args.hosts[host.name]!;
     const after = (...dependsOn: pulumi.Resource[]) => ({ parent: this, dependsOn });
-    const secret = pulumi.secret(args.stackSecret(upsPasswordSetting)!);
+    const secret = pulumi.secret(args.secrets.get(upsPasswordSetting)!);
     const own = plan.own?.host === host.name ? plan.own : undefined;
     const holdsFlags = plan.flagHolders.includes(host.name);
     const watch = plan.watcher === host ? { [scripts.watch]: renderWatch(plan) } : undefined;

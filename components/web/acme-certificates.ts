@@ -10,6 +10,8 @@ import { File } from "../../provider/kinds/file/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
+import type { Secrets } from "../secrets";
+import { dnsVariablesIn } from "./dns-variables";
 import { Certificate } from "./kinds/certificate/resource";
 import type { CertifiedApp, WebPlan } from "./plan";
 import { certificateName, outsideApps, traefik, wildcardName } from "./render";
@@ -34,8 +36,8 @@ export interface AcmeCertificatesArgs {
   readonly releases: ReadonlyMap<string, Release>;
   /** Must have passed `webArtifactFaults`. */
   readonly artifacts: ArtifactSources;
-  /** The DNS provider's variables, by name; secret. Must have passed `dnsVariableFaults`. */
-  readonly dnsVariables: Readonly<Record<string, pulumi.Input<string>>>;
+  /** Must have passed `dnsVariableFaults`. */
+  readonly secrets: Secrets;
 }
 
 /**
@@ -106,12 +108,12 @@ export class AcmeCertificates extends pulumi.ComponentResource {
   private client(
     name: string,
     { host, access, ready }: ManagedHost,
-    { artifacts, dnsVariables }: AcmeCertificatesArgs,
+    { artifacts, secrets }: AcmeCertificatesArgs,
   ): pulumi.Resource[] {
     const within = { parent: this, dependsOn: [...ready] };
     const { version, ...archive } = foundArtifact(artifacts, "lego", host.architecture);
     const downloads = [{ ...archive, path: legoFolder, mode: "0755", strip: 0 }];
-    const content = pulumi.secret(pulumi.all(dnsVariables).apply(renderVariables));
+    const content = pulumi.secret(pulumi.all(dnsVariablesIn(secrets)).apply(renderVariables));
     const file = { access, path: variablesFile, content, mode: "0600", sensitive: true };
     return [
       new Artifact(`${name}-${host.name}`, { access, set: "lego", version, downloads }, within),

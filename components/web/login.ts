@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Site } from "../../inventory/site";
 import { type ComponentFault, refuse } from "../refuse";
-import type { StackSecret } from "../releases/secrets/values";
+import type { Secrets } from "../secrets";
 import { userPasswordSetting } from "./access-schema";
 import { loginFile, traefik } from "./render";
 import { renderLogin } from "./render-access";
@@ -16,18 +16,18 @@ const lacksPassword = (user: string): ComponentFault => ({
 });
 
 /** One for each user whose password the stack lacks. */
-export function userPasswordFaults(site: Site, secret?: StackSecret): ComponentFault[] {
+export function userPasswordFaults(site: Site, secrets: Secrets): ComponentFault[] {
   return usersOf(site)
-    .filter((user) => secret?.(userPasswordSetting(user)) === undefined)
+    .filter((user) => secrets.get(userPasswordSetting(user)) === undefined)
     .map(lacksPassword);
 }
 
 /** The Secret with the login's middlewares, for a site that has a login and no `userPasswordFaults`. */
-export function loginSecret(site: Site, secret?: StackSecret) {
+export function loginSecret(site: Site, secrets: Secrets) {
   const { authentication, domain } = site.web!;
   const users = usersOf(site);
   const passwords = pulumi.all(
-    Object.fromEntries(users.map((user) => [user, secret!(userPasswordSetting(user))!])),
+    Object.fromEntries(users.map((user) => [user, secrets.get(userPasswordSetting(user))!])),
   );
   const text = passwords.apply((known) => {
     // Only here is a secret's value known.

@@ -16,7 +16,7 @@ import { type Site, withRole } from "../../inventory/site";
 import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
 import { trustsSiteCa } from "../releases/containers/site-ca";
-import type { StackSecret } from "../releases/secrets/values";
+import type { Secrets } from "../secrets";
 import { AcmeCertificates } from "./acme-certificates";
 import { caBundles } from "./ca-bundles";
 import { PageAuthority } from "./certificate-authority";
@@ -46,10 +46,8 @@ export interface WebArgs {
   /** Must have passed `webArtifactFaults`. */
   readonly artifacts: ArtifactSources;
   readonly provider: Provider;
-  /** The DNS provider's variables, by name; secret. Must have passed `dnsVariableFaults`. */
-  readonly dnsVariables: Readonly<Record<string, pulumi.Input<string>>>;
-  /** Where the passwords of `web.users` come from. Must have passed `userPasswordFaults`. */
-  readonly stackSecret?: StackSecret | undefined;
+  /** Must have passed `dnsVariableFaults` and `userPasswordFaults`. */
+  readonly secrets: Secrets;
 }
 
 /**
@@ -113,8 +111,7 @@ export class Web extends pulumi.ComponentResource {
     const inNamespace = { ...within, dependsOn: [namespace] };
     const files = [
       plan.outside && new ConfigMap(name, renderOutside(plan.outside, authentication), inNamespace),
-      authentication &&
-        new Secret(`${name}.login`, loginSecret(site, args.stackSecret), inNamespace),
+      authentication && new Secret(`${name}.login`, loginSecret(site, args.secrets), inNamespace),
     ].filter((file) => file !== undefined);
     // A registry's digest is the same for all architectures.
     const { architecture } = withRole(site, "worker")[0]!;

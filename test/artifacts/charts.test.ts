@@ -9,6 +9,7 @@ import { downloadChart } from "../../artifacts/chart-download";
 import { chartRow, chartsIn, keepCharts, sha256Of } from "../../artifacts/charts";
 import { Registries } from "../../artifacts/registry";
 import { chartFaults } from "../../components/releases/artifacts";
+import { alteredChartFaults } from "../../components/releases/charts/files";
 import { chartFile } from "../../inventory/published-chart";
 import { everyArtifact } from "../support/artifacts";
 import { afterFile } from "../support/cleanup";
@@ -181,11 +182,13 @@ test("only the locked file gets to Helm", () => {
     published: wiki,
   };
   const site = { ...smallSite(), releases: [release] };
-  const faults = (lock: { sha256: string }[]) =>
-    chartFaults(site, {
+  const faults = (lock: { sha256: string }[]) => {
+    const sources = {
       ...everyArtifact(),
       lock: lock.map((row) => ({ ...chartRow(wiki), ...row })),
-    });
+    };
+    return [...chartFaults(site, sources), ...alteredChartFaults(site, sources)];
+  };
   expect(faults([{ sha256 }])).toEqual([]);
   expect(faults([{ sha256: "0".repeat(64) }])).toEqual([
     {

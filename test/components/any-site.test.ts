@@ -1,11 +1,11 @@
 /** Rules for the graph of any site that the inventory accepts; fast-check generates the sites. */
 import fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
-import { Datacentre } from "../../components/datacentre";
 import { InventoryError } from "../../inventory/inventory-error";
 import type { Role, Site } from "../../inventory/site";
 import { type AnyKind, loadKinds } from "../../provider/kinds/registry";
 import { everyArtifact } from "../support/artifacts";
+import { datacentreOf } from "../support/datacentre";
 import { ancestors, canonical, unordered } from "../support/graph";
 import { record } from "../support/record";
 import { inventoryOf, type Part } from "./support/inventory-of";
@@ -87,7 +87,7 @@ const sites = fc
   .filter((pair) => pair !== undefined);
 
 const graphOf = async (site: Site) =>
-  (await record(() => new Datacentre(site.name, { site, artifacts: everyArtifact() }).outputs))
+  (await record(() => datacentreOf(site.name, { site, artifacts: everyArtifact() }).outputs))
     .resources;
 
 let kinds: ReadonlyMap<string, AnyKind>;

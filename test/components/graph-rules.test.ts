@@ -3,14 +3,14 @@
  * business.
  */
 import { expect, test } from "vitest";
-import { Datacentre } from "../../components/datacentre";
 import { everyArtifact } from "../support/artifacts";
+import { datacentreOf } from "../support/datacentre";
 import { ancestors, unordered } from "../support/graph";
 import { record } from "../support/record";
 import { smallSite } from "../support/site";
 
 const graph = () =>
-  record(() => void new Datacentre("small", { site: smallSite(), artifacts: everyArtifact() }));
+  record(() => void datacentreOf("small", { site: smallSite(), artifacts: everyArtifact() }));
 
 test("no resource depends on itself", async () => {
   const { resources } = await graph();
@@ -54,7 +54,7 @@ test("hosts named a, a-b, b and b-a get distinct resources", async () => {
   }));
   const site = smallSite({ hosts });
   const { resources } = await record(
-    () => void new Datacentre("small", { site, artifacts: everyArtifact() }),
+    () => void datacentreOf("small", { site, artifacts: everyArtifact() }),
   );
   expect(resources.filter((r) => r.type === "croft:mesh:MeshPeer").length).toBe(4 + 1);
 });

@@ -3,10 +3,10 @@
  * resources. What the machines do with them is not tested here.
  */
 import { beforeAll, describe, expect, test } from "vitest";
-import { Datacentre } from "../../components/datacentre";
 import type { Role, Site } from "../../inventory/site";
 import { type AnyKind, loadKinds } from "../../provider/kinds/registry";
 import { everyArtifact } from "../support/artifacts";
+import { datacentreOf } from "../support/datacentre";
 import { ancestors } from "../support/graph";
 import { record } from "../support/record";
 import { inventoryOf } from "./support/inventory-of";
@@ -120,7 +120,7 @@ describe.each(sites)("%s", (_, site) => {
   test("the graph has no cycles, and no kind refuses a resource", async () => {
     const made = site();
     const { resources } = await record(
-      () => new Datacentre(made.name, { site: made, artifacts: everyArtifact() }).outputs,
+      () => datacentreOf(made.name, { site: made, artifacts: everyArtifact() }).outputs,
     );
     expect(ancestors(resources).size).toBe(resources.length);
     const refused = resources.flatMap(({ type, name, inputs }) =>
@@ -141,7 +141,7 @@ test("versions without artifacts are refused together, before the first resource
     storage: { ...site.storage!, version: "99.1.0" },
   };
   await expect(
-    record(() => void new Datacentre("home", { site: other, artifacts: everyArtifact() })),
+    record(() => void datacentreOf("home", { site: other, artifacts: everyArtifact() })),
   ).rejects.toThrow(
     [
       'croft:index:Datacentre "home" cannot be built:',

@@ -18,12 +18,14 @@ import { ControlPlane, HELM_BINARY } from "./support/control-plane";
 const program = `
   const { Provider } = require("@pulumi/kubernetes/provider");
   const { Releases } = require(${JSON.stringify(join(packageRoot(), "dist/components/releases/releases.js"))});
+  const { readChartFiles } = require(${JSON.stringify(join(packageRoot(), "dist/components/releases/charts/files.js"))});
   const args = require("./args.json");
   require("fs").rmSync("outage", { force: true });
   const shorten = ({ type, props, opts }) => type.endsWith(":Release") ? { props: { ...props, timeout: 15 }, opts } : undefined;
   new Releases("releases", {
     ...args, provider: new Provider("lab", { kubeconfig: args.kubeconfig, skipUpdateUnreachable: true }),
     clusterName: "lab", otherServers: [], serverName: "kubernetes.default.svc", standsOn: [],
+    charts: readChartFiles(args.site, args.artifacts, process.cwd()), secrets: new Map(),
   }, { transformations: [shorten] });
 `;
 

@@ -12,10 +12,12 @@ import { ControlPlane, HELM_BINARY } from "./support/control-plane";
 const program = `
   const { Provider } = require("@pulumi/kubernetes/provider");
   const { Releases } = require(${JSON.stringify(join(packageRoot(), "dist/components/releases/releases.js"))});
+  const { readChartFiles } = require(${JSON.stringify(join(packageRoot(), "dist/components/releases/charts/files.js"))});
   const args = require("./args.json");
   new Releases("releases", {
     ...args, provider: new Provider("lab", { kubeconfig: args.kubeconfig }),
     clusterName: "lab", otherServers: [], serverName: "kubernetes.default.svc", standsOn: [],
+    charts: readChartFiles(args.site, args.artifacts, process.cwd()), secrets: new Map(),
   });
 `;
 

@@ -17,11 +17,13 @@ const program = `
   const pulumi = require("@pulumi/pulumi");
   const { Provider } = require("@pulumi/kubernetes/provider");
   const { Releases } = require(${JSON.stringify(join(packageRoot(), "dist/components/releases/releases.js"))});
+  const { readChartFiles } = require(${JSON.stringify(join(packageRoot(), "dist/components/releases/charts/files.js"))});
   const args = require("./args.json");
   new Releases("releases", {
     ...args, provider: new Provider("lab", { kubeconfig: args.kubeconfig }),
     clusterName: "lab", otherServers: [], serverName: "kubernetes.default.svc", standsOn: [],
-    stackSecret: (setting) => new pulumi.Config("croft").getSecret(setting),
+    charts: readChartFiles(args.site, args.artifacts, process.cwd()),
+    secrets: { get: (name) => new pulumi.Config("croft").getSecret(name) },
   });
 `;
 

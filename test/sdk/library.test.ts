@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { renderLock } from "../../artifacts/lock";
 import { projectFiles } from "../../commands/init/files";
@@ -91,7 +91,7 @@ function run(stack: string, code: string) {
     const newResource = (one) => (declared.push(one), { id: one.name, state: one.inputs });
     runtime.setMocks({ newResource }, "croft", "${stack}", true).then(async () => {
       let result;
-      try { result = Object.keys(${code}); } catch (error) { result = error.message; }
+      try { result = Object.keys(await ${code}); } catch (error) { result = error.message; }
       await runtime.disconnect();
       console.log(JSON.stringify({ declared, result }));
     });`;
@@ -143,6 +143,55 @@ test("importing the library declares nothing, and leaves the process as it is", 
 });
 
 const call = 'require("croft/sdk").datacentre()';
+
+describe.each([
+  ["index.ts", 'require("croft")'],
+  ["datacentre()", call],
+])("the safeguards of %s", (_, entry) => {
+  test("no debug message reaches the engine, although a bare program's do", () => {
+    const debugMessages = (code: string) =>
+      run(
+        "home",
+        `(() => {
+          const seen = {};
+          const log = (request, done) => (request.getSeverity() === 0 && (seen.debug = 1), done());
+          require("@pulumi/pulumi/runtime/settings").getEngine = () => ({ log });
+          ${code};
+          require("@pulumi/pulumi").log.debug("a key");
+          return new Promise((resolve) => setTimeout(resolve, 200, seen));
+        })()`,
+      ).result;
+    expect(debugMessages(entry)).toEqual([]);
+    expect(debugMessages("")).toEqual(["debug"]);
+  });
+
+  test("a program that ends before all is registered fails", () => {
+    const program = `const { runtime } = require("@pulumi/pulumi");
+      const newResource = ({ type, name, inputs }) =>
+        type === "croft:host:Packages" ? new Promise(() => {}) : { id: name, state: inputs };
+      runtime.setMocks({ newResource }, "croft", "bare", true)
+        .then(() => runtime.runInPulumiStack(async () => void ${entry}));`;
+    const { status, stderr } = spawnSync("node", ["-e", program], {
+      cwd: folder,
+      encoding: "utf8",
+    });
+    expect(stderr).toMatch(/the program ended before \d+ of its resources were registered/);
+    expect(status).toBe(32);
+  });
+
+  test("nothing is declared until `host replace` has restored the data", () => {
+    const journal = (done: string[]) =>
+      write("restored/home/replacement.json", JSON.stringify({ line: "pi1 me@pi", done }));
+    onTestFinished(() => rmSync(join(folder, "restored"), { recursive: true }));
+    journal([]);
+    expect(run("home", entry)).toEqual({
+      declared: [],
+      result: expect.stringContaining("host replace pi1 me@pi --stack home") as string,
+    });
+    journal(["restored"]);
+    expect(run("home", entry).declared).not.toEqual([]);
+  });
+});
 
 test("a cluster without objects gets its provider when the program asks for it, and only one", () => {
   const providers = (code: string) =>

@@ -1,12 +1,11 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import * as pulumi from "@pulumi/pulumi";
 import { parse, stringify } from "yaml";
-import { Datacentre } from "../../components/datacentre";
 import { layers } from "../../components/layers";
 import { readSite } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { everyArtifact } from "./artifacts";
+import { datacentreOf, everySecret } from "./datacentre";
 import { record, type Recording } from "./record";
 
 /** The inventories that come with the project. */
@@ -41,13 +40,10 @@ export function siteOf(document: Document): Site {
 /** What the program registers and outputs for an inventory. */
 export function recordingOf(document: Document): Promise<Recording> {
   const site = siteOf(document);
-  const secrets = {
-    stackSecret: (setting: string) => pulumi.secret(`value of ${setting}`),
-    backupPassphrase: pulumi.secret("borg"),
-    grafanaPassword: pulumi.secret("admin"),
-  };
+  const fixed: Record<string, string> = { backupPassphrase: "borg", grafanaPassword: "admin" };
+  const secrets = everySecret((name) => fixed[name] ?? `value of ${name}`);
   return record(
-    () => new Datacentre(site.name, { site, artifacts: everyArtifact(site), ...secrets }).outputs,
+    () => datacentreOf(site.name, { site, artifacts: everyArtifact(site), secrets }).outputs,
   );
 }
 

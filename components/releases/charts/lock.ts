@@ -4,7 +4,6 @@ import { inventoriesOf, statedIn, workerArchitecturesIn } from "../../../artifac
 import { patientUpstream, withCause } from "../../../artifacts/upstream";
 import { versions, workstationVersions } from "../../../artifacts/versions";
 import { textAt } from "../../../inventory/load";
-import type { Workspace } from "../../../inventory/pulumi-cli";
 import { positionKey } from "../../../inventory/source";
 import { chartReleasesIn, type Release } from "../schema";
 import { withValuesFiles } from "../schema/values-files";
@@ -22,7 +21,8 @@ export function renderedChartsIn(inventory: unknown, project: string): readonly 
 
 /** The images that the charts of all stacks render. It downloads Helm if that is needed. */
 export async function chartImagesOfStacks(
-  { project, env }: Workspace,
+  project: string,
+  env: NodeJS.ProcessEnv,
   progress: (line: string) => void,
 ): Promise<ChartImages> {
   const inventories = inventoriesOf(project).map(({ inventory }) => inventory);

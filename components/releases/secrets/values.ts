@@ -3,6 +3,7 @@ import type { Site } from "../../../inventory/site";
 import { isMapping } from "../../../inventory/source";
 import type { ComponentFault } from "../../refuse";
 import { passwordSetting } from "../../registries/schema";
+import type { Secrets } from "../../secrets";
 import type { ReleasePlan } from "../plan";
 import {
   fullName,
@@ -14,25 +15,22 @@ import {
   withSecrets,
 } from "./secrets";
 
-/** A secret of the stack by its name after "croft:"; undefined if it is not set. */
-export type StackSecret = (setting: string) => pulumi.Output<string> | undefined;
-
 const setCommand = (setting: string) => `npx croft secret set ${setting}`;
 
 /** One for each setting that the registries or the releases' secrets need and the stack lacks. */
 export function secretValueFaults(
   { releases, registries = [] }: Site,
-  secret?: StackSecret,
+  secrets: Secrets,
 ): ComponentFault[] {
   const faults = new Map<string, ComponentFault>();
   for (const { host } of registries) {
     const setting = passwordSetting(host);
     const reason = `has no password in the stack's configuration; run "${setCommand(setting)}"`;
-    if (secret?.(setting) === undefined)
+    if (secrets.get(setting) === undefined)
       faults.set(setting, { path: `registries.${host}`, reason });
   }
   for (const [name, setting] of secretSettings(releases)) {
-    if (faults.has(setting) || secret?.(setting) !== undefined) continue;
+    if (faults.has(setting) || secrets.get(setting) !== undefined) continue;
     const set = setCommand(setting);
     const reason =
       setting === seedSetting
@@ -46,11 +44,11 @@ export function secretValueFaults(
 /** By full name, for a site without `secretValueFaults`. */
 export function secretValuesOf(
   { releases }: Site,
-  secret?: StackSecret,
+  secrets: Secrets,
 ): Map<string, pulumi.Output<string>> {
   return new Map(
     [...secretSettings(releases)].map(([name, setting]) => {
-      const value = pulumi.secret(secret!(setting)!);
+      const value = pulumi.secret(secrets.get(setting)!);
       return [
         name,
         setting === seedSetting ? value.apply((seed) => generatedSecret(seed, name)) : value,
@@ -101,23 +99,23 @@ export function secretsOfRelease(
 export function pullSecretValues(
   site: Site,
   { name, secretsOf = name, registries }: ReleasePlan,
-  secret?: StackSecret,
+  secrets: Secrets,
 ): Record<string, unknown> {
   if (registries === undefined) return {};
-  return { pullSecret: pullSecretOf(secretsOf), logins: loginsFor(site, registries, secret) };
+  return { pullSecret: pullSecretOf(secretsOf), logins: loginsFor(site, registries, secrets) };
 }
 
 /** The user name and password of those of these registries that the site has a login for. */
 export function loginsFor(
   site: Site,
   registries: readonly string[],
-  secret?: StackSecret,
+  secrets: Secrets,
 ): Record<string, unknown> {
   const logins = (site.registries ?? [])
     .filter(({ host }) => registries.includes(host))
     .map(({ host, username }) => [
       host,
-      { username, password: pulumi.secret(secret!(passwordSetting(host))!) },
+      { username, password: pulumi.secret(secrets.get(passwordSetting(host))!) },
     ]);
   return Object.fromEntries(logins) as Record<string, unknown>;
 }
@@ -125,7 +123,7 @@ export function loginsFor(
 /** For a site without `secretValueFaults`. */
 export function registryPasswords(
   { registries = [] }: Site,
-  secret?: StackSecret,
+  secrets: Secrets,
 ): pulumi.Output<string>[] {
-  return registries.map(({ host }) => secret!(passwordSetting(host))!);
+  return registries.map(({ host }) => secrets.get(passwordSetting(host))!);
 }

@@ -1,4 +1,3 @@
-import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { kind } from "../../../components/backups/kinds/host-backup/kind";
@@ -12,12 +11,12 @@ import {
   renderUnit,
 } from "../../../components/backups/render";
 import type { Backups } from "../../../components/backups/schema";
-import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
 import { layers } from "../../../components/layers";
 import { planContainers } from "../../../components/releases/containers/containers";
 import type { Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf, secretsOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
 import { smallSite } from "../../support/site";
@@ -202,11 +201,11 @@ test("borgmatic gets the folders, and what to keep", () => {
 });
 
 const datacentre = (of: Site, passphrase?: string) => () =>
-  new Datacentre("small", {
+  datacentreOf("small", {
     site: of,
     artifacts: everyArtifact(),
     startedAt: "today",
-    ...(passphrase && { backupPassphrase: pulumi.secret(passphrase) }),
+    secrets: secretsOf({ backupPassphrase: passphrase }),
   }).outputs;
 
 test("children of a host, and what they wait for", async () => {

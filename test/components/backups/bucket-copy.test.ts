@@ -1,13 +1,12 @@
 /** What `backups.copyTo` adds to a site. copy.test.ts runs the scripts. */
-import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { parseRestore } from "../../../commands/restore/command";
 import { parseCopies } from "../../../commands/restore/copies";
 import { kind } from "../../../components/backups/kinds/backup-bucket/kind";
 import { planCopy } from "../../../components/backups/plan-copy";
-import { Datacentre } from "../../../components/datacentre";
 import { access } from "../../provider/support/world";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf, secretsOf } from "../../support/datacentre";
 import { record } from "../../support/record";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 
@@ -65,8 +64,12 @@ test("on the shared filesystem, the same host copies whichever is offline", () =
 
 test("without the bucket's keys, nothing is changed", async () => {
   const site = siteOf(lab({ to: "gate:/srv/kept", copyTo }));
-  const args = { site, artifacts: everyArtifact(site), backupPassphrase: pulumi.secret("horse") };
-  await expect(record(() => new Datacentre("lab", args).outputs)).rejects.toThrow(
+  const args = {
+    site,
+    artifacts: everyArtifact(site),
+    secrets: secretsOf({ backupPassphrase: "horse" }),
+  };
+  await expect(record(() => datacentreOf("lab", args).outputs)).rejects.toThrow(
     /backups.copyTo: needs the bucket's keys; run `npx croft secret set bucketKeyId`.*\n.* bucketSecretKey`/,
   );
 });

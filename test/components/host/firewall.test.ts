@@ -2,13 +2,13 @@
  * What a host that faces the internet accepts. That nft loads these rules, and that they hold, is tested on machines.
  */
 import { expect, test } from "vitest";
-import { Datacentre } from "../../../components/datacentre";
 import { renderFirewall } from "../../../components/host/firewall";
 import { planHost } from "../../../components/host/plan";
 import { layers } from "../../../components/layers";
 import { apiForWorkstation } from "../../../components/api-endpoint";
 import type { Host, Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
 import { golden } from "../../support/golden";
 import { record } from "../../support/record";
@@ -75,7 +75,7 @@ test("packets from outside to the mesh network are dropped, in IPv4 and IPv6, al
 test("the firewall is up before the cluster is initialised", async () => {
   const site = exposing("node1");
   const { resources } = await record(
-    () => void new Datacentre("small", { site, artifacts: everyArtifact() }),
+    () => void datacentreOf("small", { site, artifacts: everyArtifact() }),
   );
   const firewalls = resources.filter(({ type }) => type === "croft:host:Firewall");
   expect(firewalls.map(({ name }) => name)).toEqual(["node1"]);

@@ -1,9 +1,9 @@
 /** The cluster's part of the graph. That hosts come up as declared is shown by the lab's tests. */
 import { expect, test } from "vitest";
-import { Datacentre } from "../../../components/datacentre";
 import type { Site } from "../../../inventory/site";
 import { isUnknown } from "../../../provider/grpc/sentinels";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf } from "../../support/datacentre";
 import { difference, unordered } from "../../support/graph";
 import { pem } from "../../support/mocks";
 import { record } from "../../support/record";
@@ -12,7 +12,7 @@ import { host, nodes, smallSite } from "../../support/site";
 const site = smallSite();
 const graph = (of: Site = site) => {
   const artifacts = everyArtifact(of);
-  return record(() => void new Datacentre("small", { site: of, artifacts }));
+  return record(() => void datacentreOf("small", { site: of, artifacts }));
 };
 
 const controlPlane = "croft:kubernetes:ControlPlane";
@@ -120,7 +120,7 @@ test("administrators' certificates are renewed in their last 450 days, CAs never
 // Broken by: using one identity for both. People's must be revocable, and Croft must repair a cluster that revoked it.
 test("releases are managed as super-administrator, and people get an administrator's kubeconfig", async () => {
   const artifacts = everyArtifact(site);
-  const datacentre = () => new Datacentre("small", { site, artifacts }).outputs;
+  const datacentre = () => datacentreOf("small", { site, artifacts }).outputs;
   const { one, outputs } = await record(datacentre);
   const subject = (name: string) =>
     one("tls:index/certRequest:CertRequest", name).inputs["subject"];
@@ -179,7 +179,7 @@ test("an upgrade installs the new binaries beside the old, and changes each node
 test("who lets a control plane join is unknown until there is a cluster", async () => {
   const peers = async (missing: string) => {
     const artifacts = everyArtifact(site);
-    const program = () => void new Datacentre("small", { site, artifacts });
+    const program = () => void datacentreOf("small", { site, artifacts });
     const { one } = await record(program, "test", missing);
     return one(controlPlane, "kubernetes-node1").inputs["peers"];
   };

@@ -1,6 +1,5 @@
 /** The balancers: their plan, their configuration and their part of the graph. */
 import { expect, test } from "vitest";
-import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
 import { apiForPeople } from "../../../components/api-endpoint";
 import { virtualIpHosts } from "../../../components/loadbalancer/virtual-ip-hosts";
@@ -9,6 +8,7 @@ import { ipv6DropIn, renderBalancer } from "../../../components/loadbalancer/ren
 import { layers } from "../../../components/layers";
 import type { Host } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf } from "../../support/datacentre";
 import { golden } from "../../support/golden";
 import { record, type Recorded } from "../../support/record";
 import { smallSite } from "../../support/site";
@@ -80,7 +80,7 @@ test("people reach the API at the virtual IP, by the name in its certificates", 
     serverName: "api.small.internal",
   });
   const { resources } = await record(
-    () => void new Datacentre("small", { site: moving, artifacts: everyArtifact() }),
+    () => void datacentreOf("small", { site: moving, artifacts: everyArtifact() }),
   );
   const keepalived = resources.filter(
     (r) => r.parent === "croft:loadbalancer:MovingAddress address",
@@ -124,7 +124,7 @@ const within = (all: readonly Recorded[], parent: string) =>
 
 test("children of a balancer", async () => {
   const { resources } = await record(
-    () => void new Datacentre("small", { site, artifacts: everyArtifact() }),
+    () => void datacentreOf("small", { site, artifacts: everyArtifact() }),
   );
   expect(within(resources, "croft:loadbalancer:LoadBalancer balancer-gate1").sort()).toEqual([
     "croft:host:Service balancer-gate1",
@@ -138,7 +138,7 @@ test("children of a balancer", async () => {
 
 test("a server waits for the mesh between itself and the balancer", async () => {
   const recording = await record(
-    () => void new Datacentre("small", { site, artifacts: everyArtifact() }),
+    () => void datacentreOf("small", { site, artifacts: everyArtifact() }),
   );
   const server = recording.one("croft:loadbalancer:Server", "balancer-gate2.api.node1");
   expect(server.dependsOn).toEqual([
@@ -167,7 +167,7 @@ test("a server waits for the mesh between itself and the balancer", async () => 
 // Broken by: a unit without its drop-in, which then takes options from an undeclared file.
 test("haproxy and chrony ignore their packages' options in /etc/default", async () => {
   const recording = await record(
-    () => void new Datacentre("small", { site, artifacts: everyArtifact() }),
+    () => void datacentreOf("small", { site, artifacts: everyArtifact() }),
   );
   const dropIns = (unit: string) =>
     recording

@@ -1,10 +1,10 @@
 /** Which sites get metrics-server. That `kubectl top` answers is shown in test/lab/operation/monitoring.test.ts. */
 import { expect, test } from "vitest";
 import { catalogue } from "../../../artifacts/catalogue";
-import { Datacentre } from "../../../components/datacentre";
 import type { Site } from "../../../inventory/site";
 import { isUsedBy } from "../../../artifacts/stated";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf } from "../../support/datacentre";
 import { record } from "../../support/record";
 import { smallSite } from "../../support/site";
 import { siteOf, stackDocument } from "../../support/stacks";
@@ -14,7 +14,7 @@ const measured = smallSite({ kubernetes: { ...plain.kubernetes!, metricsServer: 
 const all = everyArtifact();
 const earlier = { ...all, lock: all.lock.filter(({ name }) => name !== "metrics-server") };
 const run = (site: Site, artifacts = all) =>
-  record(() => new Datacentre("small", { site, artifacts }).outputs);
+  record(() => datacentreOf("small", { site, artifacts }).outputs);
 
 test("`metricsServer` adds an Addon, with the image by its digest and the APIService last", async () => {
   const { inputs } = (await run(measured)).one("croft:kubernetes:Addon", "usage-metrics-server");

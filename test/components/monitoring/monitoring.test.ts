@@ -2,10 +2,8 @@
  * Monitoring: what is scraped, and what each host gets for it. That the daemons understand their options and files is
  * shown in test/lab/operation/monitoring.test.ts.
  */
-import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
 import { planJobs, planProbes } from "../../../components/monitoring/plan";
@@ -15,6 +13,7 @@ import { renderPrometheus } from "../../../components/monitoring/render";
 import type { Monitoring } from "../../../components/monitoring/schema";
 import { layers } from "../../../components/layers";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf, secretsOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
 import { host, smallSite } from "../../support/site";
@@ -168,7 +167,7 @@ test("without a `monitoring` section, the role changes nothing", () => {
 });
 
 test("children, and the output", async () => {
-  const program = () => new Datacentre("small", { site, artifacts: everyArtifact() }).outputs;
+  const program = () => datacentreOf("small", { site, artifacts: everyArtifact() }).outputs;
   const recording = await record(program);
   const { resources, outputs } = recording;
   const services = resources.filter((r) => r.parent === "croft:monitoring:Monitoring monitoring");
@@ -208,8 +207,8 @@ test("children, and the output", async () => {
 const shown = { ...site, monitoring: { ...monitoring, grafana: true } };
 const grafanaOf = (password?: string) =>
   record(() => {
-    const secret = password && { grafanaPassword: pulumi.secret(password) };
-    return new Datacentre("small", { site: shown, artifacts: everyArtifact(), ...secret }).outputs;
+    const secrets = secretsOf({ grafanaPassword: password });
+    return datacentreOf("small", { site: shown, artifacts: everyArtifact(), secrets }).outputs;
   });
 
 test("Grafana comes from its own source, whose key is pinned, and comes with the site's dashboards", async () => {

@@ -1,13 +1,12 @@
 /** The resources of receivers, rules and `metrics`. That they work is shown in test/commands/alert and operation/logs-and-metrics. */
-import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { Datacentre } from "../../../components/datacentre";
 import { renderAlertmanager } from "../../../components/monitoring/receivers";
 import type { Monitoring } from "../../../components/monitoring/schema";
 import { planContainers } from "../../../components/releases/containers/containers";
 import { scrapedContainers } from "../../../components/monitoring/targets";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf, everySecret, secretsOf } from "../../support/datacentre";
 import { record } from "../../support/record";
 import { host, smallSite } from "../../support/site";
 
@@ -28,11 +27,8 @@ const receivers = {
 function recorded(more: Partial<Monitoring>, isSet = true) {
   const hosts = [...smallSite().hosts, host("watch", 31, ["monitoring"])];
   const site = smallSite({ hosts, monitoring: { keep: "1d", grafana: false, ...more } });
-  const stackSecret = (setting: string) =>
-    isSet ? pulumi.secret(`value-of-${setting}`) : undefined;
-  return record(
-    () => new Datacentre("small", { site, artifacts: everyArtifact(), stackSecret }).outputs,
-  );
+  const secrets = isSet ? everySecret((name) => `value-of-${name}`) : secretsOf({});
+  return record(() => datacentreOf("small", { site, artifacts: everyArtifact(), secrets }).outputs);
 }
 
 test("each secret is in one file that only Prometheus's group reads, and in no other input", async () => {

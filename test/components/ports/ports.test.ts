@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { planAddresses } from "../../../components/service-addresses/plan";
 import { renderPools } from "../../../components/service-addresses/render";
-import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
 import { webAppUrl, planListeners, proxyHosts } from "../../../components/loadbalancer/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
@@ -14,6 +13,7 @@ import { draftOf } from "../../../inventory/draft";
 import type { Site } from "../../../inventory/site";
 import { twinServices } from "../../../lab/twin/service-addresses";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf } from "../../support/datacentre";
 import { record } from "../../support/record";
 import { inventoryOf, type Part } from "../support/inventory-of";
 
@@ -180,7 +180,7 @@ test("a twin has the addresses in its own network", () => {
 test("MetalLB, its addresses, the release and its Services come in this order", async () => {
   const site = siteOf({ node }, { address, expose }, { kubernetes });
   const recording = await record(
-    () => new Datacentre("home", { site, artifacts: everyArtifact() }).outputs,
+    () => datacentreOf("home", { site, artifacts: everyArtifact() }).outputs,
   );
   const addon = "croft:kubernetes:Addon";
   expect(recording.one(addon, "addresses-pools").dependsOn).toEqual([`${addon} addresses-metallb`]);

@@ -69,7 +69,7 @@ test("only a size claims a volume", () => {
 
 test("each missing setting is refused once, with the command that sets it", () => {
   const secrets = { db: "generated", root: "generated", smtp: "given" };
-  expect(secretValueFaults(siteWith({ wiki: { image, secrets } }))).toEqual([
+  expect(secretValueFaults(siteWith({ wiki: { image, secrets } }), new Map())).toEqual([
     {
       path: "releases.wiki.secrets.db",
       reason: expect.stringContaining('run "npx croft preview", which generates it'),

@@ -84,7 +84,9 @@ const registries = { "ghcr.io": { username: "me" }, "nas:5000": { username: "you
 
 test("a registry without its password is refused with the command that sets it", () =>
   expect(
-    secretValueFaults(siteWith({ image: "a:1" }, {}, { registries })).map(({ reason }) => reason),
+    secretValueFaults(siteWith({ image: "a:1" }, {}, { registries }), new Map()).map(
+      ({ reason }) => reason,
+    ),
   ).toEqual(
     ["ghcr.io", "nas_5000"].map(
       (key) =>

@@ -3,12 +3,12 @@
  * shown by test/plugins/release-objects.
  */
 import { expect, test } from "vitest";
-import { Datacentre } from "../../../components/datacentre";
 import { differingFields } from "../../../components/kubernetes/live/addons/object-differences";
 import { chartMetadata } from "../../../components/releases/charts/metadata";
 import { releasedObjects } from "../../../components/releases/kinds/release-objects/manifest";
 import { descriptionOf } from "../../../components/releases/kinds/release-objects/revision";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf } from "../../support/datacentre";
 import { record } from "../../support/record";
 import { smallSite } from "../../support/site";
 
@@ -129,7 +129,7 @@ test("edited objects are restored before Helm upgrades their release, and the ne
     releases: [page!, { name: "next", namespace: "n", chart: page!.chart!, values: {}, pages: [] }],
   });
   const graph = await record(
-    () => void new Datacentre("small", { site, artifacts: everyArtifact() }),
+    () => void datacentreOf("small", { site, artifacts: everyArtifact() }),
   );
   const type = "croft:releases:ReleaseObjects";
   const row = graph.one(type, "releases-page");

@@ -1,15 +1,15 @@
 /** Scripts and packages in the graph. What the engine and hosts make of it is in engine.test.ts. */
 import { expect, test } from "vitest";
-import { Datacentre } from "../../../components/datacentre";
 import { HostCommand } from "../../../components/scripts/host-command";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
 import { inventoryOf } from "../support/inventory-of";
 
 function graph(more: object) {
   const site = inventoryOf({ one: {}, two: {}, three: { class: "two" } }, more);
-  return record(() => void new Datacentre("home", { site, artifacts: everyArtifact() }));
+  return record(() => void datacentreOf("home", { site, artifacts: everyArtifact() }));
 }
 
 const create = "date";

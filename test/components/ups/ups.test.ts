@@ -133,7 +133,7 @@ test.each([
   [{ host: "opti4" }, 'run "openssl rand -hex 32 | npx croft secret set upsPassword"'],
   [{ server: "ups@nas" }, "no password for the user monuser"],
 ])("%j is refused without its secret", (ups, reason) =>
-  expect(upsPasswordFaults(siteOf(documentWith(ups)), () => undefined)).toEqual([
+  expect(upsPasswordFaults(siteOf(documentWith(ups)), new Map())).toEqual([
     { path: "ups", reason: expect.stringContaining(reason) as string },
   ]),
 );

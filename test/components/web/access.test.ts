@@ -1,5 +1,4 @@
 /** Private web apps and logins. test/lab/web/access.test.ts has the real Traefik and HAProxy. */
-import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { planListeners } from "../../../components/loadbalancer/plan";
@@ -10,6 +9,7 @@ import { planWeb } from "../../../components/web/plan";
 import { renderExemptIngress, renderIngress } from "../../../components/web/render";
 import { exemptPattern, renderLogin } from "../../../components/web/render-access";
 import { renderOutside } from "../../../components/web/render-outside";
+import { secretsOf } from "../../support/datacentre";
 import { recordingOf, siteOf, withoutDefaults } from "../../support/stacks";
 
 /** The towers, whose load balancer faces the internet, with one release. */
@@ -107,8 +107,8 @@ test("a client cannot send the headers that the service vouches with", () =>
   }));
 
 test("a user without a password is refused", () => {
-  const secret = (name: string) => (name === "webPassword.me" ? pulumi.output("x") : undefined);
-  expect(userPasswordFaults(siteWith({ users: ["me", "guest"] }), secret)).toEqual([
+  const secrets = secretsOf({ "webPassword.me": "x" });
+  expect(userPasswordFaults(siteWith({ users: ["me", "guest"] }), secrets)).toEqual([
     {
       path: "web.users",
       reason:

@@ -4,7 +4,6 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { Datacentre } from "../../../components/datacentre";
 import { planHost } from "../../../components/host/plan";
 import { layers } from "../../../components/layers";
 import { observeCertificate } from "../../../components/web/kinds/certificate/observe";
@@ -13,6 +12,7 @@ import { renderRenewalFiles, renderChallengeRoute } from "../../../components/we
 import { webSection } from "../../../components/web/schema";
 import { everyArtifact } from "../../support/artifacts";
 import { certifiedFor } from "../../support/certificate";
+import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
 import { smallSite } from "../../support/site";
@@ -158,7 +158,7 @@ test("children, and no root certificate", async () => {
   const release = { ...wiki, pages: [{ ...wiki.pages[0]!, service: "wiki" }] };
   const small = { ...certified, releases: [release] };
   const { resources, outputs, one } = await record(
-    () => new Datacentre("small", { site: small, artifacts: everyArtifact() }).outputs,
+    () => datacentreOf("small", { site: small, artifacts: everyArtifact() }).outputs,
   );
   const within = resources
     .filter((r) => r.parent === "croft:web:AcmeCertificates web")

@@ -1,11 +1,11 @@
 /** Releases with a list as their `page`, and routes with a path. That Traefik routes them so is shown in test/lab/web/web.test.ts. */
 import { expect, test } from "vitest";
-import { Datacentre } from "../../../components/datacentre";
 import { planDns } from "../../../components/dns/plan";
 import { planProbes } from "../../../components/monitoring/plan";
 import { planWeb, serviceFaults } from "../../../components/web/plan";
 import { renderIngress } from "../../../components/web/render";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
 import { inventoryOf } from "../support/inventory-of";
@@ -29,9 +29,7 @@ const siteOf = (pages: Record<string, object>, certificates = "own") =>
     },
   );
 const recorded = (...args: Parameters<typeof siteOf>) =>
-  record(
-    () => new Datacentre("home", { site: siteOf(...args), artifacts: everyArtifact() }).outputs,
-  );
+  record(() => datacentreOf("home", { site: siteOf(...args), artifacts: everyArtifact() }).outputs);
 /** The inputs of the routes' and the certificates' resources, by type and name. */
 async function inputsOf(...args: Parameters<typeof siteOf>) {
   const { resources } = await recorded(...args);

@@ -3,7 +3,6 @@
  * options and serves them is shown in test/lab/web/web.test.ts.
  */
 import { expect, test } from "vitest";
-import { Datacentre } from "../../../components/datacentre";
 import { webApps } from "../../../components/health/topics/web-apps";
 import { planListeners } from "../../../components/loadbalancer/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
@@ -12,6 +11,7 @@ import { planWeb, serviceFaults, webArtifactFaults } from "../../../components/w
 import { renderIngress, renderTraefik } from "../../../components/web/render";
 import { type Site, withRole } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
 import { smallSite } from "../../support/site";
@@ -176,7 +176,7 @@ test("children, outputs, and secrets", async () => {
     pages: release.pages.map((one) => ({ ...one, service })),
   });
   const program = () =>
-    new Datacentre("small", {
+    datacentreOf("small", {
       site: { ...site, releases: [of(wiki, "wiki")] },
       artifacts: everyArtifact(),
     }).outputs;

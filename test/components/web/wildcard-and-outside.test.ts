@@ -9,7 +9,6 @@ import { basename, join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
-import { Datacentre } from "../../../components/datacentre";
 import {
   dnsVariableFaults,
   webAppHosts,
@@ -22,6 +21,7 @@ import { renderOutside } from "../../../components/web/render-outside";
 import { webSection } from "../../../components/web/schema";
 import type { Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";
+import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
 import { record } from "../../support/record";
 import { smallSite } from "../../support/site";
@@ -128,8 +128,8 @@ test("lego queries public resolvers, and its failure is reported without the tok
 const ingress = "kubernetes:networking.k8s.io/v1:Ingress";
 const built = (of: Site) =>
   record(() => {
-    const dnsVariables = { CF_DNS_API_TOKEN: pulumi.output("token") };
-    return new Datacentre("small", { site: of, artifacts: everyArtifact(), dnsVariables }).outputs;
+    const secrets = new Map([["lego:CF_DNS_API_TOKEN", pulumi.output("token")]]);
+    return datacentreOf("small", { site: of, artifacts: everyArtifact(), secrets }).outputs;
   });
 
 test("one certificate covers all web apps, and the token is secret", async () => {

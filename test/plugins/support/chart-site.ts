@@ -18,11 +18,12 @@ const program = `
   const declared = compiled("inventory/load").loadSite(compiled("components/layers").layers, { inventory: "site.yaml" });
   const site = compiled("components/releases/charts/prerender").withRenderedCharts(declared, process.cwd());
   const kubeconfig = require("node:fs").readFileSync("kubeconfig", "utf8");
+  const artifacts = { catalogue: compiled("artifacts/catalogue").catalogue(), lock: [] };
   new (compiled("components/releases/releases").Releases)("releases", {
     site, kubeconfig, clusterName: "home", otherServers: [], serverName: "kubernetes.default.svc", standsOn: [],
     provider: new Provider("home", { kubeconfig, clusterIdentifier: "home" }),
-    artifacts: { catalogue: compiled("artifacts/catalogue").catalogue(), lock: [] },
-    stackSecret: () => pulumi.secret(${JSON.stringify(stackSecret)}),
+    artifacts, charts: compiled("components/releases/charts/files").readChartFiles(site, artifacts, process.cwd()),
+    secrets: { get: () => pulumi.secret(${JSON.stringify(stackSecret)}) },
   });
 `;
 

@@ -33,6 +33,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/host": recovery,
   "commands/import": migrations,
   "commands/init": "setup/first-site setup/fresh-machines",
+  "commands/lock": "applications/container-fields setup/first-site",
   "commands/logs": "operation/logs-and-metrics",
   "commands/maas": "setup/maas",
   "commands/move": `storage/chart-volumes setup/growth storage/local-and-shared

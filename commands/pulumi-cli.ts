@@ -3,9 +3,9 @@ import { spawn, spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
-import { settingsOf } from "./project";
-import { command } from "./suggest";
-import { UsageError } from "./usage-error";
+import { settingsOf } from "../inventory/project";
+import { command } from "../inventory/suggest";
+import { UsageError } from "../inventory/usage-error";
 
 /** Where Pulumi runs. */
 export interface Workspace {

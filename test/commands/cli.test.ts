@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { environmentVariables, renderCliReference } from "../../program/cli-reference";
+import { environmentVariables, renderCliReference } from "../../commands/cli-reference";
 import { needs } from "../support/prerequisites";
 
 needs("git");

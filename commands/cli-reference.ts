@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { stackSecrets } from "../commands/secret/names";
+import { stackSecrets } from "./secret/names";
 import { SUBCOMMANDS } from "./subcommands";
 
 /** What users can set in the environment of `pulumi` and `npx croft`. A test compares the names with the source. */
@@ -45,7 +45,7 @@ export async function renderCliReference(project: string): Promise<string> {
     sections.push(`### croft ${name}\n\n${await helpOf(name)}`);
   return `# Command-line reference
 
-<!-- \`npm run docs\` generates this page from the commands' own help, and from program/cli-reference.ts. -->
+<!-- \`npm run docs\` generates this page from the commands' own help, and from commands/cli-reference.ts. -->
 
 ## Commands
 

@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
 import { RunError } from "@pulumi/pulumi";
 import { unreadableLock } from "../artifacts/load";
-import { secretFaults, type SiteSecrets } from "../components/validate-secrets";
+import type { Secrets } from "../components/secrets";
+import { secretFaults } from "../components/validate-secrets";
 import { InventoryError } from "../inventory/inventory-error";
 import type { Examination } from "../inventory/read";
 import type { Site } from "../inventory/site";
@@ -11,7 +12,7 @@ import { isMissingHostKey, siteWithoutHostKeys } from "../inventory/without-host
  * The site of a stack that has its host keys and its lock file. A new stack lacks both, and its secrets, and one preview names all three.
  * @throws RunError
  */
-export function preparedSite(examination: Examination, secrets: SiteSecrets): Site {
+export function preparedSite(examination: Examination, secrets: Secrets): Site {
   const { faults } = examination;
   if (!faults.every(isMissingHostKey)) throw new InventoryError(faults);
   const site = siteWithoutHostKeys(examination);

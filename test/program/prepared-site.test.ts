@@ -1,17 +1,17 @@
 import { readFileSync } from "node:fs";
-import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import { layers } from "../../components/layers";
 import { examine } from "../../inventory/read";
-import { preparedSite } from "../../sdk/prepared-site";
+import { preparedSite } from "../../program/prepared-site";
+import { secretsOf } from "../support/datacentre";
 import { stackDocument } from "../support/stacks";
 
 const examined = (text: string) => examine(layers, { inventory: { file: "pi.yaml", text } });
 /** Any file that exists: its rows are checked later. */
 const artifacts = { lock: "package.json" };
 
-function commandsFor(text: string, secrets = {}): string[] {
+function commandsFor(text: string, secrets = secretsOf({})): string[] {
   try {
     preparedSite(examined(text), secrets);
     return [];
@@ -30,21 +30,20 @@ test("the first preview of pi names its host keys, its lock file and its secrets
   ]));
 
 test("it names only what is still missing", () => {
-  const secret = pulumi.secret("set");
-  const secrets = { stackSecret: () => secret, backupPassphrase: secret };
+  const secrets = secretsOf({ secretSeed: "set", backupPassphrase: "set" });
   expect(commandsFor(stringify(stackDocument("pi")), secrets)).toEqual([
     "lock",
     "secret set grafanaPassword",
   ]);
-  expect(preparedSite(examined(stringify({ ...stackDocument("pi"), artifacts })), {}).name).toBe(
-    "pi",
-  );
+  expect(
+    preparedSite(examined(stringify({ ...stackDocument("pi"), artifacts })), secrets).name,
+  ).toBe("pi");
 });
 
 test("a host key that is not one is a fault of the inventory", () => {
   const document = stackDocument("pi");
   document.hosts["pi1"]!["hostKey"] = "secret";
-  expect(() => preparedSite(examined(stringify(document)), {})).toThrow(
+  expect(() => preparedSite(examined(stringify(document)), secretsOf({}))).toThrow(
     /^The inventory has 1 fault.*\n.*hosts.pi1.hostKey: [^\n]*$/,
   );
 });

@@ -1,7 +1,7 @@
 import { passwordSetting } from "../components/registries/schema";
-import { readStackSecret, type Workspace } from "../inventory/pulumi-cli";
-import type { Login, Logins } from "./registry";
-import { inventoriesOf } from "./stated";
+import { readStackSecret, type Workspace } from "./pulumi-cli";
+import type { Login, Logins } from "../artifacts/registry";
+import { inventoriesOf } from "../artifacts/stated";
 
 /**
  * The logins of the `registries` in the project's inventories. A password is read when a registry first asks for it, from the

@@ -1,19 +1,26 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import type { Workspace } from "../inventory/pulumi-cli";
-import { UsageError } from "../inventory/usage-error";
-import type { ArtifactRow } from "./catalogue";
-import { downloadChart } from "./chart-download";
-import { type ChartImages, withChartImages } from "./chart-images";
-import { keepCharts } from "./charts";
-import { readImage } from "./image-config";
-import { type ImageReader, lockImages } from "./images";
-import { learn, learnHash } from "./learn";
-import { parseLock, renderLock, rowKey } from "./lock";
-import { loginsOfStacks } from "./logins";
-import { Registries, registryAt, splitReference } from "./registry";
-import { chartsOfStacks, imagesOfStacks, isUsedBy, statedByStacks, wantedRows } from "./stated";
-import { patientUpstream } from "./upstream";
+import { chartImagesOfStacks } from "../../components/releases/charts/lock";
+import type { Workspace } from "../pulumi-cli";
+import { UsageError } from "../../inventory/usage-error";
+import type { ArtifactRow } from "../../artifacts/catalogue";
+import { downloadChart } from "../../artifacts/chart-download";
+import { withChartImages } from "../../artifacts/chart-images";
+import { keepCharts } from "../../artifacts/charts";
+import { readImage } from "../../artifacts/image-config";
+import { type ImageReader, lockImages } from "../../artifacts/images";
+import { learn, learnHash } from "../../artifacts/learn";
+import { parseLock, renderLock, rowKey } from "../../artifacts/lock";
+import { loginsOfStacks } from "../registry-logins";
+import { Registries, registryAt, splitReference } from "../../artifacts/registry";
+import {
+  chartsOfStacks,
+  imagesOfStacks,
+  isUsedBy,
+  statedByStacks,
+  wantedRows,
+} from "../../artifacts/stated";
+import { patientUpstream } from "../../artifacts/upstream";
 
 export interface Locked {
   /** "artifacts/lock.yaml: 50 rows, 2 new" */
@@ -29,7 +36,6 @@ export async function lockProject(
   file: string,
   workspace: Workspace,
   progress: (line: string) => void,
-  renderCharts: (workspace: Workspace, progress: (line: string) => void) => Promise<ChartImages>,
 ): Promise<Locked> {
   const { project } = workspace;
   const { rows: known, faults } = existsSync(file)
@@ -60,7 +66,7 @@ export async function lockProject(
   const ofCharts = await withChartImages(
     images.rows,
     known,
-    await renderCharts(workspace, progress),
+    await chartImagesOfStacks(project, workspace.env, progress),
     read,
   );
   const rows = [...learned.rows, ...ofCharts.rows, ...charts.rows];

@@ -1,0 +1,21 @@
+import * as pulumi from "@pulumi/pulumi";
+import { projectFolder } from "../inventory/project";
+import { replacingVariable, unfinishedReplacement } from "../inventory/replacement";
+import { refuseEarlyEnd } from "./early-end";
+import { dropDebugMessages } from "./sdk-patches";
+
+/**
+ * Keeps keys out of the engine's log, keeps the engine from deleting what an interrupted program has not declared, and keeps
+ * releases from starting before `croft host replace` has brought back their data. Call it once, before the first resource.
+ * @throws RunError
+ */
+export function applySafeguards(): void {
+  dropDebugMessages();
+  refuseEarlyEnd();
+  refuseUnfinishedReplacement();
+}
+
+function refuseUnfinishedReplacement(): void {
+  const refusal = unfinishedReplacement(projectFolder(process.cwd()), pulumi.getStack());
+  if (refusal && !process.env[replacingVariable]) throw new pulumi.RunError(refusal);
+}

@@ -1,0 +1,66 @@
+/** Everything that Croft changes in Pulumi's SDK, or in how Node.js loads and runs it. This module must not load the SDK. */
+import Module, { createRequire } from "node:module";
+
+/**
+ * The SDK sends the engine a debug message for every step of every resource, with outputs in plain text, including keys, and
+ * the engine's event log keeps them.
+ */
+export function dropDebugMessages(): void {
+  const requireInSdk = createRequire(require.resolve("@pulumi/pulumi"));
+  const log = requireInSdk("./log") as { debug: () => Promise<void> };
+  log.debug = () => Promise.resolve();
+}
+
+/**
+ * Has V8 format stack traces itself. The SDK records a stack for each property of each resource, and would translate each through
+ * source maps. An error then names lines of the build.
+ * @returns what undoes it
+ * @see https://v8.dev/docs/stack-trace-api
+ */
+export function usePlainStacks(): () => void {
+  const { prepareStackTrace } = Error;
+  Object.assign(Error, { prepareStackTrace: undefined });
+  return () => void Object.assign(Error, { prepareStackTrace });
+}
+
+/** For a process that runs no code but Croft's, before it loads the SDK. Everything also works without it. */
+export function speedUpProgram(): void {
+  const sdk = require.resolve("@pulumi/pulumi");
+  // The shim loads the compiler: the installed one, or, where a site has none, an old one that the SDK brings along.
+  for (const unused of ["./typescript-shim", "@npmcli/arborist"]) loadLate(unused, sdk);
+  usePlainStacks();
+}
+
+/**
+ * Delays loading a module until it is used. At every start, the SDK loads the TypeScript compiler and npm's dependency
+ * solver, which it needs to serialise closures, and the Automation API. A program without dynamic providers that the
+ * CLI runs never uses them, and they are more than half of what is loaded.
+ *
+ * @param name of the package, or relative path of a neighbouring module
+ * @param from path of the module that requires it
+ */
+export function loadLate(name: string, from: string): void {
+  const requireThere = createRequire(from);
+  const path = requireThere.resolve(name);
+  if (require.cache[path] !== undefined) {
+    return;
+  }
+  const placeholder = new Module(path);
+  placeholder.loaded = true;
+  placeholder.exports = new Proxy(
+    {},
+    {
+      get(_, property) {
+        // The SDK's import helper checks this for every module, and would copy all members of one that is not an ES module.
+        if (property === "__esModule") {
+          return true;
+        }
+        if (require.cache[path] === placeholder) {
+          Reflect.deleteProperty(require.cache, path);
+        }
+        return (requireThere(path) as Record<PropertyKey, unknown>)[property];
+      },
+    },
+  );
+  require.cache[path] = placeholder;
+}

@@ -1,0 +1,67 @@
+import * as pulumi from "@pulumi/pulumi";
+import { loadArtifacts } from "../artifacts/load";
+import { outOfSupport } from "../artifacts/support";
+import type { DatacentreArgs } from "../components/datacentre";
+import { forwardingAdvice, unprotectedWarnings } from "../components/exposure";
+import { layers } from "../components/layers";
+import { withRenderedCharts } from "../components/releases/charts/prerender";
+import type { Secrets } from "../components/secrets";
+import { renderFault } from "../inventory/fault";
+import { type SiteFiles, textsOf } from "../inventory/load";
+import { projectFolder } from "../inventory/project";
+import { examine } from "../inventory/read";
+import { previewedInventory } from "../inventory/replacement";
+import type { Site } from "../inventory/site";
+import { preparedSite } from "./prepared-site";
+import { withProjectFiles } from "./project-files";
+
+/**
+ * Reads all that the `Datacentre` of the current stack depends on: the configuration, the inventory, the lock file, the charts, the
+ * build contexts and the clock. It also prints the warnings about the site as a whole.
+ * @throws RunError with all faults at once
+ */
+export function loadStack(): Required<DatacentreArgs> {
+  const project = projectFolder(process.cwd());
+  const examination = examine(layers, textsOf(inventoryFiles()));
+  for (const warning of examination.warnings) void pulumi.log.warn(renderFault(warning));
+  const secrets = stackSecrets();
+  const site = withRenderedCharts(preparedSite(examination, secrets), project);
+
+  const startedAt = new Date().toISOString();
+  for (const text of unprotectedWarnings(site)) void pulumi.log.warn(text);
+  for (const text of outOfSupport(site, startedAt.slice(0, 10))) void pulumi.log.warn(text);
+  for (const text of forwardingAdvice(site)) void pulumi.log.info(text);
+
+  const loaded = withProjectFiles(site, loadArtifacts(site), project);
+  // The program ends only when Node.js has nothing left to do, so the run waits for this. A unit test must not ask MaaS.
+  if (site.maas !== undefined && pulumi.runtime.getStackResource() !== undefined)
+    void warnOfMaas(site, secrets);
+  return { ...loaded, secrets, startedAt };
+}
+
+function inventoryFiles(): SiteFiles {
+  const stack = pulumi.getStack();
+  const configured = new pulumi.Config("croft").get("inventory") || `stacks/${stack}.yaml`;
+  const overlay = process.env["CROFT_OVERLAY"];
+  return { inventory: previewedInventory(stack) ?? configured, ...(overlay && { overlay }) };
+}
+
+function stackSecrets(): Secrets {
+  const secrets = new Map<string, pulumi.Output<string>>();
+  for (const [key, value] of Object.entries(pulumi.runtime.allConfig())) {
+    if (key.startsWith("croft:")) secrets.set(key.slice("croft:".length), pulumi.secret(value));
+    if (key.startsWith("lego:") && value !== "") secrets.set(key, pulumi.secret(value));
+  }
+  return secrets;
+}
+
+async function warnOfMaas(site: Site, secrets: Secrets): Promise<void> {
+  const { askMaas } = await import("../devices/maas/ask.js");
+  const secret = secrets.get("maasKey") ?? pulumi.output<string | undefined>(undefined);
+  const key = process.env["CROFT_MAAS_KEY"] || (await plain(secret));
+  for (const text of await askMaas(site, pulumi.getStack(), key)) void pulumi.log.warn(text);
+}
+
+function plain<T>(value: pulumi.Output<T>): Promise<T> {
+  return new Promise((resolve) => void value.apply((known) => resolve(known as T)));
+}
