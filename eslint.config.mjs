@@ -56,6 +56,7 @@ const layers = [
     "units",
     "outputs",
     "secrets",
+    "plugin-descriptions",
   ],
   ...[
     "maas",
@@ -92,6 +93,7 @@ const layers = [
     "schema",
     "layers",
     "exposure",
+    "describers",
     "validate-lock",
     "validate-secrets",
     "datacentre",
@@ -169,6 +171,13 @@ const layerOrder = importRule((...modules) => {
   return `${from} may not import ${to}, because ${other} comes after ${own}; move what both need into ${own} or below`;
 });
 
+/** What a layer offers to commands stands in its index.ts. The layers themselves import each other's modules. */
+const publicModules = importRule((from, to) => {
+  const layer = within(to, "components/lifecycle/data") ?? within(to, "components/*");
+  if (!within(from, "commands") || layer === undefined || layer === to) return undefined;
+  return `${from} may not import ${to}; export what it needs from ${layer}/index.ts`;
+});
+
 /** Modules of `files` may not import what matches; of several entries for one file the last one counts. */
 const forbid = (files, regex, message) => ({
   files,
@@ -183,10 +192,13 @@ export default tseslint.config(
     languageOptions: {
       parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname },
     },
-    plugins: { croft: { rules: { folders, "layer-order": layerOrder } } },
+    plugins: {
+      croft: { rules: { folders, "layer-order": layerOrder, "public-modules": publicModules } },
+    },
     rules: {
       "croft/folders": "error",
       "croft/layer-order": "error",
+      "croft/public-modules": "error",
       "@typescript-eslint/no-floating-promises": "error",
       "@typescript-eslint/no-misused-promises": "error",
       "@typescript-eslint/consistent-type-imports": "error",

@@ -1,8 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { layers } from "../components/layers";
-import { heldLeases } from "../components/lifecycle/operation";
-import { stallSeconds } from "../components/lifecycle/watchdog";
-import { withRenderedCharts } from "../components/releases/charts/prerender";
+import { heldLeases, stallSeconds } from "../components/lifecycle";
+import { withRenderedCharts } from "../components/releases";
 import { duration } from "../components/units";
 import { loadSite, type SiteFiles, textsOf } from "../inventory/load";
 import { inventoryOf, readInventory } from "../inventory/project";

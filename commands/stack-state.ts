@@ -1,6 +1,6 @@
 import { posix } from "node:path";
-import { folderAt } from "../components/backups/live/places";
-import type { DataPlaces } from "../components/releases/data/refusals";
+import { folderAt } from "../components/backups";
+import type { DataPlaces } from "../components/releases";
 import { pulumiOutput, type Workspace } from "./pulumi-cli";
 
 /** What commands read of a resource in Pulumi's state. */

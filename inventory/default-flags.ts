@@ -1,6 +1,7 @@
 /** What the line `defaults: 2027` stands for. */
 import type { Path } from "./fault";
-import { isMapping, valueAt } from "./source";
+import { isMapping } from "./is-mapping";
+import { valueAt } from "./source";
 
 export const defaultsYear = 2027;
 

@@ -1,10 +1,11 @@
 import { defaults } from "./defaults";
 import type { Finding, Path } from "./fault";
+import { isMapping } from "./is-mapping";
 import { roles } from "./schema/host";
 import type { PowerConfig } from "./schema/power";
 import { inventory as schema, type Inventory } from "./schema/inventory";
 import type { Architecture, Host, Role } from "./site";
-import { isMapping, ownValue, positionKey } from "./source";
+import { ownValue, positionKey } from "./source";
 import { suggest } from "./suggest";
 
 type Loose<T> = T extends readonly (infer Item)[]

@@ -2,9 +2,10 @@
 import { readFileSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { type Path, pathText } from "./fault";
+import { isMapping } from "./is-mapping";
 import { onOneLine } from "./one-line";
 import { inventoryData } from "./parse";
-import { isMapping, valueAt } from "./source";
+import { valueAt } from "./source";
 import { offsetOf, splice } from "./splice";
 import { UsageError } from "./usage-error";
 

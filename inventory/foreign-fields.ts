@@ -1,7 +1,7 @@
 /** Advice for what somebody writes who knows Docker Compose or Kubernetes. */
 import type { Finding, Path } from "./fault";
+import { isMapping } from "./is-mapping";
 import { onOneLine, shown } from "./one-line";
-import { isMapping } from "./source";
 
 /** The other tools' names, Croft's field, and an example of its value. */
 const ofContainers: readonly (readonly [string, string, string])[] = [

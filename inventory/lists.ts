@@ -1,8 +1,8 @@
 import { z } from "zod";
 import type { Finding, Path } from "./fault";
+import { isMapping } from "./is-mapping";
 import { onOneLine } from "./one-line";
 import { schemaAt } from "./schema-at";
-import { isMapping } from "./source";
 
 /**
  * Finds lists without their brackets, and mappings inside a list. The intent is clear in both cases.

@@ -1,5 +1,6 @@
 import type { Path } from "./fault";
-import { isMapping, type Position, positionKey, type Source } from "./source";
+import { isMapping } from "./is-mapping";
+import { type Position, positionKey, type Source } from "./source";
 
 /**
  * Merges an overlay over an inventory. Mappings are merged key by key. Everything else, including lists, is replaced

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { type Finding, type Path, pathText } from "./fault";
 import { foreignValue } from "./foreign-fields";
+import { isMapping } from "./is-mapping";
 import { codeOf, onOneLine } from "./one-line";
 import { metaAt, schemaAt } from "./schema-at";
 import { inventory } from "./schema/inventory";
-import { isMapping } from "./source";
 import { command } from "./suggest";
 import { hostGroups, misplacedSections, unknownKey } from "./unknown-keys";
 

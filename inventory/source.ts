@@ -1,4 +1,5 @@
 import { type Fault, type Finding, type Path, pathText } from "./fault";
+import { isMapping } from "./is-mapping";
 
 /** A file's name, for faults, and its text. */
 export interface SourceText {
@@ -43,10 +44,6 @@ export function positionOf(source: Source, path: Path): Position {
 export function locate(source: Source, finding: Finding): Fault {
   const { file, line, column } = positionOf(source, finding.path);
   return { file, line, column, path: pathText(finding.path), reason: finding.reason };
-}
-
-export function isMapping(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** A mapping's own value for a name: a class may be called "constructor", and must not be found if it does not exist. */

@@ -11,8 +11,9 @@ import {
   type YAMLMap,
 } from "yaml";
 import type { Path } from "./fault";
+import { isMapping } from "./is-mapping";
 import { onOneLine } from "./one-line";
-import { isMapping, valueAt } from "./source";
+import { valueAt } from "./source";
 
 type Entry = Pair<Scalar, Node | null>;
 

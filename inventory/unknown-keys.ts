@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { type Finding, type Path, pathText } from "./fault";
 import { foreignKey, foreignSection } from "./foreign-fields";
+import { isMapping } from "./is-mapping";
 import { schemaAt, shapeAt } from "./schema-at";
 import { inventory } from "./schema/inventory";
-import { isMapping } from "./source";
 import { suggest } from "./suggest";
 
 /** A finding for an unknown key, with the key that was probably meant. @param mapping the one that has the key */

@@ -1,3 +1,4 @@
+import { isMapping } from "../inventory/is-mapping";
 import type { HostAccess } from "./access";
 import { withoutAccess } from "./address-book";
 import { sameValue } from "./grpc/detailed-diff";
@@ -74,7 +75,7 @@ export function withoutOffline(olds: Properties, news: Properties): Properties {
   return Object.fromEntries(
     Object.entries(news).map(([name, value]) => [
       name,
-      isRecord(value) ? lastKnown(isRecord(olds[name]) ? olds[name] : {}, value) : value,
+      isMapping(value) ? lastKnown(isMapping(olds[name]) ? olds[name] : {}, value) : value,
     ]),
   );
 }
@@ -82,14 +83,10 @@ export function withoutOffline(olds: Properties, news: Properties): Properties {
 function lastKnown(olds: Properties, news: Properties): Properties {
   return Object.fromEntries(
     Object.entries(news).flatMap(([host, part]) => {
-      if (!isRecord(part) || !isRecord(part["access"]) || part["access"]["offline"] !== true)
+      if (!isMapping(part) || !isMapping(part["access"]) || part["access"]["offline"] !== true)
         return [[host, part]];
       const old = olds[host];
-      return isRecord(old) ? [[host, { ...old, access: part["access"] }]] : [];
+      return isMapping(old) ? [[host, { ...old, access: part["access"] }]] : [];
     }),
   );
-}
-
-function isRecord(value: unknown): value is Properties {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -1,4 +1,5 @@
 import type { HostAccess } from "./access";
+import type { Describer } from "./description";
 import type { Guard } from "./guard/guard";
 
 /**
@@ -96,14 +97,15 @@ export interface Live<I> {
   /** Problems that no input shows: "node1: ...", each printed once in a run. @default none */
   readonly warnings?: readonly string[];
   /**
-   * Only reads. Says in the user's terms how the next declaration differs from what this read has found, which need not be in the
-   * state. It is printed whether or not this resource changes. The engine waits for it, so it has to be fast if nothing differs.
+   * Only reads. Compares the next declaration with what this read has found beyond the inputs, whether or not this resource
+   * changes. The engine waits for it, so it has to be fast if nothing differs.
    */
-  announce?(declared: I): Announcement | Promise<Announcement>;
+  inspect?(declared: I): Inspection | Promise<Inspection>;
 }
 
-export interface Announcement {
-  readonly lines: readonly string[];
+export interface Inspection {
+  /** What differs, in the user's terms. Pulumi prints them, and `describe` gets them. */
+  readonly details: readonly string[];
   /** @default none */
   readonly warnings?: readonly string[];
   /** They fail the preview and the run, before this resource or any that depends on it changes. @default none */
@@ -115,7 +117,7 @@ export interface Announcement {
  * `warn`, `read`, `create`, `update`, `saved` and `delete` contact hosts. Each must be idempotent, and `create` adopts what it finds,
  * because an engine that was killed may have lost the record of a finished step.
  */
-export interface Kind<I extends object> {
+export interface Kind<I extends object> extends Describer<I> {
   /** Type token, `croft:<module>:<Class>`. */
   readonly type: string;
   /** Every input and what a difference in it means. Check refuses an input that is not listed. */
@@ -135,8 +137,6 @@ export interface Kind<I extends object> {
   check?(inputs: I): InputFault[];
   /** Stable, unique among the resources of this kind: made from names, e.g. "node1:/etc/hosts". */
   id(inputs: I): string;
-  /** One sentence without a full stop: "join node2 as control plane through 10.66.0.10". */
-  sentence(verb: "create" | "update" | "delete", inputs: I): string;
   /**
    * Reads the live object. `declared` are the inputs in the state: what to look for, and the hash to compare secret
    * content with. Undefined if the object is gone.

@@ -1,3 +1,4 @@
+import { sentenceOf } from "./description";
 import { containsUnknown } from "./grpc/sentinels";
 import type { Properties, Reader } from "./kind";
 import type { AnyKind } from "./kinds/registry";
@@ -35,7 +36,7 @@ export async function warningsOf(
 /** @throws Error with every refusal, if there is any */
 export function requireNone(refusals: readonly string[], { kind, verb, declared }: Step): void {
   if (refusals.length > 0)
-    throw new Error(`cannot ${kind.sentence(verb, declared)}: ${refusals.join("\n")}`);
+    throw new Error(`cannot ${sentenceOf(kind, verb, declared)}: ${refusals.join("\n")}`);
 }
 
 const unknown = () => Promise.reject(new Error("cannot query a host while inputs are unknown"));

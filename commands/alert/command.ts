@@ -1,16 +1,14 @@
 import { inMesh, localPorts, ports } from "../../components/metrics-ports";
 import {
+  alertmanagerName,
+  configuration,
   heartbeatAlert,
+  receiverNames,
   type Receivers,
   receiverSettings,
-} from "../../components/monitoring/alerts-schema";
-import { configuration } from "../../components/monitoring/daemons";
-import {
-  alertmanagerName,
-  receiverNames,
   renderAlertmanager,
   secretReceivers,
-} from "../../components/monitoring/receivers";
+} from "../../components/monitoring";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";

@@ -1,10 +1,10 @@
-import type { Receivers } from "../../components/monitoring/alerts-schema";
 import {
   alertmanagerName,
   proxiedReceivers,
   type ReceiverName,
   receiverNames,
-} from "../../components/monitoring/receivers";
+  type Receivers,
+} from "../../components/monitoring";
 import { rows } from "../../provider/text";
 
 /** What became of the test message of one receiver. */

@@ -1,10 +1,14 @@
 /** Deletes archives, also from a repository that has reached its reserve. */
-import { backupConstants, folderAt } from "../../components/backups/live/places";
-import { serverScript } from "../../components/backups/live/server";
-import { planBackups, presentServers } from "../../components/backups/plan";
-import { planReleaseBackups } from "../../components/backups/plan-releases";
-import { type Reader, readerVars } from "../../components/lifecycle/data/readers";
-import { runWatched } from "../../components/lifecycle/watchdog";
+import {
+  backupConstants,
+  folderAt,
+  planBackups,
+  planReleaseBackups,
+  presentServers,
+  serverScript,
+} from "../../components/backups";
+import { type Reader, readerVars } from "../../components/lifecycle/data";
+import { runWatched } from "../../components/lifecycle";
 import type { Site } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";

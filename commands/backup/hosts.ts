@@ -1,7 +1,5 @@
-import { backupConstants } from "../../components/backups/live/places";
-import { planBackups } from "../../components/backups/plan";
-import { planReleaseBackups } from "../../components/backups/plan-releases";
-import { unlimitedSeconds } from "../../components/lifecycle/watchdog";
+import { backupConstants, planBackups, planReleaseBackups } from "../../components/backups";
+import { unlimitedSeconds } from "../../components/lifecycle";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import type { SiteContext } from "../site";

@@ -3,8 +3,8 @@ import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSyn
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { create } from "tar";
-import { ContextError, readContext } from "../../components/builds/live/context";
-import type { Build } from "../../components/releases/schema/build";
+import { ContextError, readContext } from "../../components/builds";
+import type { Build } from "../../components/releases";
 import { size } from "../../components/units";
 import { inventoryData } from "../../inventory/parse";
 import { dependenciesOf, readInventory } from "../../inventory/project";

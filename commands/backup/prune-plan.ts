@@ -1,6 +1,5 @@
 /** Which archives `backup prune` deletes. components/lifecycle/croft_lifecycle/archives.py describes their names. */
-import { findMark, parseComment } from "../../components/backups/live/archive-comment";
-import { isOfHost, releaseSeries } from "../../components/backups/live/places";
+import { findMark, isOfHost, parseComment, releaseSeries } from "../../components/backups";
 
 export interface SurveyedArchive {
   readonly name: string;

@@ -1,9 +1,16 @@
-import { folderAt, isOfHost } from "../../components/backups/live/places";
-import { serverScript } from "../../components/backups/live/server";
-import { parseSizeNote } from "../../components/backups/live/sizes";
-import { presentServers } from "../../components/backups/plan";
-import { lastWithSnapshot, parseArchives } from "../../components/lifecycle/data/archives";
-import { openRepository, type Reader } from "../../components/lifecycle/data/readers";
+import {
+  folderAt,
+  isOfHost,
+  parseSizeNote,
+  presentServers,
+  serverScript,
+} from "../../components/backups";
+import {
+  lastWithSnapshot,
+  openRepository,
+  parseArchives,
+  type Reader,
+} from "../../components/lifecycle/data";
 import { counted, size } from "../../components/units";
 import { accessOf } from "../../provider/access";
 import { rows } from "../../provider/text";

@@ -1,7 +1,6 @@
-import { detachedScript } from "../../components/backups/live/borg";
-import { planReleaseBackups } from "../../components/backups/plan-releases";
-import { releaseNamed } from "../../components/lifecycle/data/release-named";
-import { unlimitedSeconds } from "../../components/lifecycle/watchdog";
+import { detachedScript, planReleaseBackups } from "../../components/backups";
+import { releaseNamed } from "../../components/lifecycle/data";
+import { unlimitedSeconds } from "../../components/lifecycle";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";

@@ -1,7 +1,10 @@
-import { backupConstants, releaseSeries } from "../../components/backups/live/places";
-import { planBackups } from "../../components/backups/plan";
-import { planReleaseBackups } from "../../components/backups/plan-releases";
-import { allArchivesOf } from "../../components/lifecycle/data/archives";
+import {
+  backupConstants,
+  planBackups,
+  planReleaseBackups,
+  releaseSeries,
+} from "../../components/backups";
+import { allArchivesOf } from "../../components/lifecycle/data";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { rows } from "../../provider/text";

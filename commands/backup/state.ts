@@ -1,6 +1,6 @@
-import { planBackups, stateBackupPlan } from "../../components/backups/plan";
+import { planBackups, stateBackupPlan } from "../../components/backups";
 import { accessOf } from "../../provider/access";
-import { archiveScript, TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
+import { archiveScript, TIMEOUT_SECONDS } from "../../components/lifecycle/data";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import { lastUpOf } from "../stack-state";

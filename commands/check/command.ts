@@ -2,19 +2,23 @@ import { existsSync } from "node:fs";
 import { loadArtifacts } from "../../artifacts/load";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { outOfSupport } from "../../artifacts/support";
-import { withBuiltTags } from "../../components/builds/tags";
+import { withBuiltTags } from "../../components/builds";
 import { unprotectedWarnings } from "../../components/exposure";
 import { layers } from "../../components/layers";
-import { uncoveredWarnings } from "../../components/lifecycle/data/coverage";
-import { blockedWarnings, openChartWarnings } from "../../components/network-policies/warnings";
+import { uncoveredWarnings } from "../../components/lifecycle/data";
+import { blockedWarnings, openChartWarnings } from "../../components/network-policies";
 import type { ComponentFault } from "../../components/refuse";
-import { alteredChartFaults } from "../../components/releases/charts/files";
-import { withRenderedCharts } from "../../components/releases/charts/prerender";
-import { renderingFaults, renderingWarnings } from "../../components/releases/charts/validate";
-import { imageWarnings } from "../../components/releases/containers/images";
-import { sharedWriterWarnings } from "../../components/releases/data/shared-writers";
+import {
+  alteredChartFaults,
+  imageWarnings,
+  missingHelm,
+  renderingFaults,
+  renderingWarnings,
+  sharedWriterWarnings,
+  withRenderedCharts,
+} from "../../components/releases";
 import { lockFaults } from "../../components/validate-lock";
-import { nestedPathWarnings } from "../../components/volumes/writable";
+import { nestedPathWarnings } from "../../components/volumes";
 import { expandDefaults } from "../../inventory/default-flags";
 import { withValues } from "../../inventory/edit";
 import { renderFault } from "../../inventory/fault";
@@ -31,7 +35,6 @@ import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
 import { renderSummary } from "./render";
-import { missingHelm } from "../../components/releases/charts/helm";
 
 const usage = `${command("check", "[--stack STACK] [--expand]")}
 

@@ -1,13 +1,17 @@
-import type { Target } from "../../components/backups/schema";
-import { planDns } from "../../components/dns/plan";
-import { proxyHosts } from "../../components/loadbalancer/plan";
-import { exposedPorts } from "../../components/ports/exposed-ports";
-import { planStorage } from "../../components/storage/plan";
+import type { Target } from "../../components/backups";
+import { planDns } from "../../components/dns";
+import { proxyHosts } from "../../components/loadbalancer";
+import { exposedPorts } from "../../components/ports";
+import { planStorage } from "../../components/storage";
 import { counted, listNames } from "../../components/units";
-import { locationOf } from "../../components/volumes/live/local-disk";
-import { localVolumes } from "../../components/volumes/local";
-import { planVolumes, usesProvisioner, volumesDirectory } from "../../components/volumes/plan";
-import { webAppHosts } from "../../components/web/plan";
+import {
+  localVolumes,
+  locationOf,
+  planVolumes,
+  usesProvisioner,
+  volumesDirectory,
+} from "../../components/volumes";
+import { webAppHosts } from "../../components/web";
 import { type Site, withRole } from "../../inventory/site";
 import { table } from "../table";
 

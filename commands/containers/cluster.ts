@@ -1,5 +1,5 @@
-import { nodeConstants } from "../../components/kubernetes/live/shell";
-import { controlPlane } from "../../components/lifecycle/data/with-lease";
+import { nodeConstants } from "../../components/kubernetes";
+import { controlPlane } from "../../components/lifecycle/data";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";

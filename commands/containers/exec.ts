@@ -1,4 +1,4 @@
-import { releaseNamed } from "../../components/lifecycle/data/release-named";
+import { releaseNamed } from "../../components/lifecycle/data";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";

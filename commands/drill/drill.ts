@@ -1,34 +1,38 @@
 import type { ArtifactSources } from "../../artifacts/resolve";
-import { planReleaseBackups } from "../../components/backups/plan-releases";
-import { missingBuilds } from "../../components/builds/missing";
-import { fieldsOf } from "../../components/kubernetes/live/api/fields";
-import { chosen } from "../../components/lifecycle/data/archives";
-import { isHostPath, openBackup, select } from "../../components/lifecycle/data/contents";
-import { type Destination, destinationsOf } from "../../components/lifecycle/data/destinations";
-import { releaseNamed } from "../../components/lifecycle/data/release-named";
+import { planReleaseBackups } from "../../components/backups";
+import { missingBuilds } from "../../components/builds";
+import { fieldsOf } from "../../components/kubernetes";
 import {
   backupsOfRelease,
+  chosen,
+  type Destination,
+  destinationsOf,
+  isHostPath,
+  openBackup,
+  releaseNamed,
   type RepositoryChoice,
-} from "../../components/lifecycle/data/repositories";
-import type { Restored } from "../../components/lifecycle/data/restore";
-import { unpack } from "../../components/lifecycle/data/restore";
-import { withLease } from "../../components/lifecycle/data/with-lease";
-import { hasStalled, runWatched } from "../../components/lifecycle/watchdog";
-import { renderContextOf } from "../../components/releases/artifacts";
-import { imageFaults } from "../../components/releases/containers/images";
-import { Cluster } from "../../components/releases/upgrade/cluster";
-import { lastLogLines, newestRevision } from "../../components/releases/upgrade/logs";
-import { versionsIn } from "../../components/releases/upgrade/record";
-import { renderContainers } from "../../components/releases/render";
-import type { Release } from "../../components/releases/schema";
-import { mentionsIn, pullSecretOf } from "../../components/releases/secrets/secrets";
+  type Restored,
+  select,
+  unpack,
+  withLease,
+} from "../../components/lifecycle/data";
+import { hasStalled, runWatched } from "../../components/lifecycle";
 import {
+  Cluster,
   describeVersions,
+  imageFaults,
   imagesOf,
+  lastLogLines,
+  mentionsIn,
+  newestRevision,
+  pullSecretOf,
+  type Release,
+  renderContainers,
+  renderContextOf,
   type Versions,
-} from "../../components/releases/upgrade/versions";
-import { sharedStorage } from "../../components/volumes/live/folders";
-import { volumesDirectory } from "../../components/volumes/plan";
+  versionsIn,
+} from "../../components/releases";
+import { sharedStorage, volumesDirectory } from "../../components/volumes";
 import { shown } from "../../inventory/one-line";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";

@@ -2,9 +2,9 @@ import {
   type Container,
   type ContainerVolume,
   isWithin,
-} from "../../components/releases/containers/containers";
-import type { Release } from "../../components/releases/schema";
-import { workerOf } from "../../components/volumes/local";
+  type Release,
+} from "../../components/releases";
+import { workerOf } from "../../components/volumes";
 import type { Site } from "../../inventory/site";
 
 /** The namespace of a release's copy, and the name of the folder with its data. */

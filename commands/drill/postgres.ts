@@ -1,10 +1,14 @@
-import type { Values } from "../../components/releases/render/values";
-import type { Release } from "../../components/releases/schema";
-import type { Cluster } from "../../components/releases/upgrade/cluster";
-import { majorOf } from "../../components/releases/upgrade/postgres/layout";
-import { databasesIn, updateAdvice } from "../../components/releases/upgrade/postgres/plan";
-import { checkConversion, perform } from "../../components/releases/upgrade/postgres/steps";
-import type { Versions } from "../../components/releases/upgrade/versions";
+import {
+  checkConversion,
+  type Cluster,
+  databasesIn,
+  majorOf,
+  perform,
+  type Release,
+  updateAdvice,
+  type Values,
+  type Versions,
+} from "../../components/releases";
 import type { Dialogue } from "../run";
 import { scratchNamespace } from "./plan";
 

@@ -1,17 +1,17 @@
-import { backupConstants } from "../../components/backups/live/places";
-import { isReady, type Pod, troubleOf } from "../../components/kubernetes/live/pods/pod";
-import { nodeConstants } from "../../components/kubernetes/live/shell";
-import { runStep } from "../../components/lifecycle/steps";
-import { quotableLines } from "../../components/releases/install/crashes";
-import { SlowImages } from "../../components/releases/install/slow-images";
-import { type Cluster, itemsAt } from "../../components/releases/upgrade/cluster";
+import { backupConstants } from "../../components/backups";
+import { isReady, nodeConstants, type Pod, troubleOf } from "../../components/kubernetes";
+import { runStep } from "../../components/lifecycle";
 import {
   awaitWebApps,
+  backendsOf,
+  type Cluster,
   describeResponse,
   isAnswer,
-} from "../../components/releases/upgrade/web-apps";
-import type { Release } from "../../components/releases/schema";
-import { backendsOf } from "../../components/releases/upgrade/plan";
+  itemsAt,
+  quotableLines,
+  type Release,
+  SlowImages,
+} from "../../components/releases";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { pollUntil } from "../../provider/poll";

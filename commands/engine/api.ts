@@ -1,4 +1,4 @@
-import { withApi } from "../../components/releases/live/with-api";
+import { withApi } from "../../components/releases";
 import { pulumiOutput, type Workspace } from "../pulumi-cli";
 import { resourcesIn } from "../stack-state";
 

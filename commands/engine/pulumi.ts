@@ -1,6 +1,5 @@
 /** The two ways in which commands start Pulumi's engine. Both pass on the Leases that the command has. */
-import { inheritedVariable } from "../../components/lifecycle/lease";
-import { heldLeases } from "../../components/lifecycle/operation";
+import { heldLeases, inheritedVariable } from "../../components/lifecycle";
 import { passphraseVariable, type PulumiResult, runPulumi } from "../pulumi-cli";
 import { type CommandContext, onTerminal } from "../run";
 import { type Scope, selectorsOf } from "./selectors";

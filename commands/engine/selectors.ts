@@ -1,7 +1,5 @@
 /** Pulumi's options that limit a run to some resources. */
-import { chartClaims } from "../../components/volumes/charts";
-import { localVolumes } from "../../components/volumes/local";
-import { planLocalVolumes, planVolumes } from "../../components/volumes/plan";
+import { chartClaims, localVolumes, planLocalVolumes, planVolumes } from "../../components/volumes";
 import type { Site } from "../../inventory/site";
 
 /** The resource that records where the volumes of releases are. */

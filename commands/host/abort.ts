@@ -1,6 +1,5 @@
-import { releaseNamed } from "../../components/lifecycle/data/release-named";
-import { withLease } from "../../components/lifecycle/data/with-lease";
-import { readyControlPlane } from "../../components/kubernetes/live/membership/members";
+import { releaseNamed, withLease } from "../../components/lifecycle/data";
+import { readyControlPlane } from "../../components/kubernetes";
 import { inventoryStep, replacementFile } from "../../inventory/replacement";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";

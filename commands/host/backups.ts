@@ -1,15 +1,19 @@
 /** Reads the backups for a replacement, each thing once. */
-import { isOfHost } from "../../components/backups/live/places";
-import { type Archive, type ReadableArchive, read } from "../../components/lifecycle/data/archives";
-import { type OpenBackup, openBackup, select } from "../../components/lifecycle/data/contents";
+import { isOfHost } from "../../components/backups";
 import {
+  type Archive,
   archivesOfOwner,
+  openBackup,
+  type OpenBackup,
+  read,
+  type ReadableArchive,
   readableArchives,
   releaseArchives,
   type RepositoryChoice,
+  select,
   type StoredBackup,
-} from "../../components/lifecycle/data/repositories";
-import { isInFolders } from "../../components/volumes/backup-modes";
+} from "../../components/lifecycle/data";
+import { isInFolders } from "../../components/volumes";
 import { removedAdvice } from "../restore/release";
 import type { Dialogue } from "../run";
 import type { SiteContext } from "../site";

@@ -1,14 +1,15 @@
 /** Chooses the versions that releases start with: those that their data belong to, whatever the inventory declares by now. */
-import type { Archive } from "../../components/lifecycle/data/archives";
-import { chartImages, parseChartImage } from "../../components/releases/charts/images";
-import type { Release } from "../../components/releases/schema";
+import type { Archive } from "../../components/lifecycle/data";
 import {
+  chartImages,
   chartVersionKey,
   describeVersions,
+  parseChartImage,
+  type Release,
   sameVersions,
   type Versions,
-} from "../../components/releases/upgrade/versions";
-import { isWritten, volumesOf } from "../../components/volumes/model";
+} from "../../components/releases";
+import { isWritten, volumesOf } from "../../components/volumes";
 import { taggedImage } from "../../inventory/image-reference";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
@@ -123,17 +124,18 @@ async function versionsOfData(
   const isCurrent = (archive: Archive | undefined) =>
     archive !== undefined && timeOf(archive) >= (stored.get(name)?.changedAt ?? Infinity);
   const present = installed[name] ?? stored.get(name)?.versions ?? {};
-  const choice = choices.find((one) => one.release === name);
+  const choice = choices.find((candidate) => candidate.release === name);
   const ownLost = lost.filter((volume) => volume.release === name);
   const written = volumesOf(context.site, release).filter(
     (volume) => isData(volume) && isWritten(volume),
   );
   const intact = written.filter(
     (volume) =>
-      !ownLost.some((one) => one.name === volume.name) && !choice?.volumes.includes(volume.name),
+      !ownLost.some((lostVolume) => lostVolume.name === volume.name) &&
+      !choice?.volumes.includes(volume.name),
   );
   if (choice?.archive !== undefined) {
-    const backup = (await backups.of(name)).find((one) => one.name === choice.archive);
+    const backup = (await backups.of(name)).find((stored) => stored.name === choice.archive);
     const archived = backup ? (await backups.open(backup)).versions : {};
     // Only the backup before an upgrade has the version of a chart. The others have just its images.
     const isComplete = release.chart
@@ -156,7 +158,8 @@ async function versionsOfData(
   }
   const fromHosts = ownLost.filter(
     (volume) =>
-      isRestoredFromHost(choice, volume.folder) && written.some((one) => one.name === volume.name),
+      isRestoredFromHost(choice, volume.folder) &&
+      written.some((other) => other.name === volume.name),
   );
   for (const volume of fromHosts) {
     // The backup of a host records no versions.

@@ -1,9 +1,7 @@
 /** Chooses the backups that lost volumes come from. */
-import type { Archive } from "../../components/lifecycle/data/archives";
-import type { StoredBackup } from "../../components/lifecycle/data/repositories";
+import type { Archive, StoredBackup } from "../../components/lifecycle/data";
 import { duration } from "../../components/units";
-import { isInFolders } from "../../components/volumes/backup-modes";
-import { siteVolumes, volumeNamed } from "../../components/volumes/model";
+import { isInFolders, siteVolumes, volumeNamed } from "../../components/volumes";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
@@ -60,7 +58,7 @@ export async function chooseBackups(
 }
 
 async function chooseFor(release: string, losses: Losses, backups: Backups, context: Context) {
-  const { lost, damaged, running } = losses;
+  const { lost, damaged } = losses;
   const own = lost.filter((volume) => volume.release === release);
   const wanted = own.filter(({ startsEmpty }) => !startsEmpty);
   const candidates = wanted.length === 0 ? [] : await backups.of(release);
@@ -69,24 +67,14 @@ async function chooseFor(release: string, losses: Losses, backups: Backups, cont
     candidates.filter(({ name }) => !damaged.includes(name)),
     context,
   );
-  const archived = backup ? (await backups.open(backup)).volumes.map(({ name }) => name) : [];
-  const isAt = (volume: HostVolume, name: string) =>
-    [name, allClaims].includes(archivedName(volume));
-  const volumes = archived.filter((name) => wanted.some((volume) => isAt(volume, name)));
-  // For a folder of a running machine, the owner has asked for that one alone.
-  if (volumes.length > 0 && wanted.some(({ host }) => !running.includes(host))) {
-    const others = archived.filter((name) => !own.some((volume) => isAt(volume, name)));
-    const intact = others.filter((name) => mayGoBack(context.site, release, name, losses.kept));
-    if (intact.length > 0 && (await restoresIntact(release, volumes, intact, backup!, context)))
-      volumes.push(...intact);
-  }
+  const volumes = backup ? await volumesToRestore(release, backup, losses, backups, context) : [];
 
   const lines = backup && volumes.length > 0 ? [[describeTime(backup), volumes.join(", ")]] : [];
   const folders: Choice["folders"][number][] = [];
   const missing: string[] = [];
-  for (const volume of own.filter(
-    (one) => one.startsEmpty || !volumes.some((name) => isAt(one, name)),
-  )) {
+  const isRestored = (volume: HostVolume) =>
+    !volume.startsEmpty && volumes.some((name) => isArchivedAs(volume, name));
+  for (const volume of own.filter((volume) => !isRestored(volume))) {
     const { host, folder, source, name, isNew, startsEmpty } = volume;
     const archive = startsEmpty ? undefined : await backups.ofHostWith(volume);
     if (archive !== undefined) {
@@ -107,6 +95,32 @@ async function chooseFor(release: string, losses: Losses, backups: Backups, cont
   }
   const archive = backup && volumes.length > 0 && { archive: backup.name };
   return { choice: { release, ...archive, volumes, folders, missing }, lines };
+}
+
+const isArchivedAs = (volume: HostVolume, name: string) =>
+  [name, allClaims].includes(archivedName(volume));
+
+/** The names of the lost volumes that a backup has, and of the intact ones if the owner wants them of the same time. */
+async function volumesToRestore(
+  release: string,
+  backup: StoredBackup,
+  { lost, running, kept }: Losses,
+  backups: Backups,
+  context: Context,
+): Promise<string[]> {
+  const own = lost.filter((volume) => volume.release === release);
+  const wanted = own.filter(({ startsEmpty }) => !startsEmpty);
+  const archived = (await backups.open(backup)).volumes.map(({ name }) => name);
+  const needed = archived.filter((name) => wanted.some((volume) => isArchivedAs(volume, name)));
+  // For a folder of a running machine, the owner has asked for that one alone.
+  if (needed.length === 0 || wanted.every(({ host }) => running.includes(host))) return needed;
+  const intact = archived
+    .filter((name) => !own.some((volume) => isArchivedAs(volume, name)))
+    .filter((name) => mayGoBack(context.site, release, name, kept));
+  if (intact.length === 0) return needed;
+  return (await restoresIntact(release, needed, intact, backup, context))
+    ? [...needed, ...intact]
+    : needed;
 }
 
 /** Whether the backup of another release has a `path`, and is asked about if it does not. */

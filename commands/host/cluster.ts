@@ -1,12 +1,14 @@
 /** What the cluster knows about the releases before a replacement. */
-import { controlPlaneStatuses } from "../../components/kubernetes/live/membership/members";
-import { runStep } from "../../components/lifecycle/steps";
-import type { Release } from "../../components/releases/schema";
-import { Cluster } from "../../components/releases/upgrade/cluster";
-import { newestRevision } from "../../components/releases/upgrade/logs";
-import { phaseOf } from "../../components/releases/upgrade/phase";
-import { progressOf } from "../../components/releases/upgrade/record";
-import type { Versions } from "../../components/releases/upgrade/versions";
+import { controlPlaneStatuses } from "../../components/kubernetes";
+import { runStep } from "../../components/lifecycle";
+import {
+  Cluster,
+  newestRevision,
+  phaseOf,
+  progressOf,
+  type Release,
+  type Versions,
+} from "../../components/releases";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { SiteContext } from "../site";

@@ -39,14 +39,15 @@ export function parseHost(line: readonly string[]): AddArgs | ReplaceArgs | Abor
     ...skipOption,
     ...yesOption,
   });
-  const [[verb, ...rest], { yes = false }] = [positionals, values];
+  const [verb, ...rest] = positionals;
+  const { yes = false } = values;
   if (values.abort && verb === "replace") return { stack, abort: true };
   if (values.abort)
     throw new UsageError("only a replacement can be aborted; write `replace --abort`");
   if (verb === "add" && rest.length === 1) return { stack, machine: parseMachine(rest[0]!), yes };
   if (verb === "add") throw new UsageError("name one machine, like me@192.168.1.14");
   if (verb !== "replace") throw new UsageError("write what to do, `replace` or `add`");
-  if (rest.length === 0 || rest.length % 2 === 1 || rest.some((one) => /[=,]/.test(one)))
+  if (rest.length === 0 || rest.length % 2 === 1 || rest.some((argument) => /[=,]/.test(argument)))
     throw new UsageError(
       "name the host and then its new machine, like nuc me@192.168.1.13; it keeps its roles",
     );
@@ -54,7 +55,7 @@ export function parseHost(line: readonly string[]): AddArgs | ReplaceArgs | Abor
     at % 2 === 0 ? { ...parseMachine(rest[at + 1]!), name } : [],
   );
   const twice = machines.find(
-    (one, at) => machines.findIndex(({ name }) => name === one.name) !== at,
+    (machine, at) => machines.findIndex(({ name }) => name === machine.name) !== at,
   );
   if (twice !== undefined)
     throw new UsageError(`${twice.name} is named twice; give it one machine`);

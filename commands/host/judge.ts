@@ -1,7 +1,6 @@
 /** Decides what becomes of each folder, by what the machines have in it. It asks about every doubt, and changes nothing. */
-import { planCopy } from "../../components/backups/plan-copy";
-import { diskDirectoryName } from "../../components/volumes/live/local-disk";
-import { isWritten, volumeNamed } from "../../components/volumes/model";
+import { planCopy } from "../../components/backups";
+import { diskDirectoryName, isWritten, volumeNamed } from "../../components/volumes";
 import type { Site } from "../../inventory/site";
 import { isWithin } from "../../inventory/validate/mounts";
 import { UsageError } from "../command-line";

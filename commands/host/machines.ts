@@ -75,9 +75,9 @@ export async function prepareMachines(
   if (!isPrepared) return undefined;
   return withSession(context.env, (_, pool) =>
     Promise.all(
-      inspected.map(async (one) => ({
-        ...(await survey(one, pool, context)),
-        isNode: one.facts.node !== undefined,
+      inspected.map(async (machine) => ({
+        ...(await survey(machine, pool, context)),
+        isNode: machine.facts.node !== undefined,
       })),
     ),
   );

@@ -1,5 +1,5 @@
 /** What the replacement of hosts concerns; pure. */
-import { planCopy } from "../../components/backups/plan-copy";
+import { planCopy } from "../../components/backups";
 import { listNames } from "../../components/units";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { resourcesIn } from "../stack-state";

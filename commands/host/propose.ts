@@ -1,6 +1,6 @@
 /** Everything before a replacement changes the site: it prepares the machines, shows the plan, and asks. */
-import { registryFolder } from "../../components/builds/live/places";
-import { withRenderedCharts } from "../../components/releases/charts/prerender";
+import { registryFolder } from "../../components/builds";
+import { withRenderedCharts } from "../../components/releases";
 import { listNames } from "../../components/units";
 import { pulumiOutput } from "../pulumi-cli";
 import type { Host, Site } from "../../inventory/site";
@@ -76,7 +76,10 @@ export async function propose(
     .map(({ name }) => name);
   const data = dataOf(stack, context);
   const entries = Object.fromEntries(
-    machines.map((one) => [one.name, withMachine(data.hosts[one.name]!, one, data)]),
+    machines.map((machine) => [
+      machine.name,
+      withMachine(data.hosts[machine.name]!, machine, data),
+    ]),
   );
   const { replacement, site } = await withSession(env, (session) =>
     planReplacement(

@@ -1,8 +1,7 @@
 /** Whatever would make `pulumi up` refuse the new site, before anything is stopped. */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { planDataPlaces } from "../../components/releases/data/places";
-import { type DataPlaces, dataRefusals } from "../../components/releases/data/refusals";
+import { type DataPlaces, dataRefusals, planDataPlaces } from "../../components/releases";
 import { inventoryOf, readInventory } from "../../inventory/project";
 import { proposedInventory, replacingVariable } from "../../inventory/replacement";
 import type { Site } from "../../inventory/site";
@@ -59,7 +58,8 @@ export async function previewNewSite(
   context: CommandContext,
 ): Promise<void> {
   const { project, say } = context;
-  const [inventory, proposed] = [inventoryOf(project, stack), proposedInventory(stack)];
+  const inventory = inventoryOf(project, stack);
+  const proposed = proposedInventory(stack);
   const file = join(project, proposed);
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   writeFileSync(file, withEntries(readInventory(project, stack), entries));

@@ -1,4 +1,4 @@
-import { checkHealth, textsOf } from "../../components/health/check";
+import { checkHealth, textsOf } from "../../components/health";
 import {
   inventoryStep,
   replacementFile,

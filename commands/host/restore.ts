@@ -1,27 +1,29 @@
 /** Restores the lost volumes, while their releases are stopped or not installed yet. */
 import { posix } from "node:path";
-import { planCopy } from "../../components/backups/plan-copy";
-import { registryFolder } from "../../components/builds/live/places";
-import { read, type ReadableArchive } from "../../components/lifecycle/data/archives";
-import { restoreSecrets, secretsIn } from "../../components/lifecycle/data/chart-secrets";
+import { planCopy } from "../../components/backups";
+import { registryFolder } from "../../components/builds";
 import {
-  isHostPath,
-  type OpenBackup,
-  select,
-  type Selection,
-} from "../../components/lifecycle/data/contents";
-import {
+  archivesOfOwner,
   destinationOfClaim,
   destinationOfPath,
-} from "../../components/lifecycle/data/destinations";
-import { releaseNamed } from "../../components/lifecycle/data/release-named";
-import { archivesOfOwner } from "../../components/lifecycle/data/repositories";
-import { discard, exchange, type Restored, unpack } from "../../components/lifecycle/data/restore";
-import { restoreHostFiles } from "../../components/lifecycle/data/restore-steps";
-import { runWatched } from "../../components/lifecycle/watchdog";
-import type { Release } from "../../components/releases/schema";
-import { sharedStorage } from "../../components/volumes/live/folders";
-import { volumeNamed } from "../../components/volumes/model";
+  discard,
+  exchange,
+  isHostPath,
+  type OpenBackup,
+  read,
+  type ReadableArchive,
+  releaseNamed,
+  type Restored,
+  restoreHostFiles,
+  restoreSecrets,
+  secretsIn,
+  select,
+  type Selection,
+  unpack,
+} from "../../components/lifecycle/data";
+import { runWatched } from "../../components/lifecycle";
+import type { Release } from "../../components/releases";
+import { sharedStorage, volumeNamed } from "../../components/volumes";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
@@ -67,23 +69,29 @@ export async function restoreLost(
   for (const [index, choice] of choices.entries())
     await journal.once(`restore ${choice.release}`, async () => {
       say(`Restoring ${choice.release} (${index + 1} of ${choices.length}).`);
-      const restored = [...(await restoreFolders(choice, journal, context))];
-      if (choice.archive !== undefined) {
-        const backup =
-          (await backups.of(choice.release)).find(({ name }) => name === choice.archive) ??
-          reject(choice, choice.archive, "is gone", journal);
-        restored.push(
-          ...(await restoreVolumes(choice, await backups.open(backup), journal, context)),
-        );
-      }
-      const gaps = [
-        describeGaps(restored) ?? [],
-        (choice.missing ?? []).map((name) => `${name} has started empty`),
-      ];
-      journal.write({
-        gaps: [...journal.read().gaps, ...gaps.flat().map((gap) => `${choice.release}: ${gap}`)],
-      });
+      await restoreRelease(choice, backups, journal, context);
     });
+}
+
+/** Notes in the journal which of its files are lost. */
+async function restoreRelease(
+  choice: Choice,
+  backups: SiteBackups,
+  journal: Journal,
+  context: SiteContext,
+): Promise<void> {
+  const { release, archive, missing = [] } = choice;
+  const restored = [...(await restoreFolders(choice, journal, context))];
+  if (archive !== undefined) {
+    const backup = (await backups.of(release)).find(({ name }) => name === archive);
+    if (backup === undefined) reject(choice, archive, "is gone", journal);
+    restored.push(...(await restoreVolumes(choice, await backups.open(backup), journal, context)));
+  }
+  const losses = [
+    describeGaps(restored) ?? [],
+    missing.map((name) => `${name} has started empty`),
+  ].flat();
+  journal.write({ gaps: [...journal.read().gaps, ...losses.map((loss) => `${release}: ${loss}`)] });
 }
 
 /**

@@ -1,9 +1,7 @@
-import { buildConstants } from "../../components/builds/live/places";
-import { commandLine, confiningTo } from "../../components/lifecycle/data/rsync";
-import { tincNetwork } from "../../components/mesh/live/names";
-import { interfaceOf } from "../../components/mesh/plan";
-import { folderConstants } from "../../components/volumes/live/folders";
-import { writablePathsOn } from "../../components/volumes/writable";
+import { buildConstants } from "../../components/builds";
+import { commandLine, confiningTo } from "../../components/lifecycle/data";
+import { interfaceOf, tincNetwork } from "../../components/mesh";
+import { folderConstants, writablePathsOn } from "../../components/volumes";
 import type { Host, Site } from "../../inventory/site";
 import type { Script } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";

@@ -1,11 +1,8 @@
 /** The steps of the hand-over on real machines. */
 import { posix } from "node:path";
-import { releaseNamed } from "../../components/lifecycle/data/release-named";
-import { mirror, routeBetween } from "../../components/lifecycle/data/rsync";
-import { withLease } from "../../components/lifecycle/data/with-lease";
-import { runWatched } from "../../components/lifecycle/watchdog";
-import { secretsPlaceOf } from "../../components/releases/charts/plan";
-import { keep, readKept } from "../../components/releases/live/chart/secrets";
+import { mirror, releaseNamed, routeBetween, withLease } from "../../components/lifecycle/data";
+import { runWatched } from "../../components/lifecycle";
+import { keep, readKept, secretsPlaceOf } from "../../components/releases";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { Script } from "../../provider/kind";
@@ -117,7 +114,8 @@ export function stepsOf(
 
     async copyRest(copy) {
       const { host } = copy;
-      const [former, successor] = [formerOf(host), successorOf(host)];
+      const former = formerOf(host);
+      const successor = successorOf(host);
       say(`Copying the rest of ${sourceOf(copy)} to the new ${host}.`);
       await change('distrust_recent "$folder" "$since"', copy, { since: String(startedAt) });
       if (!(await copyData(copy)))

@@ -1,13 +1,9 @@
 /** Finds out what the former and the new machines have. */
-import { buildsFolder } from "../../components/builds/live/places";
-import { layerData } from "../../components/lifecycle/data/layer-data";
-import { runWatched } from "../../components/lifecycle/watchdog";
-import type { DataVolumes } from "../../components/releases/data/changes";
-import {
-  mountCheck,
-  parseUnmounted,
-  unmountedFaults,
-} from "../../components/volumes/live/mount-check";
+import { buildsFolder } from "../../components/builds";
+import { layerData } from "../../components/lifecycle/data";
+import { runWatched } from "../../components/lifecycle";
+import type { DataVolumes } from "../../components/releases";
+import { mountCheck, parseUnmounted, unmountedFaults } from "../../components/volumes";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { Script } from "../../provider/kind";

@@ -1,19 +1,26 @@
 /** Which folders a new machine needs. Their sources are from the state, and their destinations from the inventory; pure. */
 import { posix } from "node:path";
-import { layerData } from "../../components/lifecycle/data/layer-data";
+import { layerData } from "../../components/lifecycle/data";
 import {
+  arrivals,
   claimMounts,
+  containerKey,
   type DataVolumes,
+  type Release,
   storedMounts,
-} from "../../components/releases/data/changes";
-import { arrivals } from "../../components/releases/data/relocations";
-import type { Release } from "../../components/releases/schema";
-import { isBackedUp } from "../../components/volumes/backup-modes";
-import { type Location, sharedStorage } from "../../components/volumes/live/folders";
-import { parseLocation } from "../../components/volumes/live/local-disk";
-import { isWritten, type Volume, volumeNamed, volumesOf } from "../../components/volumes/model";
-import { placeAt } from "../../components/volumes/places";
-import { planVolumes } from "../../components/volumes/plan";
+} from "../../components/releases";
+import {
+  isBackedUp,
+  isWritten,
+  type Location,
+  parseLocation,
+  placeAt,
+  planVolumes,
+  sharedStorage,
+  type Volume,
+  volumeNamed,
+  volumesOf,
+} from "../../components/volumes";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { isWithin } from "../../inventory/validate/mounts";
@@ -79,7 +86,9 @@ export const isData = (volume: Volume) =>
 export function isConfiguredForBackup(site: Site, { release, name }: HostVolume): boolean {
   if (name === allClaims)
     return (
-      site.backups?.releases?.some((one) => one.name === release && !one.mayBeStateless) ?? false
+      site.backups?.releases?.some(
+        (backedUp) => backedUp.name === release && !backedUp.mayBeStateless,
+      ) ?? false
     );
   return isBackedUp(volumeNamed(site, { name: release }, name)?.coverage ?? "none");
 }
@@ -119,12 +128,10 @@ function hostVolumesOf(site: Site, release: Release, stored: DataVolumes): HostV
   );
   return [
     ...declared.map((volume) => ({
-      ...{
-        release: release.name,
-        name: volume.name,
-        host: volume.host.name,
-        folder: volume.folder,
-      },
+      release: release.name,
+      name: volume.name,
+      host: volume.host.name,
+      folder: volume.folder,
       ...(volume.kind === "claim" && { claim: volume.name }),
       ...pastOf(site, volume, stored),
     })),
@@ -152,7 +159,7 @@ function pastOf(
   const former = paths.find(({ key, mountPath }) =>
     volume.mounts.some(
       (mount) =>
-        key === `${volume.release.name}/${mount.container}` && mountPath === mount.mountPath,
+        key === containerKey(volume.release.name, mount.container) && mountPath === mount.mountPath,
     ),
   );
   return former ? { source: former.path, formerName: former.path } : { isNew: true };

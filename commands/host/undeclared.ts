@@ -1,10 +1,17 @@
 /** Finds the data on former machines that the inventory does not declare. */
 import { posix } from "node:path";
-import { isHostPath } from "../../components/lifecycle/data/contents";
-import { storedMounts } from "../../components/releases/data/changes";
-import { findFolders, type Folders, sharedStorage } from "../../components/volumes/live/folders";
-import { isClaim, siteVolumes, undeclaredClaims } from "../../components/volumes/model";
-import { placeAt, sharedFilesAt } from "../../components/volumes/places";
+import { isHostPath } from "../../components/lifecycle/data";
+import { storedMounts } from "../../components/releases";
+import {
+  findFolders,
+  type Folders,
+  isClaim,
+  placeAt,
+  sharedFilesAt,
+  sharedStorage,
+  siteVolumes,
+  undeclaredClaims,
+} from "../../components/volumes";
 import type { Host, Site } from "../../inventory/site";
 import { isWithin } from "../../inventory/validate/mounts";
 import { accessOf } from "../../provider/access";

@@ -1,11 +1,15 @@
 /** Finds out which versions releases have run and can run, and writes the chosen ones into the inventory. */
-import { tagsOn } from "../../components/builds/live/registry";
-import { buildersOf, planImages } from "../../components/builds/plan";
-import { releaseNamed } from "../../components/lifecycle/data/release-named";
-import type { Release } from "../../components/releases/schema";
-import { Cluster } from "../../components/releases/upgrade/cluster";
-import { progressOf, removeRecord, writeRecord } from "../../components/releases/upgrade/record";
-import { sameVersions, type Versions } from "../../components/releases/upgrade/versions";
+import { buildersOf, planImages, tagsOn } from "../../components/builds";
+import { releaseNamed } from "../../components/lifecycle/data";
+import {
+  Cluster,
+  progressOf,
+  type Release,
+  removeRecord,
+  sameVersions,
+  type Versions,
+  writeRecord,
+} from "../../components/releases";
 import { parseImage } from "../../inventory/image-reference";
 import { type Host, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";

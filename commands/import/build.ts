@@ -1,9 +1,5 @@
 import { join, relative, resolve } from "node:path";
-import {
-  type BuildConfig,
-  defaultDockerfile,
-  isRemoteContext,
-} from "../../components/releases/schema/build";
+import { type BuildConfig, defaultDockerfile, isRemoteContext } from "../../components/releases";
 import type { Project } from "./compose/load";
 import { isRelative, type Service } from "./compose/service";
 import { withoutGaps } from "./compose/variables";

@@ -1,7 +1,7 @@
-import { isWithin } from "../../components/releases/containers/containers";
+import { isWithin } from "../../components/releases";
 import { sharedFilesOf } from "../../components/shared-files";
 import type { Site } from "../../inventory/site";
-import { workerOf } from "../../components/volumes/local";
+import { workerOf } from "../../components/volumes";
 import { table } from "../table";
 import { isOutside, type OldPlace, workerAt } from "./folders";
 import { type ComposeMount, isShared } from "./mounts";

@@ -1,7 +1,7 @@
 import { basename, dirname, relative, resolve } from "node:path";
 import { layers } from "../../components/layers";
-import { fullName } from "../../components/releases/secrets/secrets";
-import { claimsVolumes } from "../../components/volumes/plan";
+import { fullName } from "../../components/releases";
+import { claimsVolumes } from "../../components/volumes";
 import { type Edit, rewrite, withValues } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";
 import { printable } from "../../inventory/one-line";

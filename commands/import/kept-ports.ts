@@ -1,6 +1,6 @@
-import { homeAddress } from "../../components/dns/servers";
-import { entryHostsOf } from "../../components/ports/exposed-ports";
-import type { Page } from "../../components/releases/schema/page";
+import { homeAddress } from "../../components/dns";
+import { entryHostsOf } from "../../components/ports";
+import type { Page } from "../../components/releases";
 import { parseAddress } from "../../inventory/network";
 import type { Site } from "../../inventory/site";
 import { bracketed } from "../../provider/text";

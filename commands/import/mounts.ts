@@ -1,7 +1,10 @@
 import { posix } from "node:path";
-import type { ContainerConfig } from "../../components/releases/schema/container";
-import { defaultMemoryLimit } from "../../components/releases/schema/resources";
-import { claimName, isWithin } from "../../components/releases/containers/containers";
+import {
+  claimName,
+  type ContainerConfig,
+  defaultMemoryLimit,
+  isWithin,
+} from "../../components/releases";
 import { sharedFilesOf } from "../../components/shared-files";
 import { type Site, withRole } from "../../inventory/site";
 import type { Project } from "./compose/load";

@@ -1,10 +1,10 @@
 import {
-  containerDefaults,
   type ContainerConfig,
-} from "../../components/releases/schema/container";
-import { hostNetwork } from "../../components/releases/containers/containers";
-import type { Reach } from "../../components/releases/schema/expose";
-import type { Page } from "../../components/releases/schema/page";
+  containerDefaults,
+  hostNetwork,
+  type Page,
+  type Reach,
+} from "../../components/releases";
 import { withRole } from "../../inventory/site";
 import { type BuildArgs, buildConfigOf, isBuilt } from "./build";
 import { keepLocal } from "./databases";

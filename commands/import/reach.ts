@@ -1,7 +1,6 @@
-import { isWebPort } from "../../components/ports/exposed-ports";
-import type { Exposure, Reach } from "../../components/releases/schema/expose";
-import type { Page } from "../../components/releases/schema/page";
-import { announcers } from "../../components/service-addresses/plan";
+import { isWebPort } from "../../components/ports";
+import type { Exposure, Page, Reach } from "../../components/releases";
+import { announcers } from "../../components/service-addresses";
 import { addressesIn, stemOf } from "../../inventory/address-range";
 import { type Site, withRole } from "../../inventory/site";
 import { refusal } from "./compose/files";

@@ -1,4 +1,4 @@
-import type { ContainerConfig } from "../../components/releases/schema/container";
+import type { ContainerConfig } from "../../components/releases";
 import { labelReason } from "../../inventory/schema/texts";
 import { type Aliases, hostPattern } from "./docker-names";
 import type { Member } from "./members";

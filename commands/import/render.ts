@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Edit } from "../../inventory/edit";
+import { isMapping } from "../../inventory/is-mapping";
 import type { Site } from "../../inventory/site";
-import { isMapping } from "../../inventory/source";
 import type { ImportPlan } from "./plan";
 
 /** The release as plain data, without empty fields. */

@@ -1,5 +1,4 @@
-import { privateKey } from "../../components/releases/validate/secrets";
-import { mentionOf } from "../../components/releases/secrets/secrets";
+import { mentionOf, privateKey } from "../../components/releases";
 import { gapsIn, withoutGaps } from "./compose/variables";
 import { slug } from "./members";
 

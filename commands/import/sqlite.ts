@@ -1,4 +1,4 @@
-import type { ContainerConfig } from "../../components/releases/schema/container";
+import type { ContainerConfig } from "../../components/releases";
 import type { Site } from "../../inventory/site";
 import { imageName, type Member } from "./members";
 

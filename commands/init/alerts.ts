@@ -1,4 +1,4 @@
-import { alertsSchema, secretUrl } from "../../components/monitoring/alerts-schema";
+import { alertsSchema, secretUrl } from "../../components/monitoring";
 import { UsageError } from "../command-line";
 import type { Dialogue } from "../run";
 import type { InitArgs } from "./arguments";

@@ -1,5 +1,5 @@
-import { folderOf, isUrl } from "../../components/backups/schema";
-import { localDirectory } from "../../components/volumes/live/local-disk";
+import { folderOf, isUrl } from "../../components/backups";
+import { localDirectory } from "../../components/volumes";
 import { InventoryError } from "../../inventory/inventory-error";
 import { isPublic } from "../../inventory/network";
 import { isWithin } from "../../inventory/validate/mounts";

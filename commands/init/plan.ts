@@ -1,5 +1,5 @@
-import { capacityFaults, parseCapacity } from "../../components/host/capacity";
-import { nodeDemand } from "../../components/kubernetes/prepare";
+import { capacityFaults, parseCapacity } from "../../components/host";
+import { nodeDemand } from "../../components/kubernetes";
 import { parseAddress } from "../../inventory/network";
 import { architectures } from "../../inventory/schema/host";
 import type { Machine } from "./arguments";

@@ -1,5 +1,4 @@
-import { logServerOf } from "../../components/logs/plan";
-import { logsUrl } from "../../components/logs/render";
+import { logServerOf, logsUrl } from "../../components/logs";
 import { type Host, isNode, type Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import type { Script } from "../../provider/kind";

@@ -1,14 +1,17 @@
 import { loadArtifacts } from "../../artifacts/load";
-import { withBuiltTags } from "../../components/builds/tags";
-import { renderContextOf } from "../../components/releases/artifacts";
-import { chartMetadata } from "../../components/releases/charts/metadata";
-import { planChart } from "../../components/releases/charts/plan";
-import { imageFaults } from "../../components/releases/containers/images";
-import { planDataPlaces } from "../../components/releases/data/places";
-import { dataRefusals } from "../../components/releases/data/refusals";
-import { renderContainers } from "../../components/releases/render";
-import type { Release } from "../../components/releases/schema";
-import { imagesOf, versionsOf } from "../../components/releases/upgrade/versions";
+import { withBuiltTags } from "../../components/builds";
+import {
+  chartMetadata,
+  dataRefusals,
+  imageFaults,
+  imagesOf,
+  planChart,
+  planDataPlaces,
+  type Release,
+  renderContainers,
+  renderContextOf,
+  versionsOf,
+} from "../../components/releases";
 import { UsageError } from "../command-line";
 import { converge, requireUnlocked } from "../engine/converge";
 import { previewOf } from "../engine/pulumi";

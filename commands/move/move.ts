@@ -1,19 +1,22 @@
 import {
   currentLocations,
+  type LeasedRelease,
+  mirror,
   refreshShared,
   requireWritable,
+  routeBetween,
   surveyFolders,
-} from "../../components/lifecycle/data/locations";
-import { mirror, routeBetween } from "../../components/lifecycle/data/rsync";
-import { type LeasedRelease, withLease } from "../../components/lifecycle/data/with-lease";
-import { runWatched } from "../../components/lifecycle/watchdog";
+  withLease,
+} from "../../components/lifecycle/data";
+import { runWatched } from "../../components/lifecycle";
 import {
   folderConstants,
+  isClaim,
   type Location,
+  placeAt,
   sharedStorage,
-} from "../../components/volumes/live/folders";
-import { isClaim, siteVolumes } from "../../components/volumes/model";
-import { placeAt } from "../../components/volumes/places";
+  siteVolumes,
+} from "../../components/volumes";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { Pool } from "../../provider/ssh/pool";

@@ -1,10 +1,5 @@
-import type { Release } from "../../components/releases/schema";
-import {
-  type Folders,
-  hasData,
-  type Location,
-  locationsWithFiles,
-} from "../../components/volumes/live/folders";
+import type { Release } from "../../components/releases";
+import { type Folders, hasData, type Location, locationsWithFiles } from "../../components/volumes";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 

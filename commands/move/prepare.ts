@@ -1,13 +1,15 @@
-import type { DataContext } from "../../components/lifecycle/context";
-import type { Declared } from "../../components/releases/upgrade/announce";
-import { Cluster } from "../../components/releases/upgrade/cluster";
-import { pullImages } from "../../components/releases/upgrade/images";
-import { newestRevision } from "../../components/releases/upgrade/logs";
-import { phaseOf } from "../../components/releases/upgrade/phase";
-import { progressOf } from "../../components/releases/upgrade/record";
-import type { Release } from "../../components/releases/schema";
-import { imageNodes } from "../../components/releases/upgrade/plan";
-import { differingKeys } from "../../components/releases/upgrade/versions";
+import type { DataContext } from "../../components/lifecycle";
+import {
+  Cluster,
+  type Declared,
+  differingKeys,
+  imageNodes,
+  newestRevision,
+  phaseOf,
+  progressOf,
+  pullImages,
+  type Release,
+} from "../../components/releases";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";

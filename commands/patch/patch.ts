@@ -1,11 +1,10 @@
-import { isBlocking, textsOf } from "../../components/health/check";
+import { isBlocking, isPresent, textsOf } from "../../components/health";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import { UnreachableError } from "../../provider/ssh/errors";
 import { UsageError } from "../command-line";
 import { agreed, type Dialogue } from "../run";
 import { planPatch, type Turn } from "./plan";
-import { isPresent } from "../../components/health/duties";
 import { renderRemarks, renderTurns } from "./render";
 import type { Steps } from "./steps";
 import type { Survey } from "./survey";

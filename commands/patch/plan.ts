@@ -1,5 +1,4 @@
-import { isPresent, quorumsOf } from "../../components/health/duties";
-import { interruptionsOf, releasesPausedBy } from "../../components/health/duties";
+import { interruptionsOf, isPresent, quorumsOf, releasesPausedBy } from "../../components/health";
 import { type Host, isNode, type Site, withRole } from "../../inventory/site";
 import type { Survey } from "./survey";
 

@@ -1,4 +1,4 @@
-import { describePause } from "../../components/health/duties";
+import { describePause } from "../../components/health";
 import { isDue, type Turn } from "./plan";
 import type { Survey } from "./survey";
 

@@ -1,11 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { checkHealth, type HealthProblem } from "../../components/health/check";
-import { downtimeRisks, peersOf } from "../../components/health/downtime";
-import { isPresent } from "../../components/health/duties";
-import { planStorage } from "../../components/storage/plan";
-import { changeNode } from "../../components/kubernetes/live/node/drain";
-import { siteStopSeconds } from "../../components/kubernetes/plan";
-import { ceph } from "../../components/storage/live/commands";
+import {
+  checkHealth,
+  downtimeRisks,
+  type HealthProblem,
+  isPresent,
+  peersOf,
+} from "../../components/health";
+import { ceph, planStorage } from "../../components/storage";
+import { changeNode, siteStopSeconds } from "../../components/kubernetes";
 import { type Host, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { Pool } from "../../provider/ssh/pool";

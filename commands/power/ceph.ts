@@ -1,5 +1,5 @@
-import { holdCommands } from "../../components/power/ceph-flags";
-import { ceph, until } from "../../components/storage/live/commands";
+import { holdCommands } from "../../components/power";
+import { ceph, until } from "../../components/storage";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { SiteContext } from "../site";

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { checkHealth } from "../../components/health/check";
-import { downtimeRisks, peersOf } from "../../components/health/downtime";
-import { changeNode } from "../../components/kubernetes/live/node/drain";
+import { checkHealth, downtimeRisks, peersOf } from "../../components/health";
+import { changeNode } from "../../components/kubernetes";
 import { switchOf } from "../../devices/switches";
 import { withRole } from "../../inventory/site";
 import { command, didYouMean } from "../../inventory/suggest";

@@ -1,7 +1,6 @@
-import { interruptionsOf } from "../../components/health/duties";
-import { cycle, CYCLE_SECONDS } from "../../components/power/switch";
-import { pauseFile } from "../../components/storage/fencing/places";
-import { fencingHosts } from "../../components/storage/fencing/plan";
+import { interruptionsOf } from "../../components/health";
+import { cycle, CYCLE_SECONDS } from "../../components/power";
+import { fencingHosts, pauseFile } from "../../components/storage";
 import { listNames } from "../../components/units";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";

@@ -1,12 +1,12 @@
-import { type HealthProblem, isBlocking, textsOf } from "../../components/health/check";
+import { type HealthProblem, isBlocking, textsOf } from "../../components/health";
 import {
-  POLL_SECONDS,
   MAX_POLLS,
-  type SwitchedHost,
+  POLL_SECONDS,
   settle,
   shutDown,
+  type SwitchedHost,
   switchOn,
-} from "../../components/power/switch";
+} from "../../components/power";
 import type { Switch } from "../../devices/switches";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";

@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { failedStateSeries } from "../../components/backups/live/places";
+import { failedStateSeries } from "../../components/backups";
 import { printable } from "../../inventory/one-line";
 import { dependenciesOf, packageRoot, stacksOf } from "../../inventory/project";
 import { pulumiOutput, usePassphrase } from "../pulumi-cli";

@@ -1,4 +1,4 @@
-import type { BucketFolder } from "../../components/backups/live/bucket";
+import type { BucketFolder } from "../../components/backups";
 import { shown } from "../../inventory/one-line";
 import { UsageError } from "../command-line";
 import { type Machine, parseMachine } from "../init/arguments";

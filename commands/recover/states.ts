@@ -1,9 +1,8 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
-import { bucketConstants } from "../../components/backups/live/bucket";
-import { backupConstants, isUsableState } from "../../components/backups/live/places";
-import { parseArchives, TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
+import { backupConstants, bucketConstants, isUsableState } from "../../components/backups";
+import { parseArchives, TIMEOUT_SECONDS } from "../../components/lifecycle/data";
 import type { Script } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";
 import { renderVars } from "../../provider/ssh/script";

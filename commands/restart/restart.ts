@@ -1,5 +1,4 @@
-import { releaseNamed } from "../../components/lifecycle/data/release-named";
-import { withLease } from "../../components/lifecycle/data/with-lease";
+import { releaseNamed, withLease } from "../../components/lifecycle/data";
 import type { SiteContext } from "../site";
 
 export interface RestartArgs {

@@ -1,6 +1,5 @@
-import { backupConstants } from "../../components/backups/live/places";
-import type { HostBackupPlan } from "../../components/backups/plan";
-import { nodeConstants } from "../../components/kubernetes/live/shell";
+import { backupConstants, type HostBackupPlan } from "../../components/backups";
+import { nodeConstants } from "../../components/kubernetes";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
@@ -10,9 +9,9 @@ import {
   lastOf,
   lastWithSnapshot,
   type ReadableArchive,
+  readerVars,
   TIMEOUT_SECONDS,
-} from "../../components/lifecycle/data/archives";
-import { readerVars } from "../../components/lifecycle/data/readers";
+} from "../../components/lifecycle/data";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";

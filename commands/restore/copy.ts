@@ -1,15 +1,16 @@
 import {
+  backupConstants,
   bucketConstants,
   type BucketFolder,
+  type CopyPlan,
   isKey,
+  planCopy,
   renderRclone,
   restoredFolder,
-} from "../../components/backups/live/bucket";
-import { backupConstants } from "../../components/backups/live/places";
-import { type CopyPlan, planCopy } from "../../components/backups/plan-copy";
-import { chosen, lastOf, TIMEOUT_SECONDS } from "../../components/lifecycle/data/archives";
+} from "../../components/backups";
+import { chosen, lastOf, TIMEOUT_SECONDS } from "../../components/lifecycle/data";
 import { size } from "../../components/units";
-import { folderConstants } from "../../components/volumes/live/folders";
+import { folderConstants } from "../../components/volumes";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";

@@ -1,14 +1,17 @@
 /** A restore in place must not mix the files of a database from two points in time. */
 import { posix } from "node:path";
-import { databaseAt } from "../../components/backups/database-folders";
-import type { OpenBackup, Selection } from "../../components/lifecycle/data/contents";
-import { isHostPath, select } from "../../components/lifecycle/data/contents";
-import { controlPlane } from "../../components/lifecycle/data/with-lease";
-import { runStep } from "../../components/lifecycle/steps";
-import type { Release } from "../../components/releases/schema";
+import { databaseAt } from "../../components/backups";
+import {
+  controlPlane,
+  isHostPath,
+  type OpenBackup,
+  select,
+  type Selection,
+} from "../../components/lifecycle/data";
+import { runStep } from "../../components/lifecycle";
+import { dataMountOf, majorOf, type Release } from "../../components/releases";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
-import { dataMountOf, majorOf } from "../../components/releases/upgrade/postgres/layout";
 import { command } from "../../inventory/suggest";
 
 /** As `SQLITE_SUFFIXES` in croft_lifecycle/listing.py. */

@@ -1,6 +1,5 @@
 /** What a backup cannot give back: files that it could not read, and files that are damaged in the repository. */
-import type { Selection } from "../../components/lifecycle/data/contents";
-import { discard, type Restored } from "../../components/lifecycle/data/restore";
+import { discard, type Restored, type Selection } from "../../components/lifecycle/data";
 import { counted } from "../../components/units";
 import { shown } from "../../inventory/one-line";
 import { command } from "../../inventory/suggest";

@@ -1,8 +1,12 @@
 import { posix } from "node:path";
-import { chosen } from "../../components/lifecycle/data/archives";
-import { filesOf, openBackup, select } from "../../components/lifecycle/data/contents";
-import { backupsOfRelease } from "../../components/lifecycle/data/repositories";
-import { unpackElsewhere } from "../../components/lifecycle/data/restore-steps";
+import {
+  backupsOfRelease,
+  chosen,
+  filesOf,
+  openBackup,
+  select,
+  unpackElsewhere,
+} from "../../components/lifecycle/data";
 import { size } from "../../components/units";
 import type { SiteContext } from "../site";
 import { describeGaps, listDamaged } from "./gaps";

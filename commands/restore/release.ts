@@ -1,28 +1,27 @@
-import { chosen } from "../../components/lifecycle/data/archives";
-import { restoreSecrets, secretsIn } from "../../components/lifecycle/data/chart-secrets";
-import type { OpenBackup } from "../../components/lifecycle/data/contents";
-import { isHostPath, openBackup, select } from "../../components/lifecycle/data/contents";
 import {
+  backupsOfRelease,
+  catchUp,
+  chosen,
   type Destination,
   destinationOfPath,
   destinationsOf,
-} from "../../components/lifecycle/data/destinations";
-import { otherOwners } from "../../components/lifecycle/data/locations";
-import { releaseNamed } from "../../components/lifecycle/data/release-named";
-import {
-  backupsOfRelease,
-  type RepositoryChoice,
-} from "../../components/lifecycle/data/repositories";
-import type { Restored } from "../../components/lifecycle/data/restore";
-import {
-  catchUp,
   exchange,
+  isHostPath,
   isIncremental,
   keepsAdded,
+  type OpenBackup,
+  openBackup,
+  otherOwners,
+  releaseNamed,
+  type RepositoryChoice,
+  type Restored,
+  restoreSecrets,
+  secretsIn,
+  select,
   unpack,
-} from "../../components/lifecycle/data/restore";
-import { withLease } from "../../components/lifecycle/data/with-lease";
-import type { Release } from "../../components/releases/schema";
+  withLease,
+} from "../../components/lifecycle/data";
+import type { Release } from "../../components/releases";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";

@@ -1,5 +1,5 @@
-import { type HostBackupPlan, planBackups } from "../../components/backups/plan";
-import { confining } from "../../components/lifecycle/confine";
+import { type HostBackupPlan, planBackups } from "../../components/backups";
+import { confining } from "../../components/lifecycle";
 import {
   type Archive,
   archiveScript,
@@ -7,16 +7,14 @@ import {
   chosen,
   inspectArchive,
   type ReadableArchive,
-  stalePathWarnings,
-  TIMEOUT_SECONDS,
-} from "../../components/lifecycle/data/archives";
-import { readerVars } from "../../components/lifecycle/data/readers";
-import {
+  readerVars,
   releaseArchives,
   type RepositoryChoice,
-} from "../../components/lifecycle/data/repositories";
-import { restoreHostFiles } from "../../components/lifecycle/data/restore-steps";
-import { writableFoldersOn } from "../../components/volumes/writable";
+  restoreHostFiles,
+  stalePathWarnings,
+  TIMEOUT_SECONDS,
+} from "../../components/lifecycle/data";
+import { writableFoldersOn } from "../../components/volumes";
 import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { shellFile } from "../../provider/shell-file";

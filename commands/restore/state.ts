@@ -1,14 +1,19 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { isUsableState, passphrase as passphraseFile } from "../../components/backups/live/places";
-import { planBackups, stateBackupPlan } from "../../components/backups/plan";
+import {
+  isUsableState,
+  passphrase as passphraseFile,
+  planBackups,
+  stateBackupPlan,
+} from "../../components/backups";
 import { accessOf } from "../../provider/access";
 import {
   archiveScript,
+  openRepository,
   parseArchives,
+  readerVars,
   TIMEOUT_SECONDS,
-} from "../../components/lifecycle/data/archives";
-import { openRepository, readerVars } from "../../components/lifecycle/data/readers";
+} from "../../components/lifecycle/data";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";

@@ -1,6 +1,5 @@
-import type { OpenBackup } from "../../components/lifecycle/data/contents";
-import { isHostPath } from "../../components/lifecycle/data/contents";
-import type { Release } from "../../components/releases/schema";
+import { isHostPath, type OpenBackup } from "../../components/lifecycle/data";
+import type { Release } from "../../components/releases";
 import { UsageError } from "../command-line";
 import { type Dialogue, isYes } from "../run";
 

@@ -1,6 +1,5 @@
-import { missingBuilds } from "../../components/builds/missing";
-import type { Release } from "../../components/releases/schema";
-import type { Versions } from "../../components/releases/upgrade/versions";
+import { missingBuilds } from "../../components/builds";
+import type { Release, Versions } from "../../components/releases";
 import { UsageError } from "../command-line";
 import { converge, requireUnlocked } from "../engine/converge";
 import { previewOf } from "../engine/pulumi";

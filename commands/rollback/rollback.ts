@@ -1,36 +1,38 @@
-import { upgradeSuffix } from "../../components/backups/live/places";
-import { chosen } from "../../components/lifecycle/data/archives";
-import { openBackup } from "../../components/lifecycle/data/contents";
-import { releaseNamed } from "../../components/lifecycle/data/release-named";
+import { upgradeSuffix } from "../../components/backups";
 import {
   backupsOfRelease,
-  type StoredBackup,
+  catchUp,
+  chosen,
+  type LeasedRelease,
+  newerFiles,
+  openBackup,
+  releaseNamed,
   type RepositoryChoice,
-} from "../../components/lifecycle/data/repositories";
-import { catchUp, newerFiles, unpack } from "../../components/lifecycle/data/restore";
-import { type LeasedRelease, withLease } from "../../components/lifecycle/data/with-lease";
-import { Cluster } from "../../components/releases/upgrade/cluster";
-import { pullImages } from "../../components/releases/upgrade/images";
-import { newestRevision } from "../../components/releases/upgrade/logs";
-import {
-  halfRestored,
-  progressOf,
-  removeRecord,
-  versionsIn,
-  writeRecord,
-} from "../../components/releases/upgrade/record";
+  type StoredBackup,
+  unpack,
+  withLease,
+} from "../../components/lifecycle/data";
 import {
   awaitWebApps,
+  backendsOf,
+  Cluster,
   describeResponse,
-  isAnswer,
-} from "../../components/releases/upgrade/web-apps";
-import type { Release } from "../../components/releases/schema";
-import { backendsOf, imageNodes } from "../../components/releases/upgrade/plan";
-import {
   describeVersions,
+  halfRestored,
+  imageNodes,
+  isAnswer,
+  isUpgrading,
+  newestRevision,
+  phaseOf,
+  progressOf,
+  pullImages,
+  type Release,
+  removeRecord,
   sameVersions,
   type Versions,
-} from "../../components/releases/upgrade/versions";
+  versionsIn,
+  writeRecord,
+} from "../../components/releases";
 import { counted, duration, size } from "../../components/units";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
@@ -44,7 +46,6 @@ import type { SiteContext } from "../site";
 import { type PathChoice, pathsToRestore } from "./paths";
 import { planVersions } from "./plan";
 import type { Project } from "./project";
-import { isUpgrading, phaseOf } from "../../components/releases/upgrade/phase";
 import { restoredLayouts } from "./postgres";
 
 export interface RollbackArgs extends RepositoryChoice, PathChoice {

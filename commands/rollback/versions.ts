@@ -5,19 +5,19 @@ import { loadArtifacts } from "../../artifacts/load";
 import type { LockRow } from "../../artifacts/lock";
 import { loginsOfStacks } from "../registry-logins";
 import { Published } from "../../artifacts/published";
-import { withBuiltTags } from "../../components/builds/tags";
-import { renderContextOf } from "../../components/releases/artifacts";
-import { chartMetadata } from "../../components/releases/charts/metadata";
-import { renderContainers } from "../../components/releases/render";
-import type { Release } from "../../components/releases/schema";
-import { isBuiltImage } from "../../components/releases/schema/build";
+import { withBuiltTags } from "../../components/builds";
 import {
+  chartMetadata,
   chartVersionKey,
   differingKeys,
   imagesOf,
+  isBuiltImage,
+  type Release,
+  renderContainers,
+  renderContextOf,
   type Versions,
   versionsOf,
-} from "../../components/releases/upgrade/versions";
+} from "../../components/releases";
 import { parseImage } from "../../inventory/image-reference";
 import { withRole } from "../../inventory/site";
 import { partsOf } from "../release-versions";

@@ -1,13 +1,9 @@
 import { isUtf8 } from "node:buffer";
 import { buffer } from "node:stream/consumers";
 import { layers } from "../../components/layers";
-import { passwordSetting } from "../../components/registries/schema";
-import {
-  generatedSecret,
-  secretSettings,
-  seedSetting,
-} from "../../components/releases/secrets/secrets";
-import { userPasswordSetting } from "../../components/web/access-schema";
+import { passwordSetting } from "../../components/registries";
+import { generatedSecret, secretSettings, seedSetting } from "../../components/releases";
+import { userPasswordSetting } from "../../components/web";
 import { textsOf } from "../../inventory/load";
 import { readStackSecret } from "../pulumi-cli";
 import { examine } from "../../inventory/read";

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { askHosts } from "../../components/health/survey";
+import { askHosts } from "../../components/health";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";

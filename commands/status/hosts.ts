@@ -1,8 +1,15 @@
 import type { Host } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { rows } from "../../provider/text";
-import { type Disk, parseDisks, shortagesOf } from "../../components/health/disks";
-import type { Problem, HostAnswers, Questions, Survey } from "../../components/health/topic";
+import {
+  type Disk,
+  type HostAnswers,
+  parseDisks,
+  type Problem,
+  type Questions,
+  shortagesOf,
+  type Survey,
+} from "../../components/health";
 import { statusScript } from "./script";
 import { DAY_SECONDS, duration, percent } from "../../components/units";
 

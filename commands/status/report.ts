@@ -1,8 +1,8 @@
 import { planExposure } from "../../components/exposure";
-import { healthTopics } from "../../components/health/check";
 import {
   appliesTo,
   askedFor,
+  healthTopics,
   type Probe,
   type Problem,
   type Questions,
@@ -10,7 +10,7 @@ import {
   type Topic,
   type Verdict,
   verdictOf,
-} from "../../components/health/topic";
+} from "../../components/health";
 import type { Exposure } from "../../components/outputs";
 import type { Host, Site } from "../../inventory/site";
 import { findHazards, hazardsProbe } from "./hazards/hazards";

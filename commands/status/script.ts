@@ -1,9 +1,7 @@
-import { bucketConstants } from "../../components/backups/live/bucket";
-import { backupConstants } from "../../components/backups/live/places";
-import { TIMEOUT_SECONDS } from "../../components/health/topic";
-import { nodeConstants } from "../../components/kubernetes/live/shell";
-import { folderConstants } from "../../components/volumes/live/folders";
-import { sizeConstants } from "../../components/volumes/sizes/render";
+import { backupConstants, bucketConstants } from "../../components/backups";
+import { TIMEOUT_SECONDS } from "../../components/health";
+import { nodeConstants } from "../../components/kubernetes";
+import { folderConstants, sizeConstants } from "../../components/volumes";
 import { shellFile, shellScripts } from "../../provider/shell-file";
 
 /** The functions of status.sh. */

@@ -1,16 +1,20 @@
-import { releaseSeries } from "../../components/backups/live/places";
-import { parseSizeNote } from "../../components/backups/live/sizes";
-import { planReleaseBackups } from "../../components/backups/plan-releases";
-import { clusterObjects } from "../../components/health/cluster-objects";
-import { askedFor, type Survey } from "../../components/health/topic";
-import { pathVolumes } from "../../components/lifecycle/data/coverage";
-import type { Release } from "../../components/releases/schema";
+import { parseSizeNote, planReleaseBackups, releaseSeries } from "../../components/backups";
+import { askedFor, clusterObjects, type Survey } from "../../components/health";
+import type { ClusterObject } from "../../components/kubernetes";
+import { pathVolumes } from "../../components/lifecycle/data";
+import type { Release } from "../../components/releases";
 import { size } from "../../components/units";
-import { type Coverage, declaredMode } from "../../components/volumes/backup-modes";
-import { sharedStorage } from "../../components/volumes/live/folders";
-import { localFolder } from "../../components/volumes/live/local-disk";
-import { coverageOfClaim, isClaim, siteVolumes } from "../../components/volumes/model";
-import { claimFolder } from "../../components/volumes/plan";
+import {
+  claimFolder,
+  type Coverage,
+  coverageOfClaim,
+  declaredMode,
+  isClaim,
+  localFolder,
+  sharedStorage,
+  siteVolumes,
+} from "../../components/volumes";
+import type { Site } from "../../inventory/site";
 import { rows, words } from "../../provider/text";
 
 /** A folder with the data of an application, as a host reports it. */
@@ -44,7 +48,7 @@ export function parseSizes(fact: string | undefined): Map<string, number> {
 export function describeSize(...all: readonly (number | undefined)[]): string {
   return all.includes(undefined)
     ? "size unknown"
-    : size(all.reduce<number>((sum, one) => sum + one!, 0));
+    : size(all.reduce<number>((sum, bytes) => sum + bytes!, 0));
 }
 
 /** The facts of the host that backs up releases; undefined if there is none, or if it has not answered. */
@@ -56,7 +60,7 @@ export function releaseBackupFacts(survey: Survey) {
 /** All volumes that the hosts have reported. */
 export function listVolumes(survey: Survey): Volume[] {
   const paths = pathVolumes(survey.site).map(({ host, folder, name: path, release, coverage }) => {
-    const sizes = askedFor(survey, "paths").find((one) => one.host === host)?.facts["sizes"];
+    const sizes = askedFor(survey, "paths").find((asked) => asked.host === host)?.facts["sizes"];
     const bytes = parseSizes(sizes).get(folder);
     return {
       name: `${host.name}:${folder}`,
@@ -68,94 +72,146 @@ export function listVolumes(survey: Survey): Volume[] {
       coverage,
     };
   });
-  return [...listClaims(survey), ...listLocal(survey), ...paths];
+  return [...listShared(survey), ...listLocal(survey), ...paths];
 }
+
+/** A folder that a host has reported, as "NAMESPACE/NAME STATE". */
+function parseFolder(row: string) {
+  const [name = "", state] = words(row);
+  return { name, isMarkedUsed: state === "used" };
+}
+
+const declaredClaim = ({ site }: Survey, name: string) =>
+  siteVolumes(site)
+    .filter(isClaim)
+    .find(({ claim }) => claim === name);
+
+/** The parts of a release's last backup; none if it has had none. */
+const backedUpParts = (survey: Survey, { name }: Release) =>
+  parseSizeNote(releaseBackupFacts(survey)?.[`sizes:${releaseSeries}${name}`]);
+
+/** For a folder that was too large to measure. */
+const sizeInBackup = (survey: Survey, releases: readonly Release[], name: string) =>
+  releases.flatMap((release) => backedUpParts(survey, release)).find(({ part }) => part === name)
+    ?.bytes;
 
 function listLocal(survey: Survey): Volume[] {
-  const { site } = survey;
-  const declared = siteVolumes(site).filter(isClaim);
-  const notes = releaseBackupFacts(survey) ?? {};
-  return askedFor(survey, "local").flatMap(({ host: { name: host }, facts }) =>
-    rows(facts["claims"]).map((row): Volume => {
-      const [name = ""] = words(row);
-      const its = declared.find(({ claim }) => claim === name);
-      const own = its?.location !== sharedStorage && its?.host.name === host ? its : undefined;
-      const release = own?.release;
-      const noted = parseSizeNote(release && notes[`sizes:${releaseSeries}${release.name}`]);
-      return {
-        ...{ name, isClaim: true, host, release, used: own !== undefined },
-        elsewhere: its !== undefined && own === undefined,
-        coverage: own?.coverage ?? coverageOfClaim(site, undefined, name, host),
-        bytes:
-          parseSizes(facts["sizes"]).get(localFolder(name)) ??
-          noted.find(({ part }) => part === name)?.bytes,
-      };
-    }),
-  );
+  return askedFor(survey, "local").flatMap(({ host, facts }) => {
+    const sizes = parseSizes(facts["sizes"]);
+    return rows(facts["claims"]).map((row): Volume => {
+      const { name } = parseFolder(row);
+      const declared = declaredClaim(survey, name);
+      const found = { name, isClaim: true, host: host.name, bytes: sizes.get(localFolder(name)) };
+      if (
+        declared === undefined ||
+        declared.location === sharedStorage ||
+        declared.host.name !== host.name
+      ) {
+        const coverage = coverageOfClaim(survey.site, undefined, name, host.name);
+        return {
+          ...found,
+          release: undefined,
+          used: false,
+          elsewhere: declared !== undefined,
+          coverage,
+        };
+      }
+      const { release, coverage } = declared;
+      const bytes = found.bytes ?? sizeInBackup(survey, [release], name);
+      return { ...found, release, used: true, elsewhere: false, coverage, bytes };
+    });
+  });
 }
 
-function listClaims(survey: Survey): Volume[] {
+function listShared(survey: Survey): Volume[] {
   const { site } = survey;
   const facts = askedFor(survey, "claims")[0]?.facts ?? {};
   const sizes = parseSizes(facts["sizes"]);
   const objects = clusterObjects(survey);
-  const backedUp = site.releases.filter(({ name }) =>
-    site.backups?.releases?.some((one) => one.name === name),
-  );
-  const notes = releaseBackupFacts(survey) ?? {};
-  const noteOf = ({ name }: Release) => parseSizeNote(notes[`sizes:${releaseSeries}${name}`]);
-  return rows(facts["claims"]).map((row) => {
-    const [name = "", state] = words(row);
-    const [namespace = "", claim = ""] = name.split("/");
-    const folder = claimFolder(site, name);
-    const declared = siteVolumes(site)
-      .filter(isClaim)
-      .find((one) => one.claim === name);
-    const near = site.releases.filter((one) => one.namespace === namespace);
-    const beside = objects?.filter((one) => one.namespace === namespace);
-    const live = beside?.find(
-      ({ kind, metadata }) => kind === "PersistentVolumeClaim" && metadata.name === claim,
-    );
-    // The inventory does not show the claims of a chart, but the scheduler names the one that a pod waits for.
-    const isWanted =
-      declared !== undefined ||
-      beside?.some(({ status }) =>
-        status.conditions?.some(({ message }) =>
-          message?.includes(`persistentvolumeclaim "${claim}"`),
-        ),
-      );
-    const isMissing = beside === undefined ? state !== "used" : live === undefined;
-    const used = isWanted === true || !isMissing;
-    const isLocal = declared !== undefined && declared.location !== sharedStorage;
-    const charts = near.filter(({ programs }) => programs === undefined);
-    // Of a chart that is neither rendered nor backed up yet, all claims in its namespace count.
-    const isOf = (chart: Release) => {
-      const claims = chart.rendering?.facts?.claims;
-      const isRendered = claims
-        ? Object.values(claims).flat().includes(claim)
-        : noteOf(chart).length === 0;
-      const isNamed = declaredMode(site, chart.name, claim) !== undefined;
-      return isRendered || isNamed || noteOf(chart).some(({ part }) => part === name);
-    };
-    const owner =
-      declared && declared.release.chart === undefined
-        ? declared.release
-        : charts.find((chart) => backedUp.includes(chart) && isOf(chart));
-    const release =
-      owner ?? charts.find((chart) => charts.length === 1 && !backedUp.includes(chart));
+  const backedUp = site.releases.filter((release) => hasBackups(site, release));
+  return rows(facts["claims"]).map((row): Volume => {
+    const { name, isMarkedUsed } = parseFolder(row);
+    const declared = declaredClaim(survey, name);
+    const inCluster = claimInCluster(objects, name, isMarkedUsed);
+    const isWanted = declared !== undefined || inCluster.isAwaited || inCluster.exists;
+    const isDeclaredLocal = declared !== undefined && declared.location !== sharedStorage;
+    // Until the next run, the pods may still use the shared folder of a volume that is declared local.
+    const used = isDeclaredLocal ? inCluster.exists && isMarkedUsed : isWanted;
+    const owner = ownerOf(survey, name);
     return {
       name,
       isClaim: true,
-      release: used ? release : undefined,
-      used: used && !(isLocal && (isMissing || state !== "used")),
-      elsewhere: isLocal,
-      claimState: isMissing
-        ? "is missing"
-        : live?.metadata.deletionTimestamp
-          ? "is being deleted"
-          : undefined,
+      release: isWanted ? (owner ?? onlyChartWithoutBackups(site, name)) : undefined,
+      used,
+      elsewhere: isDeclaredLocal,
+      claimState: inCluster.problem,
       coverage: coverageOfClaim(site, owner, name, sharedStorage),
-      bytes: sizes.get(folder) ?? backedUp.flatMap(noteOf).find(({ part }) => part === name)?.bytes,
+      bytes: sizes.get(claimFolder(site, name)) ?? sizeInBackup(survey, backedUp, name),
     };
   });
+}
+
+interface ClaimInCluster {
+  readonly exists: boolean;
+  /** The inventory does not show the claims of a chart, but the scheduler names the one that a pod waits for. */
+  readonly isAwaited: boolean;
+  readonly problem: Volume["claimState"];
+}
+
+/** @param objects undefined if the API does not answer; the provisioner's mark on the folder then counts */
+function claimInCluster(
+  objects: readonly ClusterObject[] | undefined,
+  name: string,
+  isMarkedUsed: boolean,
+): ClaimInCluster {
+  if (objects === undefined)
+    return {
+      exists: isMarkedUsed,
+      isAwaited: false,
+      problem: isMarkedUsed ? undefined : "is missing",
+    };
+  const [namespace, claim] = name.split("/");
+  const inNamespace = objects.filter((object) => object.namespace === namespace);
+  const isAwaited = inNamespace
+    .flatMap(({ status }) => status.conditions ?? [])
+    .some(({ message }) => message?.includes(`persistentvolumeclaim "${claim}"`));
+  const live = inNamespace.find(
+    ({ kind, metadata }) => kind === "PersistentVolumeClaim" && metadata.name === claim,
+  );
+  if (live === undefined) return { exists: false, isAwaited, problem: "is missing" };
+  const problem = live.metadata.deletionTimestamp ? "is being deleted" : undefined;
+  return { exists: true, isAwaited, problem };
+}
+
+const hasBackups = ({ backups }: Site, release: Release) =>
+  backups?.releases?.some(({ name }) => name === release.name) === true;
+
+const chartsBeside = ({ releases }: Site, name: string) =>
+  releases.filter(
+    ({ namespace, programs }) => programs === undefined && name.startsWith(`${namespace}/`),
+  );
+
+/** The release from images that declares a claim, or the chart whose backups have it. */
+function ownerOf(survey: Survey, name: string): Release | undefined {
+  const declared = declaredClaim(survey, name);
+  if (declared !== undefined && declared.release.chart === undefined) return declared.release;
+  return chartsBeside(survey.site, name)
+    .filter((chart) => hasBackups(survey.site, chart))
+    .find((chart) => chartHasClaim(survey, chart, name));
+}
+
+function chartHasClaim(survey: Survey, chart: Release, name: string): boolean {
+  const [, claim = ""] = name.split("/");
+  const parts = backedUpParts(survey, chart);
+  if (parts.some(({ part }) => part === name)) return true;
+  if (declaredMode(survey.site, chart.name, claim) !== undefined) return true;
+  const rendered = chart.rendering?.facts?.claims;
+  // Of a chart that is neither rendered nor backed up yet, all claims in its namespace count.
+  if (rendered === undefined) return parts.length === 0;
+  return [...rendered.created, ...rendered.mounted].includes(claim);
+}
+
+function onlyChartWithoutBackups(site: Site, name: string): Release | undefined {
+  const [chart, ...others] = chartsBeside(site, name);
+  return chart && others.length === 0 && !hasBackups(site, chart) ? chart : undefined;
 }

@@ -1,11 +1,13 @@
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { loadArtifacts } from "../../artifacts/load";
-import { alteredChartFaults } from "../../components/releases/charts/files";
+import {
+  alteredChartFaults,
+  missingHelm,
+  unlockedImages,
+  withRenderedCharts,
+} from "../../components/releases";
 import { lockProject } from "../lock/project";
-import { missingHelm } from "../../components/releases/charts/helm";
-import { unlockedImages } from "../../components/releases/charts/images";
-import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { lockFaults } from "../../components/validate-lock";
 import { defaults } from "../../inventory/defaults";
 import type { Site } from "../../inventory/site";

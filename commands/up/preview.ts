@@ -1,5 +1,4 @@
 import { passphraseVariable, runPulumi } from "../pulumi-cli";
-import { loadKinds } from "../../provider/kinds/registry";
 import { type CommandContext, onTerminal } from "../run";
 import { parsePreview } from "./summary/events";
 import { renderSummary } from "./summary/render";
@@ -39,9 +38,7 @@ export async function printSummary(
     runPulumi(stack, args, context, { variables }),
   ).finally(() => clearInterval(timer));
   showProgress("");
-  const preview = parsePreview(stdout);
-  const kinds = preview.steps.some(({ op }) => op !== "same") ? await loadKinds() : new Map();
-  for (const line of renderSummary(preview, kinds, succeeded)) context.say(line);
+  for (const line of await renderSummary(parsePreview(stdout), succeeded)) context.say(line);
   if (stderr !== "") process.stderr.write(`${stderr}\n`);
   return succeeded;
 }

@@ -1,10 +1,7 @@
 import { posix } from "node:path";
-import { folderAt } from "../../components/backups/live/places";
-import { planBackups, stateBackupPlan } from "../../components/backups/plan";
-import { planCopy } from "../../components/backups/plan-copy";
-import { planDns } from "../../components/dns/plan";
-import type { Route } from "../../components/web/plan";
-import { certificateFingerprint } from "../../components/web/render-start-page";
+import { folderAt, planBackups, planCopy, stateBackupPlan } from "../../components/backups";
+import { planDns } from "../../components/dns";
+import { certificateFingerprint, type Route } from "../../components/web";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { bracketed } from "../../provider/text";

@@ -1,8 +1,7 @@
 import { randomBytes } from "node:crypto";
-import { receiverSettings } from "../../components/monitoring/alerts-schema";
-import { secretKindOf, secretReceivers } from "../../components/monitoring/receivers";
-import { secretSettings, seedSetting } from "../../components/releases/secrets/secrets";
-import { upsPasswordSetting } from "../../components/ups/schema";
+import { receiverSettings, secretKindOf, secretReceivers } from "../../components/monitoring";
+import { secretSettings, seedSetting } from "../../components/releases";
+import { upsPasswordSetting } from "../../components/ups";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";

@@ -1,9 +1,11 @@
 import { withChartImages } from "../../artifacts/chart-images";
 import { readImage } from "../../artifacts/image-config";
-import { missingHelm } from "../../components/releases/charts/helm";
-import { chartImages } from "../../components/releases/charts/images";
-import { withRenderedCharts } from "../../components/releases/charts/prerender";
-import { describeFailure } from "../../components/releases/charts/validate";
+import {
+  chartImages,
+  describeFailure,
+  missingHelm,
+  withRenderedCharts,
+} from "../../components/releases";
 import { chartFile } from "../../inventory/published-chart";
 import type { Site } from "../../inventory/site";
 import type { Locked, Locking } from "./lock-choice";

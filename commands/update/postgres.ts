@@ -5,7 +5,7 @@ import {
   folderOf,
   layoutOf,
   majorOf,
-} from "../../components/releases/upgrade/postgres/layout";
+} from "../../components/releases";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import type { ReleasePart } from "../release-versions";

@@ -5,16 +5,16 @@ import { layers } from "../../components/layers";
 import { type Edit, rewrite, withValues } from "../../inventory/edit";
 import { type Path, pathText } from "../../inventory/fault";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
+import { isMapping } from "../../inventory/is-mapping";
 import { type SiteFiles, textsOf } from "../../inventory/load";
 import { inventoryData } from "../../inventory/parse";
 import { projectFolder } from "../../inventory/project";
 import type { PublishedChart } from "../../inventory/published-chart";
 import { examine } from "../../inventory/read";
-import { isMapping, type SourceText, valueAt } from "../../inventory/source";
+import { type SourceText, valueAt } from "../../inventory/source";
 import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
-import { without } from "../../components/kubernetes/live/api/fields";
-import { claimName } from "../../components/releases/containers/containers";
-import type { Layout } from "../../components/releases/upgrade/postgres/layout";
+import { without } from "../../components/kubernetes";
+import { claimName, type Layout } from "../../components/releases";
 
 /** Where a container of PostgreSQL is to find its data. */
 export interface NewLayout {

@@ -107,6 +107,9 @@ export function renderFirewall(plan: FirewallPlan | HomeFirewallPlan): string {
   return `\tchain outside {\n${rules.map((rule) => `\t\t${rule}\n`).join("")}\t}\n`;
 }
 
+/** Whether rendered rules are those of a host that faces the internet. */
+export const dropsOtherPorts = (rules: string): boolean => /^\s*drop$/m.test(rules);
+
 function podRules({ closedToPods }: FirewallBase): string[] {
   if (closedToPods === undefined) return [];
   return [

@@ -1,5 +1,6 @@
 import { stringify } from "yaml";
 import { sha256 } from "../../provider/text";
+import type { Metadata } from "./live/api/types";
 import { cniFile } from "./live/network/cni";
 import type { ClusterPlan } from "./plan";
 
@@ -39,7 +40,7 @@ export function keyedTexts(objects: readonly Named[]): (readonly [string, string
 
 export interface Named {
   readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace?: string };
+  readonly metadata: Metadata;
 }
 
 function keyOf({ kind, metadata }: Named): string {

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, readlinkSync } from "node:fs";
 import { hostname } from "node:os";
 import { words } from "../../provider/text";
+import type { coordination, FromApi, Metadata } from "../kubernetes/live/api/types";
 
 /** Its value is the release's name. */
 export const leaseLabel = "croft.internal/busy-release";
@@ -10,17 +11,12 @@ export const leasePath = (release: string) =>
   `/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/croft.release.${release}`;
 
 export interface Lease {
-  readonly metadata: {
-    readonly labels: Readonly<Record<string, string>>;
-    /** @default absent: Croft 0.2.0 has written it */
-    readonly annotations?: Readonly<Record<string, string>>;
-  };
-  readonly spec: {
-    readonly holderIdentity: string;
-    readonly acquireTime?: string;
-    readonly renewTime: string;
-    readonly leaseDurationSeconds: number;
-  };
+  /** One that Croft 0.2.0 has written has no annotations. */
+  readonly metadata: Metadata<"labels">;
+  readonly spec: FromApi<
+    coordination.v1.LeaseSpec,
+    "holderIdentity" | "renewTime" | "leaseDurationSeconds"
+  >;
 }
 
 /** "backup", "upgrade", "restore" */

@@ -11,7 +11,7 @@ import { Enforcement } from "./kinds/enforcement/resource";
 import { unit, unitText } from "./node-rules";
 import { planPolicies } from "./plan";
 import { renderEnforcer } from "./render-enforcer";
-import { renderPolicies } from "./render-policies";
+import { policiesName, renderPolicies } from "./render-policies";
 import { blockedWarnings, openChartWarnings } from "./warnings";
 
 export interface NetworkPoliciesArgs {
@@ -74,10 +74,7 @@ export class NetworkPolicies extends pulumi.ComponentResource {
       (plan) =>
         new Addon(
           `${name}-${plan.release}`,
-          inputsOf(
-            `policies of ${plan.namespace}/${plan.release}`,
-            renderPolicies(plan, site.kubernetes!.podNetwork),
-          ),
+          inputsOf(policiesName(plan), renderPolicies(plan, site.kubernetes!.podNetwork)),
           after([daemons]),
         ),
     );

@@ -46,6 +46,13 @@ export function renderPolicies(plan: PolicyPlan, podNetwork: string) {
   ];
 }
 
+/** The name of the Addon with a release's policies. */
+export const policiesName = ({ namespace, release }: PolicyPlan) =>
+  `policies of ${namespace}/${release}`;
+
+/** Undefined for any other Addon. */
+export const releaseOfPolicies = (addon: string) => /^policies of .*\/(.*)$/.exec(addon)?.[1];
+
 /** The enforcer sees a packet after its destination has been translated, so a Service or a host port counts as its pod. */
 function egressRules({ releases, closed, networks, webApps }: EgressPlan, podNetwork: string) {
   const internet = { ipBlock: { cidr: everything(podNetwork), except: closed } };

@@ -41,6 +41,15 @@ export function planServices(
   return planned;
 }
 
+/** What clients outside the cluster reach through these Services: "port 22", "the ports of git at 192.168.1.240". */
+export function openingsOf(planned: Readonly<Record<string, ServicePlan>>): string[] {
+  return Object.values(planned).flatMap((plan) =>
+    "address" in plan
+      ? `the ports of ${plan.service} at ${plan.address}`
+      : Object.keys(plan.ports).map((port) => `port ${port}`),
+  );
+}
+
 function policyOf(site: Site, { externalTrafficPolicy }: Site["releases"][number]) {
   if (externalTrafficPolicy === undefined) return {};
   const { away } = planAddresses(site)!;

@@ -1,8 +1,9 @@
 import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
+import { isMapping } from "../../inventory/is-mapping";
 import { shown } from "../../inventory/one-line";
 import { chartFile, isChartUrl } from "../../inventory/published-chart";
-import { isMapping, ownValue } from "../../inventory/source";
+import { ownValue } from "../../inventory/source";
 import { command } from "../../inventory/suggest";
 import type {
   ChartPlace,

@@ -131,6 +131,9 @@ function hostId({ name, pages }: Release, page: Page): string {
   return page.name === pages[0]!.name ? name : `${name}.${page.name}`;
 }
 
+/** The release in the id of a web app or of its host name. */
+export const releaseOfId = (id: string): string => id.split(".")[0]!;
+
 const fullId = (release: string, { name, path = "" }: Pick<Page, "name" | "path">) =>
   `${release}.${name}${path}`;
 

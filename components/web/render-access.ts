@@ -41,6 +41,12 @@ export function exemptPattern(prefixes: readonly string[]): string {
   return `^(${literals.join("|")})(/([.]?(${harmless}))*[.]?)?$`;
 }
 
+/** The prefixes of the `exemptPattern` in a text; none if it has no such pattern. */
+export function exemptPrefixes(text: string): string[] {
+  const literals = /\^\((.*?)\)\(\/\(/.exec(text)?.[1]?.split("|") ?? [];
+  return literals.map((literal) => literal.replace(/\[(.)\]/g, "$1"));
+}
+
 /**
  * Traefik's file with the middlewares `login` and, for a service that vouches with headers, `anonymous`.
  * @param realm what browsers remember a password for @param passwords of all users, by name

@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import type { Finding } from "../fault";
+import { isMapping } from "../is-mapping";
 import { contains, isLoopback, parseAddress, parseNetwork } from "../network";
-import { isMapping, ownValue } from "../source";
+import { ownValue } from "../source";
 
 export type Keys = readonly string[];
 

@@ -1,6 +1,7 @@
 import type { Finding } from "../fault";
+import { isMapping } from "../is-mapping";
 import { overlaid } from "../overlay";
-import { isMapping, type Source } from "../source";
+import type { Source } from "../source";
 import { command } from "../suggest";
 import { TwinEditor } from "./editor";
 import { isolate } from "./endpoints";

@@ -1,3 +1,4 @@
+import { isMapping } from "../../inventory/is-mapping";
 import type { DiffKind } from "./handlers";
 import { isUnknown } from "./sentinels";
 
@@ -71,7 +72,7 @@ function compare(path: string, old: unknown, now: unknown, note: Note, same?: Sa
     }
     return;
   }
-  if (isRecord(old) && isRecord(now)) {
+  if (isMapping(old) && isMapping(now)) {
     for (const key of keysOf(old, now)) {
       compare(propertyPath(path, key), old[key], now[key], note, same);
     }
@@ -84,10 +85,6 @@ function compare(path: string, old: unknown, now: unknown, note: Note, same?: Sa
 
 function keysOf(one: object, other: object): Set<string> {
   return new Set([...Object.keys(one), ...Object.keys(other)]);
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** The keys of a path: `a`, `b.c` and `0` of `a["b.c"][0]`. */

@@ -1,3 +1,4 @@
+import { sentenceOf } from "../description";
 import { changedInputs } from "../difference";
 import { appliedDigest } from "../drift-origin";
 import type { OperationCall } from "../grpc/handlers";
@@ -13,7 +14,7 @@ export const create: Handler<"create"> = async (run, call) => {
   const { inputs } = call;
   if (run.offline.defers(inputs, call))
     return { id: call.preview ? "" : kind.id(inputs), outputs: {}, refreshBeforeUpdate: true };
-  run.offline.refuse(inputs, () => kind.sentence("create", inputs));
+  run.offline.refuse(inputs, () => sentenceOf(kind, "create", inputs));
   await run.renamed.refuse(call.urn, inputs);
   const step = { kind, verb: "create", declared: inputs } as const;
   if (call.preview) {
@@ -50,13 +51,13 @@ export const remove: Handler<"delete"> = async (run, call) => {
   const kind = run.kindOf(call.type);
   const inputs = await run.book.current(call.urn, call.inputs);
   await run.operations.change(call, "delete", inputs, async (session) => {
-    session.progress(kind.sentence("delete", inputs));
+    session.progress(sentenceOf(kind, "delete", inputs));
     try {
       await kind.delete(session, inputs);
     } catch (error) {
       if (!(error instanceof OfflineError)) throw error;
       for (const host of error.hosts) {
-        const sentence = () => kind.sentence("delete", inputs);
+        const sentence = () => sentenceOf(kind, "delete", inputs);
         const stopped = error.state === "stopped";
         if (await run.book.has(call.urn, host))
           throw run.offline.waiting({ host, stopped }, sentence());
@@ -95,7 +96,7 @@ async function applyStep<T>(
     return await run.operations.change(call, verb, declared, async (session) => {
       requireNone(await refusalsOf(session, step), step);
       for (const message of await warningsOf(session, step)) run.warn(call, message);
-      session.progress(kind.sentence(verb, declared));
+      session.progress(sentenceOf(kind, verb, declared));
       return work(session);
     });
   } catch (error) {

@@ -1,5 +1,6 @@
 import { checkInputs, withKeptInputs } from "../check";
 import { differences } from "../difference";
+import { topLevel } from "../grpc/detailed-diff";
 import { containsUnknown } from "../grpc/sentinels";
 import { withoutOffline } from "../host-parts";
 import type { Properties } from "../kind";
@@ -10,9 +11,9 @@ export const check: Handler<"check"> = (run, { type, urn, olds, news }) => {
   const inputs = withoutOffline(olds, withKeptInputs(kind, olds, news));
   const failures = checkInputs(kind, news);
   if (kind.saved) run.whenSaved.set(urn, (session) => kind.saved!(session, olds, inputs));
-  const announce = failures.length === 0 && run.announcements.get(urn);
-  run.announcements.delete(urn);
-  return announce ? announce(inputs).then(() => ({ inputs, failures })) : { inputs, failures };
+  const inspect = failures.length === 0 && run.inspections.get(urn);
+  run.inspections.delete(urn);
+  return inspect ? inspect(inputs).then(() => ({ inputs, failures })) : { inputs, failures };
 };
 
 export const diff: Handler<"diff"> = async (run, call) => {
@@ -31,9 +32,9 @@ export const diff: Handler<"diff"> = async (run, call) => {
     run.reread.set(urn, live);
     diffs = compare(live);
   }
-  for (const message of run.origins.explain(urn, onChange, live, news, [...diffs.keys()].sort())) {
+  const named = [...diffs.keys()].filter((path) => !kind.internal?.includes(topLevel(path))).sort();
+  for (const message of run.origins.explain(urn, onChange, live, news, named))
     call.log("info", message);
-  }
   // Two objects of the same name cannot exist on a host at once, so the old one is deleted first.
   return { diffs, deleteBeforeReplace: true };
 };

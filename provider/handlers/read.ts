@@ -45,11 +45,11 @@ export const read: Handler<"read"> = async (run, call) => {
       throw error;
     }
     for (const message of live?.warnings ?? []) run.warn(call, message);
-    if (live?.announce)
-      run.announcements.set(call.urn, async (next) => {
-        const { lines, warnings = [], refusals = [] } = await live.announce!(next);
+    if (live?.inspect)
+      run.inspections.set(call.urn, async (next) => {
+        const { details, warnings = [], refusals = [] } = await live.inspect!(next);
         // As one message, since several may arrive in any order.
-        if (lines.length > 0) call.log("info", lines.join("\n"));
+        if (details.length > 0) call.log("info", details.join("\n"));
         for (const message of warnings) run.warn(call, message);
         if (refusals.length > 0) throw new Error(refusals.join("\n"));
       });

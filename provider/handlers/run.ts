@@ -15,7 +15,7 @@ export class Run {
   /** Live inputs by resource, where Diff had to read again. */
   readonly reread = new Map<string, Properties>();
   /** What a read has to say about the declaration that follows it, by resource. */
-  readonly announcements = new Map<string, (declared: Properties) => Promise<void>>();
+  readonly inspections = new Map<string, (declared: Properties) => Promise<void>>();
   /** What follows once the state has a resource's checked inputs. The engine does not check what `--target` leaves out. */
   readonly whenSaved = new Map<string, (session: Session) => Promise<void>>();
   private readonly warned = new Set<string>();

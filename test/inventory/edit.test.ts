@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { type Edit, withValues } from "../../inventory/edit";
+import { isMapping } from "../../inventory/is-mapping";
 import { inventoryData } from "../../inventory/parse";
-import { isMapping, valueAt } from "../../inventory/source";
+import { valueAt } from "../../inventory/source";
 
 const withHostKey = (text: string, host: string, value: string) =>
   withValues(text, [["hosts", host, "hostKey"], value]);

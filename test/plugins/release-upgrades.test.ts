@@ -24,8 +24,8 @@ describe.runIf(has("controlPlane"))("a release whose version changes", () => {
       site.inputs.versions,
       { description: "Croft" },
     ]);
-    expect((await live?.announce?.(site.inputs))?.lines).toEqual([]);
-    expect((await live?.announce?.(next()))?.lines).toEqual(["hi: chart 1.0.0 -> 2.0.0"]);
+    expect((await live?.inspect?.(site.inputs))?.details).toEqual([]);
+    expect((await live?.inspect?.(next()))?.details).toEqual(["hi: chart 1.0.0 -> 2.0.0"]);
   });
 
   // Broken by: restoring the replicas first, which starts one version on the data of the other.

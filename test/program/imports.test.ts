@@ -14,7 +14,10 @@ type Imports = ReadonlyMap<string, readonly string[]>;
 function importsOf(file: string): string[] {
   const text = readFileSync(join(root, file), "utf8");
   const found = text.matchAll(/\b(?:from |import[ (]\s*)"(\.[^"]*?)(?:\.js)?"/g);
-  return [...found].map(([, path]) => join(dirname(file), `${path}.ts`));
+  return [...found].map(([, path]) => {
+    const module = join(dirname(file), `${path}.ts`);
+    return existsSync(join(root, module)) ? module : module.replace(/\.ts$/, "/index.ts");
+  });
 }
 
 const listing = ["ls-files", "--cached", "--others", "--exclude-standard", "*.ts"];

@@ -28,6 +28,13 @@ describe("the cause of a difference", () => {
     expect(await reported(live, declared)).toEqual(expected);
   });
 
+  test("an input that only serves Croft's bookkeeping is not named", async () => {
+    const world = await read({ size: 1 });
+    Object.assign(world.kind, { internal: ["size"] });
+    await world.diff({ ...inputs, size: 1 }, { ...inputs, name: "m" });
+    expect(world.said).toEqual(["info: the declaration has changed: name"]);
+  });
+
   // Broken by: staying silent once anything was reported, since the engine first asks about the inputs in the state.
   test("both, if asked in the engine's order", async () => {
     const world = await read({ size: 1 });

@@ -1,6 +1,7 @@
 import { dirname, join } from "node:path";
-import { isRemoteContext } from "../../../components/releases/schema/build";
-import { isMapping, ownValue } from "../../../inventory/source";
+import { isRemoteContext } from "../../../components/releases";
+import { isMapping } from "../../../inventory/is-mapping";
+import { ownValue } from "../../../inventory/source";
 import { didYouMean } from "../../../inventory/suggest";
 import { refusal } from "./files";
 import type { Parsed } from "./parse";

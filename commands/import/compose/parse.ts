@@ -1,7 +1,8 @@
 import { type Document, isNode, LineCounter, parseDocument, visit } from "yaml";
 import { type Path, pathText, renderFault } from "../../../inventory/fault";
+import { isMapping } from "../../../inventory/is-mapping";
 import { parseYaml } from "../../../inventory/parse";
-import { isMapping, ownValue } from "../../../inventory/source";
+import { ownValue } from "../../../inventory/source";
 import { type SyntaxFault, syntaxFaults } from "../../../inventory/syntax-faults";
 import { refusal } from "./files";
 import { type ComposeFile, composeFile, serviceFields } from "./service";

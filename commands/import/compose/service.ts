@@ -1,3 +1,4 @@
+import { split } from "shlex";
 import { z } from "zod";
 import { withoutGaps } from "./variables";
 
@@ -31,18 +32,18 @@ const byName = <Entry extends z.ZodType>(entry: Entry) =>
   );
 
 /** Splits as a shell does, and expands nothing. */
-function shellSplit(line: string): string[] {
-  const part = /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/gs;
-  return (line.match(new RegExp(`(?:${part.source}|\\S)+`, "gs")) ?? []).map((arg) =>
-    arg.replace(
-      part,
-      (_, single?: string, double?: string, escaped?: string) =>
-        single ?? escaped ?? double!.replace(/\\(["\\$`])/g, "$1"),
-    ),
-  );
+function shellSplit(line: string, context: z.RefinementCtx): string[] {
+  try {
+    return split(line);
+  } catch {
+    context.addIssue("ends inside quotes or after a backslash; close them, or write a list");
+    return z.NEVER;
+  }
 }
 
-const commandArgs = z.union([z.array(text), text.transform(shellSplit)]);
+const commandArgs = z
+  .union([z.array(text), text])
+  .transform((args, context) => (typeof args === "string" ? shellSplit(args, context) : args));
 
 /** One port of `ports` or `expose`. */
 export interface Port {

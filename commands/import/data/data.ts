@@ -1,12 +1,21 @@
-import { leastFreeGibibytes } from "../../../components/kubernetes/render-kubeadm";
-import { requireWritable } from "../../../components/lifecycle/data/locations";
-import { mirror, type Route, rsync } from "../../../components/lifecycle/data/rsync";
-import { type LeasedRelease, withLease } from "../../../components/lifecycle/data/with-lease";
-import { runWatched } from "../../../components/lifecycle/watchdog";
-import { isWithin } from "../../../components/releases/containers/containers";
-import type { Volume } from "../../../components/volumes/model";
-import type { Place } from "../../../components/volumes/places";
-import { writableFoldersOn, writablePathsOn } from "../../../components/volumes/writable";
+import { leastFreeGibibytes } from "../../../components/kubernetes";
+import {
+  type LeasedRelease,
+  mirror,
+  requireWritable,
+  type Route,
+  rsync,
+  withLease,
+} from "../../../components/lifecycle/data";
+import { runWatched } from "../../../components/lifecycle";
+import { isWithin } from "../../../components/releases";
+import { size } from "../../../components/units";
+import {
+  type Place,
+  type Volume,
+  writableFoldersOn,
+  writablePathsOn,
+} from "../../../components/volumes";
 import { isNode } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { Pool } from "../../../provider/ssh/pool";
@@ -14,7 +23,7 @@ import { UsageError } from "../../command-line";
 import { agreed, type CommandContext } from "../../run";
 import type { SiteContext } from "../../site";
 import { dataScript, inspectSource, sendFrom } from "./copy";
-import { Losses, parseSource, planTarget, renderSize, type Source } from "./plan";
+import { Losses, parseSource, planTarget, type Source } from "./plan";
 
 /** The parsed command line. */
 export interface DataArgs {
@@ -92,13 +101,13 @@ async function importInto(
     const needed = old.bytes - target.held + Math.min(losses.largest, old.bytes);
     const { free, reserved } = target;
     if (needed > Math.max(0, free - reserved)) {
-      const kept = reserved > 0 ? `, and Kubernetes evicts pods below ${renderSize(reserved)}` : "";
+      const kept = reserved > 0 ? `, and Kubernetes evicts pods below ${size(reserved)}` : "";
       throw new UsageError(
-        `${from} needs ${renderSize(needed)}, but ${where} has ${renderSize(free)} free${kept}; ` +
-          `make room for ${renderSize(needed + reserved - free)} more, or give the volume a \`path\` on another disk`,
+        `${from} needs ${size(needed)}, but ${where} has ${size(free)} free${kept}; ` +
+          `make room for ${size(needed + reserved - free)} more, or give the volume a \`path\` on another disk`,
       );
     }
-    say(`${from} has ${renderSize(old.bytes)}, and goes to ${where}.`);
+    say(`${from} has ${size(old.bytes)}, and goes to ${where}.`);
     const { overwritten, removed, first } = losses;
     if (first.length > 0) {
       say(`  Of the files there, ${overwritten} will be overwritten and ${removed} removed:`);
@@ -142,5 +151,5 @@ async function inspectTarget(place: Place, source: Source, context: SiteContext)
 
 async function copy(route: Route, context: SiteContext): Promise<void> {
   const { bytes, files } = await mirror(route, context);
-  context.say(`Copied ${files} ${files === 1 ? "file" : "files"} of ${renderSize(bytes)}.`);
+  context.say(`Copied ${files} ${files === 1 ? "file" : "files"} of ${size(bytes)}.`);
 }

@@ -1,15 +1,17 @@
 import { posix } from "node:path";
-import { isWithin } from "../../../components/releases/containers/containers";
-import type { Release } from "../../../components/releases/schema";
-import { localFolder } from "../../../components/volumes/live/local-disk";
-import { sharedStorage } from "../../../components/volumes/live/folders";
-import { type Volume, volumesOf } from "../../../components/volumes/model";
-import { placeAt } from "../../../components/volumes/places";
-import { hasVolumes } from "../../../components/volumes/plan";
+import { isWithin, type Release } from "../../../components/releases";
+import {
+  hasVolumes,
+  localFolder,
+  placeAt,
+  sharedStorage,
+  type Volume,
+  volumesOf,
+} from "../../../components/volumes";
 import type { Site } from "../../../inventory/site";
 import { didYouMean } from "../../../inventory/suggest";
 import { UsageError } from "../../command-line";
-import { releaseNamed } from "../../../components/lifecycle/data/release-named";
+import { releaseNamed } from "../../../components/lifecycle/data";
 
 /** A folder of the old machine. */
 export interface Source {
@@ -90,11 +92,4 @@ export class Losses {
     if (this.first.length < 5) this.first.push(name);
     return true;
   }
-}
-
-/** "1.5 GiB" */
-export function renderSize(bytes: number): string {
-  const units = ["KiB", "MiB", "GiB", "TiB"];
-  const power = [4, 3, 2].find((one) => bytes >= 1024 ** one) ?? 1;
-  return `${(bytes / 1024 ** power).toFixed(1)} ${units[power - 1]}`;
 }

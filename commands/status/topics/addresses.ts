@@ -1,7 +1,7 @@
-import { sharedAddressesOf } from "../../../components/service-addresses/plan";
+import { sharedAddressesOf } from "../../../components/service-addresses";
 import { rows, words } from "../../../provider/text";
 import { counted } from "../../../components/units";
-import { askedFor, type Survey, type Topic, unknown } from "../../../components/health/topic";
+import { askedFor, type Survey, type Topic, unknown } from "../../../components/health";
 import { statusScript } from "../script";
 
 const text = statusScript("report_arp");

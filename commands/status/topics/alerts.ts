@@ -1,5 +1,5 @@
 import { inMesh, ports } from "../../../components/metrics-ports";
-import { exampleWebhook, heartbeatAlert } from "../../../components/monitoring/alerts-schema";
+import { exampleWebhook, heartbeatAlert, receiverNames } from "../../../components/monitoring";
 import {
   askedFor,
   hasTimedOut,
@@ -8,8 +8,7 @@ import {
   type Survey,
   type Topic,
   unknown,
-} from "../../../components/health/topic";
-import { receiverNames } from "../../../components/monitoring/receivers";
+} from "../../../components/health";
 import type { Site } from "../../../inventory/site";
 import { command } from "../../../inventory/suggest";
 import { statusScript } from "../script";

@@ -1,12 +1,11 @@
-import { copyProblem } from "../../../components/backups/live/bucket";
-import { planCopy } from "../../../components/backups/plan-copy";
+import { copyProblem, planCopy } from "../../../components/backups";
 import {
   askedFor,
   type Problem,
   type Questions,
   repairAdvice,
   type Survey,
-} from "../../../components/health/topic";
+} from "../../../components/health";
 import { duration } from "../../../components/units";
 import type { Host, Site } from "../../../inventory/site";
 import { statusScript } from "../script";

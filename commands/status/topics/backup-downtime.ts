@@ -1,8 +1,6 @@
-import { releaseSeries } from "../../../components/backups/live/places";
-import { parseSizeNote } from "../../../components/backups/live/sizes";
-import { databaseAt } from "../../../components/backups/database-folders";
-import { declaredMode } from "../../../components/volumes/backup-modes";
-import type { Problem, Survey } from "../../../components/health/topic";
+import { databaseAt, parseSizeNote, releaseSeries } from "../../../components/backups";
+import { declaredMode } from "../../../components/volumes";
+import type { Problem, Survey } from "../../../components/health";
 import { duration } from "../../../components/units";
 import { shown } from "../../../inventory/one-line";
 import { releaseBackupFacts } from "../volume-list";
@@ -15,9 +13,11 @@ export function longStops(survey: Survey): Problem[] {
   const facts = releaseBackupFacts(survey) ?? {};
   return site.releases.flatMap(({ name, programs }) => {
     const seconds = Number(facts[`downtime:${name}`] ?? 0);
-    const volumes = programs?.flatMap((one) => one.volumes);
+    const volumes = programs?.flatMap((container) => container.volumes);
     const mayBeLive = (key: string) => {
-      const mounts = volumes?.filter((one) => ("path" in one ? one.path : one.claim) === key);
+      const mounts = volumes?.filter(
+        (volume) => ("path" in volume ? volume.path : volume.claim) === key,
+      );
       return mounts?.length !== 0 && !mounts?.some(({ mountPath }) => databaseAt(mountPath));
     };
     const keys = parseSizeNote(facts[`sizes:${releaseSeries}${name}`])

@@ -1,21 +1,23 @@
 /** What the repositories themselves hold, and what keeps backups out of them. */
-import { releaseSeries } from "../../../components/backups/live/places";
 import {
   breakLockAdvice,
+  hasPassphrase,
+  planBackups,
+  planReleaseBackups,
+  presentServers,
+  releaseSeries,
   serverScript,
   staleHolder,
-} from "../../../components/backups/live/server";
-import { hasPassphrase, planBackups, presentServers } from "../../../components/backups/plan";
-import { planReleaseBackups } from "../../../components/backups/plan-releases";
+} from "../../../components/backups";
 import {
   askedFor,
   type Problem,
   type Questions,
   repairAdvice,
   type Survey,
-} from "../../../components/health/topic";
+} from "../../../components/health";
 import { size } from "../../../components/units";
-import { mountCheck, parseUnmounted } from "../../../components/volumes/live/mount-check";
+import { mountCheck, parseUnmounted } from "../../../components/volumes";
 import type { Host, Site } from "../../../inventory/site";
 import { command } from "../../../inventory/suggest";
 import { rows, words } from "../../../provider/text";

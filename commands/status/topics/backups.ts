@@ -1,11 +1,12 @@
-import { findMark } from "../../../components/backups/live/archive-comment";
-import { isOfHost, releaseSeries } from "../../../components/backups/live/places";
-import { parseSizeNote } from "../../../components/backups/live/sizes";
-import { planBackups } from "../../../components/backups/plan";
 import {
+  findMark,
+  isOfHost,
+  parseSizeNote,
+  planBackups,
   planReleaseBackups,
   type ReleaseBackupPlan,
-} from "../../../components/backups/plan-releases";
+  releaseSeries,
+} from "../../../components/backups";
 import {
   askedFor,
   namesOf,
@@ -14,11 +15,11 @@ import {
   type Survey,
   type Topic,
   unknown,
-} from "../../../components/health/topic";
-import { operationOf } from "../../../components/lifecycle/lease";
-import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
+} from "../../../components/health";
+import { operationOf } from "../../../components/lifecycle";
+import { allowAdvice, allows } from "../../../components/releases";
 import { counted, DAY_SECONDS, duration, size } from "../../../components/units";
-import { isWithRelease } from "../../../components/volumes/backup-modes";
+import { isWithRelease } from "../../../components/volumes";
 import { command } from "../../../inventory/suggest";
 import type { Answer } from "../../../provider/kind";
 import { rows } from "../../../provider/text";
@@ -54,7 +55,7 @@ const runningAdvice = "A backup is running now.";
 /** The repositories decide which backups exist. A host's notes can only add problems and their details. */
 export const backups: Topic = {
   questions(site, host) {
-    const plan = planBackups(site).find((one) => one.host === host);
+    const plan = planBackups(site).find((candidate) => candidate.host === host);
     const asServer = { ...repositoryQuestions(site, host), ...copyQuestions(site, host) };
     if (plan === undefined) return asServer;
     const ofReleases = planReleaseBackups(site);
@@ -174,16 +175,14 @@ function releaseProblems(
   const subject = `release ${name}`;
   const note = facts[`sizes:${releaseSeries}${name}`];
   const own = listVolumes(survey).filter(
-    (one) => one.release?.name === name && isWithRelease(one.coverage),
+    (volume) => volume.release?.name === name && isWithRelease(volume.coverage),
   );
   const by = planReleaseBackups(site)!.by.host.name;
   const isDue = catalogs.has(by) && !(own.length === 0 && release.mayBeStateless);
   const lease = runningOperations(survey).get(name);
   const running = lease && operationOf(lease) === "backup" ? runningAdvice : undefined;
-  const [backUp, restore] = [
-    command("backup", `--release ${name} --stack ${stack}`),
-    command("restore", `--release ${name} --stack ${stack}`),
-  ];
+  const backUp = command("backup", `--release ${name} --stack ${stack}`);
+  const restore = command("restore", `--release ${name} --stack ${stack}`);
   const newest = newestOfRelease(name, catalogs);
   if (isDue && newest === undefined) {
     const sizes = own.length === 0 ? [undefined] : own.map(({ bytes }) => bytes);

@@ -3,13 +3,18 @@ import {
   certificateExpiries,
   renewalDays,
   urgentDays,
-} from "../../../components/kubernetes/live/node/certificates";
-import { urlOf, webAppRoutes } from "../../../components/web/plan";
+} from "../../../components/kubernetes";
+import { urlOf, webAppRoutes } from "../../../components/web";
 import { isNode } from "../../../inventory/site";
-import { askedFor, type Survey, type Topic, unknown } from "../../../components/health/topic";
+import {
+  askedFor,
+  responsesTo,
+  type Survey,
+  type Topic,
+  unknown,
+} from "../../../components/health";
 import { statusScript } from "../script";
 import { DAY_SECONDS, duration } from "../../../components/units";
-import { responsesTo } from "../../../components/health/topics/web-apps";
 
 const questions = { certificates: { text: statusScript("report_certificates") } };
 /** `pulumi up` renews far earlier, but a site that is left alone needs nobody until then. */

@@ -1,5 +1,5 @@
-import { planReleaseBackups } from "../../../components/backups/plan-releases";
-import type { Problem, Survey } from "../../../components/health/topic";
+import { planReleaseBackups } from "../../../components/backups";
+import type { Problem, Survey } from "../../../components/health";
 import { duration } from "../../../components/units";
 import { command } from "../../../inventory/suggest";
 import { releaseBackupFacts } from "../volume-list";

@@ -4,8 +4,8 @@ import {
   repairAdvice,
   type Survey,
   type Topic,
-} from "../../../components/health/topic";
-import { describeUnable, READ } from "../../../components/network-policies/live/enforcement";
+} from "../../../components/health";
+import { describeUnable, READ } from "../../../components/network-policies";
 import { isNode } from "../../../inventory/site";
 import { rows } from "../../../provider/text";
 

@@ -1,15 +1,19 @@
-import { clusterObjects } from "../../../components/health/cluster-objects";
 import {
   askedFor,
+  clusterObjects,
   type Problem,
   repairAdvice,
   type Survey,
   type Topic,
   unknown,
-} from "../../../components/health/topic";
-import { troubleOf } from "../../../components/kubernetes/live/pods/pod";
-import { type ScheduledJob, scheduledJobs } from "../../../components/releases/containers/jobs";
-import { graceSeconds, nextRun } from "../../../components/releases/containers/schedule";
+} from "../../../components/health";
+import { troubleOf } from "../../../components/kubernetes";
+import {
+  graceSeconds,
+  nextRun,
+  type ScheduledJob,
+  scheduledJobs,
+} from "../../../components/releases";
 import { counted, duration } from "../../../components/units";
 import { rows } from "../../../provider/text";
 import { statusScript } from "../script";

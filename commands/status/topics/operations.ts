@@ -1,16 +1,11 @@
-import {
-  askedFor,
-  type Problem,
-  type Questions,
-  type Survey,
-} from "../../../components/health/topic";
+import { askedFor, type Problem, type Questions, type Survey } from "../../../components/health";
 import {
   describeOperation,
   describeOrigin,
   isLive,
   type Lease,
   leaseLabel,
-} from "../../../components/lifecycle/lease";
+} from "../../../components/lifecycle";
 import { duration } from "../../../components/units";
 import type { Host, Site } from "../../../inventory/site";
 import { statusScript } from "../script";

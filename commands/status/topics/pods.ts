@@ -1,13 +1,12 @@
-import { clusterObjects } from "../../../components/health/cluster-objects";
 import {
   askedFor,
+  clusterObjects,
   type Problem,
   repairAdvice,
   type Survey,
   type Topic,
-} from "../../../components/health/topic";
-import type { ClusterObject } from "../../../components/kubernetes/live/pods/cluster-objects";
-import { shouldRun } from "../../../components/kubernetes/live/pods/pod";
+} from "../../../components/health";
+import { type ClusterObject, shouldRun } from "../../../components/kubernetes";
 import { counted, DAY_SECONDS, duration } from "../../../components/units";
 import { rows } from "../../../provider/text";
 import { statusScript } from "../script";

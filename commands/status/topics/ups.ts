@@ -5,10 +5,9 @@ import {
   repairAdvice,
   type Topic,
   unknown,
-} from "../../../components/health/topic";
+} from "../../../components/health";
 import { duration } from "../../../components/units";
-import { units } from "../../../components/ups/places";
-import { planUps, type UpsPlan } from "../../../components/ups/plan";
+import { planUps, units, type UpsPlan } from "../../../components/ups";
 import { rows, words } from "../../../provider/text";
 import { statusScript } from "../script";
 

@@ -1,15 +1,8 @@
 /** What takes more space than the inventory says: volumes above their size, and the leftovers of restores and moves. */
-import {
-  askedFor,
-  type Problem,
-  type Questions,
-  type Survey,
-} from "../../../components/health/topic";
+import { askedFor, type Problem, type Questions, type Survey } from "../../../components/health";
 import { sharedFilesOf } from "../../../components/shared-files";
 import { size } from "../../../components/units";
-import { chartClaims } from "../../../components/volumes/charts";
-import { planVolumes } from "../../../components/volumes/plan";
-import { declaredSizes, pathsOn } from "../../../components/volumes/sizes/plan";
+import { chartClaims, declaredSizes, pathsOn, planVolumes } from "../../../components/volumes";
 import type { Host, Site } from "../../../inventory/site";
 import { isWithin } from "../../../inventory/validate/mounts";
 import { quote } from "../../../provider/shell-file";
@@ -65,7 +58,7 @@ export function leftovers(survey: Survey): Problem[] {
     )
     .filter(
       ({ folder }, at, all) =>
-        !isShared(folder) || all.findIndex((one) => one.folder === folder) === at,
+        !isShared(folder) || all.findIndex((other) => other.folder === folder) === at,
     )
     .map(({ host, facts, folder }) => {
       const [, operation] = /\/before-(restore|move)-[^/]*$/.exec(folder) ?? [];

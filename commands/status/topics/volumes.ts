@@ -1,30 +1,34 @@
-import { releaseOfContainer } from "../../../components/health/cluster-objects";
-import { askedFor, type Problem, type Survey, type Topic } from "../../../components/health/topic";
 import {
-  foldersAdvice,
-  pathAdvice,
-  pathVolumes,
-} from "../../../components/lifecycle/data/coverage";
-import { planAwaitedFolders, writablePaths } from "../../../components/releases/data/host-folders";
-import { unmountedProbe, unmountedProblems } from "../../../components/releases/live/unmounted";
-import { allowAdvice, allows } from "../../../components/releases/schema/allowances";
+  askedFor,
+  type Problem,
+  releaseOfContainer,
+  type Survey,
+  type Topic,
+} from "../../../components/health";
+import { foldersAdvice, pathAdvice, pathVolumes } from "../../../components/lifecycle/data";
+import {
+  allowAdvice,
+  allows,
+  planAwaitedFolders,
+  unmountedProbe,
+  unmountedProblems,
+  writablePaths,
+} from "../../../components/releases";
 import { counted } from "../../../components/units";
-import { isBackedUp } from "../../../components/volumes/backup-modes";
-import { sharedStorage } from "../../../components/volumes/live/folders";
 import {
   describeMissing,
   directoryOn,
-  localDirectory,
-  locationOf,
-} from "../../../components/volumes/live/local-disk";
-import { localVolumes } from "../../../components/volumes/local";
-import {
   hasVolumes,
+  isBackedUp,
+  localDirectory,
+  localVolumes,
+  locationOf,
   planVolumes,
+  sharedSizeHosts,
+  sharedStorage,
   volumeHosts,
   volumesDirectory,
-} from "../../../components/volumes/plan";
-import { sharedSizeHosts } from "../../../components/volumes/sizes/plan";
+} from "../../../components/volumes";
 import type { Host, Site } from "../../../inventory/site";
 import { command } from "../../../inventory/suggest";
 import { quote } from "../../../provider/shell-file";
@@ -64,7 +68,7 @@ export const volumes: Topic = {
   questions(site, host) {
     const directory = volumesDirectory(site);
     const paths = pathVolumes(site).filter(
-      (one) => one.host === host && one.coverage === "uncovered",
+      (volume) => volume.host === host && volume.coverage === "uncovered",
     );
     const all = [
       ...(hasVolumes(site) ? [directory, localDirectory] : []),
@@ -97,7 +101,7 @@ export const volumes: Topic = {
   judge(survey) {
     const { site, answered } = survey;
     const all = listVolumes(survey);
-    const used = all.filter((one) => one.used);
+    const used = all.filter((volume) => volume.used);
     const isListed = planVolumes(site)
       ? askedFor(survey, "claims").some(({ answer }) => answer)
       : answered.length > 0;
@@ -110,15 +114,15 @@ export const volumes: Topic = {
         ...askedFor(survey, "unmounted").flatMap(({ host, answer }) =>
           unmountedProblems(awaitedOn(site, host), answer?.stdout),
         ),
-        ...used.flatMap((one) => deletedClaim(one, survey)),
+        ...used.flatMap((volume) => deletedClaim(volume, survey)),
         ...missingData(survey),
         ...misplacedData(survey),
         ...unwritableData(survey),
         ...oversized(used, survey),
       ],
       notes: [
-        ...used.flatMap((one) => uncovered(one, site)),
-        ...all.filter((one) => !one.used).map((one) => unused(one, survey)),
+        ...used.flatMap((volume) => uncovered(volume, site)),
+        ...all.filter((volume) => !volume.used).map((volume) => unused(volume, survey)),
         ...unkeptData(survey),
         ...leftovers(survey),
       ],
@@ -139,9 +143,9 @@ function missingData(survey: Survey): Problem[] {
     localVolumes(survey.site)
       .filter(({ host }) => answer !== undefined && host === name)
       .filter(({ claim }) => !rows(facts["claims"]).includes(`${claim} used`))
-      .map((one) => ({
-        subject: `volume ${one.claim}`,
-        ...describeMissing(one.claim, locationOf(one)),
+      .map((volume) => ({
+        subject: `volume ${volume.claim}`,
+        ...describeMissing(volume.claim, locationOf(volume)),
       })),
   );
 }

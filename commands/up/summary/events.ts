@@ -1,42 +1,19 @@
-/** @see sdk/go/common/apitype/events.go of Pulumi, whose engine replaces secrets before it writes an event */
+/** Turns the events of a preview into steps. The engine replaces secrets before it writes an event. */
+import type {
+  DiagnosticEvent,
+  EngineEvent,
+  OpType,
+  StepEventMetadata,
+} from "@pulumi/pulumi/automation";
 import { originTexts, related } from "../../../provider/drift-origin";
+import { sameValue } from "../../../provider/grpc/detailed-diff";
 import type { Properties } from "../../../provider/kind";
+import { isAdoption } from "../../../provider/preview-check";
 import { rows } from "../../../provider/text";
-
-interface State {
-  readonly custom?: boolean;
-  readonly retainOnDelete?: boolean;
-  readonly inputs?: Properties | null;
-  readonly outputs?: Properties | null;
-}
-
-interface Metadata {
-  readonly op: string;
-  readonly urn: string;
-  readonly type: string;
-  readonly old?: State | null;
-  readonly new?: State | null;
-  readonly diffs?: readonly string[] | null;
-  readonly detailedDiff?: object | null;
-}
-
-interface Diagnostic {
-  readonly urn?: string;
-  readonly message: string;
-  readonly severity: string;
-  readonly ephemeral?: boolean;
-}
-
-interface EngineEvent {
-  readonly resourcePreEvent?: { readonly metadata: Metadata };
-  readonly resOutputsEvent?: { readonly metadata: Metadata };
-  readonly diagnosticEvent?: Diagnostic;
-}
 
 /** What a run would do with one resource. */
 export interface Step {
-  /** The engine's: "same", "create", "update", "replace", "delete" or "import". */
-  readonly op: string;
+  readonly op: OpType;
   readonly urn: string;
   readonly type: string;
   readonly name: string;
@@ -46,78 +23,122 @@ export interface Step {
   readonly isRetained: boolean;
   /** As declared; the last ones if it is deleted. */
   readonly inputs: Properties;
-  /** As it was just read; empty if it is new. */
-  readonly live: Properties;
+  /** As it was just read; undefined if it is new. */
+  readonly live: Properties | undefined;
+  /** The outputs of that read, where other plugins have the live values. */
+  readonly outputs: Properties;
   /** The properties that differ. */
   readonly paths: readonly string[];
   /** Those of them that no edit of the declaration explains. */
   readonly drifted: readonly string[];
   /** It is in the state, but no longer on the machine. */
   readonly isMissing: boolean;
+  /** What its kind's `inspect` has found. */
+  readonly details: readonly string[];
+  /** What the provider says if a new resource exists already. */
+  readonly adoption: string | undefined;
 }
 
 export interface Preview {
   readonly steps: readonly Step[];
-  /** Without the explanations that the steps have. */
-  readonly diagnostics: readonly Diagnostic[];
+  /** The site with its outputs in place of inputs, if what it opens to the internet changes. */
+  readonly exposure: Step | undefined;
+  /** Without what the steps have. */
+  readonly diagnostics: readonly DiagnosticEvent[];
 }
 
 /** Reads, and the two halves of a `replace`. */
-const ignored = ["refresh", "read", "create-replacement", "delete-replaced"];
+const ignored: readonly OpType[] = ["refresh", "read", "create-replacement", "delete-replaced"];
 
-const pathsOf = ({ detailedDiff, diffs }: Metadata) =>
+const pathsOf = ({ detailedDiff, diffs }: StepEventMetadata) =>
   (detailedDiff ? Object.keys(detailedDiff) : [...(diffs ?? [])]).sort();
 
 export const nameIn = (urn: string) => urn.split("::").slice(3).join("::");
+
+/** The types of a resource's ancestors, from the outermost, and its own. */
+export const typesIn = (urn: string) => urn.split("::")[2]!.split("$");
+
+/** Whether the summary has anything to say about a step. */
+export const isChange = ({ op, isCustom, details }: Step) =>
+  isCustom && (op !== "same" || details.length > 0);
 
 /** @param log one event on each line; the last may be cut off if the engine was killed */
 export function parsePreview(log: string): Preview {
   const events = rows(log.slice(0, log.lastIndexOf("\n") + 1))
     .filter((line) => line.startsWith("{"))
     .map((line) => JSON.parse(line) as EngineEvent);
-  const diagnostics = events
-    .flatMap(({ diagnosticEvent }) => diagnosticEvent ?? [])
-    .filter(
-      ({ ephemeral, severity, message }) => !ephemeral && severity !== "debug" && message.trim(),
-    );
-  const refreshed = new Map(
-    events
-      .flatMap(({ resOutputsEvent }) => resOutputsEvent?.metadata ?? [])
-      .filter(({ op }) => op === "refresh")
-      .map((step) => [step.urn, pathsOf(step)]),
-  );
-  const steps = events
+  const planned = events
     .flatMap(({ resourcePreEvent }) => resourcePreEvent?.metadata ?? [])
-    .filter(({ op }) => !ignored.includes(op))
-    .map((step): Step => {
-      const { op, urn, type, old } = step;
-      const [state, paths] = [step.new ?? old, pathsOf(step)];
-      // Such a run has written the drift into the state, so the refresh finds none.
-      const isUnfinished = diagnostics.some(
-        (one) => one.urn === urn && one.message.startsWith(originTexts.unfinished),
-      );
-      return {
-        op,
-        urn,
-        type,
-        name: nameIn(urn),
-        isCustom: state?.custom === true,
-        isRetained: old?.retainOnDelete === true,
-        inputs: state?.inputs ?? {},
-        live: { ...old?.outputs, ...old?.inputs },
-        paths,
-        // A release announces its versions, which also differ from the state after a failed upgrade.
-        drifted: paths
-          .filter(
-            (path) => !type.startsWith("croft:releases:") || !/^(versions|unfinished)/.test(path),
-          )
-          .filter(
-            (path) => isUnfinished || refreshed.get(urn)?.some((other) => related(path, other)),
-          ),
-        isMissing: op === "create" && refreshed.has(urn),
-      };
-    });
-  const isExplanation = ({ message }: Diagnostic) =>
-    Object.values(originTexts).some((text) => message.startsWith(text));
-  return { steps, diagnostics: diagnostics.filter((one) => !isExplanation(one)) };
+    .filter(({ op }) => !ignored.includes(op));
+  const finished = events.flatMap(({ resOutputsEvent }) => resOutputsEvent?.metadata ?? []);
+  const refreshed = new Map(
+    finished.filter(({ op }) => op === "refresh").map((read) => [read.urn, pathsOf(read)]),
+  );
+  const ofKinds = new Map<string, string[]>(
+    planned
+      .filter((step) => step.type.startsWith("croft:") && (step.new ?? step.old)?.custom)
+      .map(({ urn }) => [urn, []]),
+  );
+  const diagnostics: DiagnosticEvent[] = [];
+  for (const { diagnosticEvent: diagnostic } of events) {
+    if (diagnostic === undefined || !isLasting(diagnostic)) continue;
+    const notes = diagnostic.severity === "info" ? ofKinds.get(diagnostic.urn ?? "") : undefined;
+    if (notes !== undefined) notes.push(diagnostic.message.trim());
+    else if (!isOrigin(diagnostic.message)) diagnostics.push(diagnostic);
+  }
+  return {
+    steps: planned.map((step) => stepOf(step, refreshed.get(step.urn), ofKinds.get(step.urn))),
+    exposure: exposureIn(finished),
+    diagnostics,
+  };
+}
+
+/** The SDK's type lacks the severity "debug". */
+const isLasting = ({ ephemeral, severity, message }: DiagnosticEvent) =>
+  !ephemeral && (severity as string) !== "debug" && message.trim() !== "";
+
+const isOrigin = (message: string) =>
+  Object.values(originTexts).some((text) => message.startsWith(text));
+
+/**
+ * @param refreshed the paths at which the read differs from the state; undefined if it was not read
+ * @param notes what Croft's provider has said about it
+ */
+function stepOf(
+  metadata: StepEventMetadata,
+  refreshed?: readonly string[],
+  notes: readonly string[] = [],
+): Step {
+  const { op, urn, type, old } = metadata;
+  const state = metadata.new ?? old;
+  const paths = pathsOf(metadata);
+  // Such a run has written the drift into the state, so the refresh finds none.
+  const isUnfinished = notes.some((note) => note.startsWith(originTexts.unfinished));
+  const hasDrifted = (path: string) => refreshed?.some((other) => related(path, other));
+  return {
+    op,
+    urn,
+    type,
+    name: nameIn(urn),
+    isCustom: state?.custom === true,
+    isRetained: old?.retainOnDelete === true,
+    inputs: state?.inputs ?? {},
+    live: old?.inputs ?? undefined,
+    outputs: old?.outputs ?? {},
+    paths,
+    drifted: isUnfinished ? paths : paths.filter(hasDrifted),
+    isMissing: op === "create" && refreshed !== undefined,
+    details: notes.filter((note) => !isOrigin(note) && !isAdoption(note)).flatMap(rows),
+    adoption: notes.find(isAdoption),
+  };
+}
+
+function exposureIn(finished: readonly StepEventMetadata[]): Step | undefined {
+  const site = finished.find(
+    ({ type, op }) => type === "croft:index:Datacentre" && op !== "refresh",
+  );
+  const inputs = site?.new?.outputs ?? {};
+  const live = site?.old?.outputs ?? {};
+  if (site === undefined || sameValue(live["exposure"], inputs["exposure"])) return undefined;
+  return { ...stepOf(site), op: "update", inputs, live };
 }

@@ -97,8 +97,9 @@ class Extraction:
                 wanted = folders + missing
                 continue
             # Borg does not report a pattern that matches nothing.
-            for one in filter(self.lacks, wanted):
-                raise Failure(f"Borg has not extracted {one.path!a}; restore {self.label} with --to instead")
+            absent = next(filter(self.lacks, wanted), None)
+            if absent is not None:
+                raise Failure(f"Borg has not extracted {absent.path!a}; restore {self.label} with --to instead")
             return
 
     def with_links(self, wanted: list[Entry]) -> list[Entry]:

@@ -1,7 +1,8 @@
 /** How two revisions of a chart differ. Only names and paths are quoted, since any value may be a secret. */
 import { isDeepStrictEqual } from "node:util";
+import { isMapping } from "../../../inventory/is-mapping";
 import { differingFields } from "../../kubernetes/live/addons/object-differences";
-import { annotationsOf, type Fields, isFields } from "../../kubernetes/live/api/fields";
+import { annotationsOf, type Fields } from "../../kubernetes/live/api/fields";
 import type { Released } from "../kinds/release-objects/manifest";
 import type { GeneratedKeys } from "./rendering";
 import { claimsOf, containersOf, isCrd, nameOf, secretDataOf } from "./objects";
@@ -130,7 +131,7 @@ export function mergePatch(old: Fields, next: Fields): Fields {
   const entries = Object.keys({ ...old, ...next }).flatMap((key) => {
     const [was, is] = [old[key], next[key]];
     if (isDeepStrictEqual(was, is)) return [];
-    return [[key, isFields(was) && isFields(is) ? mergePatch(was, is) : (is ?? null)] as const];
+    return [[key, isMapping(was) && isMapping(is) ? mergePatch(was, is) : (is ?? null)] as const];
   });
   return Object.fromEntries(entries);
 }

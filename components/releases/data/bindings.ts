@@ -20,7 +20,7 @@ export function volumeBindings(
 ): pulumi.Resource[] {
   const onDisks = localVolumes(site).filter(({ disk }) => disk !== undefined);
   const links = {
-    locations: Object.fromEntries(onDisks.map((one) => [one.claim, locationOf(one)])),
+    locations: Object.fromEntries(onDisks.map((volume) => [volume.claim, locationOf(volume)])),
     workers: withRole(site, "worker").map(accessOf),
   };
   const claims = chartClaims(site).filter(({ location }) => location !== undefined);

@@ -2,8 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Site } from "../../../inventory/site";
 import { sha256 } from "../../../provider/text";
 import { allows } from "../schema/allowances";
-import { planDataUsers } from "./changes";
 import { ReleaseData } from "../kinds/release-data/resource";
+import { planDataUsers } from "./mounts";
 import { planDataPlaces } from "./places";
 
 /**
@@ -24,9 +24,9 @@ export function dataGuard(
       !allows(release, "secret-changes") && Object.keys(volumes).length > 0 && secrets.length > 0,
   );
   const digests = (names: readonly string[]) =>
-    Object.fromEntries(names.map((one) => [one, secretValues.get(one)!.apply(sha256)]));
+    Object.fromEntries(names.map((secret) => [secret, secretValues.get(secret)!.apply(sha256)]));
   const secrets = pulumi.secret(
-    Object.fromEntries(watched.map((one) => [one.key, digests(one.secrets)])),
+    Object.fromEntries(watched.map((user) => [user.key, digests(user.secrets)])),
   );
   return new ReleaseData(name, { ...planDataPlaces(site, pulumi.getStack()), secrets }, { parent });
 }

@@ -4,9 +4,8 @@ import { command } from "../../../inventory/suggest";
 import type { HostAccess } from "../../../provider/access";
 import type { Reader } from "../../../provider/kind";
 import { quote, shellScripts } from "../../../provider/shell-file";
-import { localFolder, parseLocation } from "../../volumes/live/local-disk";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
-import { type DataVolumes, type Source, type StoredMount, storedMounts } from "./changes";
+import { dataFolderOf, type DataVolumes, type StoredMount, storedMounts } from "./mounts";
 
 const FIND_HIDDEN = shellScripts(__dirname, "../live/written.sh")("find_hidden");
 
@@ -15,8 +14,8 @@ type Declared = Pick<ReleaseDataInputs, "directory" | "namespaces" | "workers">;
 /** The volumes that containers get at paths where they had none. */
 export const addedMounts = (before: DataVolumes, after: DataVolumes): StoredMount[] =>
   storedMounts(after).filter(
-    ({ key, release, mountPath }) =>
-      key !== release && key in before && !(mountPath in before[key]!),
+    ({ key, container, mountPath }) =>
+      container !== undefined && key in before && !(mountPath in before[key]!),
   );
 
 /** Asks the workers. One that does not answer is reported by its own resources. @returns the refusal, if there is one */
@@ -25,11 +24,11 @@ export async function hiddenFilesFault(
   mount: StoredMount,
   { directory, namespaces, workers }: Declared,
 ): Promise<string | undefined> {
-  const { key, release, mountPath, source } = mount;
-  const destination = destinationOf(source, directory);
+  const { key, release, container, mountPath, source } = mount;
+  const destination = dataFolderOf(source, directory);
   const vars = {
     namespace: namespaces[release]!,
-    container: key.slice(release.length + 1),
+    container: container!,
     mount_path: mountPath,
     destination: "path" in source ? source.path : "",
   };
@@ -53,7 +52,7 @@ function copyAdvice(
   { key, mountPath, source }: StoredMount,
   { host, user, address }: HostAccess,
   written: string,
-  destination: ReturnType<typeof destinationOf>,
+  destination: ReturnType<typeof dataFolderOf>,
 ): string {
   const copyTo = (folder: string) => `cp -aT ${quote(written)} ${quote(folder)}`;
   if ((destination.host ?? host) === host) {
@@ -68,12 +67,4 @@ function copyAdvice(
     `--data ${user}@${address}:${rescued} ${quote(`${key}:${mountPath}`)}`,
   );
   return `run \`${copyTo(rescued)}\` as root on ${host}, and \`${importIt}\` here,`;
-}
-
-/** Without a host unless the volume is local. */
-function destinationOf(source: Source, directory: string): { host?: string; folder: string } {
-  if ("path" in source) return { folder: source.path };
-  if (source.host === undefined) return { folder: `${directory}/${source.claim}/data` };
-  const { host, disk } = parseLocation(source.host);
-  return { host, folder: localFolder(source.claim, disk) };
 }

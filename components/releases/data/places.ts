@@ -3,8 +3,8 @@ import { accessOf } from "../../../provider/access";
 import { localVolumes } from "../../volumes/local";
 import { isClaim, siteVolumes } from "../../volumes/model";
 import { volumeHosts, volumesDirectory } from "../../volumes/plan";
-import { planDataUsers } from "./changes";
 import { planAwaitedFolders } from "./host-folders";
+import { planDataUsers } from "./mounts";
 import type { DataPlaces } from "./refusals";
 
 /** Where the inventory declares the releases' data. */
@@ -22,7 +22,7 @@ export function planDataPlaces(site: Site, stack: string): DataPlaces {
     volumeHosts: volumeHosts(site).map(accessOf),
     awaited: planAwaitedFolders(site),
     workers: workers.map(accessOf),
-    localHosts: localVolumes(site).length > 0 ? workers.map((one) => one.name) : [],
+    localHosts: localVolumes(site).length > 0 ? workers.map((worker) => worker.name) : [],
     stack,
   };
 }

@@ -1,14 +1,15 @@
 import type { Reader } from "../../../provider/kind";
-import { findFolders, type Folders, sharedStorage } from "../../volumes/live/folders";
+import { findFolders, type Folders } from "../../volumes/live/folders";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
+import { addedMounts, hiddenFilesFault } from "./hidden-files";
+import { describeLeft, leftVolumes } from "./left-volumes";
 import {
   type ClaimMount,
   claimMounts,
-  describeLeft,
-  leftVolumes,
+  locationOfClaim,
   type StoredMount,
-} from "./changes";
-import { addedMounts, hiddenFilesFault } from "./hidden-files";
+  wholeNamespaceOf,
+} from "./mounts";
 import { arrivalFault, arrivals, departureFaults, type Refusal } from "./relocations";
 
 /** The inputs of ReleaseData that a command knows without Pulumi. */
@@ -34,24 +35,28 @@ export async function dataRefusals(
   const folders = await foldersOf(reader, declared, live);
   const circumstances = { ...declared, folders, workers };
   // If the new claim already has data, the release is returning to an earlier volume.
-  const stranded = left.filter(
-    ({ from, to }) => (hasFiles(folders, from) ?? true) && !(to && hasFiles(folders, to)),
-  );
-  const misled = arriving.flatMap((one) => {
-    const fault = arrivalFault(one, circumstances);
-    return fault === undefined ? [] : { claim: one.claim, fault };
+  const stranded = left.filter(({ from, to }) => {
+    const mayHaveData = hasFiles(folders, from) ?? true;
+    const isReturning = to !== undefined && hasFiles(folders, to);
+    return mayHaveData && !isReturning;
+  });
+  const misled = arriving.flatMap((arrival) => {
+    const fault = arrivalFault(arrival, circumstances);
+    return fault === undefined ? [] : { claim: arrival.claim, fault };
   });
   const reported = [...stranded.map(({ from }) => from), ...misled].map(({ claim }) => claim);
   const isEmpty = ({ source }: StoredMount) =>
     "path" in source ||
     (!reported.includes(source.claim) &&
-      !hasFiles(folders, { claim: source.claim, location: source.host ?? sharedStorage }));
+      !hasFiles(folders, { claim: source.claim, location: locationOfClaim(source) }));
   const hiding = await Promise.all(
     added.filter(isEmpty).map((mount) => hiddenFilesFault(reader, mount, declared)),
   );
   return [
     ...hiding.flatMap((text) => (text === undefined ? [] : { text })),
-    ...stranded.map((one) => ({ text: describeLeft(one, one.to && declared.sizes[one.to.claim]) })),
+    ...stranded.map((volume) => ({
+      text: describeLeft(volume, volume.to && declared.sizes[volume.to.claim]),
+    })),
     ...misled.map(({ fault }) => fault),
     ...departureFaults(leaving, reported, circumstances).map((text) => ({ text })),
   ];
@@ -60,7 +65,9 @@ export async function dataRefusals(
 /** Of the former and the declared claims. It also asks the workers that leave in this run. */
 export function foldersOf(reader: Reader, declared: DataPlaces, live = declared): Promise<Folders> {
   const claims = [live, declared].flatMap(({ volumes }) => claimMounts(volumes));
-  const workers = new Map([...live.workers, ...declared.workers].map((one) => [one.host, one]));
+  const workers = new Map(
+    [...live.workers, ...declared.workers].map((worker) => [worker.host, worker]),
+  );
   return findFolders(reader, { ...declared, workers: [...workers.values()] }, [
     ...new Set(claims.map(({ claim }) => claim)),
   ]);
@@ -72,6 +79,6 @@ export function hasFiles(
   { claim, location }: Pick<ClaimMount, "claim" | "location">,
 ) {
   const there = folders.get(location);
-  const matches = (name: string) => name === claim || name.replace(/\/.*/, "/*") === claim;
+  const matches = (name: string) => name === claim || wholeNamespaceOf(name) === claim;
   return there && [...there].some(([name, { content }]) => matches(name) && content === "files");
 }

@@ -7,7 +7,7 @@ import {
   sharedStorage,
 } from "../../volumes/live/folders";
 import { directoryOn, parseLocation } from "../../volumes/live/local-disk";
-import { claimMounts, type DataVolumes } from "./changes";
+import { claimMounts, type DataVolumes, isWholeNamespace } from "./mounts";
 
 /** A volume that is not where it was in the last run, or that this run adds. */
 export interface Arrival {
@@ -23,7 +23,7 @@ export function arrivals(before: DataVolumes, after: DataVolumes): Arrival[] {
     new Map(claimMounts(volumes).map((mount) => [mount.claim, mount]));
   const olds = byClaim(before);
   return [...byClaim(after).values()]
-    .filter(({ claim }) => !claim.endsWith("/*"))
+    .filter(({ claim }) => !isWholeNamespace(claim))
     .map(({ release, claim, location }) => ({
       release,
       claim,

@@ -25,12 +25,14 @@ export function sharedWriterWarnings(site: Site): string[] {
   if (site.storage === undefined) return [];
   const { mountPoint } = site.storage.filesystem;
   const writers = site.releases
-    .flatMap((release) => (release.programs ?? []).flatMap((one) => writersOf(site, release, one)))
+    .flatMap((release) =>
+      (release.programs ?? []).flatMap((container) => writersOf(site, release, container)),
+    )
     .filter(({ folder }) => isWithin(folder, mountPoint));
   return [...new Set(writers.map(({ folder }) => folder))].flatMap((folder) => {
-    const all = writers.filter((one) => isWithin(folder, one.folder));
-    const own = all.filter((one) => one.folder === folder);
-    if (!own.some((one) => all.some((other) => conflict(one, other)))) return [];
+    const all = writers.filter((writer) => isWithin(folder, writer.folder));
+    const own = all.filter((writer) => writer.folder === folder);
+    if (!own.some((writer) => all.some((other) => conflict(writer, other)))) return [];
     const pods = [...new Set(all.map(({ pod }) => pod))].join(", ");
     return (
       `the pods of ${pods} can write to ${folder} from different hosts. With ceph-fuse, a file that stays open can miss another ` +
@@ -43,7 +45,7 @@ export function sharedWriterWarnings(site: Site): string[] {
 function writersOf(site: Site, release: Release, container: Container): Writer[] {
   const { name, namespace, programs = [] } = release;
   const members = programs.filter(({ pod }) => pod === container.pod);
-  const leader = members.find((one) => one.name === container.pod)!;
+  const leader = members.find((member) => member.name === container.pod)!;
   if (leader.replicas === 0) return [];
   const pod = (leader.schedule && podsSharingClaims(members, programs)[0]) || leader.name;
   const worker = workerOf(site, release, { pod });
@@ -61,9 +63,9 @@ function writersOf(site: Site, release: Release, container: Container): Writer[]
     }));
 }
 
-function conflict(one: Writer, other: Writer): boolean {
-  if (one.placedBy === other.placedBy && one.replicas === 1) return false;
-  return one.hosts.some((a) => other.hosts.some((b) => a !== b && [a, b].some(hasCephFuse)));
+function conflict(writer: Writer, other: Writer): boolean {
+  if (writer.placedBy === other.placedBy && writer.replicas === 1) return false;
+  return writer.hosts.some((a) => other.hosts.some((b) => a !== b && [a, b].some(hasCephFuse)));
 }
 
 /** As far as the inventory tells. `choose_driver` of CephMount decides on the host. */

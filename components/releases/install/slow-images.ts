@@ -1,5 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { Get } from "../../kubernetes/live/api/helm-records";
+import type { Metadata } from "../../kubernetes/live/api/types";
 import { isReady, type Pod } from "../../kubernetes/live/pods/pod";
 import { defaultStopSeconds } from "../../kubernetes/live/pods/stopping";
 import type { Release } from "../schema";
@@ -77,7 +78,7 @@ async function pullsIn(get: Get, namespace: string): Promise<Pull[]> {
     return (found as { readonly items?: readonly T[] } | undefined)?.items ?? [];
   };
   const [pods, events] = await Promise.all([
-    list<Pod & { readonly metadata: { readonly uid: string } }>("pods"),
+    list<Pod & { readonly metadata: Metadata<"uid"> }>("pods"),
     list<ContainerEvent>("events"),
   ]);
   return pods

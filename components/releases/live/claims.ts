@@ -1,27 +1,16 @@
 import type { Session } from "../../../provider/kind";
 import { pollUntil } from "../../../provider/poll";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import type { core, FromApi, Metadata } from "../../kubernetes/live/api/types";
 import { provisionerName } from "../../kubernetes/provisioner-name";
 import { itemsAt } from "../upgrade/cluster";
 import { getFrom } from "../kinds/release-objects/record";
 
-interface PersistentVolume {
-  readonly metadata: { readonly annotations?: Readonly<Record<string, string>> };
-  readonly spec: {
-    readonly claimRef?: { readonly namespace: string; readonly name: string };
-    readonly persistentVolumeReclaimPolicy: string;
-  };
-}
+type PersistentVolume = FromApi<core.v1.PersistentVolume, "metadata" | "spec">;
 
 interface MountingPod {
-  readonly metadata: { readonly name: string; readonly ownerReferences?: readonly unknown[] };
-  readonly spec: {
-    readonly nodeName?: string;
-    readonly terminationGracePeriodSeconds: number;
-    readonly volumes?: readonly {
-      readonly persistentVolumeClaim?: { readonly claimName: string };
-    }[];
-  };
+  readonly metadata: Metadata;
+  readonly spec: FromApi<core.v1.PodSpec, "terminationGracePeriodSeconds">;
 }
 
 /**

@@ -1,9 +1,9 @@
 import { isMap, isNode, LineCounter, parseAllDocuments } from "yaml";
 import type { Fault, Path } from "../../../inventory/fault";
 import { helmYaml } from "../../../inventory/helm-yaml";
+import { isMapping } from "../../../inventory/is-mapping";
 import { shown } from "../../../inventory/one-line";
 import {
-  isMapping,
   locate,
   type Position,
   positionKey,

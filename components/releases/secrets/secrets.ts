@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto";
-import { isMapping } from "../../../inventory/source";
+import { isMapping } from "../../../inventory/is-mapping";
 import type { Release } from "../schema";
 
 /** The stack's setting from which all generated secrets are derived. */
@@ -57,6 +57,9 @@ export function generatedSecret(seed: string, name: string): string {
 
 /** The Helm release that has a chart's Secret. No release of an inventory has a dot in its name. */
 export const secretsRelease = (release: string) => `${release}.secrets`;
+
+/** The inventory's release that a Helm release belongs to. */
+export const ownerOfRelease = (helmRelease: string) => helmRelease.replace(/\.secrets$/, "");
 
 /** The name of a release's image pull secret. */
 export const pullSecretOf = (release: string) => `${release}-registries`;

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import { isMapping } from "../../../inventory/is-mapping";
 import type { Site } from "../../../inventory/site";
-import { isMapping } from "../../../inventory/source";
 import type { ComponentFault } from "../../refuse";
 import { passwordSetting } from "../../registries/schema";
 import type { Secrets } from "../../secrets";

@@ -9,7 +9,7 @@ import { inheritedHolder } from "../../lifecycle/lease";
 import { Operation } from "../../lifecycle/operation";
 import { type Named, runStep } from "../../lifecycle/steps";
 import { chartVersionKey, sameVersions, type Versions } from "./versions";
-import { type Declared, needsOldVersion, withoutBackupAdvice } from "./announce";
+import { type Declared, needsOldVersion, withoutBackupAdvice } from "./inspect";
 import { Cluster } from "./cluster";
 import { pullImages } from "./images";
 import type { UpgradePlan } from "./inputs";

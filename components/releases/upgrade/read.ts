@@ -1,7 +1,7 @@
-import type { Announcement, Live, Reader } from "../../../provider/kind";
+import type { Inspection, Live, Reader } from "../../../provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
-import { announceChart } from "../live/chart/preview";
-import { announce } from "./announce";
+import { inspectChart } from "../live/chart/preview";
+import { inspect } from "./inspect";
 import { progressOf, versionsIn } from "./record";
 import { sameVersions, type Versions } from "./versions";
 import type { Records } from "../kinds/release-objects/record";
@@ -60,15 +60,15 @@ export function withUpgrade(
     ...live,
     inputs: { ...live.inputs, versions },
     ...(replaced !== undefined && { outputs: { description: insteadOf(replaced) } }),
-    async announce(news) {
+    async inspect(news) {
       const { release, namespace, chart } = news;
       if (namespace !== declared.namespace)
-        return { lines: [`${release}: moves to the namespace ${namespace}; all pods restart`] };
-      const all: Announcement[] = [
-        announce(newest, versions, news),
-        ...(chart ? await announceChart(newest, declared, { ...news, chart }) : []),
+        return { details: [`${release}: moves to the namespace ${namespace}; all pods restart`] };
+      const all: Inspection[] = [
+        inspect(newest, versions, news),
+        ...(chart ? await inspectChart(newest, declared, { ...news, chart }) : []),
         {
-          lines: [],
+          details: [],
           refusals: movesPgdata(newest, news)
             ? await emptyPgdataFaults(reader, news, versions)
             : [],
@@ -78,7 +78,7 @@ export function withUpgrade(
         .flatMap((one) => one.refusals ?? [])
         .map((text) => `releases.${release}: ${text}`);
       return {
-        lines: all.flatMap(({ lines }) => lines),
+        details: all.flatMap(({ details }) => details),
         warnings: all.flatMap(({ warnings = [] }) => warnings),
         ...(refusals.length > 0 && { refusals }),
       };

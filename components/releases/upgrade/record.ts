@@ -1,5 +1,6 @@
 import { command } from "../../../inventory/suggest";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
+import type { Metadata } from "../../kubernetes/live/api/types";
 import type { Named } from "../../lifecycle/steps";
 import { localDirectory } from "../../volumes/live/local-disk";
 import { claimsOf } from "../charts/objects";
@@ -60,10 +61,7 @@ interface Templated {
 
 /** A Deployment, a StatefulSet or a CronJob. */
 interface Workload {
-  readonly metadata: {
-    readonly annotations?: Readonly<Record<string, string>>;
-    readonly ownerReferences?: readonly unknown[];
-  };
+  readonly metadata: Metadata<never>;
   readonly spec:
     | (Templated & { readonly replicas?: number })
     | { readonly suspend?: boolean; readonly jobTemplate: { readonly spec: Templated } };

@@ -1,6 +1,6 @@
 import { parseImage } from "../../../inventory/image-reference";
+import { isMapping } from "../../../inventory/is-mapping";
 import { sortedEntries } from "../../../inventory/sorted-entries";
-import { isMapping } from "../../../inventory/source";
 import { fieldsOf } from "../../kubernetes/live/api/fields";
 import type { Values } from "../render/values";
 

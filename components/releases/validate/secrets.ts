@@ -1,7 +1,8 @@
 import type { Draft } from "../../../inventory/draft";
 import type { Finding, Path } from "../../../inventory/fault";
+import { isMapping } from "../../../inventory/is-mapping";
 import { shown } from "../../../inventory/one-line";
-import { isMapping, ownValue } from "../../../inventory/source";
+import { ownValue } from "../../../inventory/source";
 import { suggest } from "../../../inventory/suggest";
 import { type DraftContainer, found } from "./drafts";
 import { fullName, mentionsIn, pullSecretOf, secretsRelease, stringsIn } from "../secrets/secrets";

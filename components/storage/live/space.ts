@@ -1,4 +1,5 @@
 import type { Session } from "../../../provider/kind";
+import { size } from "../../units";
 import { until } from "./commands";
 import type { ClusterFacts } from "./facts";
 import type { ClusterView, Members } from "./read-cluster";
@@ -11,12 +12,6 @@ const warningPercent = 75;
 
 export const isFull = ({ health }: ClusterFacts) =>
   health.status === "HEALTH_ERR" && "OSD_FULL" in health.checks;
-
-function describeSize(bytes: number): string {
-  const [unit, power] =
-    bytes >= 2 ** 40 ? ["TiB", 40] : bytes >= 2 ** 30 ? ["GiB", 30] : ["MiB", 20];
-  return `${(bytes / 2 ** power).toFixed(1)} ${unit}`;
-}
 
 /** The fullest first. One disk is enough to stop all writes, however empty the others are. */
 function crowdedDisks({ osds, usage }: ClusterFacts): string[] {
@@ -40,7 +35,7 @@ function contents({ pools, usage }: ClusterFacts): string[] {
   return [...sums]
     .filter(([, bytes]) => bytes > total / 100)
     .sort(([, a], [, b]) => b - a)
-    .map(([what, bytes]) => `${what} holds ${describeSize(bytes)}`);
+    .map(([what, bytes]) => `${what} holds ${size(bytes)}`);
 }
 
 /** Which disks are short of space, what uses it, and what can be done. */

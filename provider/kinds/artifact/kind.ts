@@ -1,3 +1,4 @@
+import { onHost } from "../../description";
 import { STAMP } from "../../files/read";
 import type { InputFault, Kind, Reader, Session } from "../../kind";
 import { shellScripts } from "../../shell-file";
@@ -33,10 +34,11 @@ export const kind: Kind<ArtifactInputs> = {
 
   id: ({ access, set }) => `${access.host}:${set}`,
 
-  sentence: (verb, { access, set, version }) =>
-    verb === "delete"
-      ? `remove the files of ${set} from ${access.host}`
-      : `install ${set} ${version} on ${access.host}`,
+  describe({ op, inputs: { access, set, version } }) {
+    const subject = onHost(access);
+    if (op === "delete") return { subject, verb: "remove", object: `the files of ${set}` };
+    return { subject, verb: "install", object: `${set} ${version}` };
+  },
 
   async read(reader, declared) {
     const found = await readInstalled(reader, declared);

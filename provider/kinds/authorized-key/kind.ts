@@ -1,3 +1,4 @@
+import { onHost } from "../../description";
 import { guardOfLogin } from "../../guard/guard";
 import type { Kind, Session } from "../../kind";
 import { shellScripts } from "../../shell-file";
@@ -24,8 +25,11 @@ export const kind: Kind<AuthorizedKeyInputs> = {
   type: "croft:host:AuthorizedKey",
   onChange: { access: "silent", purpose: "replace", key: "update", options: "update" },
   id: ({ access, purpose }) => `${access.host}:${purpose}`,
-  sentence: (verb, { access, purpose }) =>
-    `${verb} root's authorized key ${purpose} on ${access.host}`,
+  describe: ({ op, inputs: { access, purpose } }) => ({
+    subject: onHost(access),
+    verb: op,
+    object: `root's authorized key ${purpose}`,
+  }),
   async refuse(reader, { access, purpose, options }) {
     const from = /from="([^"]+)"/.exec(options)?.[1] ?? "";
     const vars = { address: from.replace(/\/.*/, "") };

@@ -1,3 +1,4 @@
+import { onHost } from "../../description";
 import { readFiles } from "../../files/read";
 import { fileFaults, removeFile, writeFile } from "../../files/write";
 import type { Kind } from "../../kind";
@@ -21,8 +22,14 @@ export const kind: Kind<FileInputs> = {
 
   id: ({ access, path }) => `${access.host}:${path}`,
 
-  sentence: (verb, { access, path }) =>
-    `${{ create: "write", update: "rewrite", delete: "remove" }[verb]} ${path} on ${access.host}`,
+  describe: ({ op, inputs: { access, path } }) => ({
+    subject: onHost(access),
+    verb: { create: "write", update: "rewrite", delete: "remove" }[op],
+    object: path,
+    isComplete: true,
+  }),
+
+  driftLabel: ({ path }, keys) => [path, ...keys].join(" "),
 
   async read(reader, declared) {
     const { access, path, sensitive } = declared;

@@ -1,8 +1,11 @@
+import { onHost } from "../../description";
 import { readFiles } from "../../files/read";
 import { fileFaults, removeFile, writeFile } from "../../files/write";
-import { propertyPath, sameValue } from "../../grpc/detailed-diff";
+import { keysOfPath, propertyPath, sameValue } from "../../grpc/detailed-diff";
 import type { Kind, Session } from "../../kind";
 import type { FilesInputs } from "./resource";
+
+const scriptsFolder = "/usr/local/lib/croft/";
 
 export const kind: Kind<FilesInputs> = {
   type: "croft:host:Files",
@@ -19,8 +22,26 @@ export const kind: Kind<FilesInputs> = {
 
   id: ({ access, set }) => `${access.host}:${set}`,
 
-  sentence: (verb, { access, files }) =>
-    `${{ create: "write", update: "rewrite", delete: "remove" }[verb]} ${Object.keys(files).join(", ")} on ${access.host}`,
+  describe({ op, inputs: { access, files }, paths }) {
+    const subject = onHost(access);
+    if (op !== "update" || paths.length === 0) {
+      const verb = { create: "write", update: "rewrite", delete: "remove" }[op];
+      return { subject, verb, object: Object.keys(files).join(", ") };
+    }
+    return paths.map((path) => {
+      const [input, file = input!] = keysOfPath(path);
+      if (file.startsWith(scriptsFolder))
+        return {
+          subject,
+          verb: "update",
+          object: `Croft's files in ${scriptsFolder}`,
+          isComplete: true,
+        };
+      return { subject, verb: file in files ? "write" : "remove", object: file, isComplete: true };
+    });
+  },
+
+  driftLabel: (_inputs, keys) => keys.slice(1).join(" "),
 
   async read(reader, declared) {
     const files = await readFiles(reader, declared.access, declared.files);

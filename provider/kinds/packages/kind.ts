@@ -1,3 +1,5 @@
+import { onHost } from "../../description";
+import { keysOfPath } from "../../grpc/detailed-diff";
 import type { InputFault, Kind, Session } from "../../kind";
 import { shellScripts } from "../../shell-file";
 import { rows } from "../../text";
@@ -34,10 +36,28 @@ export const kind: Kind<PackagesInputs> = {
 
   id: ({ access, set }) => `${access.host}:${set}`,
 
-  sentence: (verb, { access, set, packages }) =>
-    verb === "delete"
-      ? `keep the packages of ${set} on ${access.host}: other software may need them`
-      : `install the packages of ${set} on ${access.host}: ${Object.keys(packages).join(", ")}`,
+  describe({ op, inputs: { access, set, packages }, paths }) {
+    const subject = onHost(access);
+    if (op === "delete")
+      return {
+        subject,
+        verb: "keep",
+        object: `the packages of ${set}, which other software may need`,
+      };
+    const changed = paths.map(keysOfPath);
+    if (changed.length === 0 || changed.some(([input]) => input !== "packages"))
+      return {
+        subject,
+        verb: "install",
+        object: `the packages ${Object.keys(packages).join(", ")}`,
+      };
+    return changed.map(([, name = ""]) => ({
+      subject,
+      verb: name in packages ? "install" : "stop managing",
+      object: name,
+      isComplete: true,
+    }));
+  },
 
   async read(reader, declared) {
     const names = Object.keys(declared.packages);

@@ -1,5 +1,6 @@
+import { type Change, onHost } from "../../description";
 import { STAMP } from "../../files/read";
-import { sameValue } from "../../grpc/detailed-diff";
+import { sameValue, topLevel } from "../../grpc/detailed-diff";
 import type { InputFault, Kind, Session } from "../../kind";
 import { shellScripts } from "../../shell-file";
 import { liveService } from "./live";
@@ -49,10 +50,14 @@ export const kind: Kind<ServiceInputs> = {
 
   id: ({ access, unit }) => `${access.host}:${unit}`,
 
-  sentence(verb, { access, unit, active }) {
-    const act = { create: active ? "start" : "stop", update: "update", delete: "remove" };
-    return `${act[verb]} ${unit} on ${access.host}`;
-  },
+  describe: (change) => ({
+    subject: onHost(change.inputs.access),
+    verb: verbOf(change),
+    object: change.inputs.unit,
+    isComplete: true,
+  }),
+
+  driftLabel: ({ unit }, keys) => [unit, ...keys].join(" "),
 
   async read(reader, declared) {
     const { access, unit, files, programs } = declared;
@@ -124,4 +129,12 @@ function linesOf(paths: Readonly<Record<string, string>>): string {
 
 function base64(text: string): string {
   return Buffer.from(text, "utf8").toString("base64");
+}
+
+function verbOf({ op, inputs, live, paths }: Change<ServiceInputs>): string {
+  if (op === "delete") return "remove";
+  if (!inputs.active) return "stop";
+  if (op === "create" || !live?.active) return "start";
+  const action = actionOf(paths.map(topLevel));
+  return action === "keep" ? "update" : action;
 }

@@ -1,42 +1,12 @@
-/** Events in the engine's format. setup/first-site has those of the real engine. */
 import { expect, test } from "vitest";
 import { allowsSummary } from "../../../commands/up/preview";
-import { parsePreview } from "../../../commands/up/summary/events";
-import { renderSummary } from "../../../commands/up/summary/render";
-import { detailedDiff } from "../../../provider/grpc/detailed-diff";
 import { SIGNATURE_KEY } from "../../../provider/grpc/sentinels";
-import type { Properties } from "../../../provider/kind";
-import { loadKinds } from "../../../provider/kinds/registry";
+import { inventories, recordingOf, stackDocument } from "../../support/stacks";
+import { about, eventsBetween, refreshOf, step, summary } from "./events";
 
-function step(type: string, name: string, live?: Properties, declared?: Properties) {
-  const layer = type.includes("helm") ? "releases" : type.split(":")[1];
-  const metadata = {
-    op: live && declared ? "update" : live ? "delete" : "create",
-    urn: `urn:pulumi:home::croft::croft:index:Datacentre$croft:${layer}:Layer$${type}::${name}`,
-    type,
-    old: live && { custom: true, inputs: live },
-    new: declared && { custom: true, inputs: declared },
-    detailedDiff: live && declared && Object.fromEntries(detailedDiff(live, declared)),
-  };
-  return { resourcePreEvent: { metadata } };
-}
-
-type StepEvent = ReturnType<typeof step>;
-const refreshOf = ({ resourcePreEvent: { metadata } }: StepEvent) => ({
-  resOutputsEvent: { metadata: { ...metadata, op: "refresh" } },
-});
-const about = (
-  { resourcePreEvent: { metadata } }: StepEvent,
-  message: string,
-  severity = "info",
-) => ({
-  diagnosticEvent: { urn: metadata.urn, message, severity },
-});
-
-async function summary(...events: object[]) {
-  const log = events.map((event) => `${JSON.stringify(event)}\n`).join("");
-  return renderSummary(parsePreview(log), await loadKinds(), true).slice(0, -1);
-}
+const ofReleases = (type: string) => `croft:releases:Releases$${type}`;
+const helm = ofReleases("kubernetes:helm.sh/v3:Release");
+const objects = ofReleases("croft:releases:ReleaseObjects");
 
 const file = { access: { host: "nas" }, path: "/etc/hosts" };
 const edited = step(
@@ -81,33 +51,135 @@ test("hosts with the same restart share a line", async () => {
   expect(await summary(...steps)).toEqual(["~ hosts a, b, c: restart dns.service"]);
 });
 
-test("a removal says what is uninstalled, unmounted and erased", async () =>
+test("an OSD's disk is destroyed only with `erase`, and so are the volumes that it names", async () => {
+  const osd = (disk: string, erase: boolean) =>
+    step("croft:storage:CephOsd", disk, { access: { host: "nas" }, disk, erase });
+  const volumes = "croft:volumes:Volumes$croft:volumes:LocalVolumes";
   expect(
     await summary(
-      step("croft:releases:ReleaseObjects", "releases-wiki", { release: "wiki" }),
-      step("kubernetes:helm.sh/v3:Release", "releases-wiki", { name: "wiki" }),
-      step(
-        "croft:releases:ReleaseData",
-        "releases",
-        { volumes: { "wiki/db": { "/db": { claim: "wiki/db", host: "nuc" } } } },
-        { volumes: {} },
-      ),
-      step("croft:volumes:LocalVolumes", "volumes", { erased: [] }, { erased: ["wiki/db"] }),
+      osd("/dev/a", false),
+      osd("/dev/b", true),
+      step(volumes, "volumes", { erased: ["git/old"] }, { erased: ["git/old", "wiki/db"] }),
     ),
   ).toEqual([
-    "- release wiki: uninstall wiki; unmount the volume /db on nuc",
-    "~ volumes: prepare the folders of local volumes; ERASE the data of wiki/db",
-  ]));
+    "~ host nas: delete the OSD on /dev/a of nas, the OSD on /dev/b of nas",
+    "    DESTROYS DATA: wipe the disk /dev/b",
+    "~ volumes: prepare the folders of local volumes",
+    "    DESTROYS DATA: erase the data of wiki/db",
+  ]);
+});
 
-test("no change of any kind is left out, nor one of an unknown type", async () => {
-  const inputs = { versions: {}, erased: [] };
-  for (const type of [...(await loadKinds()).keys(), "other:index:Thing"])
+test("what a read has found is shown, also if only Helm has a step", async () => {
+  const inputs = { release: "wiki", namespace: "wiki" };
+  const unchanged = step(objects, "releases-wiki", inputs, inputs);
+  const upgrade = step(
+    helm,
+    "releases-wiki",
+    { name: "wiki", values: 1 },
+    { name: "wiki", values: 2 },
+  );
+  expect(
+    await summary(about(unchanged, "wiki: db changes memory; db restarts"), unchanged, upgrade),
+  ).toEqual(["~ release wiki: db changes memory; db restarts"]);
+});
+
+test("a chart that gains privileges or loses the login of its Ingresses says so", async () => {
+  const withChart = (privileges: string[], ingress: object) => ({
+    release: "agent",
+    namespace: "agent",
+    chart: { privileges, edits: { ingress } },
+  });
+  const upgrade = step(
+    objects,
+    "releases-agent",
+    withChart(["DaemonSet a mounts the host path /var/log"], { logins: {} }),
+    withChart(
+      ["DaemonSet a mounts the host path /var/log", "DaemonSet a has the privileged container b"],
+      {},
+    ),
+  );
+  expect(await summary(upgrade)).toEqual([
+    "~ release agent: EXPOSES: remove the login of its chart's Ingresses",
+    "    EXPOSES: give its chart access to the nodes: DaemonSet a has the privileged container b",
+  ]);
+});
+
+test("a drift line never has the same value on both sides", async () => {
+  const type = "kubernetes:apps/v1:Deployment";
+  const declared = { spec: { path: "/var/lib/postgresql" } };
+  const driftWith = async (outputs: object) => {
+    const { metadata } = step(`croft:a:A$${type}`, "db", { spec: {} }, declared).resourcePreEvent;
+    const old = { custom: true, inputs: declared, outputs };
+    const event = { resourcePreEvent: { metadata: { ...metadata, old } } };
+    return (await summary(refreshOf(event), event))[1];
+  };
+  expect(await driftWith({ spec: { path: "/data" } })).toBe(
+    "    drift: Deployment spec.path: /data -> /var/lib/postgresql",
+  );
+  expect(await driftWith(declared)).toBe("    drift: Deployment spec.path: differs");
+});
+
+test("Croft's bookkeeping and Helm's values are no drift", async () => {
+  const events = [
+    step(
+      ofReleases("croft:releases:ReleaseCheck"),
+      "releases-db",
+      { release: "db", unfinished: true },
+      { release: "db", unfinished: false },
+    ),
+    step(helm, "releases-db", { name: "db", values: 1 }, { name: "db", values: 2 }),
+    step(
+      ofReleases("croft:releases:ReleaseData"),
+      "releases",
+      { volumes: {}, awaited: [] },
+      { volumes: {}, awaited: [{ folder: "/a" }] },
+    ),
+  ];
+  expect(await summary(...events.map(refreshOf), ...events)).toEqual([
+    "~ release db: finish its last upgrade",
+  ]);
+});
+
+test("a description that throws prints its error and the raw step", async () => {
+  const broken = step("croft:host:File", "nas-hosts", { content: "a" }, { content: "b" });
+  expect(await summary(broken)).toEqual([
+    `~ host: update ${broken.resourcePreEvent.metadata.urn} (content)`,
+    expect.stringMatching(
+      /^error: Croft cannot describe the step of nas-hosts: TypeError: .*'host'/,
+    ),
+  ]);
+});
+
+test("a resource of the owner's own is named by its type", async () => {
+  const { metadata } = step("other:index:Thing", "mine", { size: 1 }, { size: 2 }).resourcePreEvent;
+  const urn = "urn:pulumi:home::croft::other:index:Thing::mine";
+  expect(await summary({ resourcePreEvent: { metadata: { ...metadata, urn } } })).toEqual([
+    "~ other resources: update Thing mine (size 1 -> 2)",
+  ]);
+});
+
+test.each(inventories)("each resource of %s describes each of its steps", async (stack) => {
+  const recording = await recordingOf(stackDocument(stack));
+  const seen = new Set<string>();
+  for (const event of eventsBetween(undefined, recording)) {
+    if (!("resourcePreEvent" in event)) continue;
+    const { urn, new: state } = event.resourcePreEvent.metadata;
+    const [, , types = "", name = ""] = urn.split("::");
+    if (seen.has(types)) continue;
+    seen.add(types);
+    const { inputs } = state!;
+    const own = types.slice(types.indexOf("$") + 1);
     for (const [live, declared] of [
       [undefined, inputs],
       [inputs, { ...inputs, size: 1 }],
       [inputs],
-    ])
-      expect(await summary(step(type, "one", live, declared)), type).toHaveLength(1);
+    ]) {
+      const lines = await summary(step(own, name, live, declared));
+      expect(lines.join("\n"), urn).toMatch(/^[-+~] /);
+      expect(lines.join("\n"), urn).not.toMatch(/error:|undefined|\[object/);
+    }
+  }
+  expect(seen.size).toBeGreaterThan(20);
 });
 
 test("warnings and errors follow the changes", async () =>

@@ -14,6 +14,7 @@ import { kind } from "../../../components/host/kinds/machine/kind";
 import { olderStateWarnings } from "../../../components/host/kinds/machine/last-run";
 import type { MachineInputs } from "../../../components/host/kinds/machine/resource";
 import { KEEP_HOSTS_FILE, READ } from "../../../components/host/kinds/machine/shell";
+import { sentenceOf } from "../../../provider/description";
 import type { HostSession } from "../../../provider/ssh/host-session";
 import { FakeSession, type Hosts } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
@@ -80,7 +81,9 @@ test("a node is not stopped while no other control plane could take its pods", a
   };
   const said = (hosts: Hosts) => kind.refuse!(new FakeSession(hosts), stopping as MachineInputs);
   expect(await said({})).toEqual(["no other control plane is ready to move its pods"]);
-  expect(kind.sentence("update", stopping as MachineInputs)).toBe("drain node1 and switch it off");
+  expect(sentenceOf(kind, "update", stopping as MachineInputs)).toBe(
+    "drain node1 and switch it off",
+  );
 });
 
 test("the unmet preconditions of a stopped machine show once it is switched on", async () => {

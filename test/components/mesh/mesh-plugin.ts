@@ -116,7 +116,7 @@ const member: Kind<{ readonly access: object; readonly node: string }> = {
   type: "croft:test:Member",
   onChange: { access: "silent", node: "replace" },
   id: ({ node }) => node,
-  sentence: (verb, { node }) => `${verb} ${node}`,
+  describe: ({ op, inputs }) => ({ verb: op, object: inputs.node }),
   read: async (_, inputs) => ({ inputs }),
   create: () => Promise.resolve(),
   update: () => Promise.resolve(),

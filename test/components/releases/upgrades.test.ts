@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import type { StoredRelease } from "../../../components/kubernetes/live/api/helm-records";
 import { renderContextOf } from "../../../components/releases/artifacts";
 import { chartMetadata } from "../../../components/releases/charts/metadata";
-import { announce } from "../../../components/releases/upgrade/announce";
+import { inspect } from "../../../components/releases/upgrade/inspect";
 import { describeDowngrades } from "../../../components/releases/upgrade/downgrade";
 import { progressOf, versionsIn } from "../../../components/releases/upgrade/record";
 import { renderContainers } from "../../../components/releases/render";
@@ -79,7 +79,7 @@ function said(
     values: to.config!,
     upgrade,
   };
-  return announce(from, versionsIn(ofData), declared);
+  return inspect(from, versionsIn(ofData), declared);
 }
 
 const before = ofImages({ app, db });
@@ -105,33 +105,33 @@ test.each<[object, string | undefined]>([
     "app changes ports, replicas; nothing restarts",
   ],
 ])("the line for %j is: %s", (programs, line) =>
-  expect(said(before, ofImages(programs)).lines).toEqual(line ? [`wiki: ${line}`] : []),
+  expect(said(before, ofImages(programs)).details).toEqual(line ? [`wiki: ${line}`] : []),
 );
 
 test("a job's image is a version, and a change of a job restarts nothing", () => {
   const job = { image: "wordpress:6.8", schedule: "0 3 * * *" };
   const changed = { image: "wordpress:6.9", schedule: "@daily" };
-  expect(said(ofImages({ db, job }), ofImages({ db, job: changed })).lines).toEqual([
+  expect(said(ofImages({ db, job }), ofImages({ db, job: changed })).details).toEqual([
     "wiki: job 6.8 -> 6.9; job changes schedule; nothing restarts",
   ]);
 });
 
 test("the line names a new request, HTTP check and liveness", () => {
   const fields = { memoryRequest: "64Mi", healthcheck: { path: "/", port: 80 }, liveness: "2m" };
-  expect(said(before, ofImages({ app, db: { ...db, ...fields } })).lines).toEqual([
+  expect(said(before, ofImages({ app, db: { ...db, ...fields } })).details).toEqual([
     "wiki: db changes memoryRequest, healthcheck, liveness; db restarts",
   ]);
 });
 
 test("a new secret restarts its users, and the line has neither value", () =>
-  expect(said(before, ofImages({ app, db }, "two")).lines).toEqual([
+  expect(said(before, ofImages({ app, db }, "two")).details).toEqual([
     "wiki: the secret password changes; db restarts",
   ]));
 
 test("a tag that has moved shows its digests", () => {
   const at = (digit: string) =>
     ofImages({ db: { ...db, image: `mariadb:latest@sha256:${digit.repeat(64)}` } });
-  expect(said(at("a"), at("b")).lines).toEqual([
+  expect(said(at("a"), at("b")).details).toEqual([
     "wiki: db latest@aaaaaaaa -> latest@bbbbbbbb; db restarts",
   ]);
 });
@@ -142,7 +142,7 @@ test("a backup stops the whole release, and only new versions get one", () => {
     warnings: [],
   });
   expect(
-    said(before, ofImages({ app, db: { ...db, memory: "2Gi" } }), {}, { backups }).lines,
+    said(before, ofImages({ app, db: { ...db, memory: "2Gi" } }), {}, { backups }).details,
   ).toEqual(["wiki: db changes memory; db restarts"]);
 });
 
@@ -203,10 +203,12 @@ describe("a chart", () => {
       image: { tag: "2", pullPolicy: "Always" },
       password: "new",
     });
-    expect(said(revision("wiki", "1.2.3", values, { hooks }), to, {}, { backups }).lines).toEqual([
-      "wiki: chart 1.2.3 -> 2.0.0; values.image.tag 1 -> 2; values.password changes; all pods restart; " +
-        "backed up first, and then started again for its pre-upgrade hook",
-    ]);
+    expect(said(revision("wiki", "1.2.3", values, { hooks }), to, {}, { backups }).details).toEqual(
+      [
+        "wiki: chart 1.2.3 -> 2.0.0; values.image.tag 1 -> 2; values.password changes; all pods restart; " +
+          "backed up first, and then started again for its pre-upgrade hook",
+      ],
+    );
   });
 
   // Broken by: taking a subchart's version, which would never equal the one in Helm's record.
@@ -318,17 +320,17 @@ describe("another major version of PostgreSQL", () => {
       },
     });
 
-  test.each<[string, Parameters<typeof on>, "lines" | "warnings" | "refusals", string]>([
+  test.each<[string, Parameters<typeof on>, "details" | "warnings" | "refusals", string]>([
     [
       "as `update` writes it",
       ["18", ""],
-      "lines",
+      "details",
       "wiki: db 16 -> 18; its data are converted; wiki stops meanwhile; backed up first",
     ],
     [
       "with a PGDATA of its own",
       ["17-alpine", "/data", { PGDATA: `${home}/data/17/docker` }],
-      "lines",
+      "details",
       "its data are converted",
     ],
     [
@@ -340,7 +342,7 @@ describe("another major version of PostgreSQL", () => {
     ["at the old path", ["18", "/data"], "refusals", "npx croft update wiki/db --to 18"],
     ["on another volume", ["18", "", {}, "other"], "warnings", "Croft does not convert these"],
     ["backwards", ["15", "/data"], "refusals", "npx croft rollback wiki"],
-    ["is none within 16", ["16.9", "/data"], "lines", "db 16 -> 16.9; app, db restart"],
+    ["is none within 16", ["16.9", "/data"], "details", "db 16 -> 16.9; app, db restart"],
   ])("%s", (_, next, part, text) =>
     expect(said(on("16", "/data"), on(...next), {}, { backups })[part]).toEqual([
       expect.stringContaining(text),

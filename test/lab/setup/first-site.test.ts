@@ -7,6 +7,7 @@ import { X509Certificate } from "node:crypto";
 import { appendFileSync, readFileSync, statSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { parseDocument } from "yaml";
 import { type Figure, printFigures } from "../../../bench/figures";
 import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
 import { stderrProgress } from "../../../lab/progress";
@@ -225,6 +226,21 @@ ${python("db.deserialize(sys.stdin.buffer.read())")} <~/dump`);
   const [before, after] = shown.match(/sum \w{64}/g)!;
   expect(after).toBe(before);
   expect(statSync(user.path("dump")).size).toBeGreaterThan(100_000_000);
+});
+
+test("a preview says what an edit exposes, and where the data of a removed release stay", async () => {
+  const file = "datacentre/stacks/home.yaml";
+  const inventory = user.read(file);
+  onTestFinished(() => user.write(file, inventory));
+  const edited = parseDocument(inventory);
+  edited.deleteIn(["releases", "git"]);
+  edited.setIn(["mesh", "endpoint"], "home.example.org");
+  user.write(file, edited.toString());
+  const shown = await user.type("npx croft preview", unlock);
+  expect(shown).toContain("- release git: uninstall git");
+  expect(shown).toContain("in nuc:/srv/croft-local/git/git-var-lib-gitea/data");
+  expect(shown).toContain("EXPOSES: open home.example.org:51820/udp to the internet");
+  expect(shown).not.toContain("error:");
 });
 
 test("plain Pulumi needs only the passphrase, and a preview in a pipe is short", async () => {

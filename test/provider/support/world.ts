@@ -26,7 +26,7 @@ export class World {
     onChange: { access: "silent", name: "replace", size: "update" },
     check: ({ size }) => (size === 13 ? [{ property: "size", reason: "13 is no size" }] : []),
     id: ({ name }) => `id of ${String(name)}`,
-    sentence: (verb, { name }) => `${verb} ${String(name)}`,
+    describe: ({ op, inputs }) => ({ verb: op, object: String(inputs["name"]) }),
     read: async (_, declared) => {
       if (this.failRead) throw this.failRead;
       if (this.live === undefined) return undefined;

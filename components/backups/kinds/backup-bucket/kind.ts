@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256 } from "../../../../provider/text";
@@ -24,8 +25,11 @@ export const kind: Kind<BackupBucketInputs> = {
 
   id: ({ access }) => access.host,
 
-  sentence: (verb, inputs) =>
-    `${verb === "delete" ? "disconnect" : "connect"} ${inputs.access.host} ${verb === "delete" ? "from" : "to"} the bucket ${urlOf(inputs)}`,
+  describe: ({ op, inputs }) => ({
+    subject: onHost(inputs.access),
+    verb: op === "delete" ? "disconnect" : "connect",
+    object: `${inputs.access.host} ${op === "delete" ? "from" : "to"} the bucket ${urlOf(inputs)}`,
+  }),
 
   async read(reader, declared) {
     const { facts } = await reader.probe(declared.access, { text: READ });

@@ -1,5 +1,6 @@
 import { posix } from "node:path";
 import { command } from "../../../../inventory/suggest";
+import { onHost } from "../../../../provider/description";
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256 } from "../../../../provider/text";
@@ -58,10 +59,11 @@ export const kind: Kind<HostBackupInputs> = {
 
   id: ({ access }) => access.host,
 
-  sentence(verb, { access, repository, keeper }) {
-    const act = { create: "prepare", update: "update", delete: "stop" };
-    return `${act[verb]} the backups of ${access.host} on ${keeper ? keeper.host : repository}`;
-  },
+  describe: ({ op, inputs: { access, repository, keeper } }) => ({
+    subject: onHost(access),
+    verb: { create: "prepare", update: "update", delete: "stop" }[op],
+    object: `the backups of ${access.host} on ${keeper ? keeper.host : repository}`,
+  }),
 
   async read(reader, declared) {
     const { access, keeper } = declared;

@@ -25,10 +25,12 @@ export const kind: Kind<BuiltImagesInputs> = {
     away: "silent",
   },
   id: ({ release }) => release,
-  sentence: (verb, { release }) =>
-    verb === "delete"
-      ? `leave the images of ${release} to garbage collection`
-      : `provide the images of ${release}`,
+  describe({ op, inputs: { release } }) {
+    const subject = { release };
+    if (op === "delete")
+      return { subject, verb: "leave", object: `the images of ${release} to garbage collection` };
+    return { subject, verb: "provide", object: `the images of ${release}` };
+  },
 
   async read(reader, declared) {
     const { release } = declared;

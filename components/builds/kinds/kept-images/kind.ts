@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows, wordAndRest } from "../../../../provider/text";
@@ -16,8 +17,11 @@ export const kind: Kind<KeptImagesInputs> = {
   type: "croft:builds:KeptImages",
   onChange: { access: "silent", deployed: "update" },
   id: ({ access }) => `${access.host}:builds`,
-  sentence: (verb, { access }) =>
-    `remove ${verb === "delete" ? "all" : "old"} built images from ${access.host}`,
+  describe: ({ op, inputs: { access } }) => ({
+    subject: onHost(access),
+    verb: "remove",
+    object: `${op === "delete" ? "all" : "old"} built images`,
+  }),
 
   async read(reader, { access }) {
     const { code, stdout, stderr } = await reader.probe(access, { text: READ });

@@ -1,5 +1,7 @@
+import { onHost } from "../../../../provider/description";
 import { guardOfNetwork } from "../../../../provider/guard/guard";
 import type { Answer, Kind, Session } from "../../../../provider/kind";
+import { dropsOtherPorts } from "../../firewall";
 import type { FirewallInputs } from "./resource";
 import { APPLY, file, READ, REMOVE, renderFile, unit, unitText } from "./shell";
 
@@ -9,8 +11,15 @@ export const kind: Kind<FirewallInputs> = {
 
   id: ({ access }) => access.host,
 
-  sentence: (verb, { access }) =>
-    `${{ create: "close", update: "close", delete: "open" }[verb]} ${access.host} to connections from outside the mesh`,
+  describe({ op, inputs: { access, rules }, live }) {
+    const subject = onHost(access);
+    const object = `${access.host} to connections from outside the mesh`;
+    if (op === "delete") return { subject, verb: "open", object, effect: "exposes" };
+    // The stack's `exposure` tells of single ports.
+    if (live !== undefined && dropsOtherPorts(live.rules) && !dropsOtherPorts(rules))
+      return { subject, verb: "open", object, effect: "exposes", isComplete: true };
+    return { subject, verb: "close", object };
+  },
 
   async read(reader, declared) {
     const vars = { declared: renderFile(declared.rules) };

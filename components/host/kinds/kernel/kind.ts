@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { InputFault, Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows, wordAndRest } from "../../../../provider/text";
@@ -40,10 +41,16 @@ export const kind: Kind<KernelInputs> = {
 
   id: ({ access, set }) => `${access.host}:${set}`,
 
-  sentence: (verb, { access, set }) =>
-    verb === "delete"
-      ? `remove ${set}.conf on ${access.host}: live values stay until the next boot`
-      : `load the kernel modules and set the parameters of ${set} on ${access.host}`,
+  describe({ op, inputs: { access, set } }) {
+    const subject = onHost(access);
+    if (op === "delete")
+      return {
+        subject,
+        verb: "remove",
+        object: `${set}.conf, whose values stay until the next boot`,
+      };
+    return { subject, verb: "load", object: `the kernel modules and set the parameters of ${set}` };
+  },
 
   async read(reader, stated) {
     // The state of an interrupted run has what its read found, notes included.

@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { InputFault, Kind, Properties, Reader, Session } from "../../../../provider/kind";
 import {
   machineFacts,
@@ -45,10 +46,16 @@ export const kind: Kind<MachineInputs> = {
 
   id: ({ access }) => access.host,
 
-  sentence(verb, { access, hostname, power }) {
-    if (verb === "delete") return `forget ${access.host}`;
-    if (power === "off") return `drain ${access.host} and switch it off`;
-    return `prepare ${access.host} for its roles, named ${hostname}`;
+  describe({ op, inputs: { access, hostname, power } }) {
+    const itself = { subject: onHost(access), isSubject: true };
+    if (op === "delete") return { ...itself, verb: "forget", object: access.host };
+    if (power === "off")
+      return { ...itself, verb: "drain", object: `${access.host} and switch it off` };
+    return {
+      ...itself,
+      verb: "prepare",
+      object: `${access.host} for its roles, named ${hostname}`,
+    };
   },
 
   async read(reader, declared) {

@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows } from "../../../../provider/text";
@@ -19,9 +20,10 @@ export const kind: Kind<SwapInputs> = {
 
   id: ({ access }) => `${access.host}:swap`,
 
-  sentence(verb, { access }) {
-    if (verb === "delete") return `allow swap on ${access.host} from the next boot`;
-    return `turn off swap on ${access.host}`;
+  describe({ op, inputs: { access } }) {
+    const subject = onHost(access);
+    if (op === "delete") return { subject, verb: "allow", object: "swap from the next boot" };
+    return { subject, verb: "turn off", object: "swap" };
   },
 
   async read(reader, declared) {

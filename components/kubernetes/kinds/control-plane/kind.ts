@@ -38,12 +38,21 @@ export const kind: Kind<ControlPlaneInputs> = {
 
   id: ({ cluster, node }) => `${cluster}/${node}`,
 
-  sentence: (verb, { node, cluster }) =>
-    ({
-      create: `join ${node} to ${cluster} as a control plane`,
-      update: `update control plane ${node}`,
-      delete: `drain ${node}, remove it from etcd and ${cluster}, and clear the host`,
-    })[verb],
+  describe({ op, inputs: { node, cluster } }) {
+    const subject = { host: node };
+    if (op === "create")
+      return { subject, verb: "join", object: `${node} to ${cluster} as a control plane` };
+    if (op === "delete")
+      return {
+        subject,
+        verb: "drain",
+        object: `${node}, remove it from etcd and ${cluster}, and clear the host`,
+      };
+    return [
+      { subject, verb: "update", object: `control plane ${node}` },
+      { subject, verb: "possibly restart", object: "its Kubernetes components" },
+    ];
+  },
 
   refuse: async (reader, declared, live) => [
     ...upgradeFaults(live?.version, declared.version, minorSteps.controlPlane),

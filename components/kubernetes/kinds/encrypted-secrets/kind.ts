@@ -35,10 +35,11 @@ export const kind: Kind<EncryptedSecretsInputs> = {
   onChange: { cluster: "silent", members: "silent", secrets: "update" },
   onlyChecks: true,
   id: ({ cluster }) => cluster,
-  sentence: (verb, { cluster }) =>
-    verb === "delete"
-      ? `stop checking that the Secrets of ${cluster} are encrypted`
-      : `encrypt the existing Secrets of ${cluster}`,
+  describe({ op, inputs: { cluster } }) {
+    if (op === "delete")
+      return { verb: "stop checking", object: `that the Secrets of ${cluster} are encrypted` };
+    return { verb: "encrypt", object: `the existing Secrets of ${cluster}` };
+  },
 
   /** If no member of etcd answers, the ControlPlane resources report that. */
   async read(reader, declared) {

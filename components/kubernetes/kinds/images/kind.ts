@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Answer, InputFault, Kind, Live, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows } from "../../../../provider/text";
@@ -31,10 +32,12 @@ export const kind: Kind<ImagesInputs> = {
 
   id: ({ access }) => `${access.host}:images`,
 
-  sentence: (verb, { access }) =>
-    verb === "delete"
-      ? `leave the cluster's images on ${access.host} to garbage collection`
-      : `pull the cluster's images on ${access.host}`,
+  describe({ op, inputs: { access } }) {
+    const subject = onHost(access);
+    if (op === "delete")
+      return { subject, verb: "leave", object: "the cluster's images to garbage collection" };
+    return { subject, verb: "pull", object: "the cluster's images" };
+  },
 
   async read(reader, declared) {
     const { stdout, facts } = await reader.probe(declared.access, { text: READ });

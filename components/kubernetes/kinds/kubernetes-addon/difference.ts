@@ -1,5 +1,6 @@
 import { parse, stringify } from "yaml";
-import { isFields } from "../../live/api/fields";
+import { isMapping } from "../../../../inventory/is-mapping";
+import type { Metadata } from "../../live/api/types";
 
 /**
  * The live objects: the declared text if the API finds no difference, and no entry for a missing object. An object that
@@ -41,7 +42,7 @@ export function liveObjects(
 
 interface Live {
   readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace?: string };
+  readonly metadata: Metadata;
   readonly items?: readonly Live[];
 }
 
@@ -60,7 +61,7 @@ function objectsOf(json: string): Map<string, Live> {
 function project(declared: unknown, live: unknown): unknown {
   if (Array.isArray(declared) && Array.isArray(live))
     return live.map((item, i) => (i < declared.length ? project(declared[i], item) : item));
-  if (!isFields(declared) || !isFields(live)) return live;
+  if (!isMapping(declared) || !isMapping(live)) return live;
   return Object.fromEntries(
     Object.keys(declared).flatMap((key) =>
       key in live ? [[key, project(declared[key], live[key])]] : [],

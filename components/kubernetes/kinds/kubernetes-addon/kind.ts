@@ -38,12 +38,12 @@ export const kind: Kind<AddonInputs> = {
 
   id: ({ cluster, addon }) => `${cluster}/${addon}`,
 
-  sentence: (verb, { addon, cluster }) =>
+  describe: ({ op, inputs: { addon, cluster } }) =>
     ({
-      create: `apply ${addon} to ${cluster}`,
-      update: `update ${addon} in ${cluster}`,
-      delete: `remove ${addon} from ${cluster}`,
-    })[verb],
+      create: { verb: "apply", object: `${addon} to ${cluster}` },
+      update: { verb: "update", object: `${addon} in ${cluster}` },
+      delete: { verb: "remove", object: `${addon} from ${cluster}` },
+    })[op],
 
   async read(reader, declared) {
     const script = { ...compare, vars: { objects: documents(declared) } };

@@ -36,12 +36,12 @@ export const kind: Kind<ClusterInputs> = {
 
   id: ({ cluster }) => cluster,
 
-  sentence: (verb, { cluster }) =>
+  describe: ({ op, inputs: { cluster } }) =>
     ({
-      create: `initialise cluster ${cluster} on a reachable control plane`,
-      update: `restore etcd and the addons of ${cluster}`,
-      delete: `forget cluster ${cluster}, whose members have left`,
-    })[verb],
+      create: { verb: "initialise", object: `cluster ${cluster} on a reachable control plane` },
+      update: { verb: "restore", object: `etcd and the addons of ${cluster}` },
+      delete: { verb: "forget", object: `cluster ${cluster}, whose members have left` },
+    })[op],
 
   async read(reader, declared) {
     const [answers, addons, etcd, pods, classes] = await Promise.all([

@@ -32,12 +32,21 @@ export const kind: Kind<WorkerInputs> = {
 
   id: ({ cluster, node }) => `${cluster}/${node}`,
 
-  sentence: (verb, { node, cluster }) =>
-    ({
-      create: `join ${node} to ${cluster} as a worker`,
-      update: `update worker ${node}`,
-      delete: `drain ${node}, remove it from ${cluster} and clear the host`,
-    })[verb],
+  describe({ op, inputs: { node, cluster } }) {
+    const subject = { host: node };
+    if (op === "create")
+      return { subject, verb: "join", object: `${node} to ${cluster} as a worker` };
+    if (op === "delete")
+      return {
+        subject,
+        verb: "drain",
+        object: `${node}, remove it from ${cluster} and clear the host`,
+      };
+    return [
+      { subject, verb: "update", object: `worker ${node}` },
+      { subject, verb: "possibly restart", object: "its Kubernetes components" },
+    ];
+  },
 
   refuse: async (reader, declared, live) => [
     ...upgradeFaults(live?.version, declared.version, minorSteps.worker),

@@ -1,5 +1,6 @@
+import { isMapping } from "../../../../inventory/is-mapping";
 import { type Dns, dnsDeployment, hostsOfDns, spreadOver } from "./dns";
-import { annotated, annotationsOf, type Fields, fieldsOf, isFields, without } from "../api/fields";
+import { annotated, annotationsOf, type Fields, fieldsOf, without } from "../api/fields";
 import { differingFields } from "./object-differences";
 
 /** Some of the objects that kubeadm creates in the cluster. */
@@ -99,13 +100,13 @@ export function faultsOf(found: string, dns: Dns): Faults {
     if (name === corefileMap && dns.corefile !== "")
       return { ...asCreated(live.get(name)!), data: { Corefile: dns.corefile } };
     const created = recorded[name];
-    return name === dnsDeployment && isFields(created)
+    return name === dnsDeployment && isMapping(created)
       ? spreadOver(created, dns.dnsHosts)
       : created;
   };
   const differing = there.flatMap((name) => {
     const [is, created] = [live.get(name)!, createdAs(name)];
-    if (!isFields(created)) return [];
+    if (!isMapping(created)) return [];
     const fields = Object.entries(differingFields(withoutOthers(is, created), created, "created"));
     return fields.length === 0 ? [] : [{ name, wanted: withOthers(is, created), fields }];
   });
@@ -115,7 +116,7 @@ export function faultsOf(found: string, dns: Dns): Faults {
     edits: differing.flatMap(({ name, fields }) =>
       fields.map(([path, description]) => `${name} ${path}: ${description}`),
     ),
-    unknown: there.filter((name) => !isFields(createdAs(name))),
+    unknown: there.filter((name) => !isMapping(createdAs(name))),
   };
 }
 
@@ -194,7 +195,7 @@ function asCreated(object: Fields): Fields {
   const created = annotated(bare, without(annotationsOf(object), ...counted));
   const spec = fieldsOf(object["spec"]);
   const { template } = spec;
-  if (!isFields(template)) return created;
+  if (!isMapping(template)) return created;
   const marks = without(annotationsOf(template), "kubectl.kubernetes.io/restartedAt");
   return { ...created, spec: { ...spec, template: annotated(template, marks) } };
 }

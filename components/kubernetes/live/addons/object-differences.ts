@@ -1,5 +1,6 @@
+import { isMapping } from "../../../../inventory/is-mapping";
 import { propertyPath, sameValue } from "../../../../provider/grpc/detailed-diff";
-import { type Fields, isFields, without } from "../api/fields";
+import { type Fields, without } from "../api/fields";
 
 /**
  * A description of each difference between a live object and the wanted one, by path:
@@ -21,7 +22,7 @@ export function differingFields(
 
 /** Without the server's bookkeeping and what controllers report. */
 function stated(object: Fields): Fields {
-  const metadata = isFields(object["metadata"]) ? object["metadata"] : {};
+  const metadata = isMapping(object["metadata"]) ? object["metadata"] : {};
   return {
     ...without(object, "status"),
     metadata: without(metadata, "managedFields", "generation", "resourceVersion"),
@@ -31,7 +32,7 @@ function stated(object: Fields): Fields {
 type Report = (path: string, old: unknown, now: unknown) => void;
 
 function compare(path: string, old: unknown, now: unknown, report: Report): void {
-  if (isFields(old) && isFields(now)) {
+  if (isMapping(old) && isMapping(now)) {
     for (const key of new Set([...Object.keys(old), ...Object.keys(now)]))
       compare(propertyPath(path, key), old[key], now[key], report);
     return;
@@ -56,7 +57,7 @@ function comparable(old: readonly unknown[], now: readonly unknown[]): boolean {
 
 /** The items of a list by name if each has a unique one, else by index. */
 function named(list: readonly unknown[]): Map<string, unknown> {
-  const names = list.map((item) => (isFields(item) ? item["name"] : undefined));
+  const names = list.map((item) => (isMapping(item) ? item["name"] : undefined));
   const proper =
     names.every((name) => typeof name === "string") && new Set(names).size === names.length;
   return new Map(list.map((item, i) => [proper ? String(names[i]) : String(i), item]));

@@ -1,13 +1,11 @@
+import { isMapping } from "../../../../inventory/is-mapping";
+
 /** An object, or a mapping inside it. */
 export type Fields = Readonly<Record<string, unknown>>;
 
-export function isFields(value: unknown): value is Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
 /** The value if it is a mapping, else an empty one. */
 export function fieldsOf(value: unknown): Fields {
-  return isFields(value) ? value : {};
+  return isMapping(value) ? value : {};
 }
 
 export function without(fields: Fields, ...names: readonly string[]): Fields {

@@ -1,5 +1,6 @@
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
+import type { Metadata } from "./types";
 
 /** One revision of a release as Helm stores it, in a Secret of the release's namespace. */
 export interface StoredRelease {
@@ -45,7 +46,7 @@ const labelsOnly = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;
 
 interface Listed {
   readonly items?: readonly {
-    readonly metadata: { readonly name: string; readonly labels: Readonly<Record<string, string>> };
+    readonly metadata: Metadata<"name" | "labels">;
   }[];
 }
 

@@ -1,50 +1,23 @@
+import type { core, FromApi, Metadata } from "../api/types";
+
 /** The part of a pod that shows whether it is ready, and why not. */
 export interface Pod {
-  readonly metadata: {
-    readonly name: string;
-    readonly creationTimestamp?: string;
-    readonly deletionTimestamp?: string;
-  };
-  readonly status?: {
-    readonly phase?: string;
-    readonly reason?: string;
-    readonly message?: string;
-    readonly conditions?: readonly Condition[];
+  readonly metadata: Metadata;
+  readonly status?: FromApi<Pick<core.v1.PodStatus, "phase" | "reason" | "message">> & {
+    readonly conditions?: readonly FromApi<core.v1.PodCondition, "type" | "status">[];
     readonly initContainerStatuses?: readonly Container[];
     readonly containerStatuses?: readonly Container[];
   };
 }
 
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly lastTransitionTime?: string;
-  readonly message?: string;
-}
+type Container = FromApi<Omit<core.v1.ContainerStatus, "state" | "lastState">, "name" | "ready"> & {
+  readonly state: ContainerState;
+  readonly lastState: ContainerState;
+};
 
-interface Container {
-  readonly name: string;
-  readonly ready: boolean;
-  readonly containerID?: string;
-  readonly restartCount?: number;
-  readonly state: {
-    readonly running?: object;
-    readonly waiting?: Reason;
-    readonly terminated?: Ended;
-  };
-  readonly lastState: { readonly terminated?: Ended };
-}
-
-interface Reason {
-  readonly reason?: string;
-  readonly message?: string;
-}
-
-interface Ended {
-  readonly exitCode: number;
-  readonly reason?: string;
-  readonly finishedAt?: string;
-}
+type ContainerState = FromApi<Omit<core.v1.ContainerState, "terminated">> & {
+  readonly terminated?: FromApi<core.v1.ContainerStateTerminated, "exitCode">;
+};
 
 export const isReady = ({ status }: Pod) =>
   status?.conditions?.some((one) => one.type === "Ready" && one.status === "True") === true;

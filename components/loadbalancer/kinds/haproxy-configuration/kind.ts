@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { READ, balancerFacts } from "../../live/facts";
@@ -33,9 +34,10 @@ export const kind: Kind<HaproxyConfigurationInputs> = {
 
   id: ({ access }) => `${access.host}:haproxy.cfg`,
 
-  sentence(verb, { access }) {
-    if (verb === "delete") return `restore the previous haproxy.cfg on ${access.host}`;
-    return `configure haproxy on ${access.host}`;
+  describe({ op, inputs: { access } }) {
+    const subject = onHost(access);
+    if (op === "delete") return { subject, verb: "restore", object: "the previous haproxy.cfg" };
+    return { subject, verb: "configure", object: "haproxy" };
   },
 
   async read(reader, declared) {

@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { READ, balancerFacts } from "../../live/facts";
@@ -27,9 +28,15 @@ export const kind: Kind<HaproxyServerInputs> = {
 
   id: ({ access, backend, server }) => `${access.host}:${backend}/${server}`,
 
-  sentence(verb, { access, backend, server, address, port }) {
-    if (verb === "delete") return `drain ${server} of ${backend} on ${access.host} and remove it`;
-    return `route ${backend} on ${access.host} to ${server} at ${renderTarget(address, port)}`;
+  describe({ op, inputs: { access, backend, server, address, port } }) {
+    const subject = onHost(access);
+    if (op === "delete")
+      return { subject, verb: "drain and remove", object: `${server} of ${backend}` };
+    return {
+      subject,
+      verb: "route",
+      object: `${backend} to ${server} at ${renderTarget(address, port)}`,
+    };
   },
 
   async read(reader, declared) {

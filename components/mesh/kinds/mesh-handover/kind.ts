@@ -12,7 +12,10 @@ export const kind: Kind<MeshHandoverInputs> = {
   onlyChecks: true,
   id: () => "mesh",
 
-  sentence: (_verb, { carriers }) => `run the mesh over ${carriers.join(" and ")}`,
+  describe: ({ inputs: { carriers } }) => ({
+    verb: "run",
+    object: `the mesh over ${carriers.join(" and ")}`,
+  }),
 
   async read(reader, declared) {
     const { carriers, members } = declared;

@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import { guardOfNetwork } from "../../../../provider/guard/guard";
 import type { Kind, Script, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
@@ -38,10 +39,11 @@ export const kind: Kind<MeshInterfaceInputs> = {
 
   id: ({ access, interface: name }) => `${access.host}:${name}`,
 
-  sentence(verb, { access, interface: name }) {
-    const act = { create: "bring up", update: "update", delete: "take down" };
-    return `${act[verb]} ${name} on ${access.host}`;
-  },
+  describe: ({ op, inputs: { access, interface: name } }) => ({
+    subject: onHost(access),
+    verb: { create: "bring up", update: "update", delete: "take down" }[op],
+    object: name,
+  }),
 
   async read(reader, declared) {
     const inputs = observeInterface(

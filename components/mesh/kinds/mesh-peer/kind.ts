@@ -40,11 +40,10 @@ export const kind: Kind<MeshPeerInputs> = {
 
   id: ({ interface: name, peer }) => `${name}:${peer}`,
 
-  sentence(verb, { interface: name, peer, hosts }) {
+  describe({ op, inputs: { interface: name, peer, hosts } }) {
     const where = `${name} on ${Object.keys(hosts).join(", ")}`;
-    return verb === "delete"
-      ? `remove ${peer} from ${where}`
-      : `configure peer ${peer} of ${where}`;
+    if (op === "delete") return { verb: "remove", object: `${peer} from ${where}` };
+    return { verb: "configure", object: `peer ${peer} of ${where}` };
   },
 
   async read(reader, declared) {

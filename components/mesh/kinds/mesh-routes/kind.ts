@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { InputFault, Kind, Script, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { meshInterfaces, tincNode } from "../../live/names";
@@ -47,9 +48,10 @@ export const kind: Kind<MeshRoutesInputs> = {
 
   id: ({ access, network }) => `${access.host}:${network}`,
 
-  sentence(verb, { access, network, carriers }) {
-    if (verb === "delete") return `remove the routes to ${network} on ${access.host}`;
-    return `route ${network} over ${carriers.join(", else ")} on ${access.host}`;
+  describe({ op, inputs: { access, network, carriers } }) {
+    const subject = onHost(access);
+    if (op === "delete") return { subject, verb: "remove", object: `the routes to ${network}` };
+    return { subject, verb: "route", object: `${network} over ${carriers.join(", else ")}` };
   },
 
   async read(reader, declared) {

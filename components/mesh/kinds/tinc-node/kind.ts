@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256 } from "../../../../provider/text";
@@ -30,10 +31,11 @@ export const kind: Kind<TincNodeInputs> = {
 
   id: ({ access, network }) => `${access.host}:${network}`,
 
-  sentence(verb, { access, network }) {
-    const act = { create: "start", update: "update", delete: "remove" };
-    return `${act[verb]} tinc network ${network} on ${access.host}`;
-  },
+  describe: ({ op, inputs: { access, network } }) => ({
+    subject: onHost(access),
+    verb: { create: "start", update: "update", delete: "remove" }[op],
+    object: `tinc network ${network}`,
+  }),
 
   async read(reader, declared) {
     const { access, network } = declared;

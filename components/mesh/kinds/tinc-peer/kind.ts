@@ -15,11 +15,10 @@ export const kind: Kind<TincPeerInputs> = {
 
   id: ({ network, peer }) => `${network}:${peer}`,
 
-  sentence(verb, { network, peer, hosts }) {
+  describe({ op, inputs: { network, peer, hosts } }) {
     const where = `tinc network ${network} on ${Object.keys(hosts).join(", ")}`;
-    return verb === "delete"
-      ? `remove ${peer} from ${where}`
-      : `configure peer ${peer} of ${where}`;
+    if (op === "delete") return { verb: "remove", object: `${peer} from ${where}` };
+    return { verb: "configure", object: `peer ${peer} of ${where}` };
   },
 
   async read(reader, declared) {

@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import { readFiles } from "../../../../provider/files/read";
 import { removeFile, writeFile } from "../../../../provider/files/write";
 import type { Kind, Session } from "../../../../provider/kind";
@@ -25,7 +26,11 @@ export const kind: Kind<AlertRulesInputs> = {
   type: "croft:monitoring:AlertRules",
   onChange: { access: "silent", path: "replace", content: "update" },
   id: ({ access, path }) => `${access.host}:${path}`,
-  sentence: (verb, { access }) => `${verb} your alerting rules on ${access.host}`,
+  describe: ({ op, inputs: { access } }) => ({
+    subject: onHost(access),
+    verb: op,
+    object: "your alerting rules",
+  }),
   async read(reader, declared) {
     const { access, path } = declared;
     const live = (await readFiles(reader, access, { [path]: specOf(declared) }))[path];

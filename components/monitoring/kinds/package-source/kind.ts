@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import type { PackageSourceInputs } from "./resource";
@@ -34,7 +35,11 @@ export const kind: Kind<PackageSourceInputs> = {
     fingerprint: "update",
   },
   id: ({ access, name }) => `${access.host}:${name}`,
-  sentence: (verb, { access, name }) => `${verb} the package source ${name} on ${access.host}`,
+  describe: ({ op, inputs: { access, name } }) => ({
+    subject: onHost(access),
+    verb: op,
+    object: `the package source ${name}`,
+  }),
   async read(reader, declared) {
     const { access, name } = declared;
     const { facts } = await reader.probe(access, { text: READ, vars: { name } });

@@ -1,4 +1,5 @@
 import type { HostAccess } from "../../../../provider/access";
+import { onHost } from "../../../../provider/description";
 import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { rows } from "../../../../provider/text";
 import { AWAIT, describeUnable, READ, timeoutSeconds } from "../../live/enforcement";
@@ -10,8 +11,11 @@ export const kind: Kind<EnforcementInputs> = {
   onlyChecks: true,
   id: ({ access }) => access.host,
 
-  sentence: (verb, { access }) =>
-    `${verb === "delete" ? "stop checking" : "make sure"} that ${access.host} enforces NetworkPolicies`,
+  describe: ({ op, inputs: { access } }) => ({
+    subject: onHost(access),
+    verb: op === "delete" ? "stop checking" : "make sure",
+    object: `that ${access.host} enforces NetworkPolicies`,
+  }),
 
   async read(reader, declared) {
     const { problems, warnings } = await observe(reader, declared.access);

@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import type { NasExportInputs } from "./resource";
@@ -34,8 +35,11 @@ export const kind: Kind<NasExportInputs> = {
   onChange: { access: "silent", nas: "silent", remote: "update", mountPoint: "silent" },
   onlyChecks: true,
   id: ({ access }) => access.host,
-  sentence: (verb, { access, remote }) =>
-    verb === "delete" ? `leave ${remote} as it is` : `try ${remote} from ${access.host}`,
+  describe({ op, inputs: { access, remote } }) {
+    const subject = onHost(access);
+    if (op === "delete") return { subject, verb: "leave", object: `${remote} as it is` };
+    return { subject, verb: "try", object: `${remote} from ${access.host}` };
+  },
 
   async read(reader, declared) {
     const { access, nas, mountPoint } = declared;

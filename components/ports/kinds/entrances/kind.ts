@@ -6,6 +6,7 @@ import { firstThenOthers, SilentError } from "../../../../provider/silence";
 import { rows } from "../../../../provider/text";
 import { readyControlPlane } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
+import { openingsOf } from "../../plan";
 import type { EntrancesInputs } from "./resource";
 import {
   differences,
@@ -39,8 +40,18 @@ export const kind: Kind<EntrancesInputs> = {
 
   id: ({ namespace, release }) => `${namespace}/${release}`,
 
-  sentence: (verb, { release }) =>
-    `${{ create: "open", update: "update", delete: "close" }[verb]} the ports of ${release}`,
+  internal: ["follows"],
+
+  describe({ op, inputs: { release, entrances }, live }) {
+    const subject = { release };
+    const verb = { create: "open", update: "update", delete: "close" }[op];
+    const before = openingsOf(live?.entrances ?? {});
+    const opened = openingsOf(entrances).filter((opening) => !before.includes(opening));
+    return [
+      { subject, verb, object: `the ports of ${release}`, isMinor: opened.length > 0 },
+      ...opened.map((object) => ({ subject, verb: "open", object, effect: "exposes" as const })),
+    ];
+  },
 
   async read(reader, declared) {
     const { live, placed } = await observe(reader, declared);

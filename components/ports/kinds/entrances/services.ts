@@ -1,31 +1,23 @@
 import { isDeepStrictEqual } from "node:util";
 import { words } from "../../../../provider/text";
+import type { core, FromApi, Metadata } from "../../../kubernetes/live/api/types";
 import type { ServicePlan } from "../../plan";
 import type { EntrancesInputs } from "./resource";
 
 /** Its value is the name of the release. */
 export const ownerLabel = "croft.internal/entrance-of";
 
-interface ServicePort {
-  readonly name?: string;
-  readonly protocol: string;
-  readonly port: number;
-  readonly targetPort: number | string;
-}
+type ServicePort = FromApi<core.v1.ServicePort, "protocol" | "port" | "targetPort">;
 
 /** The fields of a Service that matter here. */
 export interface Service {
-  readonly metadata: {
-    readonly name: string;
-    readonly labels?: Readonly<Record<string, string>>;
-    readonly annotations?: Readonly<Record<string, string>>;
-  };
+  readonly metadata: Metadata;
   readonly spec: {
     readonly selector?: Readonly<Record<string, string>>;
     readonly ports?: readonly ServicePort[];
     readonly [field: string]: unknown;
   };
-  readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly { ip?: string }[] } };
+  readonly status?: FromApi<core.v1.ServiceStatus>;
 }
 
 type Declared = Pick<EntrancesInputs, "release" | "entrances">;

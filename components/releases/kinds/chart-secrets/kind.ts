@@ -18,8 +18,13 @@ export const kind: Kind<ChartSecretsInputs> = {
   optional: ["location"],
   onlyChecks: true,
   id: ({ release }) => release,
-  sentence: (verb, { release }) =>
-    `${verb === "delete" ? "leave" : "keep"} the generated secrets of ${release} with its data`,
+  describe: ({ op, inputs: { release }, drifted }) => ({
+    subject: { release },
+    verb: op === "delete" ? "leave" : "keep",
+    object: `the generated secrets of ${release} with its data`,
+    isMinor: drifted.length === 0,
+    isComplete: true,
+  }),
 
   // Other resources report an API or a mount that does not answer.
   read: (reader, declared) =>

@@ -23,7 +23,11 @@ export const kind: Kind<ChartVolumesInputs> = {
   type: "croft:releases:ChartVolumes",
   onChange: { kubeconfig: "silent", local: "update", shared: "update", problems: "update" },
   id: () => "chart-volumes",
-  sentence: (verb) => `${verb === "delete" ? "leave" : "bind"} the volumes of the charts' claims`,
+  describe: ({ op }) => ({
+    verb: op === "delete" ? "leave" : "bind",
+    object: "the volumes of the charts' claims",
+    isComplete: true,
+  }),
 
   async read(_reader, declared) {
     const local = Object.entries(declared.local);

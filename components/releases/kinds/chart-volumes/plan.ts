@@ -1,24 +1,15 @@
 import { annotationsOf, type Fields, without } from "../../../kubernetes/live/api/fields";
+import type { core, FromApi, Metadata } from "../../../kubernetes/live/api/types";
 import { provisionerName } from "../../../kubernetes/provisioner-name";
 import { localFolder } from "../../../volumes/live/local-disk";
 import type { LocalClaim } from "./resource";
 
 /** A PersistentVolume or a claim. */
 export type Stored = Fields & {
-  readonly metadata: {
-    readonly name: string;
-    readonly namespace?: string;
-    readonly uid: string;
-    readonly labels?: Fields;
-    readonly deletionTimestamp?: string;
-  };
+  readonly metadata: Metadata<"name" | "uid">;
   readonly spec: {
     readonly volumeName?: string;
-    readonly claimRef?: {
-      readonly namespace: string;
-      readonly name: string;
-      readonly uid?: string;
-    };
+    readonly claimRef?: FromApi<core.v1.ObjectReference, "namespace" | "name">;
   };
 };
 

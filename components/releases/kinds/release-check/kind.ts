@@ -17,8 +17,13 @@ export const kind: Kind<ReleaseCheckInputs> = {
   },
   onlyChecks: true,
   id: ({ release }) => release,
-  sentence: (verb, { release }) =>
-    verb === "delete" ? `stop checking ${release}` : `check that ${release} works`,
+  internal: ["versions", "unfinished"],
+  describe({ op, inputs: { release }, live }) {
+    const subject = { release };
+    if (op === "delete") return { subject, verb: "stop checking", object: release, isMinor: true };
+    if (live?.unfinished) return { subject, verb: "finish", object: "its last upgrade" };
+    return { subject, verb: "check", object: `that ${release} works`, isMinor: true };
+  },
 
   async read(_reader, declared) {
     // The release's ReleaseObjects report an API that does not answer.

@@ -37,10 +37,17 @@ export const kind: Kind<ReleaseCrdsInputs> = {
   },
   onlyChecks: true,
   id: ({ release }) => release,
-  sentence: (verb, { release }) =>
-    verb === "delete"
-      ? `leave the CRDs of ${release} in the cluster`
-      : `apply the CRDs of ${release}`,
+  describe({ op, inputs: { release } }) {
+    const subject = { release };
+    if (op === "delete")
+      return {
+        subject,
+        verb: "leave",
+        object: `the CRDs of ${release} in the cluster`,
+        isComplete: true,
+      };
+    return { subject, verb: "apply", object: `the CRDs of ${release}`, isComplete: true };
+  },
 
   async read(_reader, declared) {
     const states = await withApi(

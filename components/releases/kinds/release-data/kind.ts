@@ -2,15 +2,17 @@ import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sharedStorage } from "../../../volumes/live/folders";
 import { directoryOn, parseLocation } from "../../../volumes/live/local-disk";
+import { locationOfClaim } from "../../data/mounts";
 import {
   describeHeir,
   describeSecretChange,
   possibleHeirs,
   secretChanges,
-} from "../../data/changes";
+} from "../../data/secret-changes";
 import { unmountedProbe, unmountedProblems } from "../../live/unmounted";
 import { dataRefusals, foldersOf, hasFiles } from "../../data/refusals";
 import { arrivals } from "../../data/relocations";
+import { describeData } from "./describe";
 import type { ReleaseDataInputs } from "./resource";
 
 const REMOVE_MARKS = shellScripts(__dirname, "kind.sh")("remove_marks");
@@ -32,8 +34,8 @@ export const kind: Kind<ReleaseDataInputs> = {
   },
   onlyChecks: true,
   id: () => "releases",
-  sentence: (verb) =>
-    `${verb === "update" ? "change" : "track"} the volumes and secrets of the releases`,
+  internal: ["volumes", "secrets", "awaited", "localHosts"],
+  describe: describeData,
 
   read: async (reader, declared) => ({
     inputs: declared,
@@ -51,16 +53,16 @@ export const kind: Kind<ReleaseDataInputs> = {
     const folders = await foldersOf(reader, declared, live);
     const withData = changes.flatMap((change) => {
       const sources = change.sources.filter(
-        (one) =>
-          "path" in one ||
-          (hasFiles(folders, { ...one, location: one.host ?? sharedStorage }) ?? true),
+        (source) =>
+          "path" in source ||
+          (hasFiles(folders, { ...source, location: locationOfClaim(source) }) ?? true),
       );
       return sources.length === 0 ? [] : describeSecretChange({ ...change, sources });
     });
     return [
       ...unmounted,
       ...withData,
-      ...heirs.filter((one) => hasFiles(folders, one)).map(describeHeir),
+      ...heirs.filter((heir) => hasFiles(folders, heir)).map(describeHeir),
     ];
   },
 

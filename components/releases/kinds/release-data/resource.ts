@@ -1,7 +1,7 @@
 import type { HostAccess } from "../../../../provider/access";
 import { kindResource } from "../../../../provider/resource";
-import type { DataVolumes, SecretDigests } from "../../data/changes";
 import type { AwaitedFolder } from "../../data/host-folders";
+import type { DataVolumes, SecretDigests } from "../../data/mounts";
 
 export interface ReleaseDataInputs {
   readonly volumes: DataVolumes;

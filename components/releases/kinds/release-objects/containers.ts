@@ -2,9 +2,10 @@
  * The inventory declares the containers of a release from images completely, so a field that was added to one is drift. Neither an
  * apply nor Helm's patch would remove it. The API fills in the defaults of a replaced container, so those are no difference.
  */
+import { isMapping } from "../../../../inventory/is-mapping";
 import { differingFields } from "../../../kubernetes/live/addons/object-differences";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { type Fields, fieldsOf, isFields } from "../../../kubernetes/live/api/fields";
+import { type Fields, fieldsOf } from "../../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import { ownChartName } from "../../upgrade/versions";
 import { type Applied, applyReleased, replaceObject, type Way } from "./applying";
@@ -86,7 +87,7 @@ function mapContainers(
   change: (live: Fields, released: Fields) => Fields,
 ): Fields {
   const mapped = (key: string, value: unknown): unknown => {
-    if (["spec", "jobTemplate", "template"].includes(key) && isFields(value))
+    if (["spec", "jobTemplate", "template"].includes(key) && isMapping(value))
       return mapContainers(value, fieldsOf(released[key]), change);
     if (!["containers", "initContainers"].includes(key)) return value;
     return (value as Fields[]).map((one) => {

@@ -12,6 +12,7 @@ import { beginUpgrade } from "../../upgrade/begin";
 import { emptyPgdataFaults } from "../../upgrade/postgres/pgdata";
 import { awaitForeignLease } from "./busy";
 import { resetContainers } from "./containers";
+import { describeRelease } from "./describe";
 import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";
 import { noteAvailability, outageWarning, refuseSkippedEdit } from "./outage";
@@ -43,12 +44,11 @@ export const kind: Kind<ReleaseObjectsInputs> = {
 
   id: ({ cluster, namespace, release }) => `${cluster}/${namespace}/${release}`,
 
-  sentence: (verb, { namespace, release }) =>
-    ({
-      create: `prepare the release ${namespace}/${release}`,
-      update: `restore the changed objects of ${namespace}/${release}`,
-      delete: `forget the objects of ${namespace}/${release}: Helm deletes them`,
-    })[verb],
+  describe: describeRelease,
+
+  // Other versions are an upgrade that has failed, of which the details tell.
+  driftLabel: (_inputs, [input, ...rest]) =>
+    input === "versions" ? undefined : rest.join(" ") || input,
 
   async read(reader, declared) {
     const seen = await readRelease(declared);

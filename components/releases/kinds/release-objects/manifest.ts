@@ -1,6 +1,7 @@
 import { parseAllDocuments } from "yaml";
 import { helmYaml } from "../../../../inventory/helm-yaml";
-import { type Fields, fieldsOf, isFields, without } from "../../../kubernetes/live/api/fields";
+import { isMapping } from "../../../../inventory/is-mapping";
+import { type Fields, fieldsOf, without } from "../../../kubernetes/live/api/fields";
 
 /** An object as it was released, to be sent to the API. */
 export interface Released {
@@ -37,7 +38,7 @@ function documentsOf(manifest: string): Fields[] {
     if (error !== undefined)
       throw new ManifestError(`the manifest in its record is not YAML: ${error.code}`);
     const value: unknown = document.toJS({ maxAliasCount: -1 });
-    return isFields(value) ? [value] : [];
+    return isMapping(value) ? [value] : [];
   });
 }
 
@@ -45,19 +46,19 @@ function documentsOf(manifest: string): Fields[] {
 export function singly(object: Fields): Fields[] {
   const { kind, items } = object;
   if (typeof kind !== "string" || !kind.endsWith("List") || !Array.isArray(items)) return [object];
-  return items.filter(isFields).flatMap(singly);
+  return items.filter(isMapping).flatMap(singly);
 }
 
 /** Without what only controllers write: an object's status, and the rules that are aggregated into a ClusterRole. */
 function settled(object: Fields): Fields {
-  const gathers = object["kind"] === "ClusterRole" && isFields(object["aggregationRule"]);
+  const gathers = object["kind"] === "ClusterRole" && isMapping(object["aggregationRule"]);
   return withoutNulls(without(object, "status", ...(gathers ? ["rules"] : []))) as Fields;
 }
 
 /** A field without a value counts as not set. Sent as `null`, it would remove what others have set there. */
 function withoutNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutNulls);
-  if (!isFields(value)) return value;
+  if (!isMapping(value)) return value;
   return Object.fromEntries(
     Object.entries(value)
       .filter(([, inner]) => inner !== null && inner !== undefined)

@@ -1,13 +1,9 @@
 import type { Session } from "../../../../provider/kind";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { poll } from "../../../../provider/poll";
+import type { core, FromApi } from "../../../kubernetes/live/api/types";
 
-interface Namespace {
-  readonly metadata: { readonly deletionTimestamp?: string };
-  readonly status?: {
-    readonly conditions?: readonly { readonly status: string; readonly message?: string }[];
-  };
-}
+type Namespace = FromApi<core.v1.Namespace, "metadata">;
 
 /** Pods have 30 seconds to terminate, and some take longer. */
 const timeoutSeconds = 120;

@@ -1,5 +1,5 @@
+import { isMapping } from "../../../../inventory/is-mapping";
 import { propertyPath } from "../../../../provider/grpc/detailed-diff";
-import { isFields } from "../../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 
 /** First word of the description, in Helm's history, of every revision that Croft creates. */
@@ -35,8 +35,8 @@ export function addedValues(
   values: Values,
 ): Record<string, string> {
   const below = (path: string, given: unknown, declared: unknown): string[] => {
-    if (!isFields(given)) return declared === undefined ? [path] : [];
-    if (declared !== undefined && !isFields(declared)) return [];
+    if (!isMapping(given)) return declared === undefined ? [path] : [];
+    if (declared !== undefined && !isMapping(declared)) return [];
     const inside = Object.entries(given);
     if (inside.length === 0 && declared === undefined) return [path];
     return inside.flatMap(([key, value]) => below(propertyPath(path, key), value, declared?.[key]));

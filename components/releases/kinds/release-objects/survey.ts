@@ -1,6 +1,7 @@
+import { isMapping } from "../../../../inventory/is-mapping";
 import { differingFields } from "../../../kubernetes/live/addons/object-differences";
 import type { KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
-import { annotationsOf, type Fields, isFields } from "../../../kubernetes/live/api/fields";
+import { annotationsOf, type Fields } from "../../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import { at, isDeclaredStopped } from "../../charts/objects";
 import { applyReleased, isWebhookDown, quotable } from "./applying";
@@ -116,7 +117,7 @@ export const isLeftStopped = (live: Fields, object: Released): boolean =>
 
 /** Objects that may go once they are done do not count: Jobs (`ttlSecondsAfterFinished`), and Pods that are not restarted. */
 function absent({ kind, spec }: Released): Differences {
-  const restarts = (isFields(spec) ? spec["restartPolicy"] : undefined) ?? "Always";
+  const restarts = (isMapping(spec) ? spec["restartPolicy"] : undefined) ?? "Always";
   return kind === "Job" || (kind === "Pod" && restarts !== "Always") ? {} : { "": missing };
 }
 
@@ -130,5 +131,5 @@ function refused(object: Released, refusal: RefusedError): Differences {
 
 function metadata(object: Readonly<Record<string, unknown>>, field: string): unknown {
   const { metadata } = object;
-  return isFields(metadata) ? metadata[field] : undefined;
+  return isMapping(metadata) ? metadata[field] : undefined;
 }

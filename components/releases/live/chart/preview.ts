@@ -1,7 +1,7 @@
 /** What the preview says about a chart that is new or has changed. */
 import { isDeepStrictEqual } from "node:util";
 import { containsUnknown, isUnknown, UNKNOWN } from "../../../../provider/grpc/sentinels";
-import type { Announcement } from "../../../../provider/kind";
+import type { Inspection } from "../../../../provider/kind";
 import { type KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
 import { annotationsOf, type Fields } from "../../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
@@ -20,6 +20,7 @@ import { hookEventsOf, isCustomResource, nameOf } from "../../charts/objects";
 import { hasEdits } from "../../charts/post-render";
 import { describeFailure } from "../../charts/validate";
 import { quotable } from "../../kinds/release-objects/applying";
+import { gainedPrivileges } from "../../kinds/release-objects/describe";
 import { releasedObjects } from "../../kinds/release-objects/manifest";
 import { getFrom, lastDeployed, wasApplied } from "../../kinds/release-objects/record";
 import type { ReleaseObjectsInputs } from "../../kinds/release-objects/resource";
@@ -80,11 +81,11 @@ function isChanged(
 }
 
 /** An unchanged chart costs neither a rendering nor a request. @param former the inputs in the state */
-export async function announceChart(
+export async function inspectChart(
   newest: StoredRelease,
   former: ReleaseObjectsInputs,
   given: Declared,
-): Promise<Announcement[]> {
+): Promise<Inspection[]> {
   // The new one is unknown while its certificate is being renewed.
   const declared = { ...given, kubeconfig: former.kubeconfig };
   const { created, mounted } = declared.chart.covered;
@@ -92,44 +93,48 @@ export async function announceChart(
   const known = former.chart ? Object.values(former.chart.covered).flat() : created;
   const claims = [...created, ...mounted].filter((one) => !known.includes(one));
   const questions = [
-    ...claims.map((claim) => (api: KubernetesApi) => announceCoverage(api, declared, claim)),
+    ...claims.map((claim) => (api: KubernetesApi) => inspectCoverage(api, declared, claim)),
     ...(isChanged(newest, former, declared) && canRender(declared)
-      ? [(api: KubernetesApi) => announceRevision(api, newest, declared)]
+      ? [(api: KubernetesApi) => inspectRevision(api, newest, declared)]
       : []),
   ];
-  return Promise.all(
+  const answers = await Promise.all(
     questions.map((one) =>
-      ask(declared, one, { lines: [] }).catch((error: unknown) => ({
-        lines: [],
+      ask(declared, one, { details: [] }).catch((error: unknown) => ({
+        details: [],
         refusals: asRefusal(error),
       })),
     ),
   );
+  const gained = former.chart ? gainedPrivileges(declared, former).join("; ") : "";
+  if (gained === "") return answers;
+  const warning = `releases.${declared.release}: its chart gets more access to its nodes: ${gained}`;
+  return [...answers, { details: [], warnings: [warning] }];
 }
 
-async function announceCoverage(
+async function inspectCoverage(
   api: KubernetesApi,
   { release, namespace }: Declared,
   claim: string,
-): Promise<Announcement> {
+): Promise<Inspection> {
   const path = `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${encodeURIComponent(claim)}`;
   const live = await api.request<Fields>({ method: "GET", path });
   return live === undefined ||
     annotationsOf(live)["volume.kubernetes.io/storage-provisioner"] === provisionerName
-    ? { lines: [`${release}: its backups now cover the claim ${claim}`] }
+    ? { details: [`${release}: its backups now cover the claim ${claim}`] }
     : {
-        lines: [],
+        details: [],
         warnings: [
           `releases.${release}: no backup covers the claim ${claim}, which is not of Croft's StorageClass`,
         ],
       };
 }
 
-async function announceRevision(
+async function inspectRevision(
   api: KubernetesApi,
   newest: StoredRelease,
   declared: Declared,
-): Promise<Announcement> {
+): Promise<Inspection> {
   const { release, namespace, chart, versions } = declared;
   const base = wasApplied(newest)
     ? newest
@@ -160,7 +165,7 @@ async function announceRevision(
     ...(mayPass ? refused : []),
   ];
   return {
-    lines: describeObjectChanges(changes).map((line) => `${release}: ${masked(line, chart)}`),
+    details: describeObjectChanges(changes).map((line) => `${release}: ${masked(line, chart)}`),
     warnings: warnings.map((text) => `releases.${release}: ${text}`),
     refusals: mayPass ? [] : refused,
   };

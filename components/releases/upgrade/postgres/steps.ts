@@ -4,7 +4,7 @@ import type { Operation } from "../../../lifecycle/operation";
 import type { Named } from "../../../lifecycle/steps";
 import { folderConstants } from "../../../volumes/live/folders";
 import { lastDeployed } from "../../kinds/release-objects/record";
-import type { Declared } from "../announce";
+import type { Declared } from "../inspect";
 import type { Cluster } from "../cluster";
 import { type Progress, versionsIn } from "../record";
 import { sameVersions, type Versions } from "../versions";

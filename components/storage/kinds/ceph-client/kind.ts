@@ -30,7 +30,10 @@ export const kind: Kind<CephClientInputs> = {
     }));
   },
   id: ({ client }) => client,
-  sentence: (verb, { client }) => `${verb} Ceph client ${client}`,
+  describe: ({ op, inputs: { client } }) => ({
+    verb: op,
+    object: `Ceph client ${client}`,
+  }),
 
   async read(reader, declared) {
     const seen = await readCluster(reader, declared.members);

@@ -51,7 +51,11 @@ export const kind: Kind<CephClusterInputs> = {
     }));
   },
   id: ({ name }) => name,
-  sentence: (verb, { name }) => `${verb} the Ceph cluster of ${name}`,
+  describe: ({ op, inputs: { name } }) => ({
+    verb: op,
+    object: `the Ceph cluster of ${name}`,
+    effect: op === "delete" ? "destroys" : undefined,
+  }),
 
   async read(reader, declared) {
     const seen = await readClusterOrSilence(reader, declared.members);

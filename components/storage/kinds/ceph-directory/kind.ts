@@ -50,7 +50,10 @@ export const kind: Kind<CephDirectoryInputs> = {
     return outside ? [{ property: "path", reason: `${path} is not a path below the root` }] : [];
   },
   id: ({ path }) => path,
-  sentence: (verb, { mountPoint, path }) => `${verb} the directory ${mountPoint}/${path}`,
+  describe: ({ op, inputs: { mountPoint, path } }) => ({
+    verb: { create: "create", update: "update", delete: "keep" }[op],
+    object: `the directory ${mountPoint}/${path}`,
+  }),
 
   async read(reader, declared) {
     let failure = "no host mounts the filesystem";

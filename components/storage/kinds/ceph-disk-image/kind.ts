@@ -27,7 +27,11 @@ export const kind: Kind<CephDiskImageInputs> = {
     erase: "update",
   },
   id: ({ disk }) => disk,
-  sentence: (verb, { disk }) => `${verb} the virtual disk ${disk}`,
+  describe: ({ op, inputs: { disk } }) => ({
+    verb: op,
+    object: `the virtual disk ${disk}`,
+    effect: op === "delete" ? "destroys" : undefined,
+  }),
 
   async read(reader, declared) {
     const image = await readImage(reader, declared);

@@ -1,4 +1,5 @@
 import type { HostAccess } from "../../../../provider/access";
+import { onHost } from "../../../../provider/description";
 import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { UnreachableError } from "../../../../provider/ssh/errors";
@@ -81,8 +82,11 @@ export const kind: Kind<Inputs> = {
     formerHosts: "update",
   },
   id: ({ disk }) => disk,
-  sentence: (verb, { access, disk, mountPoint }) =>
-    `${verb} the mount of the virtual disk ${disk} at ${mountPoint} on ${access.host}`,
+  describe: ({ op, inputs: { access, disk, mountPoint } }) => ({
+    subject: onHost(access),
+    verb: op,
+    object: `the mount of the virtual disk ${disk} at ${mountPoint}`,
+  }),
 
   async read(reader, declared) {
     const { access, others, disk } = declared;

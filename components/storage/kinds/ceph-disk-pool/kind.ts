@@ -26,7 +26,10 @@ export const kind: Kind<CephDiskPoolInputs> = {
     settings: "update",
   },
   id: () => diskPool,
-  sentence: (verb) => `${verb} Ceph's pool for virtual disks`,
+  describe: ({ op }) => ({
+    verb: op,
+    object: "Ceph's pool for virtual disks",
+  }),
 
   async read(reader, declared) {
     const pool = await find(reader, declared.members);

@@ -128,7 +128,11 @@ export const kind: Kind<CephFilesystemInputs> = {
     return given === wanted ? [] : [{ property: "pools", reason: `must be ${wanted}` }];
   },
   id: ({ filesystem }) => filesystem,
-  sentence: (verb, { filesystem }) => `${verb} CephFS ${filesystem}`,
+  describe: ({ op, inputs: { filesystem } }) => ({
+    verb: op,
+    object: `CephFS ${filesystem}`,
+    effect: op === "delete" ? "destroys" : undefined,
+  }),
 
   async read(reader, declared) {
     const seen = await readCluster(reader, declared.members);

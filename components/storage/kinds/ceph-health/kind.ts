@@ -26,7 +26,10 @@ export const kind: Kind<CephHealthInputs> = {
   type: "croft:storage:CephHealth",
   onChange: { members: "silent", gate: "replace", status: "update" },
   id: ({ gate }) => gate,
-  sentence: (_verb, { gate }) => `wait until Ceph serves ${gate}`,
+  describe: ({ inputs: { gate } }) => ({
+    verb: "wait",
+    object: `until Ceph serves ${gate}`,
+  }),
   async read(reader, declared) {
     const seen = await readCluster(reader, declared.members);
     if (seen === undefined) return undefined;

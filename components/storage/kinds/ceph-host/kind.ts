@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silence";
@@ -95,7 +96,11 @@ export const kind: Kind<CephHostInputs> = {
     units: "update",
   },
   id: ({ access }) => access.host,
-  sentence: (verb, { access, address }) => `${verb} Ceph host ${access.host} at ${address}`,
+  describe: ({ op, inputs: { access, address } }) => ({
+    subject: onHost(access),
+    verb: op,
+    object: `Ceph host ${access.host} at ${address}`,
+  }),
 
   async read(reader, declared) {
     const [files, enabled, seen] = await Promise.all([

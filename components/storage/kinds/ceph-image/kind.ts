@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silence";
@@ -27,7 +28,11 @@ export const kind: Kind<CephImageInputs> = {
   type: "croft:storage:CephImage",
   onChange: { access: "silent", reference: "update", digest: "update", user: "update" },
   id: ({ access }) => `${access.host}:ceph`,
-  sentence: (verb, { access, reference }) => `${verb} image ${reference} on ${access.host}`,
+  describe: ({ op, inputs: { access, reference } }) => ({
+    subject: onHost(access),
+    verb: op,
+    object: `image ${reference}`,
+  }),
   async read(reader, declared) {
     const { access, reference, digest } = declared;
     const { code, stdout, stderr, facts } = await reader.probe(access, {

@@ -62,7 +62,10 @@ export const kind: Kind<CephMetricsInputs> = {
   type: "croft:storage:CephMetrics",
   onChange: { members: "silent", served: "update" },
   id: () => "prometheus",
-  sentence: (verb) => `${verb} the metrics of Ceph's managers`,
+  describe: ({ op }) => ({
+    verb: op,
+    object: "the metrics of Ceph's managers",
+  }),
   async read(reader, declared) {
     const seen = await readCluster(reader, declared.members);
     if (seen === undefined) return undefined;

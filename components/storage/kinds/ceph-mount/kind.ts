@@ -1,3 +1,4 @@
+import { onHost } from "../../../../provider/description";
 import type { Answer, Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256, rows } from "../../../../provider/text";
@@ -158,8 +159,11 @@ export const kind: Kind<CephMountInputs> = {
     return good ? [] : [{ property: "mountPoint", reason: `${mountPoint} is not a plain path` }];
   },
   id: ({ access, filesystem }) => `${access.host}:${filesystem}`,
-  sentence: (verb, { access, filesystem, mountPoint }) =>
-    `${verb} the mount of CephFS ${filesystem} at ${mountPoint} on ${access.host}`,
+  describe: ({ op, inputs: { access, filesystem, mountPoint } }) => ({
+    subject: onHost(access),
+    verb: op,
+    object: `the mount of CephFS ${filesystem} at ${mountPoint}`,
+  }),
 
   async read(reader, declared) {
     const vars = names(declared);

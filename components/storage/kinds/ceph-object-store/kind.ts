@@ -26,7 +26,11 @@ export const kind: Kind<CephObjectStoreInputs> = {
     erase: "update",
   },
   id: ({ store }) => store,
-  sentence: (verb, { store }) => `${verb} Ceph's pools for ${store}`,
+  describe: ({ op, inputs: { store } }) => ({
+    verb: op,
+    object: `Ceph's pools for ${store}`,
+    effect: op === "delete" ? "destroys" : undefined,
+  }),
 
   async read(reader, declared) {
     const seen = await readCluster(reader, declared.members);

@@ -105,7 +105,10 @@ export const kind: Kind<CephObjectUserInputs> = {
     settings: "update",
   },
   id: ({ user }) => user,
-  sentence: (verb, { user }) => `${verb} user ${user} of the object storage`,
+  describe: ({ op, inputs: { user } }) => ({
+    verb: op,
+    object: `user ${user} of the object storage`,
+  }),
 
   async read(reader, declared) {
     const { members, user } = declared;

@@ -1,4 +1,5 @@
 import type { HostAccess } from "../../../../provider/access";
+import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { SilentError } from "../../../../provider/silence";
@@ -90,7 +91,12 @@ export const kind: Kind<CephOsdInputs> = {
     return stable ? [] : [{ property: "disk", reason: `${disk} is not under /dev/disk/by-id/` }];
   },
   id: ({ access, disk }) => `${access.host}:${disk}`,
-  sentence: (verb, { access, disk }) => `${verb} the OSD on ${disk} of ${access.host}`,
+  describe({ op, inputs: { access, disk, erase } }) {
+    const subject = onHost(access);
+    const step = { subject, verb: op, object: `the OSD on ${disk} of ${access.host}` };
+    if (op !== "delete" || !erase) return step;
+    return [step, { subject, verb: "wipe", object: `the disk ${disk}`, effect: "destroys" }];
+  },
 
   async read(reader, declared) {
     const [seen, disk] = await Promise.all([

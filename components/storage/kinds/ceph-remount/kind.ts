@@ -37,10 +37,11 @@ export const kind: Kind<CephRemountInputs> = {
   },
   onlyChecks: true,
   id: ({ filesystem }) => filesystem,
-  sentence: (verb, { mountPoint }) =>
-    verb === "delete"
-      ? `leave the mounts of ${mountPoint} as they are`
-      : `remount ${mountPoint} where ceph-fuse can serve stale data`,
+  describe({ op, inputs: { mountPoint } }) {
+    if (op === "delete")
+      return { verb: "leave", object: `the mounts of ${mountPoint} as they are` };
+    return { verb: "remount", object: `${mountPoint} where ceph-fuse can serve stale data` };
+  },
 
   async read(reader, declared) {
     const mounts = await outdatedMounts(reader, declared);

@@ -117,7 +117,10 @@ export const kind: Kind<CephServiceInputs> = {
     disallowedLeaders: "update",
   },
   id: ({ service }) => service,
-  sentence: (verb, { service, hosts }) => `${verb} Ceph service ${service} on ${hosts.join(", ")}`,
+  describe: ({ op, inputs: { service, hosts } }) => ({
+    verb: op,
+    object: `Ceph service ${service} on ${hosts.join(", ")}`,
+  }),
 
   async read(reader, declared) {
     const seen = await readCluster(reader, declared.members);

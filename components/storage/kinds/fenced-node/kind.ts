@@ -13,10 +13,15 @@ export const kind: Kind<FencedNodeInputs> = {
   type: "croft:storage:FencedNode",
   onChange: { node: "replace", filesystem: "replace", fencing: "silent" },
   id: ({ node }) => node,
-  sentence: (verb, { node }) =>
-    verb === "delete"
-      ? `stop keeping ${node} fenced`
-      : `fence ${node} off the CephFS, and let its pods start elsewhere`,
+  describe({ op, inputs: { node } }) {
+    const subject = { host: node };
+    if (op === "delete") return { subject, verb: "stop keeping", object: `${node} fenced` };
+    return {
+      subject,
+      verb: "fence",
+      object: `${node} off the CephFS, and let its pods start elsewhere`,
+    };
+  },
 
   async read(reader, declared) {
     const { address, controlPlanes, members } = declared.fencing;

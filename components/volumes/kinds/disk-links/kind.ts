@@ -22,8 +22,11 @@ export const kind: Kind<DiskLinksInputs> = {
   type: "croft:volumes:DiskLinks",
   onChange: { locations: "update", workers: "silent" },
   id: () => "disk-links",
-  sentence: (verb) =>
-    `${verb === "delete" ? "leave" : "create"} the links to volumes on other disks`,
+  describe: ({ op }) => ({
+    verb: op === "delete" ? "leave" : "create",
+    object: "the links to volumes on other disks",
+    isComplete: true,
+  }),
 
   async read(reader, declared) {
     const folders = await findLocalFolders(reader, declared.workers);

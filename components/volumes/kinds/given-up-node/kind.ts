@@ -20,8 +20,11 @@ export const kind: Kind<GivenUpNodeInputs> = {
   type: "croft:volumes:GivenUpNode",
   onChange: { members: "silent", node: "replace" },
   id: ({ node }) => node,
-  sentence: (verb, { node }) =>
-    verb === "delete" ? `let pods run on ${node} again` : `let the pods of ${node} start elsewhere`,
+  describe({ op, inputs: { node } }) {
+    const subject = { host: node };
+    if (op === "delete") return { subject, verb: "let", object: `pods run on ${node} again` };
+    return { subject, verb: "let", object: `the pods of ${node} start elsewhere` };
+  },
 
   async read(reader, declared) {
     const node = await readAbsentNode(reader, declared.members, declared.node);

@@ -1,5 +1,6 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
+import { describeErasure } from "../../describe";
 import { findLocalFolders, folderConstants, hasData } from "../../live/folders";
 import { describeMissing, directoryOn, parseLocation } from "../../live/local-disk";
 import { unmountedFaults } from "../../live/mount-check";
@@ -44,7 +45,14 @@ export const kind: Kind<LocalVolumesInputs> = {
   optional: ["abandoned"],
   onlyChecks: true,
   id: () => "local-volumes",
-  sentence: (verb) => `${verb === "delete" ? "leave" : "prepare"} the folders of local volumes`,
+  describe({ op, inputs, live }) {
+    const erased = inputs.erased.filter((claim) => !live?.erased.includes(claim));
+    const verb = op === "delete" ? "leave" : "prepare";
+    return [
+      { verb, object: "the folders of local volumes", isComplete: true },
+      ...erased.map(describeErasure),
+    ];
+  },
 
   async read(reader, declared) {
     const folders = await findLocalFolders(reader, declared.workers);

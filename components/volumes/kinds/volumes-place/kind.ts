@@ -49,8 +49,10 @@ export const kind: Kind<VolumesPlaceInputs> = {
   onChange: { nodes: "silent", members: "silent", source: "update", directory: "update" },
   onlyChecks: true,
   id: () => "volumes",
-  sentence: (verb, { source }) =>
-    `${verb === "delete" ? "leave the" : "keep"} volumes on ${source}`,
+  describe: ({ op, inputs: { source } }) => ({
+    verb: op === "delete" ? "leave" : "keep",
+    object: `the volumes on ${source}`,
+  }),
   read: (_reader, declared) => Promise.resolve({ inputs: declared }),
 
   async refuse(reader, { nodes, members, source, directory }, live) {

@@ -40,10 +40,11 @@ export const kind: Kind<CertificateInputs> = {
     standing: "update",
   },
   id: ({ secret }) => secret,
-  sentence: (verb, { hostname, server }) =>
-    verb === "delete"
-      ? `remove the certificate of ${hostname}`
-      : `get a certificate for ${hostname} from ${new URL(server).hostname}`,
+  describe({ op, inputs: { hostname, server } }) {
+    if (op === "delete") return { verb: "remove", object: `the certificate of ${hostname}` };
+    const authority = new URL(server).hostname;
+    return { verb: "get", object: `a certificate for ${hostname} from ${authority}` };
+  },
 
   async read(reader, declared) {
     const results = await firstThenOthers(

@@ -13,8 +13,11 @@ export const kind: Kind<ConstrainedRootInputs> = {
   onlyChecks: true,
   id: () => "root",
 
-  sentence: (verb, { domain }) =>
-    `${verb === "delete" ? "forget" : domain ? "issue" : "keep"} the root certificate of the web apps`,
+  describe({ op, inputs: { domain } }) {
+    const object = "the root certificate of the web apps";
+    if (op === "delete") return { verb: "forget", object };
+    return { verb: domain ? "issue" : "keep", object };
+  },
 
   read: async (_reader, inputs) => ({ inputs }),
   create: (_session, inputs) => issue(inputs),

@@ -1,5 +1,5 @@
 import { command } from "../../../inventory/suggest";
-import type { Announcement } from "../../../provider/kind";
+import type { Inspection } from "../../../provider/kind";
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
 import type { Named } from "../../lifecycle/steps";
 import { allowAdvice } from "../schema/allowances";
@@ -29,7 +29,7 @@ export const needsOldVersion = ({ hooks = [] }: StoredRelease) =>
  * The line that says what a run does to a release, and the warnings of a downgrade and of an upgrade without a backup.
  * @param from the versions that its data belong to
  */
-export function announce(newest: StoredRelease, from: Versions, declared: Declared): Announcement {
+export function inspect(newest: StoredRelease, from: Versions, declared: Declared): Inspection {
   const { release, upgrade } = declared;
   const isUpgrade = !sameVersions(from, declared.versions);
   const isBackedUp =
@@ -57,7 +57,7 @@ export function announce(newest: StoredRelease, from: Versions, declared: Declar
       : []),
   ];
   return {
-    lines: parts.length === 0 ? [] : [`${release}: ${parts.join("; ")}`],
+    details: parts.length === 0 ? [] : [`${release}: ${parts.join("; ")}`],
     ...(refusals.length > 0 && { refusals }),
     warnings: [
       ...postgres.warnings.map((text) => `releases.${release}: ${text}`),

@@ -1,0 +1,34 @@
+/** What commands use of this layer. */
+export { databaseAt } from "./database-folders";
+export { findMark, parseComment } from "./live/archive-comment";
+export { detachedScript } from "./live/borg";
+export {
+  bucketConstants,
+  type BucketFolder,
+  copyProblem,
+  isKey,
+  renderRclone,
+  restoredFolder,
+} from "./live/bucket";
+export {
+  backupConstants,
+  failedStateSeries,
+  folderAt,
+  isOfHost,
+  isUsableState,
+  passphrase,
+  releaseSeries,
+  upgradeSuffix,
+} from "./live/places";
+export { breakLockAdvice, serverScript, staleHolder } from "./live/server";
+export { parseSizeNote } from "./live/sizes";
+export {
+  hasPassphrase,
+  type HostBackupPlan,
+  planBackups,
+  presentServers,
+  stateBackupPlan,
+} from "./plan";
+export { type CopyPlan, planCopy } from "./plan-copy";
+export { planReleaseBackups, type ReleaseBackupPlan } from "./plan-releases";
+export { folderOf, isUrl, type Target } from "./schema";

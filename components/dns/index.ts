@@ -1,0 +1,3 @@
+/** What commands use of this layer. */
+export { planDns } from "./plan";
+export { homeAddress } from "./servers";

@@ -1,0 +1,3 @@
+/** What commands use of this layer. */
+export { capacityFaults, parseCapacity } from "./capacity";
+export { planHost } from "./plan";

@@ -1,0 +1,2 @@
+/** What commands use of this layer. */
+export { entryHostsOf, exposedPorts, isWebPort } from "./exposed-ports";

@@ -1,0 +1,2 @@
+/** What commands use of this layer. */
+export { passwordSetting } from "./schema";

@@ -1,0 +1,88 @@
+/** What commands use of this layer. */
+export { renderContextOf } from "./artifacts";
+export { alteredChartFaults } from "./charts/files";
+export { missingHelm } from "./charts/helm";
+export { chartImages, parseChartImage, unlockedImages } from "./charts/images";
+export { chartImagesOfStacks } from "./charts/lock";
+export { chartMetadata } from "./charts/metadata";
+export { planChart, secretsPlaceOf } from "./charts/plan";
+export { withRenderedCharts } from "./charts/prerender";
+export { describeFailure, renderingFaults, renderingWarnings } from "./charts/validate";
+export { capabilityName } from "./containers/capabilities";
+export {
+  claimName,
+  type Container,
+  type ContainerVolume,
+  hostNetwork,
+  isWithin,
+  podLabels,
+} from "./containers/containers";
+export { imageFaults, imageWarnings } from "./containers/images";
+export { type ScheduledJob, scheduledJobs } from "./containers/jobs";
+export { graceSeconds, nextRun } from "./containers/schedule";
+export { planAwaitedFolders, writablePaths } from "./data/host-folders";
+export { claimMounts, containerKey, type DataVolumes, storedMounts } from "./data/mounts";
+export { planDataPlaces } from "./data/places";
+export { type DataPlaces, dataRefusals } from "./data/refusals";
+export { arrivals } from "./data/relocations";
+export { sharedWriterWarnings } from "./data/shared-writers";
+export { quotableLines } from "./install/crashes";
+export { SlowImages } from "./install/slow-images";
+export { keep, readKept } from "./live/chart/secrets";
+export { unmountedProbe, unmountedProblems } from "./live/unmounted";
+export { withApi } from "./live/with-api";
+export { renderContainers } from "./render";
+export { filled, literally, type Values } from "./render/values";
+export type { Release } from "./schema";
+export { allowAdvice, allows } from "./schema/allowances";
+export {
+  type Build,
+  type BuildConfig,
+  defaultDockerfile,
+  isBuiltImage,
+  isRemoteContext,
+} from "./schema/build";
+export { type ContainerConfig, containerDefaults, isNamespacedSysctl } from "./schema/container";
+export type { Exposure, Reach } from "./schema/expose";
+export { isRoutePath, type Page } from "./schema/page";
+export { defaultMemoryLimit, unlimited } from "./schema/resources";
+export {
+  fullName,
+  generatedSecret,
+  mentionOf,
+  mentionsIn,
+  pullSecretOf,
+  secretSettings,
+  seedSetting,
+  withSecrets,
+} from "./secrets/secrets";
+export { Cluster, itemsAt } from "./upgrade/cluster";
+export { pullImages } from "./upgrade/images";
+export type { Declared } from "./upgrade/inspect";
+export { lastLogLines, newestRevision } from "./upgrade/logs";
+export { isUpgrading, phaseOf } from "./upgrade/phase";
+export { backendsOf, imageNodes } from "./upgrade/plan";
+export {
+  conversionGuide,
+  dataMountOf,
+  folderOf,
+  type Layout,
+  layoutOf,
+  majorOf,
+} from "./upgrade/postgres/layout";
+export { databasesIn, updateAdvice } from "./upgrade/postgres/plan";
+export { convertScript } from "./upgrade/postgres/pod";
+export { checkConversion, perform } from "./upgrade/postgres/steps";
+export { halfRestored, progressOf, removeRecord, versionsIn, writeRecord } from "./upgrade/record";
+export {
+  chartVersionKey,
+  containersIn,
+  describeVersions,
+  differingKeys,
+  imagesOf,
+  sameVersions,
+  type Versions,
+  versionsOf,
+} from "./upgrade/versions";
+export { awaitWebApps, describeResponse, isAnswer } from "./upgrade/web-apps";
+export { privateKey } from "./validate/secrets";

@@ -1,0 +1,2 @@
+/** What commands use of this layer. */
+export { announcers, sharedAddressesOf } from "./plan";
