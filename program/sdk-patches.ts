@@ -1,5 +1,6 @@
 /** Everything that Croft changes in Pulumi's SDK, or in how Node.js loads and runs it. This module must not load the SDK. */
 import Module, { createRequire } from "node:module";
+import { setFlagsFromString } from "node:v8";
 
 /**
  * The SDK sends the engine a debug message for every step of every resource, with outputs in plain text, including keys, and
@@ -23,8 +24,13 @@ export function usePlainStacks(): () => void {
   return () => void Object.assign(Error, { prepareStackTrace });
 }
 
-/** For a process that runs no code but Croft's, before it loads the SDK. Everything also works without it. */
+/**
+ * For a process that runs no code but Croft's, before it loads the SDK. Everything also works without it. docs/benchmarks.md has what
+ * each part saves.
+ */
 export function speedUpProgram(): void {
+  // The program ends before V8's optimising compiler has earned its cost.
+  setFlagsFromString("--no-opt");
   const sdk = require.resolve("@pulumi/pulumi");
   // The shim loads the compiler: the installed one, or, where a site has none, an old one that the SDK brings along.
   for (const unused of ["./typescript-shim", "@npmcli/arborist"]) loadLate(unused, sdk);
@@ -33,8 +39,7 @@ export function speedUpProgram(): void {
 
 /**
  * Delays loading a module until it is used. At every start, the SDK loads the TypeScript compiler and npm's dependency
- * solver, which it needs to serialise closures, and the Automation API. A program without dynamic providers that the
- * CLI runs never uses them, and they are more than half of what is loaded.
+ * solver, which it needs to serialise closures. A program without dynamic providers never uses them.
  *
  * @param name of the package, or relative path of a neighbouring module
  * @param from path of the module that requires it

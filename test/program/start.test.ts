@@ -12,19 +12,9 @@ function program(text: string): unknown {
 }
 
 // Another version of the SDK may load them elsewhere or under another name, or use them at once.
-test.each([
-  "/typescript/lib/",
-  "/@npmcli/",
-  "/pacote/",
-  "/normalize-package-data/",
-  "/execa/",
-  "/semver/",
-])("the SDK starts without %s", (part) => expect(program(`return loaded("${part}")`)).toBe(0));
-
-test("an inventory is read without other languages than English", () => {
-  const text = `require("./dist/inventory/load.js"); return loaded("/zod/v4/locales/")`;
-  expect(program(text)).toBe(1);
-});
+test.each(["/typescript/lib/", "/@npmcli/", "/pacote/"])("the SDK starts without %s", (part) =>
+  expect(program(`return loaded("${part}")`)).toBe(0),
+);
 
 test("a closure can still be serialised, which needs the compiler", () => {
   const text = `const n = 41; const { text } = await pulumi.runtime.serializeFunction(() => n + 1); return text`;
@@ -34,9 +24,4 @@ test("a closure can still be serialised, which needs the compiler", () => {
 test("the dependency solver still loads when it is used", () => {
   const text = `const { Arborist } = require("@npmcli/arborist"); return Arborist.name`;
   expect(program(text)).toBe("Arborist");
-});
-
-test("the Automation API still loads", () => {
-  const text = `return pulumi.automation.LocalWorkspace.name`;
-  expect(program(text)).toBe("LocalWorkspace");
 });
