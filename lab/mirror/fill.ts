@@ -47,12 +47,11 @@ export async function ensureRegistryBinaries(
 
 /**
  * The new rows, plus those from before for other artifacts: the mirror keeps what it has, and a site that is upgraded needs
- * both versions.
+ * both versions. Each stands once, although a chart may name an image that the site has too.
  */
-function withKnown(rows: readonly LockRow[], file: string): readonly LockRow[] {
+export function withKnown(rows: readonly LockRow[], file: string): readonly LockRow[] {
   const known = existsSync(file) ? parseLock(readFileSync(file, "utf8")).rows : [];
-  const fresh = new Set(rows.map(rowKey));
-  return [...rows, ...known.filter((row) => !fresh.has(rowKey(row)))];
+  return [...new Map([...known, ...rows].map((row) => [rowKey(row), row])).values()];
 }
 
 /** The rows of the catalogue that the hosts of a site's twin download. */

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { rowKey } from "../../artifacts/lock";
 import { versionsOf } from "../../artifacts/stated";
 import { clusterArtifactFaults } from "../../components/kubernetes/artifacts";
-import { nodeRows } from "../../lab/mirror/fill";
+import { nodeRows, withKnown } from "../../lab/mirror/fill";
 import { taggedFor } from "../../lab/mirror/image-fill";
 import { goBinaryKey } from "../../lab/toolchain/go-build";
 import { goBinary } from "../../lab/toolchain/go-binaries";
@@ -40,4 +40,15 @@ test("flannel is built with C for amd64 only", () => {
   const pure = { ...flannel, cgo: false };
   expect(goBinaryKey(flannel, "arm64")).toBe(goBinaryKey(pure, "arm64"));
   expect(goBinaryKey(flannel, "amd64")).not.toBe(goBinaryKey(pure, "amd64"));
+});
+
+test("an image that both a chart and the site name has one row in the mirror's lock file", () => {
+  const row = {
+    name: "busybox",
+    version: "1",
+    architecture: "amd64",
+    source: "built",
+    sha256: "a",
+  } as const;
+  expect(withKnown([row, row], "no such file")).toEqual([row]);
 });
