@@ -127,7 +127,7 @@ function unwrap(value: unknown, path: string, secrets: string[]): unknown {
 
 /**
  * Runs a program under mocks. Its return value, if any, becomes the stack's outputs.
- * @param missing type of resources that do not exist yet, as in a preview. @default all exist
+ * @param missing type of resources that do not exist yet, as in a preview; with "all", no output is known. @default all exist
  * @throws what the program throws; a call (invoke) that no mock answers; two resources of one type and name
  */
 export async function record(
@@ -140,8 +140,11 @@ export async function record(
   const thrown: unknown[] = [];
   const mocks: pulumi.runtime.Mocks = {
     newResource: ({ type, name, inputs }) => ({
-      id: type === missing ? "" : `${name}-id`,
-      state: { ...inputs, ...mockedOutputs(type, name, inputs as Record<string, unknown>) },
+      id: type === missing || missing === "all" ? "" : `${name}-id`,
+      state:
+        missing === "all"
+          ? {}
+          : { ...inputs, ...mockedOutputs(type, name, inputs as Record<string, unknown>) },
     }),
     // An error thrown here would end in promises of the SDK that nobody awaits.
     call: ({ token }) => {

@@ -37,13 +37,15 @@ export function siteOf(document: Document): Site {
   return readSite(layers, { inventory: { file: "stacks/test.yaml", text: stringify(document) } });
 }
 
-/** What the program registers and outputs for an inventory. */
-export function recordingOf(document: Document): Promise<Recording> {
+/** What the program registers and outputs for an inventory. @param missing as for `record` */
+export function recordingOf(document: Document, missing?: string): Promise<Recording> {
   const site = siteOf(document);
   const fixed: Record<string, string> = { backupPassphrase: "borg", grafanaPassword: "admin" };
   const secrets = everySecret((name) => fixed[name] ?? `value of ${name}`);
   return record(
     () => datacentreOf(site.name, { site, artifacts: everyArtifact(site), secrets }).outputs,
+    "test",
+    missing,
   );
 }
 

@@ -1,4 +1,3 @@
-import { split } from "shlex";
 import { z } from "zod";
 import { withoutGaps } from "./variables";
 
@@ -31,19 +30,19 @@ const byName = <Entry extends z.ZodType>(entry: Entry) =>
     z.record(z.string(), entry.nullable()),
   );
 
-/** Splits as a shell does, and expands nothing. */
-function shellSplit(line: string, context: z.RefinementCtx): string[] {
-  try {
-    return split(line);
-  } catch {
-    context.addIssue("ends inside quotes or after a backslash; close them, or write a list");
-    return z.NEVER;
-  }
+/** Splits as a shell does, and expands nothing. The package `shlex` keeps the backslash of "\$a", and drops a $ before a quote. */
+function shellSplit(line: string): string[] {
+  const part = /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/gs;
+  return (line.match(new RegExp(`(?:${part.source}|\\S)+`, "gs")) ?? []).map((arg) =>
+    arg.replace(
+      part,
+      (_, single?: string, double?: string, escaped?: string) =>
+        single ?? escaped ?? double!.replace(/\\(["\\$`])/g, "$1"),
+    ),
+  );
 }
 
-const commandArgs = z
-  .union([z.array(text), text])
-  .transform((args, context) => (typeof args === "string" ? shellSplit(args, context) : args));
+const commandArgs = z.union([z.array(text), text.transform(shellSplit)]);
 
 /** One port of `ports` or `expose`. */
 export interface Port {

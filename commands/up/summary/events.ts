@@ -134,7 +134,8 @@ function stepOf(
 }
 
 function exposureIn(finished: readonly StepEventMetadata[]): Step | undefined {
-  const site = finished.find(
+  // An earlier event of the site still has its former outputs.
+  const site = finished.findLast(
     ({ type, op }) => type === "croft:index:Datacentre" && op !== "refresh",
   );
   const inputs = site?.new?.outputs ?? {};

@@ -151,7 +151,7 @@ describe.runIf(has("sshd"))("copying", () => {
   test("data larger than the free space are refused before anything stops", async () => {
     fill("old", "/srv/films", 20);
     await expect(run("old:/srv/films")).rejects.toThrow(
-      `old:/srv/films needs 20.0 MiB, but solo:${volume} has 16.0 MiB free; make room for 4.0 MiB more, or give the volume a \`path\` on another disk`,
+      `old:/srv/films needs 20 MiB, but solo:${volume} has 16 MiB free; make room for 4.0 MiB more, or give the volume a \`path\` on another disk`,
     );
     expect([asked, on("solo", "ls /srv/croft")]).toEqual([[], ""]);
   });

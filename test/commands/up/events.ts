@@ -1,7 +1,9 @@
 /** Events in the engine's format. setup/first-site has those of the real engine. */
 import { parsePreview } from "../../../commands/up/summary/events";
 import { renderSummary } from "../../../commands/up/summary/render";
+import { isMapping } from "../../../inventory/is-mapping";
 import { detailedDiff } from "../../../provider/grpc/detailed-diff";
+import { SECRET_SIGNATURE, SIGNATURE_KEY } from "../../../provider/grpc/sentinels";
 import type { Properties } from "../../../provider/kind";
 import type { Recording } from "../../support/record";
 
@@ -54,7 +56,12 @@ export function eventsBetween(before: Recording | undefined, after: Recording | 
     old: before && { outputs: before.outputs },
     new: after && { outputs: after.outputs },
   };
-  return [...steps, { resOutputsEvent: { metadata } }];
+  const registered = { ...metadata, new: metadata.old };
+  return [
+    { resOutputsEvent: { metadata: registered } },
+    ...steps,
+    { resOutputsEvent: { metadata } },
+  ];
 }
 
 /** Without the components, by type and name. */
@@ -69,6 +76,20 @@ function resourcesOf(recording: Recording | undefined) {
       .filter(
         ([, { type, inputs }]) => !type.startsWith("croft:") || Object.keys(inputs).length > 0,
       )
-      .map(([key, { name, inputs }]) => [key, { types: typesOf(key).join("$"), name, inputs }]),
+      .map(([key, { name, inputs, secrets }]) => [
+        key,
+        { types: typesOf(key).join("$"), name, inputs: hidden(inputs, "", secrets) as Properties },
+      ]),
+  );
+}
+
+/** As the engine writes secrets into events. */
+function hidden(value: unknown, path: string, secrets: readonly string[]): unknown {
+  if (secrets.includes(path)) return { [SIGNATURE_KEY]: SECRET_SIGNATURE, ciphertext: "[secret]" };
+  if (Array.isArray(value)) return value.map((item, at) => hidden(item, `${path}[${at}]`, secrets));
+  if (!isMapping(value)) return value;
+  const prefix = path === "" ? "" : `${path}.`;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, item]) => [key, hidden(item, prefix + key, secrets)]),
   );
 }

@@ -69,6 +69,17 @@ test("an OSD's disk is destroyed only with `erase`, and so are the volumes that 
   ]);
 });
 
+test("a firewall that goes, or no longer drops other ports, is an exposure", async () => {
+  const withRules = (rules: string) => ({ access: { host: "edge" }, rules });
+  const closed = withRules("tcp dport { 22 } accept\n\t\tdrop\n");
+  const summaryWith = (rules?: string) =>
+    summary(step("croft:host:Firewall", "edge", closed, rules ? withRules(rules) : undefined));
+  const exposure = ["~ host edge: EXPOSES: open edge to connections from outside the mesh"];
+  expect(await summaryWith()).toEqual(exposure);
+  expect(await summaryWith("udp dport 8472 drop\n")).toEqual(exposure);
+  expect(await summaryWith("\t\tdrop\n")).toEqual(["~ host edge: update the firewall"]);
+});
+
 test("what a read has found is shown, also if only Helm has a step", async () => {
   const inputs = { release: "wiki", namespace: "wiki" };
   const unchanged = step(objects, "releases-wiki", inputs, inputs);
@@ -180,6 +191,16 @@ test.each(inventories)("each resource of %s describes each of its steps", async 
     }
   }
   expect(seen.size).toBeGreaterThan(20);
+});
+
+test.each(inventories)("%s is described while its outputs are unknown", async (stack) => {
+  const known = await recordingOf(stackDocument(stack));
+  const unknown = await recordingOf(stackDocument(stack), "all");
+  for (const before of [undefined, known]) {
+    const text = (await summary(...eventsBetween(before, unknown))).join("\n");
+    expect(text).toMatch(/^[+~] host/m);
+    expect(text).not.toMatch(/error:|undefined|\[object|ciphertext|4dabf18/);
+  }
 });
 
 test("warnings and errors follow the changes", async () =>

@@ -105,7 +105,7 @@ test("up brings up the site, and its advice makes the start page open", long, as
     confirmUpdate,
   );
   expect(shown).toContain("Downloading Pulumi");
-  expect(shown).not.toContain("adopted");
+  expect(shown).not.toMatch(/adopted|cannot describe/);
   expect(shown).toContain("The state of home is in the backups of nas.");
   expect(shown).toContain("https://home.internal is ready. Two things are left on your side:");
   expect(shown).not.toContain(passphrase);

@@ -15,10 +15,11 @@ export const kind: Kind<FirewallInputs> = {
     const subject = onHost(access);
     const object = `${access.host} to connections from outside the mesh`;
     if (op === "delete") return { subject, verb: "open", object, effect: "exposes" };
+    if (live === undefined) return { subject, verb: "close", object };
     // The stack's `exposure` tells of single ports.
-    if (live !== undefined && dropsOtherPorts(live.rules) && !dropsOtherPorts(rules))
+    if (dropsOtherPorts(live.rules) && !dropsOtherPorts(rules))
       return { subject, verb: "open", object, effect: "exposes", isComplete: true };
-    return { subject, verb: "close", object };
+    return { subject, verb: "update", object: "the firewall", isComplete: true };
   },
 
   async read(reader, declared) {

@@ -37,7 +37,7 @@ export const kind: Kind<HaproxyConfigurationInputs> = {
   describe({ op, inputs: { access } }) {
     const subject = onHost(access);
     if (op === "delete") return { subject, verb: "restore", object: "the previous haproxy.cfg" };
-    return { subject, verb: "configure", object: "haproxy" };
+    return { subject, verb: "configure", object: "haproxy", isComplete: true };
   },
 
   async read(reader, declared) {

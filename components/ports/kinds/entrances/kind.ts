@@ -42,13 +42,19 @@ export const kind: Kind<EntrancesInputs> = {
 
   internal: ["follows"],
 
-  describe({ op, inputs: { release, entrances }, live }) {
+  describe({ op, inputs: { release, entrances }, live, paths }) {
     const subject = { release };
     const verb = { create: "open", update: "update", delete: "close" }[op];
     const before = openingsOf(live?.entrances ?? {});
     const opened = openingsOf(entrances).filter((opening) => !before.includes(opening));
+    const onlyFollows = op === "update" && paths.every((path) => path === "follows");
     return [
-      { subject, verb, object: `the ports of ${release}`, isMinor: opened.length > 0 },
+      {
+        subject,
+        verb,
+        object: `the ports of ${release}`,
+        isMinor: opened.length > 0 || onlyFollows,
+      },
       ...opened.map((object) => ({ subject, verb: "open", object, effect: "exposes" as const })),
     ];
   },
