@@ -138,7 +138,7 @@ test("a tag that has moved shows its digests", () => {
 
 test("a backup stops the whole release, and only new versions get one", () => {
   expect(said(before, upgraded, {}, { backups })).toEqual({
-    lines: ["wiki: db 11.8 -> 12.1; app, db restart; backed up first"],
+    details: ["wiki: db 11.8 -> 12.1; app, db restart; backed up first"],
     warnings: [],
   });
   expect(
@@ -154,7 +154,7 @@ test("an upgrade of volumes without a backup gets a warning, unless that is allo
   expect(said({ ...before, manifest: "" }, upgraded).warnings).toEqual([]);
   for (const sections of [{}, { backups }])
     expect(said(before, upgraded, { allow: ["upgrade-without-backup"] }, sections)).toEqual({
-      lines: ["wiki: db 11.8 -> 12.1; db restarts"],
+      details: ["wiki: db 11.8 -> 12.1; db restarts"],
       warnings: [],
     });
 });
