@@ -160,6 +160,9 @@ describe.runIf(has("helm", "registry"))("charts", () => {
   test("of the examples name the images that the lab builds", () => {
     const sourcesOf = (stack: string) =>
       chartImagesIn(stackDocument(stack), packageRoot()).map(({ source }) => source);
-    expect([sourcesOf("trio"), sourcesOf("lab")]).toEqual([[applicationRecipes.kafka.image], []]);
+    expect([sourcesOf("trio"), sourcesOf("lab")]).toEqual([
+      [applicationRecipes.kafka.image, applicationRecipes.cassandra.image],
+      [],
+    ]);
   });
 });
