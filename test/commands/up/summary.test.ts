@@ -115,6 +115,12 @@ test("a chart that gains privileges or loses the login of its Ingresses says so"
   ]);
 });
 
+test("the privileges that a chart has in the state of an older Croft are no gain", async () => {
+  const older = { release: "agent", namespace: "agent", chart: { edits: {} } };
+  const declared = { ...older, chart: { edits: {}, privileges: ["mounts the host path /"] } };
+  expect(String(await summary(step(objects, "agent", older, declared)))).not.toContain("EXPOSES");
+});
+
 test("a drift line never has the same value on both sides", async () => {
   const type = "kubernetes:apps/v1:Deployment";
   const declared = { spec: { path: "/var/lib/postgresql" } };

@@ -74,7 +74,8 @@ export function gainedPrivileges(
   former: ReleaseObjectsInputs | undefined,
 ): string[] {
   if (!chart) return [];
-  // The state of an older Croft has none.
-  const known = (former?.chart && former.chart.privileges) || [];
+  const known = former === undefined || former.chart === false ? [] : former.chart?.privileges;
+  // The state of an older Croft does not tell.
+  if (known === undefined) return [];
   return chart.privileges.filter((privilege) => !known.includes(privilege));
 }

@@ -106,7 +106,7 @@ export async function inspectChart(
       })),
     ),
   );
-  const gained = former.chart ? gainedPrivileges(declared, former).join("; ") : "";
+  const gained = gainedPrivileges(declared, former).join("; ");
   if (gained === "") return answers;
   const warning = `releases.${declared.release}: its chart gets more access to its nodes: ${gained}`;
   return [...answers, { details: [], warnings: [warning] }];
