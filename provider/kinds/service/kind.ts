@@ -91,7 +91,7 @@ export const kind: Kind<ServiceInputs> = {
 };
 
 /** What an update of these inputs does to a running service. */
-export function actionOf(changed: readonly string[]): Action {
+function actionOf(changed: readonly string[]): Action {
   // `active` is here because systemd reports a stopped or frozen process as active: a start would do nothing.
   const restarting: (keyof ServiceInputs)[] = ["unitText", "dropIns", "restartOn", "active"];
   if (restarting.some((name) => changed.includes(name))) return "restart";
