@@ -41,7 +41,15 @@ const allowed = {
   sdk: [...site, "program"],
   index: ["program", "components/datacentre"],
   lab: [...site, "commands/(command-line|table)", "program/sdk-patches"],
-  bench: [...site, "lab", "commands/table", "program/start", "test/support", "test/lab/support"],
+  bench: [
+    ...site,
+    "lab",
+    "commands/table",
+    "commands/init/files",
+    "program/start",
+    "test/support",
+    "test/lab/support",
+  ],
   test: ["*"],
 };
 
@@ -96,6 +104,7 @@ const layers = [
     "describers",
     "validate-lock",
     "validate-secrets",
+    "partial-runs",
     "datacentre",
   ],
 ];

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { RunError } from "@pulumi/pulumi";
+import { RunError } from "@pulumi/pulumi/errors";
 import type { Site } from "../inventory/site";
 import { command } from "../inventory/suggest";
 import { catalogue } from "./catalogue";

@@ -10,6 +10,7 @@ import { library } from "./library/main";
 import { mesh } from "./mesh";
 import { monitoring } from "./monitoring";
 import { mounts } from "./mounts";
+import { oneRelease } from "./one-release";
 import { ports } from "./ports";
 import { postgres } from "./postgres";
 import { scale } from "./scale/main";
@@ -25,6 +26,7 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
   ports: () => ports(),
   mounts: () => mounts(),
   applications: ({ positionals }) => applications(...positionals),
+  edit: () => oneRelease(),
   builds: () => builds(),
   postgres: () => postgres(),
   library: ({ positionals }) => library(positionals),
@@ -43,6 +45,7 @@ const usage = `npm run bench -- [NAME]: measures one thing and prints its report
   ports                   failover of a release's address when its node is lost; on a lab that is up
   mounts                  options of ceph-fuse: what they read, and what they cost; on a lab that is up
   applications [COUNT]    one new release, COUNT (30) of them, and a database's commits; on a lab that is up
+  edit                    one changed variable in one release, compared with a released version; on a site of its own
   builds                  from an edited line to the new answer, compared with BuildKit alone; on a node of its own
   postgres                downtime of a major upgrade, compared with a dump by hand; on a site of its own
   library [node|cephfs] [FILES...]

@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { SUBCOMMANDS, TASKS } from "./subcommands";
 
 const groups = Object.entries(TASKS).map(([task, subcommands]) => {
@@ -15,11 +13,6 @@ ${groups.join("\n")}
 --stack is optional if the project has only one stack, or one is selected by \`pulumi stack select\` or PULUMI_STACK.
 `;
 
-function version(): string {
-  const manifest = readFileSync(join(__dirname, "../../package.json"), "utf8");
-  return (JSON.parse(manifest) as { version: string }).version;
-}
-
 /** A connection to a host or an SSH agent that has stopped answering would keep the process alive. Its output is flushed first. */
 function exitSoon(): void {
   const exit = () => void setTimeout(() => process.exit(), 2000).unref();
@@ -29,7 +22,10 @@ function exitSoon(): void {
 /** The command `croft`. */
 async function main([name = "--help", ...args]: readonly string[]): Promise<void> {
   if (["--help", "-h", "help"].includes(name)) return void process.stdout.write(usage);
-  if (name === "--version") return void process.stdout.write(`${version()}\n`);
+  if (name === "--version") {
+    const { croftVersion } = await import("../inventory/croft-version.js");
+    return void process.stdout.write(`${croftVersion()}\n`);
+  }
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (subcommand === undefined) {
     process.stderr.write(`croft: unknown command ${name}\n\n${usage}`);

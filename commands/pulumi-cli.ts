@@ -3,9 +3,11 @@ import { spawn, spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
+import { createInterface } from "node:readline";
 import { settingsOf } from "../inventory/project";
 import { command } from "../inventory/suggest";
 import { UsageError } from "../inventory/usage-error";
+import { ignoringHangUp, watchCancellation } from "./cancellation";
 
 /** Where Pulumi runs. */
 export interface Workspace {
@@ -24,6 +26,10 @@ export interface PulumiOptions {
   /** It uses the standard input and output of this process, and may ask questions. */
   readonly attached?: true;
   readonly variables?: NodeJS.ProcessEnv;
+  /** It holds the stack's lock, so it has to be cancelled in good order. */
+  readonly isUpdate?: true;
+  /** Gets each line of its standard output at once. */
+  readonly onLine?: (line: string) => void;
 }
 
 export interface PulumiResult {
@@ -33,6 +39,8 @@ export interface PulumiResult {
   readonly stderr: string;
   /** Both streams in the order of their arrival, trimmed. */
   readonly output: string;
+  /** Whether Ctrl-C or a hang-up has ended an update. */
+  readonly isCancelled: boolean;
 }
 
 const pulumiHome = (env: NodeJS.ProcessEnv) =>
@@ -138,20 +146,20 @@ export async function runPulumi(
   stack: string,
   args: readonly string[],
   workspace: Workspace,
-  { input = "", withoutSecrets, attached, variables }: PulumiOptions = {},
+  { input = "", withoutSecrets, attached, variables, isUpdate, onLine }: PulumiOptions = {},
 ): Promise<PulumiResult> {
   if (!hasPulumi(workspace.env))
     throw new UsageError(`pulumi is not installed; \`${command("preview")}\` downloads it`);
   const passphrase = withoutSecrets ? {} : await passphraseVariable(stack, workspace);
-  const child = spawn(
-    "pulumi",
-    [...args, "--stack", stack, ...(attached ? [] : ["--non-interactive"])],
-    {
-      cwd: workspace.project,
-      env: { ...environmentOf(workspace.env), ...passphrase, ...variables },
-      stdio: attached ? ["inherit", "inherit", "pipe"] : "pipe",
-    },
-  );
+  const line = ["pulumi", ...args, "--stack", stack, ...(attached ? [] : ["--non-interactive"])];
+  const [program, ...rest] = isUpdate ? ignoringHangUp(line) : line;
+  const child = spawn(program!, rest, {
+    cwd: workspace.project,
+    env: { ...environmentOf(workspace.env), ...passphrase, ...variables },
+    stdio: attached ? ["inherit", "inherit", "pipe"] : "pipe",
+  });
+  const stopWatching = isUpdate && watchCancellation(child);
+  if (onLine) createInterface({ input: child.stdout! }).on("line", onLine);
   const texts = { stdout: "", stderr: "", output: "" };
   for (const name of ["stdout", "stderr"] as const)
     child[name]?.setEncoding("utf8").on("data", (text: string) => {
@@ -163,6 +171,7 @@ export async function runPulumi(
   const code = await new Promise((resolve, reject) =>
     child.on("close", resolve).on("error", reject),
   );
+  const isCancelled = stopWatching?.() ?? false;
   if (texts.stderr.includes("incorrect passphrase"))
     passphrases.delete(configFileOf(stack, workspace));
   return {
@@ -170,6 +179,7 @@ export async function runPulumi(
     stdout: texts.stdout,
     stderr: texts.stderr.trim(),
     output: texts.output.trim(),
+    isCancelled,
   };
 }
 

@@ -1,7 +1,13 @@
 import { posix } from "node:path";
 import { folderAt } from "../components/backups";
 import type { DataPlaces } from "../components/releases";
-import { pulumiOutput, type Workspace } from "./pulumi-cli";
+import {
+  configFileOf,
+  exportedPassphrase,
+  passphraseVariable,
+  pulumiOutput,
+  type Workspace,
+} from "./pulumi-cli";
 
 /** What commands read of a resource in Pulumi's state. */
 export interface StateResource {
@@ -16,6 +22,35 @@ export interface StateResource {
 /** With encrypted secrets. @throws UsageError with Pulumi's message if there is no such stack */
 export const exportState = (stack: string, workspace: Workspace): Promise<string> =>
   pulumiOutput(stack, ["stack", "export"], workspace, { withoutSecrets: true });
+
+/** The stacks and passphrases with which this process has decrypted a state. That takes half a second each time. */
+const decrypted = new Set<string>();
+
+const keyOf = async (stack: string, workspace: Workspace) =>
+  JSON.stringify([
+    configFileOf(stack, workspace),
+    exportedPassphrase(workspace),
+    await passphraseVariable(stack, workspace),
+  ]);
+
+export async function noteDecrypted(stack: string, workspace: Workspace): Promise<void> {
+  decrypted.add(await keyOf(stack, workspace));
+}
+
+/** @throws UsageError with Pulumi's message */
+export async function exportWithSecrets(stack: string, workspace: Workspace): Promise<string> {
+  const state = await pulumiOutput(stack, ["stack", "export", "--show-secrets"], workspace);
+  await noteDecrypted(stack, workspace);
+  return state;
+}
+
+export async function canDecrypt(stack: string, workspace: Workspace): Promise<boolean> {
+  if (decrypted.has(await keyOf(stack, workspace))) return true;
+  return exportWithSecrets(stack, workspace).then(
+    () => true,
+    () => false,
+  );
+}
 
 /** @param state as exported */
 export function resourcesIn(state: string): readonly StateResource[] {

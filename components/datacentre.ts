@@ -20,6 +20,7 @@ import { Monitoring } from "./monitoring/monitoring";
 import { NetworkPolicies } from "./network-policies/network-policies";
 import { NfsShare } from "./nfs/nfs-share";
 import type { DatacentreOutputs } from "./outputs";
+import { AppliedRecord } from "./partial-runs/applied-record";
 import { Ports } from "./ports/ports";
 import { type ComponentFault, refuse } from "./refuse";
 import type { ChartFiles } from "./releases/charts/files";
@@ -61,7 +62,7 @@ export interface DatacentreArgs {
  * Creates: a ManagedHost per host; the Mesh; the DynamicDnsClient; a LoadBalancer per balancer; the VirtualIp; the NameServers; the
  * KubernetesCluster; the CephStorage; the NfsShare; the cluster's provider; the Volumes; the Addresses; the
  * NetworkPolicies; the Builds; the Releases; the Ports; the Web; the MetricsServer; the Monitoring; the
- * LogCollection; the Backups; the Scripts; the UpsShutdown.
+ * LogCollection; the Backups; the Scripts; the UpsShutdown; with a cluster, the AppliedSite.
  */
 export class Datacentre extends pulumi.ComponentResource {
   static readonly type = "croft:index:Datacentre";
@@ -69,7 +70,7 @@ export class Datacentre extends pulumi.ComponentResource {
   readonly outputs: DatacentreOutputs;
   /** By name. */
   readonly hosts: Readonly<Record<string, ManagedHost>>;
-  /** The Helm releases, by name. */
+  /** What has succeeded once the pods of a release are ready, by its name. */
   readonly releases: ReadonlyMap<string, pulumi.Resource>;
   private readonly site: Site;
   private readonly cluster: KubernetesCluster | undefined;
@@ -84,7 +85,13 @@ export class Datacentre extends pulumi.ComponentResource {
       ...renderingFaults(site, artifacts),
       ...secretFaults(site, secrets),
     ]);
-    super(Datacentre.type, name, {}, opts);
+    const record = new AppliedRecord(site);
+    super(
+      Datacentre.type,
+      name,
+      {},
+      pulumi.mergeOptions(opts, { transformations: [record.collect] }),
+    );
     const within = { parent: this };
 
     const hosts: Record<string, ManagedHost> = {};
@@ -198,7 +205,7 @@ export class Datacentre extends pulumi.ComponentResource {
         new Ports("ports", { site, hosts, charts, releases: releases.made }, within);
     }
 
-    web?.addRoutes(releases?.made ?? new Map());
+    web?.addRoutes(releases?.made ?? new Map(), releases?.ready ?? new Map());
 
     if (kubernetes && site.kubernetes?.metricsServer)
       new MetricsServer("usage", { site, hosts, kubernetes, artifacts }, within);
@@ -226,8 +233,10 @@ export class Datacentre extends pulumi.ComponentResource {
 
     if (site.ups !== undefined) new UpsShutdown("ups", { site, hosts, mesh, secrets }, within);
 
+    if (kubernetes) record.declare(this);
+
     this.hosts = hosts;
-    this.releases = releases?.made ?? new Map();
+    this.releases = releases?.ready ?? new Map();
 
     const roamingCeph = storage?.roaming ?? {};
     const objects = objectsUrl(site);

@@ -4,14 +4,13 @@ import {
   exportedPassphrase,
   hasPassphrase,
   passphraseVariable,
-  runPulumi,
   type Workspace,
 } from "../pulumi-cli";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { publicKeysFor } from "../../provider/ssh/credentials";
 import type { SiteContext } from "../site";
-import { exportState } from "../stack-state";
+import { canDecrypt, exportState } from "../stack-state";
 import { findProjectFiles, packProject } from "./project";
 
 /** The parts of a stack that exist only on the workstation. */
@@ -55,12 +54,7 @@ async function provenPassphrase(
   const typed = (await passphraseVariable(stack, context))["PULUMI_CONFIG_PASSPHRASE"];
   const passphrase = typed ?? exportedPassphrase(context);
   const isUsed = hasPassphrase(stack, context);
-  if (
-    isUsed &&
-    passphrase &&
-    (await runPulumi(stack, ["stack", "export", "--show-secrets"], context)).succeeded
-  )
-    return passphrase;
+  if (isUsed && passphrase && (await canDecrypt(stack, context))) return passphrase;
   const reason = isUsed
     ? `the stack's passphrase is ${passphrase ? "wrong" : "missing or empty"}; run \`${command("backup", "state")}\` with it`
     : "the stack's secrets provider is not a passphrase";

@@ -1,10 +1,14 @@
 import { releaseNamed } from "../../components/lifecycle/data";
+import { renderDiagnoses } from "../../components/releases";
+import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { parseStackLine } from "../command-line";
-import type { Command } from "../run";
+import { examineReleases } from "../examine-releases";
+import type { Command, CommandContext } from "../run";
 import { siteBeforeLock } from "../site";
 import { printable, table } from "../table";
 import { withCluster } from "./cluster";
+import type { Container } from "./list";
 
 interface PsArgs {
   readonly stack: string;
@@ -17,7 +21,7 @@ export const psCommand: Command<PsArgs> = {
   usage: `${command("ps", "[RELEASE...] [--stack STACK] [--json]")}
 
 Lists each container of the releases with its version, host, state, restarts and memory. The memory is the working set
-that the kubelet has last measured.
+that the kubelet has last measured. For a release that is not ready, it adds the cause, the last log lines and the field to change.
 
   --json   print a list with the fields release, container, image, version, namespace, pod, id, host, state, restarts and
            memoryBytes; what is unknown is null`,
@@ -57,6 +61,28 @@ that the kubelet has last measured.
     context.say(
       json ? JSON.stringify(containers, undefined, 2) : table(rows).map(printable).join("\n"),
     );
+    if (!json) await explainProblems(site, containers, context);
     return true;
   },
 };
+
+/** A container in one of these states needs no explanation. */
+const plainStates = ["running", "stopped", "stopping", "scheduled", "host not ready"];
+
+async function explainProblems(
+  site: Site,
+  containers: readonly Container[],
+  { env, say }: CommandContext,
+) {
+  const troubled = containers.filter(
+    ({ pod, state }) => pod !== null && !plainStates.includes(state),
+  );
+  const hosts = site.hosts.filter(({ state }) => state === "present");
+  const names = troubled.map(({ release }) => release);
+  const examinations = await examineReleases(site, names, hosts, env);
+  for (const { name } of site.releases) {
+    const { diagnoses = [] } = examinations.get(name) ?? {};
+    if (diagnoses.length > 0)
+      say(["", ...renderDiagnoses(`${name} is not ready`, diagnoses)].map(printable).join("\n"));
+  }
+}

@@ -175,7 +175,7 @@ async function readOriginal(
   { site }: SiteContext,
 ) {
   const { name, namespace } = release;
-  const newest = await newestRevision(cluster, { release: name, namespace });
+  const newest = await newestRevision(cluster.get, { release: name, namespace });
   if (newest === undefined)
     throw new UsageError(`${name} is not installed; run \`npx croft up\` first`);
   const values = renderContainers(release.programs!, renderContextOf(site, sources));
@@ -245,7 +245,7 @@ async function tryCopy(
     (await askCopy(cluster, copy, context)) ??
     (await runChecks(cluster, copy, masked, context));
   if (failure !== undefined)
-    for (const line of await lastLogLines(cluster, namespace, await podsOf(cluster, copy), masked))
+    for (const line of await lastLogLines(cluster.text, await podsOf(cluster, copy), masked))
       say(`  ${line}`);
   return failure;
 }

@@ -1,6 +1,6 @@
 import { withApi } from "../../components/releases";
-import { pulumiOutput, type Workspace } from "../pulumi-cli";
-import { resourcesIn } from "../stack-state";
+import type { Workspace } from "../pulumi-cli";
+import { exportWithSecrets, resourcesIn } from "../stack-state";
 
 /**
  * Why Pulumi's kubernetes plugin would skip its objects in a run that begins now. It tries the kubeconfig in the state once, and
@@ -8,7 +8,7 @@ import { resourcesIn } from "../stack-state";
  * @returns undefined if the API answers, or if the state has no such provider
  */
 export async function apiOutage(stack: string, workspace: Workspace): Promise<string | undefined> {
-  const state = await pulumiOutput(stack, ["stack", "export", "--show-secrets"], workspace);
+  const state = await exportWithSecrets(stack, workspace);
   const provider = resourcesIn(state).find(({ urn }) =>
     urn.endsWith("Datacentre$pulumi:providers:kubernetes::kubernetes"),
   );

@@ -6,15 +6,23 @@ import { backUpState } from "../backup/state";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import { onSite } from "../site";
-import { exportState, lastUpOf } from "../stack-state";
+import { exportState, lastUpOf, noteDecrypted } from "../stack-state";
 import { apiOutage } from "./api";
-import { attachedPulumi, quietPulumi, showErrors } from "./pulumi";
+import { attachedPulumi, briefPulumi, quietPulumi, showErrors } from "./pulumi";
 import { type Scope, selectorsOf } from "./selectors";
+import { removeStaleLocks } from "./stale-lock";
+
+const displays = { none: quietPulumi, steps: briefPulumi, full: attachedPulumi };
 
 export interface Run {
   readonly stack: string;
-  /** A run with targets is a step of another command, so its output is returned instead of shown. */
   readonly scope: Scope;
+  /** A line for each step, or Pulumi's own output. @default "steps"; with targets "none", since it is a part of another command */
+  readonly display?: keyof typeof displays;
+  /** Whether only Helm releases can have edits. They fail by themselves in a run without the API. @default false */
+  readonly isOnlyHelm?: boolean;
+  /** As just exported. @default it is exported again */
+  readonly state?: string;
   /** Further options of Pulumi. @default none */
   readonly options?: readonly string[];
   /** Pulumi's own preview and question, or a function that replaces them. @default absent: the user has agreed already */
@@ -24,13 +32,13 @@ export interface Run {
 export interface Outcome {
   /** Whether everything in the scope is applied. */
   readonly succeeded: boolean;
-  /** Of a run with targets. */
+  /** Pulumi's, as far as it has not gone to the terminal. */
   readonly output: string;
   /** False if the site has backups, and the state is not in them. The user has been told. */
   readonly isBackedUp: boolean;
 }
 
-type Result = Omit<Outcome, "isBackedUp">;
+type Result = Omit<Outcome, "isBackedUp"> & { readonly isCancelled?: boolean };
 
 /** As a local backend and Pulumi Cloud say it. */
 const locked = /the stack is currently locked|Another update is currently in progress/;
@@ -43,19 +51,17 @@ const lockedSeconds = 60;
  */
 export async function converge(run: Run, context: CommandContext): Promise<Outcome> {
   const { stack, scope } = run;
-  const [before, outage] = await Promise.all([
-    exportState(stack, context),
-    scope === "hosts" ? undefined : apiOutage(stack, context),
-  ]);
+  const before = run.state ?? (await exportState(stack, context));
   let result: Result;
   try {
-    result = await (outage === undefined ? update(run, context) : updateTwice(run, context));
+    result = await (scope === "hosts" || run.isOnlyHelm ? update : updateWithApi)(run, context);
   } catch (error) {
     await saveFailed(stack, before, context);
     throw error;
   }
+  if (result.succeeded) await noteDecrypted(stack, context);
   const saving = result.succeeded ? saveState(stack, context) : saveFailed(stack, before, context);
-  return { ...result, isBackedUp: await saving };
+  return { succeeded: result.succeeded, output: result.output, isBackedUp: await saving };
 }
 
 /**
@@ -71,7 +77,13 @@ export async function requireUnlocked(stack: string, context: CommandContext): P
 
 /** It waits for the stack's lock only if it has shown no preview, which the other run would make untrue. */
 async function update(
-  { stack, scope, options = [], confirmation }: Run,
+  {
+    stack,
+    scope,
+    options = [],
+    confirmation,
+    display = typeof scope === "object" ? "none" : "steps",
+  }: Run,
   context: CommandContext,
 ): Promise<Result> {
   if (typeof confirmation === "function" && !(await confirmation()))
@@ -82,27 +94,32 @@ async function update(
     ...selectorsOf(scope),
     ...options,
   ];
-  const isQuiet = typeof scope === "object";
   const deadline = Date.now() + (confirmation ? 0 : lockedSeconds * 1000);
-  for (let attempt = 1; ; attempt++) {
-    const result = await (isQuiet ? quietPulumi : attachedPulumi)(stack, args, context);
-    if (result.succeeded || !locked.test(result.output) || Date.now() > deadline) {
-      if (!isQuiet) showErrors(result);
-      return { succeeded: result.succeeded, output: isQuiet ? result.output : "" };
+  for (let isWaiting = false; ;) {
+    const result = await displays[display](stack, args, context);
+    const isLocked = !result.succeeded && !result.isCancelled && locked.test(result.output);
+    if (isLocked && removeStaleLocks(result.output, context.project)) {
+      context.say(`Removed the lock of the stack ${stack}, whose process is gone.`);
+      continue;
     }
-    if (attempt === 1)
+    if (!isLocked || Date.now() > deadline) {
+      if (display !== "none") showErrors(result);
+      return result;
+    }
+    if (!isWaiting)
       context.say(`Waiting for another run of Pulumi, which has locked the stack ${stack}.`);
+    isWaiting = true;
     await pause(5000);
   }
 }
 
-/** For a run that begins without the Kubernetes API. */
-async function updateTwice(run: Run, context: CommandContext): Promise<Result> {
-  let isCancelled = false;
-  const cancel = () => (isCancelled = true);
-  process.on("SIGINT", cancel);
-  const first = await update(run, context).finally(() => process.off("SIGINT", cancel));
-  if (isCancelled) return { ...first, succeeded: false };
+/** Repeats a run that has begun without the Kubernetes API. */
+async function updateWithApi(run: Run, context: CommandContext): Promise<Result> {
+  // If the state cannot be decrypted, the run says so.
+  const atStart = apiOutage(run.stack, context).catch(() => undefined);
+  const [first, formerOutage] = await Promise.all([update(run, context), atStart]);
+  if (formerOutage === undefined) return first;
+  if (first.isCancelled) return { ...first, succeeded: false };
   const outage = await apiOutage(run.stack, context);
   if (outage === undefined) {
     context.say(

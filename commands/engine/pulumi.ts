@@ -1,33 +1,48 @@
-/** The two ways in which commands start Pulumi's engine. Both pass on the Leases that the command has. */
+/** The ways in which commands start Pulumi's engine. All pass on the Leases that the command has. */
 import { heldLeases, inheritedVariable } from "../../components/lifecycle";
-import { passphraseVariable, type PulumiResult, runPulumi } from "../pulumi-cli";
+import {
+  passphraseVariable,
+  type PulumiOptions,
+  type PulumiResult,
+  runPulumi,
+} from "../pulumi-cli";
 import { type CommandContext, onTerminal } from "../run";
+import { StepDisplay } from "./summary/step-display";
 import { type Scope, selectorsOf } from "./selectors";
 
-const leases = () => ({ [inheritedVariable]: heldLeases().join(" ") });
+const optionsOf = ([verb]: readonly string[]): PulumiOptions => ({
+  variables: { [inheritedVariable]: heldLeases().join(" ") },
+  ...(verb === "up" && { isUpdate: true }),
+});
 
 /** Returns the output instead of showing it. */
 export const quietPulumi = (stack: string, args: readonly string[], context: CommandContext) =>
-  runPulumi(stack, [...args, "--color", "never"], context, { variables: leases() });
+  runPulumi(stack, [...args, "--color", "never"], context, optionsOf(args));
 
-/** Runs on the user's terminal. The caller shows `stderr`. */
-export async function attachedPulumi(
+/** Leaves the user's terminal to Pulumi, which has to get Ctrl-C. */
+async function onUsersTerminal(
   stack: string,
   args: readonly string[],
   context: CommandContext,
+  options: PulumiOptions,
 ): Promise<PulumiResult> {
   // Asks for it now, while this process still has the terminal.
   await passphraseVariable(stack, context);
-  // Pulumi gets Ctrl-C too, and needs time to save the state.
-  const wait = () => undefined;
-  process.on("SIGINT", wait);
-  try {
-    return await onTerminal(context, () =>
-      runPulumi(stack, args, context, { attached: true, variables: leases() }),
-    );
-  } finally {
-    process.off("SIGINT", wait);
-  }
+  return onTerminal(context, () =>
+    runPulumi(stack, args, context, { ...optionsOf(args), ...options }),
+  );
+}
+
+/** With Pulumi's own output. The caller shows `stderr`. */
+export const attachedPulumi = (stack: string, args: readonly string[], context: CommandContext) =>
+  onUsersTerminal(stack, args, context, { attached: true });
+
+/** An update with a line for each step. The caller shows `stderr`. */
+export async function briefPulumi(stack: string, args: readonly string[], context: CommandContext) {
+  const display = new StepDisplay(context.say);
+  return onUsersTerminal(stack, [...args, "--json", "--color", "never"], context, {
+    onLine: (line) => display.add(line),
+  }).finally(() => display.end());
 }
 
 export function showErrors({ stderr }: Pick<PulumiResult, "stderr">): void {

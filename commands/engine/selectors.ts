@@ -41,6 +41,7 @@ export interface Targets {
 
 const needingCluster = [
   "**:Releases::releases",
+  "**:AppliedSite::*",
   "**:LocalVolumes::volumes",
   "**$kubernetes:**",
   "**::kubernetes:**",
@@ -58,5 +59,11 @@ export function selectorsOf(scope: Scope): string[] {
 /** The URNs of the undeclared resources that depend on a target. Pulumi refuses to run unless they are targets too. */
 export const untargetedDeletions = (output: string): string[] =>
   [...output.matchAll(/Resource '(.*?)' will be destroyed but was not specified/g)].map(
+    ([, urn]) => urn!,
+  );
+
+/** The URNs of the new resources that a target depends on. Pulumi refuses to run unless they are targets too. */
+export const untargetedCreations = (output: string): string[] =>
+  [...output.matchAll(/depends on '(.*?)' which was (?:was )?not specified/g)].map(
     ([, urn]) => urn!,
   );

@@ -24,7 +24,8 @@ export async function addHost(
   context: CommandContext,
 ): Promise<boolean> {
   const { env, say } = context;
-  const up = () => upCommand.work({ stack, options: yes ? ["--yes"] : [], summary: true }, context);
+  const up = () =>
+    upCommand.work({ stack, options: yes ? ["--yes"] : [], releases: [], summary: true }, context);
   const { hosts, kubernetes } = await lockedSite(stack, context);
   const { hostname, port } = await sshConfigOf(machine.address, [], env);
   const atAddress = hosts.find((host) => accessOf(host).address === hostname && host.port === port);

@@ -39,7 +39,7 @@ export async function surveyReleases(
   for (const { name, namespace } of releases) {
     const named = { release: name, namespace };
     const [newest, progress] = await Promise.all([
-      newestRevision(cluster, named),
+      newestRevision(cluster.get, named),
       progressOf(cluster.get, named),
     ]);
     if (newest === undefined) continue;

@@ -26,7 +26,7 @@ export async function checkVersions(
 ): Promise<() => Promise<void>> {
   const named = { release: name, namespace };
   const cluster = await Cluster.through(session, withRole(site, "control-plane").map(accessOf));
-  const newest = await newestRevision(cluster, named);
+  const newest = await newestRevision(cluster.get, named);
   if (newest === undefined) return () => Promise.resolve();
   const { values, versions } = declared;
   const changed = differingKeys(

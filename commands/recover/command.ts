@@ -82,5 +82,5 @@ async function recover(args: RecoverArgs, context: CommandContext): Promise<bool
     say(
       "If a host comes back, or has a new address, correct the inventory and run this command again.",
     );
-  return lost.size > 0 || printSummary(stack, [], context);
+  return lost.size > 0 || (await printSummary(stack, [], context)).succeeded;
 }

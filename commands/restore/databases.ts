@@ -1,6 +1,6 @@
 /** A restore in place must not mix the files of a database from two points in time. */
 import { posix } from "node:path";
-import { databaseAt } from "../../components/backups";
+import { databaseAt } from "../../components/volumes";
 import {
   controlPlane,
   isHostPath,

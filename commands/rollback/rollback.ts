@@ -100,7 +100,7 @@ async function restoreAndRevert(
     );
 
   const cluster = await Cluster.through(session, withRole(site, "control-plane").map(accessOf));
-  const newest = await newestRevision(cluster, named);
+  const newest = await newestRevision(cluster.get, named);
   if (newest === undefined)
     throw new UsageError(`${name} is not installed; run \`npx croft up\` first`);
   const running = versionsIn(newest);

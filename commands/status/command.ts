@@ -2,11 +2,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { askHosts } from "../../components/health";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
+import { examineReleases } from "../examine-releases";
 import type { Command, CommandContext } from "../run";
 import { siteOfStack } from "../site";
 import { renderReport } from "./render";
 import { repeatTimeouts } from "./repeat";
-import { planQuestions, type Report, reportOf } from "./report";
+import { failingReleases, planQuestions, type Report, reportOf } from "./report";
 
 const WATCH_SECONDS = 30;
 const CLEAR_SCREEN = "\x1b[H\x1b[2J";
@@ -61,12 +62,13 @@ export async function showStatus({ json, watch }: StatusArgs, screen: Screen): P
 async function look(stack: string, context: CommandContext): Promise<Report> {
   const site = siteOfStack(stack, context);
   const answers = await askHosts(site.hosts, (host) => planQuestions(site, host), context.env);
-  const survey = { stack, site, now: new Date(), ...answers };
-  return reportOf(
-    await repeatTimeouts(survey, (hosts, questionsOf, seconds) =>
-      askHosts(hosts, questionsOf, context.env, seconds),
-    ),
+  const survey = await repeatTimeouts(
+    { stack, site, now: new Date(), ...answers },
+    (hosts, questionsOf, seconds) => askHosts(hosts, questionsOf, context.env, seconds),
   );
+  const hosts = survey.answered.map(({ host }) => host);
+  const examinations = await examineReleases(site, failingReleases(survey), hosts, context.env);
+  return reportOf({ ...survey, examinations });
 }
 
 export const statusCommand: Command<StatusArgs> = {

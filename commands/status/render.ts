@@ -17,8 +17,9 @@ export function renderReport(report: Report): string {
   const lines = [
     `${site}, ${localTime(time)}: ${verdict}`,
     ...(needs.length > 0 ? [""] : []),
-    ...needs.flatMap(({ subject, problem, advice }) => [
+    ...needs.flatMap(({ subject, problem, advice, log = [] }) => [
       `!! ${subject}: ${problem}`,
+      ...log.map((line) => `   ${line}`),
       `   ${advice}`,
     ]),
     "",

@@ -53,7 +53,7 @@ const topics = {
 };
 
 /** A problem as `status` prints it. */
-export type Attention = Pick<Problem, "subject" | "problem" | "advice">;
+export type Attention = Pick<Problem, "subject" | "problem" | "advice" | "log">;
 
 export interface LayerStatus {
   readonly state: "ok" | "attention" | "unknown" | "absent";
@@ -98,6 +98,14 @@ export function timeoutsOf(survey: Survey): Probe[] {
   ];
 }
 
+/** The names of the releases whose pods or web apps would be reported. */
+export function failingReleases(survey: Survey): string[] {
+  const names = Object.entries({ cluster, pages })
+    .flatMap(([name, { judge }]) => verdictOf(name, judge, survey).problems)
+    .flatMap(({ release, unlisted }) => (unlisted || release === undefined ? [] : release));
+  return [...new Set(names)];
+}
+
 export function reportOf(survey: Survey): Report {
   const { site, stack, now, answered } = survey;
   const hosts = site.hosts.map((host) => hostStatus(host, survey));
@@ -138,7 +146,12 @@ function layerOf(
   const { summary, problems, incomplete, notes = [] } = verdictOf(name, topic.judge, survey);
   const attention = problems
     .filter(({ unlisted }) => !unlisted)
-    .map(({ subject, problem, advice }) => ({ subject, problem, advice }));
+    .map(({ subject, problem, advice, log = [] }) => ({
+      subject,
+      problem,
+      advice,
+      ...(log.length > 0 && { log }),
+    }));
   if (summary === undefined)
     return { state: "unknown", summary: "no host has reported it", attention, notes };
   const state = attention.length > 0 ? "attention" : incomplete ? "unknown" : "ok";

@@ -1,106 +1,144 @@
+import { namedReleasesVariable } from "../../components/releases";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
 import { converge } from "../engine/converge";
 import { attachedPulumi, showErrors } from "../engine/pulumi";
-import { agreed, type Command } from "../run";
+import { type Scope, selectorsOf } from "../engine/selectors";
+import { agreed, type Command, type CommandContext } from "../run";
+import { siteOfStack } from "../site";
+import { planPartialRun, prerequisiteAdvice, uncheckedNote } from "./named-releases";
 import { prepareWorkstation } from "./prepare";
 import { allowsSummary, printSummary } from "./preview";
 import { reportSite } from "./report";
 
 export interface UpArgs {
   readonly stack: string;
+  /** Empty for the whole site. */
+  readonly releases: readonly string[];
   /** For Pulumi. */
   readonly options: readonly string[];
-  /** Whether Croft's summary replaces Pulumi's preview. */
+  /** Whether Croft's summary and lines replace Pulumi's output. */
   readonly summary: boolean;
 }
 
 const preparation = `It first does whatever is missing on this workstation: it downloads the Pulumi CLI, locks new images and charts, creates
 the stack (in the folder .state, unless you use another backend), and generates the secrets that need not be chosen.`;
 
-const fullUsage = `  --full   show Pulumi's own preview of each resource instead. Pulumi's options imply this, except those that select
+const releasesUsage = `With RELEASE, it is limited to these releases with their volumes, secrets, policies, routes, names, ports and backups. It refuses
+if that would change what another release has in a shared resource, and names the command that works.`;
+
+const fullUsage = `  --full   show Pulumi's own output for each resource instead. Pulumi's options imply this, except those that select
            resources, --parallel and --expect-no-changes`;
 
-function parse(
-  name: string,
-  line: readonly string[],
-  own: typeof yesOption | Record<string, never>,
-): UpArgs {
+function parse(line: readonly string[], own: typeof yesOption | Record<string, never>): UpArgs {
   const end = line.includes("--") ? line.indexOf("--") : line.length;
   const { stack, values, positionals } = parseStackLine(line.slice(0, end), {
     ...own,
     full: { type: "boolean" },
   });
-  if (positionals.length > 0)
-    throw new UsageError(`${name} is for the entire site; leave out ${positionals.join(" ")}`);
   const options = line.slice(end + 1);
   if (options.some((option) => /^(--stack|-s)(=|$)/.test(option)))
     throw new UsageError("write --stack before `--`");
+  if (
+    positionals.length > 0 &&
+    options.some((one) => /^(-t|-p|--(target|exclude|parallel))/.test(one))
+  )
+    throw new UsageError(
+      "name either releases or Pulumi's targets, and leave out --parallel with releases",
+    );
   const summary = !values.full && allowsSummary(options);
-  return { stack, summary, options: [...("yes" in values ? ["--yes"] : []), ...options] };
+  const releases = [...new Set(positionals)];
+  return { stack, releases, summary, options: [...("yes" in values ? ["--yes"] : []), ...options] };
+}
+
+/** Prepares the workstation, and decides what the run concerns. @throws UsageError */
+async function prepare(args: UpArgs, given: CommandContext) {
+  const { stack, releases } = args;
+  const { context, notes, state } = await prepareWorkstation(args, given);
+  const showNotes = () => notes.forEach((note) => context.say(note));
+  if (releases.length === 0)
+    return { context, state, scope: "site" as Scope, isSelfContained: false, conclude: showNotes };
+  const site = siteOfStack(stack, context);
+  const { targets, isSelfContained } = planPartialRun(args, site, state);
+  const env = { ...context.env, [namedReleasesVariable]: releases.join(" ") };
+  const conclude = (output: string) => {
+    showNotes();
+    context.say(prerequisiteAdvice(args, site, output) ?? uncheckedNote(args));
+  };
+  return { context: { ...context, env }, state, scope: { targets }, isSelfContained, conclude };
 }
 
 export const previewCommand: Command<UpArgs> = {
-  usage: `${command("preview", "[--stack STACK] [--full] [-- PULUMI_OPTION...]")}
+  usage: `${command("preview", "[RELEASE...] [--stack STACK] [--full] [-- PULUMI_OPTION...]")}
 
 Runs \`pulumi preview\`, and prints by release and host what would change, restart or be deleted. Drift is shown line by
 line. It changes no host.
 
+${releasesUsage}
+
 ${preparation}
 
 ${fullUsage}`,
-  parse: (line) => parse("preview", line, {}),
+  parse: (line) => parse(line, {}),
   async work(args, given) {
-    const { context, notes } = await prepareWorkstation(args, given);
+    const { context, scope, conclude } = await prepare(args, given);
+    const options = [...selectorsOf(scope), ...args.options];
     const quiet = [
       "--diff",
       "--suppress-outputs",
       ...(process.stdout.isTTY ? [] : ["--suppress-progress"]),
     ];
     const showAll = async () => {
-      const result = await attachedPulumi(
-        args.stack,
-        ["preview", ...quiet, ...args.options],
-        context,
-      );
+      const result = await attachedPulumi(args.stack, ["preview", ...quiet, ...options], context);
       showErrors(result);
-      return result.succeeded;
+      return result;
     };
-    const succeeded = await (args.summary
-      ? printSummary(args.stack, args.options, context)
+    const { succeeded, output } = await (args.summary
+      ? printSummary(args.stack, options, context)
       : showAll());
-    for (const note of notes) context.say(note);
+    conclude(output);
     return succeeded;
   },
 };
 
 export const upCommand: Command<UpArgs> = {
-  usage: `${command("up", "[--stack STACK] [--yes] [--full] [-- PULUMI_OPTION...]")}
+  usage: `${command("up", "[RELEASE...] [--stack STACK] [--yes] [--full] [-- PULUMI_OPTION...]")}
 
-Shows the preview, asks, runs \`pulumi up\`, and backs up the state. Then it sends a test message to new receivers of
-alerts, tests the site's DNS name and certificate from this workstation, and prints the steps that are missing.
+Shows the preview, asks, runs \`pulumi up\` with a line for each step, and backs up the state. Then it sends a test message to
+new receivers of alerts, tests the site's DNS name and certificate from this workstation, and prints the steps that are missing.
+
+${releasesUsage}
 
 If the Kubernetes API was unavailable at the start, a second preview and run apply the
 objects that the first has skipped. The exit code is 0 only if everything is applied.
 
 ${preparation}
 
-  --yes    do not ask for confirmation; for scripts
+  --yes    do not ask for confirmation; for scripts. With RELEASE, this skips the preview unless shared resources change
 ${fullUsage}`,
-  parse: (line) => parse("up", line, yesOption),
+  parse: (line) => parse(line, yesOption),
   async work(args, given) {
-    const { context, notes } = await prepareWorkstation(args, given);
+    const { context, state, scope, isSelfContained, conclude } = await prepare(args, given);
     const { stack, options, summary } = args;
-    const confirm = async () =>
-      (await printSummary(stack, options, context)) &&
-      (options.includes("--yes") || agreed(context, "perform this update"));
-    const confirmation = summary ? confirm : "pulumi";
-    const { succeeded, isBackedUp } = await converge(
-      { stack, scope: "site", options, confirmation },
+    const isAgreed = options.includes("--yes");
+    let previewOutput = "";
+    const confirm = async () => {
+      if (isAgreed && isSelfContained) return true;
+      const preview = await printSummary(stack, [...selectorsOf(scope), ...options], context);
+      previewOutput = preview.output;
+      return preview.succeeded && (isAgreed || agreed(context, "perform this update"));
+    };
+    const output = summary
+      ? ({ confirmation: confirm, display: "steps" } as const)
+      : ({ confirmation: "pulumi", display: "full" } as const);
+    const run = await converge(
+      { stack, scope, state, isOnlyHelm: isSelfContained, options, ...output },
       context,
     );
-    // Pulumi's output has pushed them off the screen.
-    for (const note of notes) context.say(note);
-    return succeeded && (await reportSite(args, context)) && isBackedUp;
+    // The run's output has pushed the notes off the screen.
+    conclude(previewOutput + run.output);
+    return (
+      run.succeeded && (isSelfContained || (await reportSite(args, context))) && run.isBackedUp
+    );
   },
 };

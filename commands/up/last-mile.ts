@@ -5,11 +5,13 @@ import { get } from "node:https";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { planDns } from "../../components/dns";
-import { planWeb, webAppRoutes } from "../../components/web";
+import { putWorkFile, workFolder } from "../../components/releases";
+import { planWeb, type Route } from "../../components/web";
 import type { Site } from "../../inventory/site";
+import { sha256 } from "../../provider/text";
 import type { CommandContext } from "../run";
 import { resourcesIn } from "../stack-state";
-import { authorityFile, renderLastMile } from "./render";
+import { authorityFile, renderLastMile, renderReminder } from "./render";
 
 /** Traefik needs a moment to load a new route and its certificate. */
 const READY_SECONDS = 30;
@@ -17,14 +19,18 @@ const READY_SECONDS = 30;
 /** The trusted CAs of Debian and Arch, and of Fedora. Node.js has a list of its own, which no other application uses. */
 const systemBundles = ["/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt"];
 
-/** Tests the start page, or else the first web app, from this workstation, and prints what is missing. @param state as exported */
+/**
+ * Tests a route from this workstation, and prints what is missing.
+ * @param state as exported
+ * @param repeats whether it prints instructions again that it has printed before
+ */
 export async function lastMile(
   site: Site,
+  route: Route,
   state: string,
+  repeats: boolean,
   { project, say }: CommandContext,
 ): Promise<void> {
-  const [route] = webAppRoutes(site);
-  if (route === undefined) return;
   const { host, path = "" } = route;
   const authority = authorityIn(state);
   const address =
@@ -63,7 +69,21 @@ export async function lastMile(
     authority,
     failure: resolves ? undefined : failure,
   };
-  say(`\n${renderLastMile(site, found, process.platform)}`);
+  const isKnown = found.failure === undefined && wasExplained(site, authority, project);
+  say(
+    isKnown && !repeats
+      ? renderReminder(found)
+      : `\n${renderLastMile(site, found, process.platform)}`,
+  );
+}
+
+/** Notes that the instructions for these DNS servers and this CA are being shown. @returns whether they were before */
+function wasExplained(site: Site, authority: string | undefined, project: string): boolean {
+  const servers = planDns(site)?.servers.map(({ address }) => address);
+  const name = `explained/${sha256(JSON.stringify([site.web?.domain, servers, authority]))}`;
+  const isNoted = existsSync(join(project, workFolder, name));
+  putWorkFile(project, name, "");
+  return isNoted;
 }
 
 function authorityIn(state: string): string | undefined {

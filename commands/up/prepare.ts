@@ -2,9 +2,9 @@ import type { CommandContext } from "../run";
 import { ensurePulumi } from "./cli";
 import { lockedSite } from "./lock";
 import { ensureSecrets } from "./secrets";
-import { ensureStack } from "./stack";
+import { openStack } from "./stack";
 
-/** @returns the context with the passphrase of a new stack, and what the user has to write down */
+/** @returns the context with the passphrase of a new stack, what the user has to write down, and the state */
 export async function prepareWorkstation(
   { stack, options }: { readonly stack: string; readonly options: readonly string[] },
   given: CommandContext,
@@ -12,10 +12,11 @@ export async function prepareWorkstation(
   // As under the engine: paths of the lock file and of charts are relative to the project.
   process.chdir(given.project);
   await ensurePulumi(given);
-  const context = { ...given, env: await ensureStack(stack, given) };
+  const opened = await openStack(stack, given);
+  const context = { ...given, env: opened.env };
   const site = await lockedSite(stack, context);
   const isWatched = context.ask !== undefined && process.stdout.isTTY && !options.includes("--yes");
-  const notes = await ensureSecrets(stack, site, isWatched, context);
+  const notes = await ensureSecrets(stack, site, isWatched, context, opened);
   for (const note of notes) context.say(note);
-  return { context, notes };
+  return { context, notes, state: opened.state };
 }

@@ -1,7 +1,8 @@
 import { passphraseVariable, runPulumi } from "../pulumi-cli";
 import { type CommandContext, onTerminal } from "../run";
-import { parsePreview } from "./summary/events";
-import { renderSummary } from "./summary/render";
+import { parsePreview } from "../engine/summary/events";
+import { renderMessage, renderSummary } from "../engine/summary/render";
+import { shownMessages, showStatusLine } from "../engine/summary/screen";
 
 /** Pulumi's options that mean the same to `preview` and `up`, and are not about its output. */
 const selecting =
@@ -11,18 +12,16 @@ const selecting =
 export const allowsSummary = (options: readonly string[]) =>
   options.every((option) => !option.startsWith("-") || selecting.test(option));
 
-/** Runs Pulumi's preview, and prints a summary of its events. @returns whether it has succeeded */
+/** Runs Pulumi's preview, and prints a summary of its events. */
 export async function printSummary(
   stack: string,
   options: readonly string[],
   context: CommandContext,
-): Promise<boolean> {
+): Promise<{ readonly succeeded: boolean; readonly output: string }> {
   await passphraseVariable(stack, context);
-  const showProgress = (text: string) =>
-    process.stdout.isTTY && process.stdout.write(`\r\x1b[K${text}`);
   let seconds = 0;
   const timer = setInterval(
-    () => showProgress(`Comparing the machines with the inventory: ${++seconds} s`),
+    () => showStatusLine(`Comparing the machines with the inventory: ${++seconds} s`),
     1000,
   );
   const args = [
@@ -37,8 +36,10 @@ export async function printSummary(
   const { succeeded, stdout, stderr } = await onTerminal(context, () =>
     runPulumi(stack, args, context, { variables }),
   ).finally(() => clearInterval(timer));
-  showProgress("");
-  for (const line of await renderSummary(parsePreview(stdout), succeeded)) context.say(line);
+  showStatusLine("");
+  const preview = parsePreview(stdout);
+  for (const line of await renderSummary(preview, succeeded)) context.say(line);
+  for (const diagnostic of preview.diagnostics) shownMessages.add(renderMessage(diagnostic));
   if (stderr !== "") process.stderr.write(`${stderr}\n`);
-  return succeeded;
+  return { succeeded, output: stdout };
 }

@@ -50,6 +50,14 @@ export function renderLastMile(site: Site, found: LastMile, platform: string): s
   ].join("\n\n");
 }
 
+/** In place of the instructions, once they have been shown. */
+export function renderReminder({ route, resolves, isTrusted }: LastMile): string {
+  const ready = `https://${route.host}${route.path ?? ""} is ready.`;
+  const left = [...(resolves ? [] : ["resolve its name"]), ...(isTrusted ? [] : ["trust its CA"])];
+  if (left.length === 0) return ready;
+  return `${ready} This workstation does not ${left.join(" or ")} yet; \`${command("up", "--full")}\` says what to do.`;
+}
+
 function dnsStep(site: Site, { route: { host }, address, resolved }: LastMile): string[] {
   const problem = resolved
     ? `${host} resolves to ${resolved}, where the site does not answer.`

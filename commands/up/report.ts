@@ -1,13 +1,30 @@
+import { runningRoutes, webAppRoutes } from "../../components/web";
 import { testNewReceivers } from "../alert/command";
 import { onSite } from "../site";
 import { exportState } from "../stack-state";
 import { lastMile } from "./last-mile";
 
-/** After a successful run: tests new receivers of alerts, and the site from this workstation. */
-export const reportSite = onSite(async ({ stack }: { readonly stack: string }, context) => {
-  await testNewReceivers(context).catch(({ message }: Error) =>
-    context.say(`No test alert was sent: ${message}`),
-  );
-  await lastMile(context.site, await exportState(stack, context), context);
-  return true;
-});
+interface ReportArgs {
+  readonly stack: string;
+  /** @default none: the whole site */
+  readonly releases?: readonly string[];
+  /** False repeats instructions that were given before. @default true */
+  readonly summary?: boolean;
+}
+
+/** After a successful run: tests new receivers of alerts, and the start page or else the first web app from this workstation. */
+export const reportSite = onSite(
+  async ({ stack, releases = [], summary = true }: ReportArgs, context) => {
+    const isWhole = releases.length === 0;
+    if (isWhole)
+      await testNewReceivers(context).catch(({ message }: Error) =>
+        context.say(`No test alert was sent: ${message}`),
+      );
+    const route = (isWhole ? webAppRoutes : runningRoutes)(context.site).find(
+      ({ release = "" }) => isWhole || releases.includes(release),
+    );
+    if (route !== undefined)
+      await lastMile(context.site, route, await exportState(stack, context), !summary, context);
+    return true;
+  },
+);

@@ -5,9 +5,9 @@ import { upsPasswordSetting } from "../../components/ups";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
-import { exportState } from "../stack-state";
-import { readConfig, storeSecrets } from "../store-secrets";
+import { storeSecrets } from "../store-secrets";
 import { renderRecoveryNote } from "./render";
+import { readContents, type StackContents } from "./stack";
 
 const backupSetting = "backupPassphrase";
 
@@ -32,11 +32,9 @@ export async function ensureSecrets(
   site: Site,
   isWatched: boolean,
   context: CommandContext,
+  contents?: StackContents,
 ): Promise<string[]> {
-  const [config, state] = await Promise.all([
-    readConfig(stack, context),
-    exportState(stack, context),
-  ]);
+  const { config, state } = contents ?? (await readContents(stack, context));
   const missing = generableSecrets(site).filter((name) => !(`croft:${name}` in config));
   const isFirst = site.backups !== undefined && !state.includes(':HostBackup"');
   if (missing.includes(backupSetting) && !isFirst)

@@ -9,11 +9,41 @@ import {
   pulumiOutput,
   runPulumi,
   wasCreated,
+  type Workspace,
 } from "../pulumi-cli";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 import { localBackend } from "../local-backend";
 import type { CommandContext } from "../run";
+import { exportState } from "../stack-state";
+import { readConfig } from "../store-secrets";
+
+/** What a run begins with. */
+export interface StackContents {
+  /** As exported. */
+  readonly state: string;
+  readonly config: Awaited<ReturnType<typeof readConfig>>;
+}
+
+export async function readContents(stack: string, workspace: Workspace): Promise<StackContents> {
+  const [state, config] = await Promise.all([
+    exportState(stack, workspace),
+    readConfig(stack, workspace),
+  ]);
+  return { state, config };
+}
+
+/** `ensureStack`, with the stack's contents. If they can be read, it exists, which saves a start of Pulumi. */
+export async function openStack(stack: string, context: CommandContext) {
+  readInventory(context.project, stack);
+  if (wasCreated(stack, context) && hasBackend(context)) {
+    ensureBackend(context);
+    const contents = await readContents(stack, context).catch(() => undefined);
+    if (contents !== undefined) return { env: context.env, ...contents };
+  }
+  const env = await ensureStack(stack, context);
+  return { env, ...(await readContents(stack, { ...context, env })) };
+}
 
 /** Creates the stack if it has never existed. @returns the environment, with the passphrase that was chosen @throws UsageError */
 export async function ensureStack(

@@ -33,10 +33,10 @@ heal() { sh "$HEAL_PROGRAM" "$(cat "$HOME/repository")"; }
 check_archives() {
   [ -n "$(find "$HOME/archives-checked" -mtime -30 2>/dev/null)" ] || { sh "$CHECK_PROGRAM" --archives-only && touch "$HOME/archives-checked"; }
 }
-# `export_metrics NAME`, from stdin, for the node exporter on a host that has one.
+# `export_metrics NAME`, from stdin, for the node exporter on a host that has one. If nobody read the pipe, its writer would log an error.
 export_metrics() {
   metric=/var/lib/prometheus/node-exporter/$1.prom
-  if [ -d "${metric%/*}" ]; then cat >"$metric.new" && mv "$metric.new" "$metric"; fi
+  if [ -d "${metric%/*}" ]; then cat >"$metric.new" && mv "$metric.new" "$metric"; else cat >/dev/null; fi
 }
 saved=yes
 if [ "${cluster-}" = yes ]; then snapshot || saved=no; fi
@@ -47,7 +47,7 @@ code=$?
 [ -z "$log" ] || printf '%s\n' "$log" >&2
 failed=1 damaged=0
 [ "$code:$saved" != 0:yes ] || failed=0
-if [ "$code" != 0 ] && printf '%s\n' "$log" | grep -qE "$DAMAGE_PATTERN"; then damaged=1; fi
+if [ "$code" != 0 ] && printf '%s\n' "$log" | grep -E "$DAMAGE_PATTERN" >/dev/null; then damaged=1; fi
 printf 'croft_backup_failed %s\ncroft_backup_repository_damaged %s\n' $failed $damaged | export_metrics croft-backup-result
 [ "$code" = 0 ] || rm -f "$HOME/archives-checked"
 # One host backs up the releases too. In this run, they do not compete for the repository, and a failure is reported like any other.

@@ -1,5 +1,4 @@
 /** What commands use of this layer. */
-export { databaseAt } from "./database-folders";
 export { findMark, parseComment } from "./live/archive-comment";
 export { detachedScript } from "./live/borg";
 export {

@@ -3,7 +3,7 @@ import { shellScripts } from "../../provider/shell-file";
 import { packageFiles, runStored } from "../lifecycle/package";
 import { stallSeconds } from "../lifecycle/watchdog";
 import { foldersScript } from "../volumes/live/folders";
-import { databaseFolders } from "./database-folders";
+import { databaseFolders } from "../volumes/database-folders";
 import { borgEnvironment, detachedScript } from "./live/borg";
 import {
   backupConstants,

@@ -5,7 +5,7 @@ import { ownValue } from "../../inventory/source";
 import { suggest } from "../../inventory/suggest";
 import { claimName } from "../releases/containers/containers";
 import { type DraftContainer, found } from "../releases/validate/drafts";
-import { databaseAt } from "./database-folders";
+import { databaseAt } from "../volumes/database-folders";
 
 /** A volume as one container mounts it. */
 interface Mount {

@@ -41,6 +41,15 @@ report_api() {
   case $reply in ok*) fact ready yes ;; esac
 }
 
+# Fact `ingresses`: a line for each, with its namespace and its host names.
+report_ingresses() {
+  on_node
+  own_server
+  fields='{.metadata.namespace} {.spec.rules[*].host}'
+  found=$(timeout "$seconds" kubectl --server "https://$server" get ingresses -A -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
+  fact ingresses "$found"
+}
+
 report_etcd() {
   on_node
   etcd_timeout=$seconds

@@ -8,6 +8,7 @@ export { askHosts } from "./survey";
 export {
   appliesTo,
   askedFor,
+  type Examination,
   hasTimedOut,
   type HostAnswers,
   namesOf,
@@ -23,4 +24,4 @@ export {
   type Verdict,
   verdictOf,
 } from "./topic";
-export { responsesTo } from "./topics/web-apps";
+export { lacksIngress, responsesTo } from "./topics/web-apps";

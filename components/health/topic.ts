@@ -2,6 +2,7 @@ import type { Host, Site } from "../../inventory/site";
 import type { Answer, Script } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";
 import { nodeConstants } from "../kubernetes/live/shell";
+import type { Diagnosis } from "../releases/diagnosis/diagnose";
 
 /** The timeout of a host, a web app, a mount, the cluster and Ceph. All of them are queried at the same time. */
 export const TIMEOUT_SECONDS = 10;
@@ -42,6 +43,16 @@ export interface Survey {
   readonly now: Date;
   readonly answered: readonly HostAnswers[];
   readonly unreachable: readonly UnreachableHost[];
+  /** By release, for those with a problem. @default absent: they were not examined */
+  readonly examinations?: ReadonlyMap<string, Examination>;
+}
+
+/** A closer look at a release. */
+export interface Examination {
+  /** Empty if all its pods are ready. */
+  readonly diagnoses: readonly Diagnosis[];
+  /** The last log lines of its containers, each under a heading; undefined if it has no pod. */
+  readonly logs: readonly string[] | undefined;
 }
 
 /**
@@ -66,6 +77,10 @@ export interface Problem {
   readonly subject: string;
   readonly problem: string;
   readonly advice: string;
+  /** Log lines that may show the cause, under a heading. @default none */
+  readonly log?: readonly string[];
+  /** The release whose examination would say more. @default absent: none */
+  readonly release?: string | undefined;
   /** @default absent: it has no bearing on maintenance, like a disk that is filling up */
   readonly severity?: Severity;
   /** `status` does not list it, because it is likely to pass by itself, or because another problem covers it. */

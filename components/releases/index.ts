@@ -8,6 +8,7 @@ export { chartMetadata } from "./charts/metadata";
 export { planChart, secretsPlaceOf } from "./charts/plan";
 export { withRenderedCharts } from "./charts/prerender";
 export { describeFailure, renderingFaults, renderingWarnings } from "./charts/validate";
+export { putWorkFile, workFolder } from "./charts/work-folder";
 export { capabilityName } from "./containers/capabilities";
 export {
   claimName,
@@ -26,11 +27,15 @@ export { planDataPlaces } from "./data/places";
 export { type DataPlaces, dataRefusals } from "./data/refusals";
 export { arrivals } from "./data/relocations";
 export { sharedWriterWarnings } from "./data/shared-writers";
-export { quotableLines } from "./install/crashes";
+export { diagnosePods, latestPods, renderDiagnoses } from "./diagnosis/diagnose";
+export { liveSecretsOf } from "./diagnosis/live-secrets";
+export { lastLogLines, quotableLines } from "./diagnosis/logs";
 export { SlowImages } from "./install/slow-images";
+export { newestRevision } from "./kinds/release-objects/record";
 export { keep, readKept } from "./live/chart/secrets";
 export { unmountedProbe, unmountedProblems } from "./live/unmounted";
 export { withApi } from "./live/with-api";
+export { namedReleasesVariable } from "./named-releases";
 export { renderContainers } from "./render";
 export { filled, literally, type Values } from "./render/values";
 export type { Release } from "./schema";
@@ -59,7 +64,6 @@ export {
 export { Cluster, itemsAt } from "./upgrade/cluster";
 export { pullImages } from "./upgrade/images";
 export type { Declared } from "./upgrade/inspect";
-export { lastLogLines, newestRevision } from "./upgrade/logs";
 export { isUpgrading, phaseOf } from "./upgrade/phase";
 export { backendsOf, imageNodes } from "./upgrade/plan";
 export {

@@ -4,6 +4,7 @@ import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import type { Host, Site } from "../../inventory/site";
+import { sha256 } from "../../provider/text";
 import type { Secrets } from "../secrets";
 import { renderContextOf } from "./artifacts";
 import { ChartParts } from "./chart-parts";
@@ -59,7 +60,7 @@ export interface ReleasesArgs {
  *
  * Creates: the ReleaseData, the DiskLinks and the ChartVolumes; for each release the ReleaseObjects, which restore what its last
  * revision created and prepare an upgrade, and the Helm release itself. A chart with secrets has another such pair before it,
- * for their Secret. A release with backups or a web app has a ReleaseCheck after it. A chart may have ReleaseCrds and
+ * for their Secret. A release from images, and a chart with backups or a web app, has a ReleaseCheck after it. A chart may have ReleaseCrds and
  * ChartSecrets.
  *
  * Delete uninstalls them, each before those that it waited for, even if the whole site is destroyed: a release left running would write to
@@ -69,6 +70,8 @@ export class Releases extends pulumi.ComponentResource {
   static readonly type = "croft:releases:Releases";
   /** The Helm releases, by name. */
   readonly made: ReadonlyMap<string, HelmRelease>;
+  /** What has succeeded once the pods of a release are ready, by its name. */
+  readonly ready: ReadonlyMap<string, pulumi.Resource>;
   /** What has succeeded once a release works, by its name. */
   readonly done: ReadonlyMap<string, readonly pulumi.Resource[]>;
 
@@ -92,6 +95,7 @@ export class Releases extends pulumi.ComponentResource {
 
     const { provider } = args;
     const made = new Map<string, HelmRelease>();
+    const ready = new Map<string, pulumi.Resource>();
     const done = new Map<string, pulumi.Resource[]>();
     const secretValues = secretValuesOf(site, args.secrets);
     const guard = dataGuard(name, site, secretValues, this);
@@ -108,6 +112,7 @@ export class Releases extends pulumi.ComponentResource {
       const resourceName = `${name}-${plan.name}`;
       const release = site.releases.find((one) => one.name === plan.name);
       const timeout = helmSecondsOf(release);
+      const isChart = release?.programs === undefined;
       const values = {
         ...valuesWithSecrets(plan, secretValues),
         ...pullSecretValues(site, plan, args.secrets),
@@ -163,6 +168,7 @@ export class Releases extends pulumi.ComponentResource {
         release: plan.name,
         namespace: plan.namespace,
         timeout,
+        isChart,
         upgrade,
         revision: pulumi.output({ values, versions }),
         turn,
@@ -183,6 +189,8 @@ export class Releases extends pulumi.ComponentResource {
         cleanupOnFail: true,
         maxHistory: 5,
         timeout,
+        // The plugin cannot end Helm's wait at a failure, so the ReleaseCheck waits instead.
+        ...(!isChart && { skipAwait: true }),
         // A second attempt to install finds the name taken by the first. Helm reuses only the name of a failed release.
         replace: true,
       };
@@ -190,29 +198,32 @@ export class Releases extends pulumi.ComponentResource {
       // with one node port), and every later run would fail on it too.
       // In another namespace, it could not have the node port that it still holds in the old one.
       const options = { parent: this, provider, deleteBeforeReplace: true };
-      const helm = installations.add(
-        installation,
-        objects,
-        (more) => new HelmRelease(resourceName, inputs, { ...options, ...more }),
-      );
-      made.set(plan.name, helm);
-      done.set(plan.name, [helm]);
-      chart?.keepSecretsOf(helm);
-      if (upgrade.members.length === 0) continue;
-      const check = new ReleaseCheck(
-        resourceName,
-        {
-          release: plan.name,
-          namespace: plan.namespace,
-          kubeconfig: pulumi.secret(args.kubeconfig),
-          versions,
-          upgrade,
-          secrets,
-        },
-        { parent: this, dependsOn: [helm] },
-      );
-      done.get(plan.name)!.push(check);
+      const checkAfter = (helm: HelmRelease) =>
+        new ReleaseCheck(
+          resourceName,
+          {
+            release: plan.name,
+            namespace: plan.namespace,
+            kubeconfig: pulumi.secret(args.kubeconfig),
+            versions,
+            revision: pulumi.jsonStringify([values, objects.description]).apply(sha256),
+            timeoutSeconds: !isChart && timeout,
+            upgrade,
+            secrets,
+          },
+          { parent: this, dependsOn: [helm] },
+        );
+      const installed = installations.add(installation, objects, (more) => {
+        const helm = new HelmRelease(resourceName, inputs, { ...options, ...more });
+        const checks = isChart && upgrade.members.length === 0 ? [] : [checkAfter(helm)];
+        return { helm, checks, ready: isChart ? helm : checks[0]! };
+      });
+      chart?.keepSecretsOf(installed.helm);
+      made.set(plan.name, installed.helm);
+      ready.set(plan.name, installed.ready);
+      done.set(plan.name, [installed.helm, ...installed.checks]);
     }
+    this.ready = ready;
     this.made = made;
     this.done = done;
     this.registerOutputs({});

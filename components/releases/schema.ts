@@ -127,7 +127,7 @@ const release = z
       "is not a duration of at most a day; write one like 90s or 15m",
     )
       .optional()
-      .describe("How long Helm waits for each hook, and for the pods to become ready.")
+      .describe("How long a run waits for the pods to become ready, and for each hook of a chart.")
       .meta({ default: "5m", examples: ["15m"] }),
     ...exposeFields,
     page: pageField,

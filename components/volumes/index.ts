@@ -1,4 +1,5 @@
 /** What commands use of this layer. */
+export { databaseAt } from "./database-folders";
 export {
   type Coverage,
   declaredMode,

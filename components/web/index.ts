@@ -1,4 +1,4 @@
 /** What commands use of this layer. */
 export { userPasswordSetting } from "./access-schema";
-export { planWeb, type Route, urlOf, webAppHosts, webAppRoutes } from "./plan";
+export { planWeb, type Route, runningRoutes, urlOf, webAppHosts, webAppRoutes } from "./plan";
 export { certificateFingerprint } from "./render-start-page";

@@ -173,7 +173,7 @@ function certifiedApps(releases: readonly Release[], domain: string): CertifiedA
 
 /** Where a web app is served and to whom, and for one outside the cluster, the `url` of its server. */
 export type Route = Pick<WebAppPlan, "host" | "path" | "from" | "login"> &
-  Partial<Pick<OutsideWebApp, "url">>;
+  Partial<Pick<OutsideWebApp, "url"> & Pick<WebAppPlan, "release" | "service">>;
 
 /** All ingress routes, the start page first, including those to web apps outside the cluster. */
 export function webAppRoutes(site: Site): Route[] {

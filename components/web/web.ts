@@ -145,8 +145,15 @@ export class Web extends pulumi.ComponentResource {
     this.parts = { name, args, plan, namespace, daemons, authority };
   }
 
-  /** The second half, since a release may need the CA, and its routes need the release. @param releases by name */
-  addRoutes(releases: ReadonlyMap<string, Release>): void {
+  /**
+   * The second half, since a release may need the CA, and its routes need the release.
+   * @param releases by name
+   * @param ready what waits for their pods. An Ingress would wait ten minutes for those of a release that has failed.
+   */
+  addRoutes(
+    releases: ReadonlyMap<string, Release>,
+    ready: ReadonlyMap<string, pulumi.Resource>,
+  ): void {
     const { name, args, plan, namespace, daemons, authority } = this.parts;
     const { site, provider } = args;
     const { acme, pages, certified, authentication } = plan;
@@ -202,7 +209,7 @@ export class Web extends pulumi.ComponentResource {
       });
       // A preview that changes the release does not know `checked`. If the others were hidden in it, `--target` would take them
       // from the state, and refuse them as duplicates when they follow.
-      const after = [daemons, certificate, checked];
+      const after = [daemons, certificate, ready.get(app.release)!, checked];
       new Ingress(
         `${name}-${app.id}`,
         renderIngress(app, own && !wildcard ? secretOf(own) : undefined, authentication),

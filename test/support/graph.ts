@@ -1,3 +1,4 @@
+import { AppliedSite } from "../../components/partial-runs/kinds/applied-site/resource";
 import { withoutAccess } from "../../provider/address-book";
 import { detailedDiff } from "../../provider/grpc/detailed-diff";
 import type { Recorded } from "./record";
@@ -68,7 +69,8 @@ export function difference(before: readonly Recorded[], after: readonly Recorded
   const edges: Record<string, string[]> = {};
   for (const [name, old] of olds) {
     const now = news.get(name);
-    if (now === undefined) continue;
+    // Its inputs are digests of the inventory, and their differences are never a step.
+    if (now === undefined || now.type === AppliedSite.type) continue;
     const keys = Object.keys({ ...old.inputs, ...now.inputs })
       .filter((key) => JSON.stringify(old.inputs[key]) !== JSON.stringify(now.inputs[key]))
       .flatMap((key) => (key === "hosts" ? partsThatDiffer(old, now) : [key]));

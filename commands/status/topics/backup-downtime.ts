@@ -1,5 +1,5 @@
-import { databaseAt, parseSizeNote, releaseSeries } from "../../../components/backups";
-import { declaredMode } from "../../../components/volumes";
+import { parseSizeNote, releaseSeries } from "../../../components/backups";
+import { databaseAt, declaredMode } from "../../../components/volumes";
 import type { Problem, Survey } from "../../../components/health";
 import { duration } from "../../../components/units";
 import { shown } from "../../../inventory/one-line";

@@ -8,6 +8,7 @@ import { urlOf, webAppRoutes } from "../../../components/web";
 import { isNode } from "../../../inventory/site";
 import {
   askedFor,
+  lacksIngress,
   responsesTo,
   type Survey,
   type Topic,
@@ -75,7 +76,9 @@ function ofNodes(survey: Survey): Certificate[] {
 
 function ofWebApps(survey: Survey): Certificate[] {
   const acme = survey.site.web?.acme;
-  return webAppRoutes(survey.site).flatMap((route) =>
+  // A certificate comes with its route, whose absence is a problem of the web app.
+  const routes = webAppRoutes(survey.site).filter((route) => !lacksIngress(survey, route));
+  return routes.flatMap((route) =>
     responsesTo(survey, route).flatMap((response) => {
       const time = (name: string) => Date.parse(response[name] ?? "") / 1000;
       const end = time("expire date");

@@ -13,6 +13,7 @@ import {
   shouldRun,
   troubleOf,
 } from "../../kubernetes/live/pods/pod";
+import { renderLog } from "../../releases/diagnosis/logs";
 import { allowAdvice, allows } from "../../releases/schema/allowances";
 import { unlimited } from "../../releases/schema/resources";
 import { counted, DAY_SECONDS, duration } from "../../units";
@@ -143,20 +144,15 @@ function nodeProblems(nodes: readonly ClusterObject[], survey: Survey): Problem[
   });
 }
 
-function podProblems(unready: readonly ClusterObject[], { site, now }: Survey): Problem[] {
+function podProblems(unready: readonly ClusterObject[], survey: Survey): Problem[] {
+  const { now } = survey;
   const failing = unready.filter((pod) => isFailing(pod, now));
   const listed = failing.slice(0, maxListedPods);
   const problems = unready.map((pod): Problem => {
     const { namespace, metadata, owner, namePrefix, node } = pod;
-    const running = pod.status.containerStatuses?.find(
-      ({ ready, state }) => !ready && "running" in state,
-    );
-    const release = running && releaseOfContainer(site, namespace, metadata.name, running.name);
-    const restart = release ? ` If it hangs, run \`npx croft restart ${release.name}\`.` : "";
     return {
       subject: `pod ${namespace}/${metadata.name}`,
-      problem: troubleOf(pod),
-      advice: `\`npx croft kubectl -- -n ${namespace} describe pod ${metadata.name}\` and its logs say more.${restart}`,
+      ...explainPod(pod, survey),
       // A Deployment's pod has another name after a drain.
       key: `pod ${namespace}/${owner === "ReplicaSet" ? `${namePrefix}*` : metadata.name} is not ready`,
       // Jobs come and go, so their pods say nothing about what maintenance has done.
@@ -170,6 +166,25 @@ function podProblems(unready: readonly ClusterObject[], { site, now }: Survey): 
     ...problems,
     { subject: "cluster", problem, advice: "`npx croft kubectl -- get pods -A` lists them." },
   ];
+}
+
+function explainPod(pod: ClusterObject, { site, examinations }: Survey) {
+  const { namespace, metadata, namePrefix } = pod;
+  // A Deployment from images has the name of its main container.
+  const deployment = namePrefix.replace(/-[^-]+-$/, "");
+  const container = pod.status.containerStatuses?.[0]?.name ?? deployment;
+  const release = releaseOfContainer(site, namespace, metadata.name, container)?.name;
+  const isRunning = pod.status.containerStatuses?.some(
+    ({ ready, state }) => !ready && state.running,
+  );
+  const restart = release && isRunning ? ` If it hangs, run \`npx croft restart ${release}\`.` : "";
+  const general = `\`npx croft kubectl -- -n ${namespace} describe pod ${metadata.name}\` and its logs say more.`;
+  const found = examinations
+    ?.get(release ?? "")
+    ?.diagnoses.find((one) => one.pod === metadata.name);
+  if (found === undefined) return { release, problem: troubleOf(pod), advice: general + restart };
+  const log = renderLog(found.container ?? "", found.log);
+  return { release, problem: found.cause, advice: (found.advice ?? general) + restart, log };
 }
 
 /** Such a container is ready again within seconds, so nothing else shows it. */

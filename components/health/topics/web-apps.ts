@@ -2,7 +2,10 @@ import { inMesh } from "../../metrics-ports";
 import { exposedPorts, entryHostsOf } from "../../ports/exposed-ports";
 import { probePathOf, type Route, urlOf, runningRoutes } from "../../web/plan";
 import { type Host, type Site, webEntryHosts } from "../../../inventory/site";
-import { bracketed, rows } from "../../../provider/text";
+import { command } from "../../../inventory/suggest";
+import { bracketed, rows, words } from "../../../provider/text";
+import { isReady } from "../../kubernetes/live/pods/pod";
+import { clusterObjects } from "../cluster-objects";
 import {
   askedFor,
   namesOf,
@@ -19,6 +22,7 @@ import { isDeclaredStopped } from "../../releases/containers/containers";
 
 const text = healthScript("report_web_apps");
 const QUESTION = "web apps";
+const INGRESSES = "ingresses";
 
 /** All requests of a host end together. One that had less time than this for its response proves nothing. */
 const FAIR_SECONDS = TIMEOUT_SECONDS / 2;
@@ -34,6 +38,10 @@ interface WebApp {
   readonly upstream?: string | undefined;
   /** Whether a status may come from a middleware, before the application was asked. @default absent: none does */
   readonly isRefusal?: (code: number) => boolean;
+  /** @default absent: it is served on a port */
+  readonly route?: Route;
+  /** @default absent: it is none's */
+  readonly release?: string | undefined;
 }
 
 const probeUrlOf = (route: Route) => urlOf({ ...route, path: probePathOf(route) });
@@ -51,6 +59,8 @@ function webAppsOf(site: Site): WebApp[] {
     url: () => probeUrlOf(route),
     upstream: route.url,
     isRefusal: refusalsOf(route),
+    route,
+    release: route.release,
   }));
   const plain = site.releases
     .flatMap((release) =>
@@ -61,6 +71,7 @@ function webAppsOf(site: Site): WebApp[] {
     .filter(({ port }) => port === 80)
     .map((exposed): WebApp => ({
       name: `web app of ${exposed.release}`,
+      release: exposed.release,
       entries: entryHostsOf(site.hosts, exposed),
       url: ({ address }) => `http://${bracketed(address)}/`,
     }));
@@ -78,6 +89,48 @@ function responseOf(fact: string | undefined): Response {
 export function responsesTo(survey: Survey, route: Route): Response[] {
   const url = probeUrlOf(route);
   return askedFor(survey, QUESTION).map(({ facts }) => responseOf(facts[url]));
+}
+
+/** Whether the cluster has no Ingress for a route, as before the first start of its release. False if that is unknown. */
+export function lacksIngress(survey: Survey, { host, url, release }: Route): boolean {
+  const [listed] = askedFor(survey, INGRESSES).flatMap(({ facts }) => facts["ingresses"] ?? []);
+  const namespace = survey.site.releases.find(({ name }) => name === release)?.namespace;
+  const hasHost = (row: string) => {
+    const [its, ...hosts] = words(row);
+    return its === (namespace ?? its) && hosts.includes(host);
+  };
+  return url === undefined && listed !== undefined && !rows(listed).some(hasHost);
+}
+
+/** Traefik answers 404 itself for a route that it lacks, and for one without a ready pod. */
+function isUnrouted(survey: Survey, route: Route): boolean {
+  if (lacksIngress(survey, route)) return true;
+  const release = survey.site.releases.find(({ name }) => name === route.release);
+  if (release === undefined) return false;
+  const container = release.programs?.find(({ name }) => name === route.service);
+  const prefix = container === undefined ? "" : `${container.pod}-`;
+  const pods = clusterObjects(survey)?.filter(
+    ({ kind, namespace, namePrefix }) =>
+      kind === "Pod" && namespace === release.namespace && namePrefix.startsWith(prefix),
+  );
+  return pods !== undefined && !pods.some(isReady);
+}
+
+/** What to do about a web app that does not answer. @param code its status; 0 if there was none */
+function explain(
+  { upstream, release }: WebApp,
+  code: number,
+  survey: Survey,
+): Pick<Problem, "advice" | "log"> {
+  if (upstream) return { advice: `See whether ${upstream} answers.` };
+  const { diagnoses: [found] = [], logs } = survey.examinations?.get(release ?? "") ?? {};
+  if (found !== undefined)
+    return { advice: `${release} is not ready: ${found.cause}. ${found.advice ?? ""}`.trim() };
+  if (logs === undefined || code < 500) return { advice: repairAdvice(survey) };
+  return {
+    advice: `Its pods are ready, so look for a wrong setting in releases.${release}. \`${command("logs", `${release} --stack ${survey.stack}`)}\` has the whole log.`,
+    log: logs,
+  };
 }
 
 const wasSent = (response: Response) => Number(response["bytes sent"]) > 0;
@@ -102,7 +155,11 @@ export const webApps: Topic = {
       .filter(({ entries }) => entries.includes(host))
       .map(({ url }) => url(host));
     const vars = { urls: urls.join(" "), route: `:443:${inMesh(host, 443)}` };
-    return urls.length === 0 ? {} : { [QUESTION]: { text, vars } };
+    const listsRoutes = host.roles.includes("control-plane") && runningRoutes(site).length > 0;
+    return {
+      ...(urls.length > 0 && { [QUESTION]: { text, vars } }),
+      ...(listsRoutes && { [INGRESSES]: { text: healthScript("report_ingresses") } }),
+    };
   },
 
   judge(survey) {
@@ -118,7 +175,9 @@ export const webApps: Topic = {
         .map(({ host, facts, proxyWorks }) => {
           const fact = app.url(host);
           const response = responseOf(facts[fact]);
-          const [code, state] = [Number(response["code"]), stateOf(response, proxyWorks)];
+          const code = Number(response["code"]);
+          const isProxysOwn = code === 404 && app.route && isUnrouted(survey, app.route);
+          const state = isProxysOwn ? "down" : stateOf(response, proxyWorks);
           const timeouts =
             !code && response["exit"] === TIMED_OUT ? [{ host, question: QUESTION, fact }] : [];
           return {
@@ -145,7 +204,8 @@ export const webApps: Topic = {
       problems: [
         ...all
           .filter(({ failed }) => failed.length > 0)
-          .map(({ name, failed, upstream }): Problem => {
+          .map((app): Problem => {
+            const { name, failed, release } = app;
             const { code } = failed[0]!;
             return {
               subject: name,
@@ -153,7 +213,8 @@ export const webApps: Topic = {
               key: `${name} does not answer`,
               timeouts: failed.flatMap(({ timeouts }) => timeouts),
               problem: `${code ? `error ${code}` : "no answer"} through ${namesOf(failed)}`,
-              advice: upstream ? `See whether ${upstream} answers.` : repairAdvice(survey),
+              release,
+              ...explain(app, code, survey),
             };
           }),
         // Maintenance waits for them. The key is their own, so that it does not excuse an app that fails later.

@@ -116,10 +116,14 @@ keep_state() {
     "$SERIES") printf '%s' "$last_up" | put 0600 "$NOTE" && rm -f "$NOTE-failed" ;;
     "$FAILED_SERIES") printf '%s' "$last_up" | put 0600 "$NOTE-failed" ;;
   esac
+  # Pruning takes as long as the backup, and keeps all of the last week anyway.
+  pruned=$NOTE-pruned${failed_after:+-failed}
+  [ -z "$(find "$pruned" -mmin -1440 2>/dev/null)" ] || return 0
   set -- --keep-within 7d
   [ -n "$failed_after" ] || set -- "$@" --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly"
   # borgmatic prunes only the host's own backups.
   run_borg prune --lock-wait "$LOCK_WAIT" --glob-archives "$series*" "$@" "$repository"
+  touch "$pruned"
 }
 
 open_on_fresh_host() {

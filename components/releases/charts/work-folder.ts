@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** The project's folder for files that Croft derives from charts. Whatever is missing there is written again. */
+/** The project's folder for files that Croft derives from charts, and for notes of this workstation. Whatever is missing there is written again. */
 export const workFolder = ".croft";
 
 /** Writes atomically, since a command may run beside Pulumi. @returns its path relative to the project */

@@ -1,4 +1,5 @@
-import type { Site } from "../../../inventory/site";
+import { type Site, withRole } from "../../../inventory/site";
+import { accessOf, type HostAccess } from "../../../provider/access";
 import { sharedFilesOf } from "../../shared-files";
 import { localFolder } from "../../volumes/live/local-disk";
 import { localVolumes, workerOf } from "../../volumes/local";
@@ -59,4 +60,30 @@ export function planAwaitedFolders(site: Site): AwaitedFolder[] {
 export function writablePaths(site: Site, release: Release): string[] {
   const paths = volumesOf(site, release).filter(isPath).filter(isWritten);
   return [...new Set(paths.map(({ name }) => name))];
+}
+
+/** What a release reads on a worker, and nothing creates there. */
+export interface ReadPaths {
+  readonly access: HostAccess;
+  readonly paths: readonly string[];
+}
+
+/** Without those on shared filesystems, which this run may be the first to mount. */
+export function planReadPaths(site: Site, release: Release): ReadPaths[] {
+  const containers = release.programs ?? [];
+  const readBy = ({ volumes }: Container) =>
+    volumes.flatMap((volume) => ("path" in volume && volume.readOnly ? volume.path : []));
+  if (containers.flatMap(readBy).length === 0) return [];
+  const written = site.releases.flatMap((one) => writablePaths(site, one));
+  const shared = sharedFilesOf(site);
+  const mustExist = (path: string) =>
+    !written.some((other) => isWithin(other, path)) &&
+    !shared.some(({ mountPoint }) => isWithin(path, mountPoint));
+  return withRole(site, "worker").flatMap((host) => {
+    const here = containers.filter(
+      (one) => (workerOf(site, release, one) ?? host.name) === host.name,
+    );
+    const paths = [...new Set(here.flatMap(readBy))].filter(mustExist);
+    return paths.length === 0 ? [] : { access: accessOf(host), paths };
+  });
 }

@@ -2,22 +2,28 @@ import * as pulumi from "@pulumi/pulumi";
 import { setTimeout as pause } from "node:timers/promises";
 import { Slots } from "../../../provider/ssh/slots";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import {
+  type Diagnosis,
+  diagnosePods,
+  latestPods,
+  hasFailed,
+  renderDiagnoses,
+  summaryOf,
+} from "../diagnosis/diagnose";
 import { isWebhookDown, webhookSeconds } from "../kinds/release-objects/applying";
 import { awaitForeignLease, foreignLease, freeUpgradeLease } from "../kinds/release-objects/busy";
 import { skippedAfterOutage } from "../kinds/release-objects/outage";
-import { getFrom, recordsOf } from "../kinds/release-objects/record";
-import { unreadyPods } from "../kinds/release-objects/unready";
+import { getFrom } from "../kinds/release-objects/record";
 import { rollbackAdvice, type UpgradePlan } from "../upgrade/inputs";
 import { readRecord } from "../upgrade/record";
 import { withApi } from "../live/with-api";
 import type { Revised } from "../upgrade/changes";
 import { prepareAdoption } from "./adoption";
-import { type Crash, crashesOf, describeCrash } from "./crashes";
 import { SlowImages } from "./slow-images";
 import { startUndeclared } from "./undeclared-replicas";
 
 /** Most releases are ready, and all unchanged ones are done, before their pods are first read. */
-const intervalSeconds = 10;
+const intervalSeconds = 5;
 
 /** One Helm release of a run. */
 export interface Installation {
@@ -28,6 +34,8 @@ export interface Installation {
   readonly namespace: string;
   /** Seconds that Helm waits in one attempt. */
   readonly timeout: number;
+  /** If not, its ReleaseCheck waits instead of Helm. */
+  readonly isChart: boolean;
   readonly upgrade: UpgradePlan;
   /** As declared. */
   readonly revision: pulumi.OutputInstance<Revised>;
@@ -43,7 +51,7 @@ export interface Turn {
 }
 
 /**
- * What the program does while Helm runs: it limits how many releases are installed at a time, shows why pods are not
+ * What the program does while Helm runs: it limits how many releases are installed at a time, shows why the pods of a chart are not
  * ready, adopts a release that the state lacks, and has the engine retry after slow image pulls and while a webhook is starting. None of this can be in a provider, since Helm's is not ours.
  *
  * The limit is not made of dependencies, because the engine skips whatever depends on a failed resource.
@@ -51,7 +59,7 @@ export interface Turn {
 export class Installations {
   private readonly slots: Slots;
   /** Why pods were last found not ready, by release. After a timeout, Helm deletes the workloads that an upgrade has added. */
-  private readonly unreadyPods = new Map<string, readonly string[]>();
+  private readonly lastDiagnoses = new Map<string, readonly Diagnosis[]>();
 
   /** @param secrets what is masked in logs */
   constructor(
@@ -80,13 +88,13 @@ export class Installations {
 
   /**
    * @param prerequisite what the release depends on
-   * @param create declares the release with these options
+   * @param create declares the release with these options, and what waits for its pods, which has the turn until it is done
    */
-  add<Helm extends pulumi.Resource>(
+  add<Made extends { readonly ready: pulumi.Resource }>(
     one: Installation,
     prerequisite: pulumi.Resource,
-    create: (options: pulumi.CustomResourceOptions) => Helm,
-  ): Helm {
+    create: (options: pulumi.CustomResourceOptions) => Made,
+  ): Made {
     // A preview starts nothing, and the hook would start a callback server that is never used.
     if (pulumi.runtime.isDryRun()) return create({ dependsOn: [prerequisite] });
 
@@ -104,43 +112,32 @@ export class Installations {
     ]);
     const { begun, end } = one.turn ?? this.turnAfter([prerequisite]);
     const dependsOn = Promise.all([answered, begun, valueOf(prerequisite.urn)]).then(() => {
-      // A release that crashes holds Helm until the timeout, but starts nothing more.
-      void this.watch(one, helm, end).finally(end);
+      // A release that has failed starts nothing more.
+      void this.watch(one, made.ready, end).finally(end);
       return [prerequisite];
     });
-    const helm = create({
+    const made = create({
       // As a plain option, the list would be copied while it is still empty.
       transformations: [({ props, opts }) => ({ props, opts: { ...opts, hooks } })],
       dependsOn,
     });
-    return helm;
+    return made;
   }
 
-  /** Shows each new crash, or else why a pod is not ready, until the engine is done with the release. */
-  private async watch(one: Installation, helm: pulumi.Resource, onCrash: () => void) {
+  /** Until the engine is done with the release. */
+  private async watch(one: Installation, ready: pulumi.Resource, onFailure: () => void) {
     // The engine answers with the URN whether the release was unchanged, installed, skipped or has failed.
-    const done = valueOf(helm.urn).then(() => true);
+    const done = valueOf(ready.urn).then(() => true);
     // If the run is cancelled, no answer comes, and the timer must not keep the program alive.
     const interval = () => pause(intervalSeconds * 1000, false, { ref: false });
-    const shown = new Set<string>();
     while (!(await Promise.race([done, interval()]))) {
       if (one.upgrade.readySeconds !== undefined)
         await this.ask((api) => startUndeclared(api, one.namespace, one.release), undefined);
-      const crashes = await this.crashes(one);
-      const reasons = await this.unready(one);
-      if (reasons.length > 0) this.unreadyPods.set(one.release, reasons);
-      for (const reason of crashes.length === 0 ? reasons : []) {
-        if (!shown.has(reason)) progress(one, reason);
-        shown.add(reason);
-      }
-      for (const crash of crashes) {
-        onCrash();
-        if (shown.has(describeCrash(crash))) continue;
-        shown.add(describeCrash(crash));
-        // On a terminal, a resource has one line for its status.
-        for (const line of crash.lines.length === 0 ? ["(no output)"] : crash.lines)
-          progress(one, `${crash.container} exited with ${crash.exitCode}: ${line}`);
-      }
+      const diagnoses = await this.diagnoses(one);
+      if (diagnoses.some(hasFailed)) onFailure();
+      if (!one.isChart || diagnoses.length === 0) continue;
+      this.lastDiagnoses.set(one.release, diagnoses);
+      progress(one, diagnoses.map(summaryOf).join("; "));
     }
   }
 
@@ -179,10 +176,10 @@ export class Installations {
       }
       if (/timed out|deadline/.test(latest)) {
         if (await this.ask((api) => images.shouldRetry(getFrom(api)), false)) return true;
-        for (const reason of this.unreadyPods.get(one.release) ?? [])
-          await pulumi.log.error(reason, subjectOf(one));
-        for (const crash of await this.crashes(one))
-          await pulumi.log.error(describeCrash(crash), subjectOf(one));
+        const diagnoses = this.lastDiagnoses.get(one.release);
+        const heading = `${one.release} is not ready after ${one.timeout} s`;
+        if (diagnoses !== undefined)
+          await pulumi.log.error(renderDiagnoses(heading, diagnoses).join("\n"), subjectOf(one));
       }
       if (await this.ask((api) => readRecord(getFrom(api), one), undefined)) {
         await this.ask((api) => freeUpgradeLease(api, one.release), undefined);
@@ -196,15 +193,11 @@ export class Installations {
     });
   }
 
-  private async crashes({ namespace, release }: Installation): Promise<Crash[]> {
+  private async diagnoses(one: Installation): Promise<Diagnosis[]> {
     const secrets = await valueOf(pulumi.all([...this.secrets]));
-    return this.ask((api) => crashesOf(api, namespace, release, secrets), []);
-  }
-
-  private unready({ namespace, release }: Installation): Promise<string[]> {
     return this.ask(async (api) => {
-      const { newest } = await recordsOf(api, namespace, release);
-      return newest === undefined ? [] : unreadyPods(getFrom(api), newest);
+      const sources = { get: getFrom(api), text: (path: string) => api.text(path) };
+      return diagnosePods(sources, { ...one, secrets }, await latestPods(sources.get, one));
     }, []);
   }
 

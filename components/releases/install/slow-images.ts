@@ -6,7 +6,7 @@ import { defaultStopSeconds } from "../../kubernetes/live/pods/stopping";
 import type { Release } from "../schema";
 
 /**
- * How long Helm waits for the pods of a release in one attempt: its `timeout`, or else five minutes plus any extra time that its old pods have to
+ * How long a run waits for the pods of a release: its `timeout`, or else five minutes plus any extra time that its old pods have to
  * stop.
  */
 export function helmSecondsOf(
@@ -17,7 +17,7 @@ export function helmSecondsOf(
 }
 
 /** How long a release may take while its images are being pulled. */
-const timeoutSeconds = 1800;
+export const pullTimeoutSeconds = 1800;
 /** A pull that has taken less than this is not why Helm timed out. */
 const slowSeconds = 60;
 
@@ -54,7 +54,7 @@ export class SlowImages {
   async shouldRetry(get: Get): Promise<boolean> {
     // A pull that finished before Helm's latest attempt does not justify a retry.
     const since = Date.now() - this.helmSeconds * 1000;
-    this.deadline ??= since + timeoutSeconds * 1000;
+    this.deadline ??= since + pullTimeoutSeconds * 1000;
     for (let waited = false; Date.now() < this.deadline; waited = true) {
       const pulls = await pullsIn(get, this.namespace);
       const pods = pulls.filter(({ ended }) => ended === undefined).map(({ pod }) => pod);

@@ -21,13 +21,13 @@ export class Cluster {
   }
 
   /** A response as it is; undefined if the object does not exist. @throws Error with the API's message */
-  async text(path: string): Promise<string | undefined> {
+  readonly text = async (path: string): Promise<string | undefined> => {
     const script = { text: upgradeScript("get_path"), vars: { path } };
     const { code, stdout, stderr } = await this.session.probe(this.access, script);
     if (code === 0) return stdout;
     if (stderr.includes("(NotFound)")) return undefined;
     throw new Error(`${this.access.host}: reading ${path}: ${stderr.trim() || "no answer"}`);
-  }
+  };
 
   readonly get: Get = async (path) => {
     const text = await this.text(path);

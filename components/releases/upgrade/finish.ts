@@ -1,13 +1,14 @@
 import type { Session } from "../../../provider/kind";
 import { inheritedHolder } from "../../lifecycle/lease";
 import type { Named } from "../../lifecycle/steps";
+import { latestPods } from "../diagnosis/diagnose";
+import { lastLogLines } from "../diagnosis/logs";
 import { describeVersions, type Versions } from "./versions";
 import { refuseUnfinishedRollback, upgradeOperation } from "./begin";
 import { Cluster } from "./cluster";
-import { lastLogLines, podsOfRelease } from "./logs";
 import { rollbackAdvice, type UpgradePlan } from "./inputs";
 import { progressOf, readRecord, removeRecord, type UpgradeRecord } from "./record";
-import { answerSeconds, awaitWebApps, describeResponse, isAnswer, urlOf } from "./web-apps";
+import { type NewPods, lostWebApps } from "./web-apps";
 
 interface Checked extends Named {
   readonly versions: Versions;
@@ -16,11 +17,16 @@ interface Checked extends Named {
   readonly secrets: readonly string[];
 }
 
-/** After Helm: checks that the new version works, removes the upgrade's record, and frees the Lease. @throws Error if it does not work */
+/**
+ * After Helm: checks that the new version works, removes the upgrade's record, and frees the Lease.
+ * @param awaitPods waits for what Helm has not waited for
+ * @throws Error if it does not work
+ */
 export async function finishUpgrade(
   session: Session,
   inputs: Checked,
   inherited = inheritedHolder(inputs.release),
+  awaitPods = () => Promise.resolve<NewPods>({}),
 ): Promise<void> {
   const cluster = await Cluster.through(session, inputs.upgrade.members);
   if ((await readRecord(cluster.get, inputs)) === undefined) return;
@@ -30,30 +36,20 @@ export async function finishUpgrade(
     refuseUnfinishedRollback(progress, inputs);
     const { record } = progress;
     // A rollback removes its record when it has done the rest.
-    if (record === undefined || (operation.isInherited && record.restored !== undefined)) return;
+    if (record === undefined || (operation.isInherited && record.restored !== undefined))
+      return void (await awaitPods());
     // Helm sets only what the chart declares, which need not include the number of replicas.
     await operation.step("start", { reasons: ["upgrade", "command"] });
+    const newPods = await awaitPods();
     const seconds = inputs.upgrade.readySeconds;
     const unready = seconds === undefined ? [] : await operation.step("await_ready", { seconds });
     const problem =
       unready.length > 0
         ? `${unready.join(", and ")} after ${seconds} s`
-        : await webAppProblem(cluster, record, inputs);
+        : await lostWebApps(cluster, inputs, record.answered, newPods);
     if (problem !== undefined) throw await failure(cluster, record, inputs, problem);
     await removeRecord(cluster, inputs);
   });
-}
-
-async function webAppProblem(
-  cluster: Cluster,
-  record: UpgradeRecord,
-  { namespace, upgrade }: Checked,
-) {
-  const apps = upgrade.webApps.filter((app) => record.answered.includes(urlOf(app)));
-  const responses = await awaitWebApps(cluster, upgrade.workers, namespace, apps);
-  const failing = responses.filter((one) => !isAnswer(one));
-  if (failing.length === 0) return undefined;
-  return `${failing.map(describeResponse).join(", and ")} after ${answerSeconds} s, although it answered before`;
 }
 
 async function failure(
@@ -62,14 +58,14 @@ async function failure(
   inputs: Checked,
   problem: string,
 ): Promise<Error> {
-  const { release, namespace, versions, upgrade } = inputs;
-  const pods = await podsOfRelease(cluster, inputs);
+  const { release, versions, upgrade } = inputs;
+  const pods = await latestPods(cluster.get, inputs);
   const changes = describeVersions(record.from, versions);
   const which = changes.length === 0 ? "" : ` (${changes.join(", ")})`;
   return new Error(
     [
       `the upgrade of ${release}${which} has failed: ${problem}.`,
-      ...(await lastLogLines(cluster, namespace, pods, inputs.secrets)),
+      ...(await lastLogLines(cluster.text, pods, inputs.secrets)),
       `If it only needs more time, run \`npx croft up\` again. ${rollbackAdvice(release, upgrade)}`,
     ].join("\n"),
   );

@@ -1,5 +1,6 @@
 import { command } from "../../../inventory/suggest";
 import type { HostAccess } from "../../../provider/access";
+import type { ReadPaths } from "../data/host-folders";
 
 /** A route of a release, and the Service that answers it. */
 export interface WebAppBackend {
@@ -46,6 +47,8 @@ export interface UpgradePlan {
   readonly paths: readonly string[];
   /** Those that its backup has. @default absent: none */
   readonly savedPaths?: readonly string[];
+  /** Its read-only `path` volumes. @default absent: none */
+  readonly readPaths?: readonly ReadPaths[];
   /** @default absent: none */
   readonly databases?: readonly DatabasePlace[];
   /** They are asked before and after. */
@@ -59,6 +62,10 @@ export interface UpgradePlan {
   /** How long the pods of a chart may take after Helm. @default absent: Helm has waited for all of them */
   readonly readySeconds?: number;
 }
+
+/** The command that applies one release. */
+export const upCommand = (release: string, { stack }: UpgradePlan) =>
+  command("up", `${release} --stack ${stack}`);
 
 /** The last sentence of the error of a failed upgrade. */
 export function rollbackAdvice(release: string, { stack, backupHost }: UpgradePlan): string {

@@ -1,7 +1,7 @@
 import { type Host, isTainted, type Site, withRole } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { chartRoutes } from "../charts/ingress";
-import { writablePaths } from "../data/host-folders";
+import { planReadPaths, writablePaths } from "../data/host-folders";
 import { helmSecondsOf } from "../install/slow-images";
 import type { ImageNode, UpgradePlan, WebAppBackend } from "./inputs";
 import type { Release } from "../schema";
@@ -42,6 +42,7 @@ export function planUpgrade(
     webApps.length > 0 ||
     Boolean(release?.pages.length);
   const databases = release === undefined ? [] : planDatabases(site, release);
+  const readPaths = release === undefined ? [] : planReadPaths(site, release);
   const to = site.backups?.to;
   const away = site.hosts.find(
     (host) => to && "folder" in to && to.host === host.name && host.state !== "present",
@@ -54,6 +55,7 @@ export function planUpgrade(
     warns: !isListed && !isExempt && !allows(release, "no-backup"),
     paths: release === undefined ? [] : writablePaths(site, release),
     ...(savedPaths.length > 0 && { savedPaths }),
+    ...(readPaths.length > 0 && { readPaths }),
     ...(databases.length > 0 && { databases }),
     webApps,
     members: isWatched ? withRole(site, "control-plane").map(accessOf) : [],

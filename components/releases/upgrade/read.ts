@@ -1,9 +1,12 @@
+import { sameValue } from "../../../provider/grpc/detailed-diff";
 import type { Inspection, Live, Reader } from "../../../provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { inspectChart } from "../live/chart/preview";
+import { missingPaths } from "../live/missing-paths";
+import { noteAnswers } from "./edits";
 import { inspect } from "./inspect";
 import { progressOf, versionsIn } from "./record";
-import { sameVersions, type Versions } from "./versions";
+import { leavesOf, sameVersions, type Versions } from "./versions";
 import type { Records } from "../kinds/release-objects/record";
 import type { ReleaseObjectsInputs } from "../kinds/release-objects/resource";
 import { insteadOf } from "../kinds/release-objects/revision";
@@ -45,6 +48,16 @@ function movesPgdata({ config = {} }: StoredRelease, { upgrade }: ReleaseObjects
   );
 }
 
+function addedReadPaths({ config = {} }: StoredRelease, { upgrade }: ReleaseObjectsInputs) {
+  const mounted = Object.entries(leavesOf(config, "")).flatMap(([field, value]) =>
+    field.endsWith(".hostPath.path") ? [value] : [],
+  );
+  return (upgrade.readPaths ?? []).map(({ access, paths }) => ({
+    access,
+    paths: paths.filter((path) => !mounted.includes(path)),
+  }));
+}
+
 /** Adds the live versions to a read, and the line that says what the next declaration changes. */
 export function withUpgrade(
   reader: Reader,
@@ -64,14 +77,17 @@ export function withUpgrade(
       const { release, namespace, chart } = news;
       if (namespace !== declared.namespace)
         return { details: [`${release}: moves to the namespace ${namespace}; all pods restart`] };
+      if (sameVersions(versions, news.versions) && !sameValue(newest.config ?? {}, news.values))
+        await noteAnswers(reader, news);
       const all: Inspection[] = [
         inspect(newest, versions, news),
         ...(chart ? await inspectChart(newest, declared, { ...news, chart }) : []),
         {
           details: [],
-          refusals: movesPgdata(newest, news)
-            ? await emptyPgdataFaults(reader, news, versions)
-            : [],
+          refusals: [
+            ...(movesPgdata(newest, news) ? await emptyPgdataFaults(reader, news, versions) : []),
+            ...(await missingPaths(reader, addedReadPaths(newest, news))),
+          ],
         },
       ];
       const refusals = all

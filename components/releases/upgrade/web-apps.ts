@@ -1,8 +1,10 @@
 import type { HostAccess } from "../../../provider/access";
+import type { Reader, Session } from "../../../provider/kind";
 import { pollUntil } from "../../../provider/poll";
 import { bracketed } from "../../../provider/text";
-import { type Cluster, upgradeScript } from "./cluster";
-import type { WebAppBackend } from "./inputs";
+import type { Get } from "../../kubernetes/live/api/helm-records";
+import { itemsAt, upgradeScript } from "./cluster";
+import type { UpgradePlan, WebAppBackend } from "./inputs";
 
 export const urlOf = ({ hostname, path }: WebAppBackend) =>
   `https://${hostname}${path === "/" ? "" : path}`;
@@ -19,18 +21,35 @@ export const isAnswer = ({ status }: Response) => status > 0 && status < 500;
 export const describeResponse = ({ url, status }: Response) =>
   `${url} gives ${status === 0 ? "no answer" : isAnswer({ url, status }) ? `status ${status}` : `error ${status}`}`;
 
+/** Where a request goes, and the nodes whose pods may get it. */
+interface Backend {
+  readonly address: string | undefined;
+  readonly nodes: readonly (string | undefined)[];
+}
+
+/** By Service, a new pod. For a moment, the Service itself may still lead to the old one. */
+export type NewPods = Readonly<Record<string, Backend>>;
+
+/** The API, and the hosts. */
+interface Ways<Hosts> {
+  readonly get: Get;
+  readonly session: Hosts;
+}
+
 /**
- * Asks the backends themselves: the reverse proxy may answer with a login of its own. Every worker asks, since a network
- * policy lets only the pod's own node through.
+ * Asks the backends themselves: the reverse proxy may answer with a login of its own. The pods' own nodes ask, since a network
+ * policy drops the requests of others.
  */
 export function askWebApps(
-  cluster: Cluster,
+  cluster: Ways<Reader>,
   workers: readonly HostAccess[],
   namespace: string,
   apps: readonly WebAppBackend[],
+  newPods: NewPods = {},
 ): Promise<Response[]> {
   const statusOf = async ({ hostname, path, service, port }: WebAppBackend) => {
-    const address = await addressOf(cluster, namespace, service);
+    const { address, nodes } =
+      newPods[service] ?? (await backendOf(cluster.get, namespace, service));
     if (address === undefined) return 0;
     const vars = { hostname, url: `http://${bracketed(address)}:${port}${path}` };
     const script = { text: upgradeScript("ask_web_app"), vars };
@@ -39,39 +58,70 @@ export function askWebApps(
         ({ stdout }) => Number(stdout) || 0,
         () => 0,
       );
-    const present = workers.filter(({ offline }) => offline !== true);
-    return Math.max(0, ...(await Promise.all(present.map(ask))));
+    const near = workers.filter(({ host, offline }) => offline !== true && nodes.includes(host));
+    return Math.max(0, ...(await Promise.all(near.map(ask))));
   };
   return Promise.all(apps.map(async (app) => ({ url: urlOf(app), status: await statusOf(app) })));
 }
 
+interface EndpointSlice {
+  readonly endpoints?: readonly { addresses: readonly string[]; nodeName?: string }[] | null;
+}
+
 /** The Service's own address, or that of a pod behind a headless one. */
-async function addressOf({ get }: Cluster, namespace: string, service: string) {
-  const read = (path: string) => get(path, "application/json");
-  const found = (await read(`/api/v1/namespaces/${namespace}/services/${service}`)) as
-    { spec: { clusterIP?: string } } | undefined;
-  if (found?.spec.clusterIP !== "None") return found?.spec.clusterIP;
+async function backendOf(get: Get, namespace: string, service: string): Promise<Backend> {
   const selector = encodeURIComponent(`kubernetes.io/service-name=${service}`);
-  const slices = (await read(
-    `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices?labelSelector=${selector}`,
-  )) as { items: readonly { endpoints?: readonly { addresses: readonly string[] }[] | null }[] };
-  return slices.items.flatMap(({ endpoints }) => endpoints ?? [])[0]?.addresses[0];
+  const [found, slices] = await Promise.all([
+    get(`/api/v1/namespaces/${namespace}/services/${service}`, "application/json"),
+    itemsAt<EndpointSlice>(
+      get,
+      `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices?labelSelector=${selector}`,
+    ),
+  ]);
+  const clusterIP = (found as { spec: { clusterIP?: string } } | undefined)?.spec.clusterIP;
+  const endpoints = slices.flatMap(({ endpoints }) => endpoints ?? []);
+  return {
+    address: clusterIP === "None" ? endpoints[0]?.addresses[0] : clusterIP,
+    nodes: endpoints.map(({ nodeName }) => nodeName),
+  };
 }
 
 /** An application may convert its data, or reconnect to its database, after its pod has become ready. */
-export const answerSeconds = 90;
+const answerSeconds = 90;
 
 /** Asks until all web apps answer. @returns their last responses */
 export async function awaitWebApps(
-  ...[cluster, ...rest]: Parameters<typeof askWebApps>
+  cluster: Ways<Session>,
+  workers: readonly HostAccess[],
+  namespace: string,
+  apps: readonly WebAppBackend[],
+  newPods: NewPods = {},
 ): Promise<Response[]> {
   let responses: Response[] = [];
   const check = async () => {
-    responses = await askWebApps(cluster, ...rest);
+    responses = await askWebApps(cluster, workers, namespace, apps, newPods);
     const failing = responses.find((one) => !isAnswer(one));
     if (failing !== undefined) cluster.session.progress(`waiting: ${describeResponse(failing)}`);
     return failing === undefined;
   };
   await pollUntil(cluster.session, answerSeconds, check, 3);
   return responses;
+}
+
+/**
+ * Waits for the web apps that answered before a change.
+ * @param answered their URLs
+ * @returns a clause about those that do not answer now; undefined if all do
+ */
+export async function lostWebApps(
+  cluster: Ways<Session>,
+  { namespace, upgrade }: { readonly namespace: string; readonly upgrade: UpgradePlan },
+  answered: readonly string[],
+  newPods: NewPods,
+): Promise<string | undefined> {
+  const apps = upgrade.webApps.filter((app) => answered.includes(urlOf(app)));
+  const responses = await awaitWebApps(cluster, upgrade.workers, namespace, apps, newPods);
+  const failing = responses.filter((one) => !isAnswer(one));
+  if (failing.length === 0) return undefined;
+  return `${failing.map(describeResponse).join(", and ")} after ${answerSeconds} s, although it answered before`;
 }

@@ -134,6 +134,7 @@ export const healthy: Answers = {
   ceph: ceph("AUTH_INSECURE_KEYS_ALLOWED"),
   "/srv/home": answer({ space: df(10, "100%", "/srv/home") }),
   "web apps": answer({ ...page(80).facts, "http://10.77.0.10/": response({}) }),
+  ingresses: answer({}),
   certificates: kubelet(300),
   backupDisk: answer({}),
   repositories: repositories(),

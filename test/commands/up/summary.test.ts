@@ -153,7 +153,7 @@ test("Croft's bookkeeping and Helm's values are no drift", async () => {
     ),
   ];
   expect(await summary(...events.map(refreshOf), ...events)).toEqual([
-    "~ release db: finish its last upgrade",
+    "~ release db: finish its last change",
   ]);
 });
 

@@ -38,9 +38,10 @@ test("revisions are read from labels alone, newest first", async () => {
       path: `${secrets}/sh.helm.release.v1.visits.v10`,
       revision: 10,
       status: "pending-upgrade",
+      annotations: {},
     },
-    revision,
-    { path: `${secrets}/sh.helm.release.v1.visits.v8`, revision: 8, status: "" },
+    { ...revision, annotations: {} },
+    { path: `${secrets}/sh.helm.release.v1.visits.v8`, revision: 8, status: "", annotations: {} },
   ]);
   expect(asked).toEqual([
     [list, "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"],

@@ -11,7 +11,13 @@ const uptime = Number(readFileSync("/proc/uptime", "utf8").split(".")[0]);
 const startedBefore = (seconds: number) => Math.max(uptime - seconds, 0) * 1_000_000;
 
 /** With the log of a kubelet whose checkpoint file ends in garbage. */
-const hostWith = (state: string, sub: string, restarts: number, seconds: number) => {
+const hostWith = (
+  state: string,
+  sub: string,
+  restarts: number,
+  seconds: number,
+  name = "node3",
+) => {
   const file = "/var/lib/kubelet/allocated_pods_state";
   const log = `I1220 1 server.go:528] "Kubelet version" kubeletVersion="v1.36.2"
 E1220 1 run.go:72] "command failed" err="failed to run Kubelet: could not restore state from checkpoint: invalid character '\"' after top-level value, please drain this node and delete pod resource information checkpoint file \\"${file}\\" before restarting Kubelet"
@@ -22,7 +28,7 @@ E1220 1 run.go:72] "command failed" err="failed to run Kubelet: could not restor
   is-enabled*) echo enabled ;;
   *SubState*) printf '${shown}' ;;
 esac`;
-  const journalctl = "sed s,/var/lib/kubelet,$host/kubelet, $host/log";
+  const journalctl = `case "$*" in *_HOSTNAME*) echo ${name} ;; *) sed s,/var/lib/kubelet,$host/kubelet, $host/log ;; esac`;
   const commands = { systemctl, journalctl, curl: "printf '{}\\n404'", sleep: "" };
   return new StandInHost(commands, {
     log,
@@ -36,6 +42,12 @@ test.each<[string, Parameters<typeof hostWith>, string, boolean]>([
   ["that was just restarted", ["active", "running", 2, 5], "activating", true],
   ["that has stayed up since", ["active", "running", 2, 60], "active", false],
   ["that somebody has just started", ["active", "running", 0, 5], "active", false],
+  [
+    "of a renamed host",
+    ["active", "running", 0, 60, "Cellar"],
+    "active, started under the name cellar",
+    false,
+  ],
   ["that somebody has stopped", ["inactive", "dead", 0, 60], "inactive", false],
 ])("a kubelet %s", async (_, host, state, warned) => {
   const live = await kind.read(hostWith(...host), nodeInputs);

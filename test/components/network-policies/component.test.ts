@@ -1,5 +1,6 @@
 /** Which resources the option adds, and in which order. */
 import { expect, test } from "vitest";
+import { difference } from "../../support/graph";
 import { catalogue } from "../../../artifacts/catalogue";
 import { isUsedBy } from "../../../artifacts/stated";
 import { lockFaults } from "../../../components/validate-lock";
@@ -23,11 +24,8 @@ test("the option adds its own resources, and changes only the nodes' packages", 
     enforcement,
     "croft:network-policies:NetworkPolicies policies",
   ]);
-  const changed = before.resources.filter(
-    ({ type, name, inputs }) =>
-      JSON.stringify(after.one(type, name).inputs) !== JSON.stringify(inputs),
-  );
-  expect(changed.map(({ type, name }) => `${type} ${name}`)).toEqual(["croft:host:Packages solo"]);
+  const { changed } = difference(before.resources, after.resources);
+  expect(Object.keys(changed)).toEqual(["croft:host:Packages solo"]);
 });
 
 test("releases wait for their policies, and the enforcer is deleted before the unit that removes its table", async () => {

@@ -304,7 +304,8 @@ test("an upgrade waits for the backups, and the next release for its check", asy
   expect(waitsFor("next")).toContain("croft:releases:ReleaseCheck releases-wiki");
   const checks = graph.of("croft:releases:ReleaseCheck");
   expect(checks.map(({ name, secrets }) => [name, secrets])).toEqual([
-    ["releases-wiki", ["kubeconfig", "secrets"]],
+    ["releases-next", ["kubeconfig", "secrets"]],
+    ["releases-wiki", ["kubeconfig", "revision", "secrets"]],
   ]);
 });
 

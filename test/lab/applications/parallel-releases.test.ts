@@ -1,7 +1,4 @@
-/**
- * Releases that do not wait for each other, on one machine. The test creates this twin, and removes it. The crashing release
- * takes Helm's five minutes.
- */
+/** Releases that do not wait for each other, on one machine. The test creates this twin, and removes it. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,6 +12,7 @@ import { executed, resourceOf } from "../support/steps";
 const stack = "abreast";
 const address = addressIn(stack, 11);
 const helm = "kubernetes:helm.sh/v3:Release";
+const check = "croft:releases:ReleaseCheck";
 const long = { timeout: 2_400_000 };
 const folder = mkdtempSync(join(tmpdir(), "croft-abreast-"));
 
@@ -93,7 +91,7 @@ interface Event {
   readonly diagnosticEvent?: { readonly message: string; readonly ephemeral?: boolean };
 }
 
-/** "+wiki" when Helm begins with a release, "-wiki" when it has ended, and the status lines about crashes. */
+/** "+wiki" when Helm begins with a release, "-wiki" when its check has ended, and the status lines about crashes. */
 function historyOf(log: string): string[] {
   return log
     .trim()
@@ -105,7 +103,8 @@ function historyOf(log: string): string[] {
       const step = (begun ?? event.resOutputsEvent ?? event.resOpFailedEvent)?.metadata;
       if (step === undefined || !["create", "update"].includes(step.op)) return [];
       const { kind, name } = resourceOf(step.urn);
-      return kind === helm ? `${begun ? "+" : "-"}${name.replace("releases-", "")}` : [];
+      if (kind !== (begun ? helm : check)) return [];
+      return `${begun ? "+" : "-"}${name.replace("releases-", "")}`;
     });
 }
 
@@ -124,7 +123,7 @@ test("a release that crashes shows its log, and holds back only what needs it", 
   expect
     .soft(output)
     .toMatch(
-      /\(releases-broken\):\n.*error: pod broken-\S+ broken exited with 3; last log lines:\s+starting\s+cannot log in with \[masked\]/s,
+      /\(releases-broken\):\n.*broken does not start: broken exited with 3\s+Last log lines of broken:\s+starting\s+cannot log in with \[masked\]/s,
     );
   expect.soft(output + log).not.toContain(password);
 
@@ -139,6 +138,7 @@ test("a release that crashes shows its log, and holds back only what needs it", 
   expect.soft(most, history.join()).toBe(2);
 
   expect((await workstation("helm list -A --deployed -q")).split("\n"), output).toEqual([
+    "broken",
     "edited",
     "late",
     "one",

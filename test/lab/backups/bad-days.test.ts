@@ -17,7 +17,8 @@ import {
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
 import { declareInitSite } from "../support/init-site";
-import { releasedProject, takeOver, updateCroft } from "../support/released";
+import { takeOver } from "../support/released";
+import { releasedProject, updateCroft } from "../support/released-project";
 import { eventually, LabSite } from "../support/site";
 
 const stack = "badday";

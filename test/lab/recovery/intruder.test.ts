@@ -10,7 +10,7 @@ import { quote } from "../../../provider/shell-file";
 import { writeFiles } from "../../support/contexts";
 import type { Answer } from "../support/new-user";
 import { changes, each, login, notes, RecoverySite, unlock, yesTo } from "../support/recovery";
-import { releasedProject } from "../support/released";
+import { releasedProject } from "../support/released-project";
 
 const stack = "intruder";
 const site = new RecoverySite(stack, ["nuc", "nas"]);

@@ -9,7 +9,7 @@ import { applicationRecipes } from "../../../lab/mirror/images/applications/reci
 import { quote } from "../../../provider/shell-file";
 import { folderWith, writeFiles } from "../../support/contexts";
 import { each, notes, notesServer, preparation, RecoverySite, yesTo } from "../support/recovery";
-import { releasedProject } from "../support/released";
+import { releasedProject } from "../support/released-project";
 
 const stack = "running";
 const site = new RecoverySite(stack, ["nuc", "nas", "b", "c", "d", "e"]);

@@ -1,46 +1,8 @@
-/** A project's folder with a released version of Croft, which is built from the repository's history. */
-import { execFileSync } from "node:child_process";
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+/** The takeover of a site that a released version has converged. */
 import { expect } from "vitest";
-import { LabSite } from "./site";
+import { updateCroft } from "./released-project";
+import type { LabSite } from "./site";
 import { lineOf, type Step } from "./steps";
-
-/** @returns a temporary folder with that version and the stack's inventory */
-export function releasedProject(commit: string, stack: string): string {
-  const project = mkdtempSync(join(tmpdir(), "croft-released-"));
-  const build = `git archive ${commit} | tar -xC "$0" && cd "$0" && npm ci --ignore-scripts && npm run prepare`;
-  execFileSync("bash", ["-o", "pipefail", "-c", build, project]);
-  cpSync(`stacks/${stack}.yaml`, join(project, `stacks/${stack}.yaml`));
-  return project;
-}
-
-/** Bare hosts for that project. The released versions do not know the field by which the lab marks an overlay as a twin's. */
-export async function releasedSite(project: string, stack: string): Promise<LabSite> {
-  const site = await LabSite.bare(stack);
-  const overlay = site.environment["CROFT_OVERLAY"]!;
-  const CROFT_OVERLAY = overlay.replace(/\.yaml$/, "-released.yaml");
-  writeFileSync(CROFT_OVERLAY, readFileSync(overlay, "utf8").replace(/^twinNetwork: .*\n/m, ""));
-  return site.in(project, { CROFT_OVERLAY });
-}
-
-/** Puts this version into that folder, as `git pull` and a build would. */
-export function updateCroft(project: string): void {
-  rmSync(project, { recursive: true });
-  mkdirSync(project);
-  for (const path of ["Pulumi.yaml", "package.json", "charts", "dist", "provider", "stacks"])
-    cpSync(path, join(project, path), { recursive: true });
-  symlinkSync(resolve("node_modules"), join(project, "node_modules"));
-}
 
 /** The resources that an upgrade of Croft may replace or delete, since they hold no data and no key. */
 const disposable = [

@@ -10,7 +10,8 @@ import { bookOn } from "../support/book";
 import { Ledger, ledgerRelease } from "../support/cephfs/ledger";
 import { consistencyTests, mounterOf } from "../support/cephfs/matrix";
 import { inventoryOf, kubernetes } from "../support/own-site";
-import { expectNothingLost, releasedProject, releasedSite, updateCroft } from "../support/released";
+import { expectNothingLost } from "../support/released";
+import { releasedProject, releasedSite, updateCroft } from "../support/released-project";
 import { LabSite } from "../support/site";
 
 const [stack, commit] = ["moving", "e2896ccf"];

@@ -6,7 +6,8 @@ import { readContext } from "../../../components/builds/live/context";
 import { buildsFolder } from "../../../components/builds/live/places";
 import { buildOf } from "../../../components/releases/schema/build";
 import { folderWith, writeFiles } from "../../support/contexts";
-import { releasedProject, releasedSite, takeOver } from "../support/released";
+import { takeOver } from "../support/released";
+import { releasedProject, releasedSite } from "../support/released-project";
 import { LabSite } from "../support/site";
 import { answerOf, baseImage, toyApp, toyDockerfile, toyInventory } from "../support/toy";
 

@@ -8,7 +8,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { releasesScriptPath, resumeUnit } from "../../../components/backups/live/places";
 import { bookOn } from "../support/book";
 import { inventoryOf, kubernetes } from "../support/own-site";
-import { releasedProject, releasedSite, takeOver } from "../support/released";
+import { takeOver } from "../support/released";
+import { releasedProject, releasedSite } from "../support/released-project";
 import { eventually, LabSite } from "../support/site";
 import { newImage, oldImage, versionedBook } from "../support/versioned-book";
 

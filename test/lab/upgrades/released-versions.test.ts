@@ -9,7 +9,8 @@ import { stringify } from "yaml";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
 import { addressesIn } from "../support/own-site";
-import { releasedProject, releasedSite, takeOver } from "../support/released";
+import { takeOver } from "../support/released";
+import { releasedProject, releasedSite } from "../support/released-project";
 import { eventually, LabSite } from "../support/site";
 
 const stack = "released";

@@ -29,7 +29,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/drill": `applications/application-life upgrades/application-upgrades
     upgrades/postgres-upgrade`,
   "commands/engine": `setup/first-site recovery/recovery storage/local-volumes
-    upgrades/application-upgrades`,
+    upgrades/application-upgrades applications/failures`,
   "commands/host": recovery,
   "commands/import": migrations,
   "commands/init": "setup/first-site setup/fresh-machines",
@@ -51,7 +51,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/status": `operation/hazards operation/status storage/data-guards
     applications/hung-applications`,
   "commands/trust": "setup/fresh-machines",
-  "commands/up": "builds/builds setup/first-site recovery/recovery",
+  "commands/up": "applications/failures builds/builds setup/first-site recovery/recovery",
   "commands/update": "upgrades/application-upgrades upgrades/postgres-upgrade setup/first-site",
   components: `setup/first-up preview/preview-matches-up preview/reverted-inventory setup/destroy
     setup/first-site`,
@@ -76,12 +76,14 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/monitoring": "operation/alerts operation/logs-and-metrics operation/monitoring",
   "components/network-policies": "network/isolation kernel/network-policies",
   "components/nfs": "kernel/nas kernel/nfs kernel/nfs-volumes",
+  "components/partial-runs": "applications/failures",
   "components/ports": "network/ports",
   "components/power": power,
   "components/registries": "applications/container-fields",
   "components/releases": `${upgrades} storage/data-guards applications/home-assistant
     applications/hung-applications applications/image-releases applications/library-and-jobs
-    applications/parallel-releases setup/single-node applications/slow-images`,
+    applications/parallel-releases setup/single-node applications/slow-images
+    applications/failures`,
   "components/scripts": "hosts/scripts",
   "components/service-addresses": "network/ports web/routes-and-clients",
   "components/storage": `preview/drift-ceph storage/failover storage/cephfs-consistency

@@ -49,7 +49,8 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
   },
   own: {
     preloaded: `applications/application-life applications/chart-life applications/container-fields
-      applications/hung-applications applications/library-and-jobs backups/bad-days
+      applications/failures applications/hung-applications applications/library-and-jobs
+      backups/bad-days
       backups/large-volumes backups/operation-pairs backups/release-backups builds/builder
       builds/builds builds/dockerfiles cluster/hardening cluster/memory-and-old-state hosts/scripts
       network/isolation network/mesh-migration operation/logs-and-metrics storage/data-guards

@@ -2,6 +2,7 @@ import { onHost } from "../../../../provider/description";
 import type { Kind, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { rows, wordAndRest } from "../../../../provider/text";
+import { isLeftOut } from "../../../releases/named-releases";
 import { builtRegistry } from "../../../releases/schema/build";
 import { buildConstants, nameInRegistry } from "../../live/places";
 import type { KeptImagesInputs } from "./resource";
@@ -32,16 +33,25 @@ export const kind: Kind<KeptImagesInputs> = {
     return { inputs: { access, deployed: Object.fromEntries(deployed) } };
   },
 
-  create: keep,
-  update: (session, _, news) => keep(session, news),
+  create: (session, inputs) => keep(session, inputs, {}),
+  update: (session, olds, news) => keep(session, news, olds.deployed),
 
   async delete(session, { access }) {
     await session.run(access, { text: REMOVE }, { timeoutSeconds: TIMEOUT_SECONDS });
   },
 };
 
-async function keep(session: Session, { access, deployed }: KeptImagesInputs): Promise<void> {
-  const lines = Object.entries(deployed).map(([name, tag]) => `${nameInRegistry(name)} ${tag}`);
+/** @param former what stays recorded of releases that this run leaves alone, whose new tags may not have been built */
+async function keep(
+  session: Session,
+  { access, deployed }: KeptImagesInputs,
+  former: KeptImagesInputs["deployed"],
+): Promise<void> {
+  const lines = Object.entries(deployed).map(([repository, tag]) => {
+    const name = nameInRegistry(repository);
+    const [release = ""] = name.split("/");
+    return `${name} ${(isLeftOut(release) && former[repository]) || tag}`;
+  });
   const vars = { deployed: lines.join("\n") };
   await session.run(access, { text: KEEP, vars }, { timeoutSeconds: TIMEOUT_SECONDS });
 }

@@ -23,13 +23,14 @@ export interface StoredRelease {
   readonly hooks?: readonly { readonly events?: readonly string[]; readonly manifest?: string }[];
 }
 
-/** What the labels of a revision contain. */
+/** What the metadata of a revision contain. */
 export interface Revision {
   /** Its Secret in the API: "/api/v1/namespaces/web/secrets/sh.helm.release.v1.visits.v1" */
   readonly path: string;
   readonly revision: number;
   /** "deployed", "pending-upgrade"; empty if it has none. */
   readonly status: string;
+  readonly annotations: Readonly<Record<string, string>>;
 }
 
 /** Whether Helm is working on a revision of that status, or was killed before it finished. */
@@ -61,10 +62,11 @@ export async function listRevisions(
   const list = (await get(`${secrets}?labelSelector=${selector}`, labelsOnly)) as
     Listed | undefined;
   return (list?.items ?? [])
-    .map(({ metadata: { name, labels } }) => ({
+    .map(({ metadata: { name, labels, annotations = {} } }) => ({
       path: `${secrets}/${name}`,
       revision: Number(labels["version"]),
       status: labels["status"] ?? "",
+      annotations,
     }))
     .sort((a, b) => b.revision - a.revision);
 }
@@ -72,7 +74,7 @@ export async function listRevisions(
 /** The content of a revision; undefined if it has none, or has been deleted meanwhile. */
 export async function storedRelease(
   get: Get,
-  { path }: Revision,
+  { path }: Pick<Revision, "path">,
 ): Promise<StoredRelease | undefined> {
   const secret = (await get(path, "application/json")) as
     { readonly data?: { readonly release: string } } | undefined;

@@ -73,7 +73,8 @@ read_kubelet_service() {
   if [ "$state" = active ] && [ "$NRestarts" -gt 0 ] &&
     [ $((${uptime%%.*} - ExecMainStartTimestampMonotonic / 1000000)) -lt 20 ]
   then state=activating SubState=just-restarted; fi
-  fact kubelet "$(systemctl is-enabled kubelet.service 2>/dev/null || :), $state$(stopped "$MainPID" && echo ", stopped by a signal")"
+  [ "$state" != active ] || state=$state$(stopped "$MainPID" && echo ", stopped by a signal")$(wrong_kubelet_name)
+  fact kubelet "$(systemctl is-enabled kubelet.service 2>/dev/null || :), $state"
   case $SubState in
     just-restarted | auto-restart* | failed) ended="the kubelet does not run: $(last_log_lines kubelet.service)" ;;
   esac
@@ -81,6 +82,13 @@ read_kubelet_service() {
     # After this many exits in a row, waiting for it is pointless.
     auto-restart* | failed) [ "$NRestarts" -lt 3 ] || fact hopeless yes ;;
   esac
+}
+
+# The kubelet takes the host's name when it starts, and keeps it. The journal has the name of that moment with its first line.
+wrong_kubelet_name() {
+  invocation=$(systemctl show -P InvocationID kubelet.service)
+  name=$(journalctl -q -o cat --output-fields _HOSTNAME "_SYSTEMD_INVOCATION_ID=$invocation" 2>/dev/null | head -n 1 | tr '[:upper:]' '[:lower:]')
+  [ "${name:-$node}" = "$node" ] || echo ", started under the name $name"
 }
 
 # Restarts the kubelet, and waits until it has read its files, or has exited because of them.

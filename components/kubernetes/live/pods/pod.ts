@@ -3,14 +3,18 @@ import type { core, FromApi, Metadata } from "../api/types";
 /** The part of a pod that shows whether it is ready, and why not. */
 export interface Pod {
   readonly metadata: Metadata;
-  readonly status?: FromApi<Pick<core.v1.PodStatus, "phase" | "reason" | "message">> & {
+  readonly spec?: FromApi<core.v1.PodSpec>;
+  readonly status?: FromApi<Pick<core.v1.PodStatus, "phase" | "reason" | "message" | "podIP">> & {
     readonly conditions?: readonly FromApi<core.v1.PodCondition, "type" | "status">[];
-    readonly initContainerStatuses?: readonly Container[];
-    readonly containerStatuses?: readonly Container[];
+    readonly initContainerStatuses?: readonly ContainerStatus[];
+    readonly containerStatuses?: readonly ContainerStatus[];
   };
 }
 
-type Container = FromApi<Omit<core.v1.ContainerStatus, "state" | "lastState">, "name" | "ready"> & {
+export type ContainerStatus = FromApi<
+  Omit<core.v1.ContainerStatus, "state" | "lastState">,
+  "name" | "ready"
+> & {
   readonly state: ContainerState;
   readonly lastState: ContainerState;
 };
@@ -19,20 +23,30 @@ type ContainerState = FromApi<Omit<core.v1.ContainerState, "terminated">> & {
   readonly terminated?: FromApi<core.v1.ContainerStateTerminated, "exitCode">;
 };
 
+/** The statuses of a pod's containers, in the order in which they start. */
+export const containersOf = ({ status }: Pod): ContainerStatus[] => [
+  ...(status?.initContainerStatuses ?? []),
+  ...(status?.containerStatuses ?? []),
+];
+
 export const isReady = ({ status }: Pod) =>
   status?.conditions?.some((one) => one.type === "Ready" && one.status === "True") === true;
 
 /** Why a pod is not ready: "web is waiting, ErrImagePull: not found". It never includes a container's output. */
-export function troubleOf({ status = {} }: Pod): string {
-  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = status;
+export function troubleOf(pod: Pod): string {
+  const { conditions = [] } = pod.status ?? {};
   const placed = conditions.find(({ type }) => type === "PodScheduled");
   if (placed?.status !== "True") return placed?.message ?? "is not scheduled yet";
-  const containers = [...initContainerStatuses, ...containerStatuses];
-  const [first] = containers.flatMap((container) => troubleOfContainer(container) ?? []);
+  const [first] = containersOf(pod).flatMap((container) => troubleOfContainer(container) ?? []);
   return first ?? "is not ready";
 }
 
-function troubleOfContainer({ name, ready, state, lastState }: Container): string | undefined {
+function troubleOfContainer({
+  name,
+  ready,
+  state,
+  lastState,
+}: ContainerStatus): string | undefined {
   if (ready) return undefined;
   const ended = state.terminated ?? lastState.terminated;
   if (ended !== undefined && ended.exitCode !== 0) return `${name} exited with ${ended.exitCode}`;
@@ -57,13 +71,13 @@ const STARTUP_SECONDS = 60;
  */
 export function isFailing(pod: Pod, now: Date): boolean {
   if (!isUnready(pod)) return false;
-  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+  const { conditions = [] } = pod.status ?? {};
   const since =
     conditions.find(({ type }) => type === "Ready")?.lastTransitionTime ??
     pod.metadata.creationTimestamp;
   return (
     now.getTime() - Date.parse(since ?? "") > STARTUP_SECONDS * 1000 ||
-    [...initContainerStatuses, ...containerStatuses].some(({ state }) =>
+    containersOf(pod).some(({ state }) =>
       /back-off ([4-9]\ds|\d+m)/.test(state.waiting?.message ?? ""),
     )
   );

@@ -1,7 +1,11 @@
-import type { Kind } from "../../../../provider/kind";
-import { finishUpgrade } from "../../upgrade/finish";
-import { readRecord } from "../../upgrade/record";
+import type { Kind, Session } from "../../../../provider/kind";
+import { listRevisions } from "../../../kubernetes/live/api/helm-records";
+import { asActivity, awaitOtherReleases } from "../../install/activity";
 import { withApi } from "../../live/with-api";
+import { readRecord } from "../../upgrade/record";
+import { getFrom } from "../release-objects/record";
+import { checkRelease } from "./check";
+import { hasPassed } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";
 
 export const kind: Kind<ReleaseCheckInputs> = {
@@ -11,29 +15,47 @@ export const kind: Kind<ReleaseCheckInputs> = {
     namespace: "silent",
     kubeconfig: "silent",
     versions: "update",
+    revision: "update",
     unfinished: "update",
+    timeoutSeconds: "silent",
     upgrade: "silent",
     secrets: "silent",
   },
   onlyChecks: true,
   id: ({ release }) => release,
-  internal: ["versions", "unfinished"],
+  internal: ["versions", "revision", "unfinished"],
   describe({ op, inputs: { release }, live }) {
     const subject = { release };
     if (op === "delete") return { subject, verb: "stop checking", object: release, isMinor: true };
-    if (live?.unfinished) return { subject, verb: "finish", object: "its last upgrade" };
+    if (live?.unfinished) return { subject, verb: "finish", object: "its last change" };
     return { subject, verb: "check", object: `that ${release} works`, isMinor: true };
   },
 
   async read(_reader, declared) {
+    const { release, namespace, timeoutSeconds } = declared;
     // The release's ReleaseObjects report an API that does not answer.
-    const record = await withApi(declared.kubeconfig, (api) =>
-      readRecord((path) => api.request({ method: "GET", path }), declared),
-    ).catch(() => undefined);
-    return { inputs: { ...declared, unfinished: record !== undefined } };
+    const unfinished = await withApi(declared.kubeconfig, async (api) => {
+      const [record, [newest]] = await Promise.all([
+        readRecord(getFrom(api), declared),
+        timeoutSeconds ? listRevisions(getFrom(api), namespace, release) : [],
+      ]);
+      return record !== undefined || (newest !== undefined && !hasPassed(newest));
+    }).catch(() => false);
+    return { inputs: { ...declared, unfinished } };
   },
 
-  create: (session, inputs) => finishUpgrade(session, inputs),
-  update: (session, _olds, news) => finishUpgrade(session, news),
+  create: (session, inputs) => check(session, inputs, true),
+  // The state of an older Croft has no `revision`.
+  update: (session, olds, news) => check(session, news, !("revision" in olds)),
   delete: () => Promise.resolve(),
 };
+
+async function check(session: Session, inputs: ReleaseCheckInputs, isFirst: boolean) {
+  try {
+    await asActivity(() => checkRelease(session, inputs, isFirst));
+  } catch (error) {
+    session.progress((error as Error).message.split("\n")[0]!);
+    await awaitOtherReleases(session);
+    throw error;
+  }
+}

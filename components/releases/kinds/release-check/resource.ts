@@ -8,7 +8,11 @@ export interface ReleaseCheckInputs {
   readonly namespace: string;
   /** An administrator's; secret. */
   readonly kubeconfig: string;
-  /** Declared false. A read finds whether an earlier upgrade was interrupted, or has failed. */
+  /** A digest of what Helm is given, so that each revision is checked; secret if that has secrets. */
+  readonly revision: string;
+  /** How long to wait for the pods; false for a chart, since Helm has waited. */
+  readonly timeoutSeconds: number | false;
+  /** Declared false. A read finds whether the last revision has yet to pass, or an upgrade was interrupted or has failed. */
   readonly unfinished: boolean;
   /** A change of them is an upgrade. */
   readonly versions: Versions;
@@ -18,8 +22,9 @@ export interface ReleaseCheckInputs {
 }
 
 /**
- * The end of an upgrade, after Helm. It starts what is still stopped since the backup, and fails if a web app that answered
- * before does not answer now. Every later run repeats a check that has failed. Delete does nothing.
+ * What follows Helm. It waits for the pods of a release from images, starts what is still stopped since the backup, and fails if a
+ * web app that answered before does not answer now. Every later run repeats it until the pods have been ready, and after an upgrade
+ * until the web apps answer. Delete does nothing.
  */
 export class ReleaseCheck extends kindResource<ReleaseCheckInputs, "unfinished">(
   "croft:releases:ReleaseCheck",

@@ -10,6 +10,7 @@ import {
   secretChanges,
 } from "../../data/secret-changes";
 import { unmountedProbe, unmountedProblems } from "../../live/unmounted";
+import { otherReleaseRefusals } from "../../data/other-releases";
 import { dataRefusals, foldersOf, hasFiles } from "../../data/refusals";
 import { arrivals } from "../../data/relocations";
 import { describeData } from "./describe";
@@ -42,8 +43,11 @@ export const kind: Kind<ReleaseDataInputs> = {
     warnings: await unmountedWarnings(reader, declared),
   }),
 
-  refuse: async (reader, declared, live) =>
-    (await dataRefusals(reader, declared, live)).map(({ text }) => text),
+  async refuse(reader, declared, live) {
+    const ofOthers = otherReleaseRefusals(declared, live);
+    if (ofOthers.length > 0) return ofOthers;
+    return (await dataRefusals(reader, declared, live)).map(({ text }) => text);
+  },
 
   async warn(reader, declared, live) {
     const unmounted = await unmountedWarnings(reader, declared);

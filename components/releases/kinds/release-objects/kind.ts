@@ -6,8 +6,10 @@ import {
   type StoredRelease,
 } from "../../../kubernetes/live/api/helm-records";
 import { describeOperation, type Lease } from "../../../lifecycle/lease";
+import { asActivity } from "../../install/activity";
 import { installationRefusals } from "../../live/chart/preview";
 import { recreateSecrets } from "../../live/chart/reinstall";
+import { missingPaths } from "../../live/missing-paths";
 import { beginUpgrade } from "../../upgrade/begin";
 import { emptyPgdataFaults } from "../../upgrade/postgres/pgdata";
 import { awaitForeignLease } from "./busy";
@@ -80,20 +82,23 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     return [...unrepairable, ...(await emptyPgdataFaults(reader, declared, live?.versions))];
   },
 
-  warn: async (_reader, { release, chart }, live) =>
-    live === undefined && chart && chart.privileges.length > 0
-      ? [
-          `releases.${release}: this new chart gets access to its nodes: ${chart.privileges.join("; ")}`,
-        ]
-      : [],
+  async warn(reader, { release, chart, upgrade }, live) {
+    if (live !== undefined) return [];
+    const privileges = chart ? chart.privileges : [];
+    // No refusal: nothing stops for it, and a replaced host must get its releases back.
+    const warnings = await missingPaths(reader, upgrade.readPaths ?? []);
+    if (privileges.length > 0)
+      warnings.push(`this new chart gets access to its nodes: ${privileges.join("; ")}`);
+    return warnings.map((text) => `releases.${release}: ${text}`);
+  },
 
   /** The release may be older than this state, and its objects may have been edited. */
-  create: (session, inputs) => restore(session, inputs, inputs.values),
+  create: (session, inputs) => asActivity(() => restore(session, inputs, inputs.values)),
 
   /** Compares everything again: earlier steps of this run may have corrected some of it. */
   async update(session, olds, news) {
     refuseSkippedEdit(olds, news);
-    return restore(session, news, olds.values);
+    return asActivity(() => restore(session, news, olds.values));
   },
 
   async delete() {},

@@ -8,11 +8,7 @@ interface AccountPod extends Pod {
     readonly creationTimestamp: string;
     readonly ownerReferences?: readonly unknown[];
   };
-  readonly spec: {
-    readonly volumes?: readonly {
-      readonly projected?: { readonly sources?: readonly { serviceAccountToken?: unknown }[] };
-    }[];
-  };
+  readonly spec: NonNullable<Pod["spec"]>;
 }
 
 /** How long to wait for a pod's replacement. Why one does not start is reported elsewhere. */

@@ -9,6 +9,7 @@ import {
   storedRelease,
   type StoredRelease,
 } from "../../../kubernetes/live/api/helm-records";
+import type { Named } from "../../../lifecycle/steps";
 
 /** Reads Helm's records through this API. */
 export const getFrom =
@@ -120,4 +121,10 @@ export async function lastDeployed(
     ({ status }) => status === "deployed",
   );
   return revision && storedRelease(get, revision);
+}
+
+/** The newest revision of a release, whatever its status; undefined if it is not installed. */
+export async function newestRevision(get: Get, { namespace, release }: Named) {
+  const [newest] = await listRevisions(get, namespace, release);
+  return newest && storedRelease(get, newest);
 }

@@ -16,7 +16,7 @@ import {
 import { hookEventsOf } from "../../charts/objects";
 import type { ChartPlan } from "../../charts/plan";
 import { postRender } from "../../charts/post-render";
-import { quotableLines } from "../../install/crashes";
+import { quotableLines } from "../../diagnosis/logs";
 import { type Released, releasedObjects } from "../../kinds/release-objects/manifest";
 import type { Values } from "../../render/values";
 

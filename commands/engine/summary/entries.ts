@@ -48,7 +48,7 @@ const isOfSubject = ({ descriptions }: Pick<DescribedStep, "descriptions">) =>
 const subjectsFirst = (one: DescribedStep, other: DescribedStep) =>
   Number(isOfSubject(other)) - Number(isOfSubject(one)) || (one.step.urn < other.step.urn ? -1 : 1);
 
-function titleOf(subject: Subject | undefined, step: Step): Pick<Entry, "kind" | "name"> {
+export function titleOf(subject: Subject | undefined, step: Step): Pick<Entry, "kind" | "name"> {
   if (subject === undefined) return { kind: "layer", name: layerOf(step) };
   return "host" in subject
     ? { kind: "host", name: subject.host }

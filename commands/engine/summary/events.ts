@@ -48,15 +48,24 @@ export interface Preview {
 }
 
 /** Reads, and the two halves of a `replace`. */
-const ignored: readonly OpType[] = ["refresh", "read", "create-replacement", "delete-replaced"];
+export const ignored: readonly OpType[] = [
+  "refresh",
+  "read",
+  "create-replacement",
+  "delete-replaced",
+];
 
-const pathsOf = ({ detailedDiff, diffs }: StepEventMetadata) =>
+export const pathsOf = ({ detailedDiff, diffs }: StepEventMetadata) =>
   (detailedDiff ? Object.keys(detailedDiff) : [...(diffs ?? [])]).sort();
 
 export const nameIn = (urn: string) => urn.split("::").slice(3).join("::");
 
 /** The types of a resource's ancestors, from the outermost, and its own. */
 export const typesIn = (urn: string) => urn.split("::")[2]!.split("$");
+
+/** Whether it is a resource of Croft's provider, whose messages of the severity "info" are notes about the step. */
+export const isOfKind = (step: StepEventMetadata) =>
+  step.type.startsWith("croft:") && (step.new ?? step.old)?.custom === true;
 
 /** Whether the summary has anything to say about a step. */
 export const isChange = ({ op, isCustom, details }: Step) =>
@@ -74,11 +83,7 @@ export function parsePreview(log: string): Preview {
   const refreshed = new Map(
     finished.filter(({ op }) => op === "refresh").map((read) => [read.urn, pathsOf(read)]),
   );
-  const ofKinds = new Map<string, string[]>(
-    planned
-      .filter((step) => step.type.startsWith("croft:") && (step.new ?? step.old)?.custom)
-      .map(({ urn }) => [urn, []]),
-  );
+  const ofKinds = new Map<string, string[]>(planned.filter(isOfKind).map(({ urn }) => [urn, []]));
   const diagnostics: DiagnosticEvent[] = [];
   for (const { diagnosticEvent: diagnostic } of events) {
     if (diagnostic === undefined || !isLasting(diagnostic)) continue;
@@ -94,17 +99,17 @@ export function parsePreview(log: string): Preview {
 }
 
 /** The SDK's type lacks the severity "debug". */
-const isLasting = ({ ephemeral, severity, message }: DiagnosticEvent) =>
+export const isLasting = ({ ephemeral, severity, message }: DiagnosticEvent) =>
   !ephemeral && (severity as string) !== "debug" && message.trim() !== "";
 
-const isOrigin = (message: string) =>
+export const isOrigin = (message: string) =>
   Object.values(originTexts).some((text) => message.startsWith(text));
 
 /**
  * @param refreshed the paths at which the read differs from the state; undefined if it was not read
  * @param notes what Croft's provider has said about it
  */
-function stepOf(
+export function stepOf(
   metadata: StepEventMetadata,
   refreshed?: readonly string[],
   notes: readonly string[] = [],

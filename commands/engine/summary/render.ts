@@ -1,3 +1,4 @@
+import type { DiagnosticEvent } from "@pulumi/pulumi/automation";
 import type { Description } from "../../../provider/description";
 import { UNKNOWN } from "../../../provider/grpc/sentinels";
 import { printable } from "../../table";
@@ -68,16 +69,17 @@ function renderEntries(entries: readonly Entry[]): string[] {
   );
 }
 
-/** Warnings, errors, and what the program has printed. */
-function renderMessages({ diagnostics }: Preview): string[] {
-  const texts = diagnostics.map(({ urn = "", severity, message }) => {
-    const text = message.trim();
-    if (severity === "warning") return `warning: ${text}`;
-    if (severity === "error") return `error: ${urn.includes("$") ? `${nameIn(urn)}: ` : ""}${text}`;
-    return text;
-  });
-  return [...new Set(texts)].flatMap((text) => text.split("\n"));
+/** A warning, an error, or what the program has printed. */
+export function renderMessage({ urn = "", severity, message }: DiagnosticEvent): string {
+  // The engine wraps the error of a step that is partly done.
+  const text = message.replace(/^1 error occurred:\s+\* /, "").trim();
+  if (severity === "warning") return `warning: ${text}`;
+  if (severity === "error") return `error: ${urn.includes("$") ? `${nameIn(urn)}: ` : ""}${text}`;
+  return text;
 }
+
+const renderMessages = ({ diagnostics }: Preview): string[] =>
+  [...new Set(diagnostics.map(renderMessage))].flatMap((text) => text.split("\n"));
 
 function renderCounts(steps: readonly Step[]): string {
   const count = (wanted: string) => steps.filter(({ op }) => op === wanted).length;

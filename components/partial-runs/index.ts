@@ -1,0 +1,3 @@
+/** What commands use of this layer. */
+export { type Fingerprints, planFingerprints } from "./fingerprints";
+export { ownTargets, releaseOfResource, sharedTargets } from "./targets";

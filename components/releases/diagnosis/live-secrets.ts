@@ -1,0 +1,49 @@
+import type { Site } from "../../../inventory/site";
+import type { Get } from "../../kubernetes/live/api/helm-records";
+import type { Pod } from "../../kubernetes/live/pods/pod";
+import { newestRevision } from "../kinds/release-objects/record";
+import type { Release } from "../schema";
+import { fullName, mentionsIn, secretsRelease, stringsIn } from "../secrets/secrets";
+
+/** The values that the logs of a release may contain, for a command that does not have the stack's passphrase. */
+export async function liveSecretsOf(
+  get: Get,
+  site: Site,
+  release: Release,
+  pods: readonly Pod[],
+): Promise<string[]> {
+  if (release.programs !== undefined) return givenToHelm(get, release);
+  const owners = mentionsIn(release.values).map(
+    (name) => fullName(release.name, name).split(".")[0],
+  );
+  const related = site.releases.filter(
+    ({ name }) => name === release.name || owners.includes(name),
+  );
+  const values = await Promise.all([
+    ...related.map((one) => givenToHelm(get, one)),
+    ...secretsOfEnvironment(pods).map((name) => valuesOfSecret(get, release.namespace, name)),
+  ]);
+  return values.flat();
+}
+
+/** The `secrets` among the values of Croft's own chart. */
+async function givenToHelm(get: Get, { name, namespace, programs }: Release): Promise<string[]> {
+  const release = programs === undefined ? secretsRelease(name) : name;
+  return stringsIn((await newestRevision(get, { release, namespace }))?.config?.["secrets"]);
+}
+
+function secretsOfEnvironment(pods: readonly Pod[]): string[] {
+  const names = pods
+    .flatMap(({ spec }) => [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])])
+    .flatMap(({ env = [], envFrom = [] }) => [
+      ...env.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef?.name ?? []),
+      ...envFrom.flatMap(({ secretRef }) => secretRef?.name ?? []),
+    ]);
+  return [...new Set(names)];
+}
+
+async function valuesOfSecret(get: Get, namespace: string, name: string): Promise<string[]> {
+  const secret = await get(`/api/v1/namespaces/${namespace}/secrets/${name}`, "application/json");
+  const { data = {} } = (secret ?? {}) as { readonly data?: Readonly<Record<string, string>> };
+  return Object.values(data).map((value) => Buffer.from(value, "base64").toString());
+}

@@ -1,0 +1,68 @@
+import type { Session } from "../../../../provider/kind";
+import { listRevisions } from "../../../kubernetes/live/api/helm-records";
+import { containersOf, type Pod } from "../../../kubernetes/live/pods/pod";
+import { withApi } from "../../live/with-api";
+import { checkEdit } from "../../upgrade/edits";
+import { finishUpgrade } from "../../upgrade/finish";
+import { rollbackAdvice } from "../../upgrade/inputs";
+import { readRecord } from "../../upgrade/record";
+import type { NewPods } from "../../upgrade/web-apps";
+import { getFrom } from "../release-objects/record";
+import { awaitReady, NotReadyError } from "./await-ready";
+import { markPassed, repeatsDeployed } from "./passed";
+import type { ReleaseCheckInputs } from "./resource";
+
+/**
+ * Everything after Helm.
+ * @param isFirst whether no check has waited for this release before
+ * @throws Error if it does not work
+ */
+export async function checkRelease(
+  session: Session,
+  inputs: ReleaseCheckInputs,
+  isFirst: boolean,
+): Promise<void> {
+  const { release, namespace, kubeconfig, timeoutSeconds } = inputs;
+  const [record, [newest]] = await withApi(kubeconfig, (api) =>
+    Promise.all([
+      readRecord(getFrom(api), inputs),
+      listRevisions(getFrom(api), namespace, release),
+    ]),
+  );
+  if (record === undefined)
+    await checkEdit(session, inputs, await awaitPods(session, inputs, isFirst));
+  else await finishUpgrade(session, inputs, undefined, () => awaitUpgraded(session, inputs));
+  // Last, since the state keeps the former inputs of a failed check, and so would not tell that an undone edit needs one.
+  if (timeoutSeconds !== false && newest !== undefined)
+    await withApi(kubeconfig, (api) => markPassed(api, newest));
+}
+
+async function awaitPods(
+  session: Session,
+  inputs: ReleaseCheckInputs,
+  isFirst: boolean,
+): Promise<NewPods> {
+  const { kubeconfig, timeoutSeconds } = inputs;
+  if (timeoutSeconds === false) return {};
+  // A site of an older Croft may have a release that has stopped working since. That has never failed a run.
+  if (isFirst && (await withApi(kubeconfig, (api) => repeatsDeployed(api, inputs)))) return {};
+  return byService(await awaitReady(session, inputs, timeoutSeconds));
+}
+
+function awaitUpgraded(session: Session, inputs: ReleaseCheckInputs): Promise<NewPods> {
+  return awaitPods(session, inputs, false).catch((error: unknown) => {
+    if (!(error instanceof NotReadyError) || error.isWorking) throw error;
+    throw new Error(`${error.message}\n${rollbackAdvice(inputs.release, inputs.upgrade)}`);
+  });
+}
+
+/** Each container has a Service of its name. */
+const byService = (pods: readonly Pod[]): NewPods =>
+  Object.fromEntries(
+    pods.flatMap((pod) =>
+      containersOf(pod).map(({ name }) => [
+        name,
+        { address: pod.status?.podIP, nodes: [pod.spec?.nodeName] },
+      ]),
+    ),
+  );
