@@ -11,6 +11,7 @@ import { accessOf } from "../../provider/access";
 import { publicKeysFor } from "../../provider/ssh/credentials";
 import type { SiteContext } from "../site";
 import { canDecrypt, exportState } from "../stack-state";
+import { signingKey } from "../state-authentication";
 import { findProjectFiles, packProject } from "./project";
 
 /** The parts of a stack that exist only on the workstation. */
@@ -35,10 +36,15 @@ export async function readStack(name: string, context: Workspace & SiteContext):
   const { paths, omissions } = findProjectFiles(project, name, site);
   for (const omission of omissions)
     say(`warning: ${omission}. It is not backed up with the state, so keep a copy elsewhere.`);
+  const passphrase = await provenPassphrase(name, context);
+  const [state] = await Promise.all([
+    exportState(name, context),
+    passphrase && signingKey(passphrase),
+  ]);
   return {
     name,
-    state: await exportState(name, context),
-    passphrase: await provenPassphrase(name, context),
+    state,
+    passphrase,
     settings: configTextOf(name, context),
     inventory: readInventory(project, name),
     project: await packProject(project, paths),

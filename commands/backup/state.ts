@@ -37,7 +37,7 @@ export async function backUpState(
   ]);
   const origin = { time: new Date().toISOString(), isOfFailedRun: failedAfter !== undefined };
   const vars = {
-    proof: passphrase === undefined ? "" : authenticate(files, origin, passphrase),
+    proof: passphrase === undefined ? "" : await authenticate(files, origin, passphrase),
     ...{ repository, stack: name, settings, inventory, last_up, keys: keys.join("\n") },
     failed_after: failedAfter === undefined ? "" : failedAfter || "nothing",
     ...{ daily: String(daily), weekly: String(weekly), monthly: String(monthly) },

@@ -37,7 +37,7 @@ test.each([
   ["an unreadable proof", { [proofFile]: "{" }],
 ])("%s is noticed", (_, changes) => expect(verify(filesWith(changes), "staple")).toBeUndefined());
 
-test("the empty passphrase proves nothing", () =>
-  expect(
-    verify(filesWith({ [proofFile]: authenticate(filesWith(), origin, "") }), ""),
-  ).toBeUndefined());
+test("the empty passphrase proves nothing", async () => {
+  const proved = filesWith({ [proofFile]: await authenticate(filesWith(), origin, "") });
+  expect(verify(proved, "")).toBeUndefined();
+});

@@ -208,6 +208,12 @@ test("certain failures end plain Pulumi's wait, `ps` and `status` say the same, 
   await restore();
 });
 
+test("a release that Helm installs again with the same inputs is waited for", async () => {
+  await kubectl("delete namespace files");
+  expect(await must("up", "files", "--yes")).toContain("check that files works");
+  expect(await site.preview()).toEqual([]);
+});
+
 test("a container that restarts while its database starts is no failure", async () => {
   const connect = "python3 -c 'import socket; socket.create_connection((\"db\", 8000), 2)'";
   const programs = {

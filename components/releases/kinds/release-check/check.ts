@@ -9,7 +9,7 @@ import { readRecord } from "../../upgrade/record";
 import type { NewPods } from "../../upgrade/web-apps";
 import { getFrom } from "../release-objects/record";
 import { awaitReady, NotReadyError } from "./await-ready";
-import { markPassed, repeatsDeployed } from "./passed";
+import { hasPassed, markPassed, repeatsDeployed } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";
 
 /**
@@ -29,6 +29,7 @@ export async function checkRelease(
       listRevisions(getFrom(api), namespace, release),
     ]),
   );
+  if (record === undefined && newest !== undefined && hasPassed(newest)) return;
   if (record === undefined)
     await checkEdit(session, inputs, await awaitPods(session, inputs, isFirst));
   else await finishUpgrade(session, inputs, undefined, () => awaitUpgraded(session, inputs));

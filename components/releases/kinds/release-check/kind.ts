@@ -27,20 +27,22 @@ export const kind: Kind<ReleaseCheckInputs> = {
   describe({ op, inputs: { release }, live }) {
     const subject = { release };
     if (op === "delete") return { subject, verb: "stop checking", object: release, isMinor: true };
-    if (live?.unfinished) return { subject, verb: "finish", object: "its last change" };
+    if (live?.unfinished === true) return { subject, verb: "finish", object: "its last change" };
     return { subject, verb: "check", object: `that ${release} works`, isMinor: true };
   },
 
   async read(_reader, declared) {
     const { release, namespace, timeoutSeconds } = declared;
-    // The release's ReleaseObjects report an API that does not answer.
+    const fromImages = Boolean(timeoutSeconds);
+    // Helm may be about to install it again with the same inputs, as on a cluster that was created again.
+    const unknown = fromImages && "unknown";
     const unfinished = await withApi(declared.kubeconfig, async (api) => {
       const [record, [newest]] = await Promise.all([
         readRecord(getFrom(api), declared),
-        timeoutSeconds ? listRevisions(getFrom(api), namespace, release) : [],
+        fromImages ? listRevisions(getFrom(api), namespace, release) : [],
       ]);
-      return record !== undefined || (newest !== undefined && !hasPassed(newest));
-    }).catch(() => false);
+      return record !== undefined || (newest === undefined ? unknown : !hasPassed(newest));
+    }).catch(() => unknown);
     return { inputs: { ...declared, unfinished } };
   },
 

@@ -13,7 +13,7 @@ export interface ReleaseCheckInputs {
   /** How long to wait for the pods; false for a chart, since Helm has waited. */
   readonly timeoutSeconds: number | false;
   /** Declared false. A read finds whether the last revision has yet to pass, or an upgrade was interrupted or has failed. */
-  readonly unfinished: boolean;
+  readonly unfinished: boolean | "unknown";
   /** A change of them is an upgrade. */
   readonly versions: Versions;
   readonly upgrade: UpgradePlan;
