@@ -1,4 +1,4 @@
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
 import type { Site } from "../../inventory/site";
 import { KeptImages } from "../builds/kinds/kept-images/resource";
 import { planFingerprints } from "./fingerprints";

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
-import { listRevisions } from "../../kubernetes/live/api/helm-records";
+import { getFrom, listRevisions } from "../../kubernetes/live/api/helm-records";
 import type { Named } from "../../lifecycle/steps";
-import { forget, getFrom, recordsOf } from "../kinds/release-objects/record";
+import { forget, recordsOf } from "../kinds/release-objects/record";
 import { versionsIn } from "../upgrade/record";
 import type { Revised } from "../upgrade/changes";
 import { sameVersions } from "../upgrade/versions";

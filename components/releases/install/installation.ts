@@ -13,7 +13,7 @@ import {
 import { isWebhookDown, webhookSeconds } from "../kinds/release-objects/applying";
 import { awaitForeignLease, foreignLease, freeUpgradeLease } from "../kinds/release-objects/busy";
 import { skippedAfterOutage } from "../kinds/release-objects/outage";
-import { getFrom } from "../kinds/release-objects/record";
+import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { rollbackAdvice, type UpgradePlan } from "../upgrade/inputs";
 import { readRecord } from "../upgrade/record";
 import { withApi } from "../live/with-api";

@@ -4,7 +4,7 @@ import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import type { core, FromApi, Metadata } from "../../kubernetes/live/api/types";
 import { provisionerName } from "../../kubernetes/provisioner-name";
 import { itemsAt } from "../upgrade/cluster";
-import { getFrom } from "../kinds/release-objects/record";
+import { getFrom } from "../../kubernetes/live/api/helm-records";
 
 type PersistentVolume = FromApi<core.v1.PersistentVolume, "metadata" | "spec">;
 

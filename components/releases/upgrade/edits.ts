@@ -4,7 +4,7 @@ import type { Reader, Session } from "../../../provider/kind";
 import type { Named } from "../../lifecycle/steps";
 import { latestPods } from "../diagnosis/diagnose";
 import { lastLogLines } from "../diagnosis/logs";
-import { getFrom } from "../kinds/release-objects/record";
+import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { withApi } from "../live/with-api";
 import { upCommand, type UpgradePlan } from "./inputs";
 import { type NewPods, askWebApps, isAnswer, lostWebApps } from "./web-apps";

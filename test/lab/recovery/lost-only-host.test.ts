@@ -162,7 +162,7 @@ test("the machine is reinstalled, and the replacement is killed in each phase", 
   await site.user.type(`ssh-keyscan ${addressOf("nuc")} >>~/.ssh/known_hosts`);
   const line = `npx croft host replace nuc me@${addressOf("nuc")} --yes`;
   await site.killAt(/Written: /, line);
-  await site.killAt(/MeshInterface \S+ created/, line);
+  await site.killAt(/^\+ host \S+: bring up /m, line);
   await site.user.type("pulumi cancel --yes");
   await site.killAt(/Restoring shop[^]*Unpacking/, line);
   expect(await site.user.type("! npx croft up --yes", unlock)).toContain(
@@ -171,7 +171,7 @@ test("the machine is reinstalled, and the replacement is killed in each phase", 
   await expect(site.user.type("npx croft backup --release papers")).rejects.toThrow(
     "not installed in the cluster",
   );
-  await site.killAt(/Starting the releases[^]*:Release \S+ creating/, line);
+  await site.killAt(/Starting the releases[^]*: install the Helm release /, line);
   await site.user.type(`pulumi cancel --yes; ${line}`, unlock);
   site.controlPlane = "b";
   expect(await generatedPassword()).toBe(password);

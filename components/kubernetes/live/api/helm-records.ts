@@ -1,5 +1,6 @@
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
+import type { KubernetesApi } from "./api";
 import type { Metadata } from "./types";
 
 /** One revision of a release as Helm stores it, in a Secret of the release's namespace. */
@@ -41,6 +42,12 @@ export const isUninstalled = (status: string) => status.startsWith("uninstall");
 
 /** Requests JSON of this media type from the API; undefined if the object does not exist. */
 export type Get = (path: string, accept: string) => Promise<unknown>;
+
+/** Reads Helm's records through this API. */
+export const getFrom =
+  (api: KubernetesApi): Get =>
+  (path, accept) =>
+    api.request({ method: "GET", path, accept });
 
 /** Labels without the content: a release has up to ten records, of up to a megabyte each. */
 const labelsOnly = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";

@@ -13,7 +13,7 @@ import type { Finding } from "../../diagnosis/findings";
 import { pullTimeoutSeconds } from "../../install/slow-images";
 import { withApi } from "../../live/with-api";
 import { upCommand } from "../../upgrade/inputs";
-import { getFrom } from "../release-objects/record";
+import { getFrom } from "../../../kubernetes/live/api/helm-records";
 import { Outlook } from "./outlook";
 import type { ReleaseCheckInputs } from "./resource";
 import { readRollout, type Rollout } from "./rollout";

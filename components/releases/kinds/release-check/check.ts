@@ -1,5 +1,5 @@
 import type { Session } from "../../../../provider/kind";
-import { listRevisions } from "../../../kubernetes/live/api/helm-records";
+import { getFrom, listRevisions } from "../../../kubernetes/live/api/helm-records";
 import { containersOf, type Pod } from "../../../kubernetes/live/pods/pod";
 import { withApi } from "../../live/with-api";
 import { checkEdit } from "../../upgrade/edits";
@@ -7,7 +7,6 @@ import { finishUpgrade } from "../../upgrade/finish";
 import { rollbackAdvice } from "../../upgrade/inputs";
 import { readRecord } from "../../upgrade/record";
 import type { NewPods } from "../../upgrade/web-apps";
-import { getFrom } from "../release-objects/record";
 import { awaitReady, NotReadyError } from "./await-ready";
 import { hasPassed, markPassed, repeatsDeployed } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";

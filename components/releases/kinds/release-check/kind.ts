@@ -1,9 +1,8 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { listRevisions } from "../../../kubernetes/live/api/helm-records";
+import { getFrom, listRevisions } from "../../../kubernetes/live/api/helm-records";
 import { asActivity, awaitOtherReleases } from "../../install/activity";
 import { withApi } from "../../live/with-api";
 import { readRecord } from "../../upgrade/record";
-import { getFrom } from "../release-objects/record";
 import { checkRelease } from "./check";
 import { hasPassed } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";

@@ -1,12 +1,12 @@
 /** Helm calls a revision `deployed` as soon as it has written the objects, so its record gets an annotation once it has passed its check. */
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import {
+  getFrom,
   listRevisions,
   type Revision,
   storedRelease,
 } from "../../../kubernetes/live/api/helm-records";
 import type { Named } from "../../../lifecycle/steps";
-import { getFrom } from "../release-objects/record";
 
 /** Helm would copy a label to the next revision. */
 const annotation = "croft.internal/checked";

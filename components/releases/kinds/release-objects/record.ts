@@ -2,6 +2,7 @@ import { gzipSync } from "node:zlib";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import {
   type Get,
+  getFrom,
   isUnfinished,
   isUninstalled,
   listRevisions,
@@ -10,12 +11,6 @@ import {
   type StoredRelease,
 } from "../../../kubernetes/live/api/helm-records";
 import type { Named } from "../../../lifecycle/steps";
-
-/** Reads Helm's records through this API. */
-export const getFrom =
-  (api: KubernetesApi): Get =>
-  (path, accept) =>
-    api.request({ method: "GET", path, accept });
 
 /** What Helm has recorded about a release. */
 export interface Records {
