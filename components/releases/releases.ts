@@ -206,7 +206,7 @@ export class Releases extends pulumi.ComponentResource {
             namespace: plan.namespace,
             kubeconfig: pulumi.secret(args.kubeconfig),
             versions,
-            revision: pulumi.jsonStringify([values, objects.description]).apply(sha256),
+            revision: pulumi.jsonStringify(values).apply(sha256),
             timeoutSeconds: !isChart && timeout,
             upgrade,
             secrets,

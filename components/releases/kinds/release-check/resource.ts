@@ -8,7 +8,7 @@ export interface ReleaseCheckInputs {
   readonly namespace: string;
   /** An administrator's; secret. */
   readonly kubeconfig: string;
-  /** A digest of what Helm is given, so that each revision is checked; secret if that has secrets. */
+  /** A digest of its values, so that each edit is checked; secret if they have secrets. Any other new revision is `unfinished`. */
   readonly revision: string;
   /** How long to wait for the pods; false for a chart, since Helm has waited. */
   readonly timeoutSeconds: number | false;
