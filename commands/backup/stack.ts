@@ -36,15 +36,10 @@ export async function readStack(name: string, context: Workspace & SiteContext):
   const { paths, omissions } = findProjectFiles(project, name, site);
   for (const omission of omissions)
     say(`warning: ${omission}. It is not backed up with the state, so keep a copy elsewhere.`);
-  const passphrase = await provenPassphrase(name, context);
-  const [state] = await Promise.all([
-    exportState(name, context),
-    passphrase && signingKey(passphrase),
-  ]);
   return {
     name,
-    state,
-    passphrase,
+    state: await exportState(name, context),
+    passphrase: await provenPassphrase(name, context),
     settings: configTextOf(name, context),
     inventory: readInventory(project, name),
     project: await packProject(project, paths),
@@ -52,13 +47,23 @@ export async function readStack(name: string, context: Workspace & SiteContext):
   };
 }
 
+async function passphraseOf(stack: string, workspace: Workspace): Promise<string | undefined> {
+  const typed = (await passphraseVariable(stack, workspace))["PULUMI_CONFIG_PASSPHRASE"];
+  return typed ?? exportedPassphrase(workspace);
+}
+
+/** Begins to derive the key for a backup that will follow. That backup reports a failure. */
+export async function prepareSigning(stack: string, workspace: Workspace): Promise<void> {
+  const passphrase = await passphraseOf(stack, workspace);
+  if (passphrase) signingKey(passphrase).catch(() => undefined);
+}
+
 /** A mistyped one would make the backup look altered on the day of a recovery. */
 async function provenPassphrase(
   stack: string,
   context: Workspace & SiteContext,
 ): Promise<string | undefined> {
-  const typed = (await passphraseVariable(stack, context))["PULUMI_CONFIG_PASSPHRASE"];
-  const passphrase = typed ?? exportedPassphrase(context);
+  const passphrase = await passphraseOf(stack, context);
   const isUsed = hasPassphrase(stack, context);
   if (isUsed && passphrase && (await canDecrypt(stack, context))) return passphrase;
   const reason = isUsed

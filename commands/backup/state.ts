@@ -9,6 +9,12 @@ import type { Stack } from "./stack";
 
 const KEEP = archiveScript("keep_state");
 
+/** Opens the connection ahead of `backUpState`, which reports a failure. */
+export async function connectToStateHost({ site, session }: SiteContext): Promise<void> {
+  const host = stateBackupPlan(planBackups(site))?.host;
+  if (host) await session.probe(accessOf(host), { text: ":" }).catch(() => undefined);
+}
+
 /**
  * Saves a stack's state to the backup repository of one host.
  * @param failedAfter for a run that has failed: the `lastUpOf` the state that it began with

@@ -1,8 +1,8 @@
 /** The only place where commands run `pulumi up`. */
 import { setTimeout as pause } from "node:timers/promises";
 import { command } from "../../inventory/suggest";
-import { readStack } from "../backup/stack";
-import { backUpState } from "../backup/state";
+import { prepareSigning, readStack } from "../backup/stack";
+import { backUpState, connectToStateHost } from "../backup/state";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import { onSite } from "../site";
@@ -52,6 +52,7 @@ const lockedSeconds = 60;
 export async function converge(run: Run, context: CommandContext): Promise<Outcome> {
   const { stack, scope } = run;
   const before = run.state ?? (await exportState(stack, context));
+  await prepareSigning(stack, context);
   let result: Result;
   try {
     result = await (scope === "hosts" || run.isOnlyHelm ? update : updateWithApi)(run, context);
@@ -137,9 +138,11 @@ async function updateWithApi(run: Run, context: CommandContext): Promise<Result>
 
 /** @param failedAfter as for `backUpState` */
 const backUp = onSite(
-  async ({ stack, failedAfter }: { stack: string; failedAfter?: string }, context) =>
-    context.site.backups === undefined ||
-    backUpState(await readStack(stack, context), context, failedAfter),
+  async ({ stack, failedAfter }: { stack: string; failedAfter?: string }, context) => {
+    if (context.site.backups === undefined) return true;
+    const [read] = await Promise.all([readStack(stack, context), connectToStateHost(context)]);
+    return backUpState(read, context, failedAfter);
+  },
 );
 
 /** Backs up the state and the project, and reports a failure. @returns false after one */
