@@ -12,9 +12,9 @@ import { UsageError } from "../command-line";
 import type { Machine } from "../init/arguments";
 import type { NewHost } from "../init/files";
 import { inspect, type Inspected } from "../init/inspect";
-import { roleFaults } from "../init/plan";
+import { roleFaults } from "../init/fit";
 import { prepare } from "../init/prepare";
-import { survey } from "../init/survey";
+import { completed, survey } from "../init/survey";
 import type { CommandContext } from "../run";
 import { filesOf, withSession } from "../site";
 import type { Entries, InventoryData } from "./entries";
@@ -68,7 +68,7 @@ export async function prepareMachines(
       context.say(`Inspecting ${machine.address}.`);
       inspected.push(await inspect(machine, [...known, ...inspected], pool, context));
     }
-    const faults = roleFaults(inspected.filter(({ host }) => host.roles.length > 0));
+    const faults = roleFaults(inspected);
     if (faults.length > 0) throw new UsageError(faults.join("\n"));
     return prepare(inspected, yes, pool, context);
   }).finally(() => inspected.forEach(({ ssh }) => ssh.close()));
@@ -76,7 +76,7 @@ export async function prepareMachines(
   return withSession(context.env, (_, pool) =>
     Promise.all(
       inspected.map(async (machine) => ({
-        ...(await survey(machine, pool, context)),
+        ...completed(machine.host, await survey(machine, pool, context)),
         isNode: machine.facts.node !== undefined,
       })),
     ),

@@ -22,6 +22,10 @@ export interface InitArgs {
   readonly backups?: string;
   /** A receiver, or "none". @default absent: the user is asked */
   readonly alerts?: string;
+  /** Whether the empty disks go to Ceph. @default absent: the user is asked, and --yes declines */
+  readonly ceph?: boolean;
+  /** An address, or "none". @default absent: the user is asked */
+  readonly virtualIp?: string;
   readonly yes?: boolean;
 }
 
@@ -61,19 +65,30 @@ export function parseInit(line: readonly string[]): InitArgs | SwitchArgs {
     typescript: { type: "boolean" },
     backups: { type: "string" },
     alerts: { type: "string" },
+    ceph: { type: "string" },
+    "virtual-ip": { type: "string" },
     ...yesOption,
   });
-  const { typescript = false, backups, alerts, yes } = values;
+  const { typescript = false, backups, alerts, ceph, "virtual-ip": virtualIp, yes } = values;
   const [site, ...machines] = positionals;
   if (site === undefined && typescript) return { typescript };
   if (site === undefined || /[=@]/.test(site))
     throw new UsageError("the site's name is missing; write one like home");
+  if (ceph !== undefined && ceph !== "yes" && ceph !== "no")
+    throw new UsageError(`--ceph ${ceph}: write yes or no`);
+  const parsed = machines.map(parseMachine);
+  if (ceph !== undefined && parsed.some((machine) => machine.roles.length > 0))
+    throw new UsageError(
+      "--ceph is for proposed roles; with written ones, add `,storage` to each storage host",
+    );
   return {
     site,
-    machines: machines.map(parseMachine),
+    machines: parsed,
     typescript,
     ...(backups && { backups }),
     ...(alerts && { alerts }),
+    ...(ceph && { ceph: ceph === "yes" }),
+    ...(virtualIp && { virtualIp }),
     ...(yes && { yes }),
   };
 }

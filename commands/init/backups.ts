@@ -1,4 +1,5 @@
 import { folderOf, isUrl } from "../../components/backups";
+import { size } from "../../components/units";
 import { localDirectory } from "../../components/volumes";
 import { InventoryError } from "../../inventory/inventory-error";
 import { isPublic } from "../../inventory/network";
@@ -14,6 +15,7 @@ import { type BackupChoice, cephMountPoint, dataHostOf, type NewHost } from "./f
 import { confirmedHostKey } from "./host-key";
 import type { Inspected } from "./inspect";
 import { machineScript } from "./script";
+import type { Found } from "./survey";
 
 /** Another machine than the one with the volumes, preferably at home. */
 export function suggestedDestination(hosts: readonly NewHost[]): string {
@@ -25,6 +27,7 @@ export function suggestedDestination(hosts: readonly NewHost[]): string {
 export async function chooseBackups(
   args: InitArgs,
   machines: readonly Inspected[],
+  found: ReadonlyMap<string, Found>,
   validate: (choice: BackupChoice) => unknown,
   pool: Pool,
   context: CommandContext,
@@ -40,11 +43,12 @@ export async function chooseBackups(
     try {
       const choice = isUrl(to) ? { to, hostKey: await serverKey(to, pool, context) } : { to };
       validate(choice);
-      if (!(await isBesideData(to, machines, pool))) return choice;
-      say(
-        `warning: ${to} is on the same disk as the applications' data. It undoes mistakes and failed upgrades, but\n` +
-          "  it is lost with that disk. Choose another disk or machine, or add a copy in an S3 bucket (docs/backup-copy.md).",
-      );
+      const warning = (await isBesideData(to, machines, pool))
+        ? `${to} is on the same disk as the applications' data. It undoes mistakes and failed upgrades, but\n` +
+          "  it is lost with that disk. Choose another disk or machine, or add a copy in an S3 bucket (docs/backup-copy.md)."
+        : await sizeWarning(to, machines, found, pool);
+      if (warning === undefined) return choice;
+      say(`warning: ${warning}`);
       if (ask === undefined || isYes(await ask("Use it anyway? [yes, no] "))) return choice;
     } catch (error) {
       const reason =
@@ -88,4 +92,45 @@ async function isBesideData(
   };
   const { facts } = await new Probes(pool).ask(access, script, true);
   return rows(facts["backups"]).some((disk) => rows(facts["data"]).includes(disk));
+}
+
+/** What Ceph's disks can hold with as many replicas as `init` writes; 0 without Ceph. */
+export function cephCapacity(hosts: readonly NewHost[], found: ReadonlyMap<string, Found>): number {
+  const storing = hosts.filter(({ roles }) => roles.includes("storage"));
+  const sizes = storing.flatMap(({ name, disks }) =>
+    disks.map((disk) => found.get(name)?.diskBytes?.[disk] ?? 0),
+  );
+  return sizes.reduce((sum, bytes) => sum + bytes, 0) / Math.min(3, storing.length || 1);
+}
+
+/** Volumes are seldom full, and Borg compresses, so half of their room is taken to be enough. */
+export function describeShortage(
+  to: string,
+  freeBytes: number,
+  volumeBytes: number,
+): string | undefined {
+  if (freeBytes >= volumeBytes / 2) return undefined;
+  return `${to} has ${size(freeBytes)} free, and the volumes can hold ${size(volumeBytes)}. Backups fail once it is full, so choose a larger disk if you expect more data than that.`;
+}
+
+async function sizeWarning(
+  to: string,
+  machines: readonly Inspected[],
+  found: ReadonlyMap<string, Found>,
+  pool: Pool,
+): Promise<string | undefined> {
+  const hosts = machines.map(({ host }) => host);
+  const freeAt = async (name: string | undefined, folder: string) => {
+    const access = machines.find(({ host }) => host.name === name)?.access;
+    const script = { text: machineScript("report_free_space"), vars: { folder } };
+    return access && Number((await new Probes(pool).ask(access, script, true)).facts["free"]);
+  };
+  const own = folderOf(to);
+  const free = own && (await freeAt(own.host, own.folder));
+  if (free === undefined) return undefined;
+  return describeShortage(
+    to,
+    free,
+    (await freeAt(dataHostOf(hosts), localDirectory)) ?? cephCapacity(hosts, found),
+  );
 }

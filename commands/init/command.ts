@@ -12,30 +12,33 @@ import {
   parseMachine,
   type SwitchArgs,
 } from "./arguments";
+import { kubernetesWarning } from "./proposal";
 import { setUp } from "./set-up";
 import { switchToTypeScript } from "./typescript";
 import { writeSite } from "./write";
 
 /** The attributes that can follow a machine's address. */
 const attributes = `  ${roles.join(", ")}
-                       its roles. If no machine has a role, they form a Kubernetes cluster
+                       its roles. If no machine has one, roles are proposed by their memory and disks
   ${architectures.join(", ")}         its architecture, if it is not inspected; amd64 by default. arm64 is experimental
   /dev/disk/by-id/...  a disk for storage; everything on it will be erased`;
 
-const usage = `${command("init", `NAME [${form}]... [--backups DESTINATION] [--alerts RECEIVER] [--yes] [--typescript]`)}
+const usage = `${command("init", `NAME [${form}]... [--ceph yes|no] [--virtual-ip ADDRESS] [--backups DESTINATION] [--alerts RECEIVER] [--yes] [--typescript]`)}
 ${command("init", "--typescript")}
 
 Creates a site in this folder, with DNS, HTTPS, volumes and backups, and overwrites nothing. NAME is the name of the site
 and of its stack. Write each machine as you would for \`ssh\`; ADDRESS may be an alias from ~/.ssh/config. It inspects
-the machines, lists what they lack, such as your key or sudo without a password, and asks before it changes them.
+the machines, shows the roles that fit them, lists what they lack, such as your key or sudo without a password, and asks before it changes them.
 
 HOST is the machine's name in the inventory; by default its alias or its hostname. Each ATTRIBUTE is one of these:
 
 ${attributes}
 
+  --ceph yes|no          whether Ceph gets all empty disks, if three machines have some; no by default with --yes
+  --virtual-ip ADDRESS   an unused address for the API and the web apps, or none; offered with three control planes
   --backups DESTINATION  HOST:/FOLDER, ssh://USER@SERVER/FOLDER, or none
   --alerts RECEIVER      where alerts go; none by default with --yes
-  --yes                  do not ask for confirmation. Without a terminal, known_hosts must have the host keys
+  --yes                  accept the roles and the changes. Without a terminal, known_hosts must have the host keys
   --typescript           make the Pulumi program an index.ts, to which you can add resources of your own. In an existing
                          project, this replaces the index.js, and edits Pulumi.yaml, package.json and .gitignore
 
@@ -43,7 +46,7 @@ RECEIVER is one of these:
 
 ${receiverForms}
 
-If every machine has a HOST, and there is no --backups, --alerts or --yes, the machines are contacted only if you agree in a
+If every machine has a HOST, and there is no option but --typescript, the machines are contacted only if you agree in a
 terminal. Otherwise you get a minimal inventory, without host keys, DNS and backups.
 
 Example: ${command("init", "home me@192.168.1.11 me@192.168.1.12")}`;
@@ -68,8 +71,12 @@ async function init(given: InitArgs | SwitchArgs, context: CommandContext): Prom
   if (machines.length === 0)
     throw new UsageError("a site needs a machine; write one like me@192.168.1.21");
   const args = { ...given, machines };
+  const warning = kubernetesWarning(machines);
+  if (warning !== undefined) say(warning);
   const inspects =
-    Boolean(args.yes ?? args.backups ?? args.alerts) ||
+    [args.yes, args.backups, args.alerts, args.ceph, args.virtualIp].some(
+      (one) => one !== undefined,
+    ) ||
     machines.some(({ name }) => name === "") ||
     (ask !== undefined && isYes(await ask(offer)));
   const site = inspects ? await setUp(args, context) : args;

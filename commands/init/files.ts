@@ -78,16 +78,17 @@ export function siteFiles(
   schema: string,
   complete?: BackupChoice,
   receiver?: AlertChoice,
+  virtualIp?: string,
 ): Files {
   const hosts = receiver ? withMonitoring(withRoles(machines)) : withRoles(machines);
   return {
     [`Pulumi.${site}.yaml`]: `config:\n  croft:inventory: stacks/${site}.yaml\n`,
-    [`stacks/${site}.yaml`]: renderInventory(site, hosts, schema, complete, receiver),
+    [`stacks/${site}.yaml`]: renderInventory(site, hosts, schema, complete, receiver, virtualIp),
   };
 }
 
-/** If no machine has a role, they all form a cluster, with one or three of them as control planes. */
-export function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
+/** For machines that were not inspected. If none has a role, they all form a cluster, with one or three of them as control planes. */
+function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
   if (machines.some(({ roles }) => roles.length > 0)) return machines;
   const controlPlanes = machines.length < 3 ? 1 : 3;
   return machines.map((machine, index) => ({
@@ -96,7 +97,7 @@ export function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
   }));
 }
 
-/** On the machine with the data, whose loss its owner notices anyway. From there, it reports the loss of the backups. */
+/** For machines that were not inspected: on the one with the data. */
 function withMonitoring(machines: readonly NewHost[]): readonly NewHost[] {
   if (machines.some(({ roles }) => roles.includes("monitoring"))) return machines;
   const name = dataHostOf(machines) ?? machines[0]!.name;
@@ -111,6 +112,7 @@ function renderInventory(
   schema: string,
   complete?: BackupChoice,
   receiver?: AlertChoice,
+  virtualIp?: string,
 ): string {
   const having = (...roles: string[]) =>
     machines.filter((machine) => roles.some((role) => machine.roles.includes(role))).length;
@@ -140,7 +142,7 @@ mesh:
 kubernetes:
   version: v${versions.kubernetes}
   containerd: ${containerd}
-  # Releases do not wait for each other, unless they say \`after\`. This many are installed at a time.
+${virtualIp ? `  # The virtual IP of the API and the web apps. It moves to another machine when one fails.\n  address: ${onOneLine(virtualIp)}\n` : ""}  # Releases do not wait for each other, unless they say \`after\`. This many are installed at a time.
   parallelReleases: ${parallelReleases(machines)}
 `,
     having("worker") > 0 &&

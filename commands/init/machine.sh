@@ -8,6 +8,9 @@ inspect() {
   echo "@architecture $(dpkg --print-architecture 2>/dev/null)"
   echo "@address $(ip -4 route get 192.0.2.1 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')"
   echo "@capacity $(capacity)"
+  echo "@memoryKiB $(sed -n 's/^MemTotal: *\([0-9]*\) kB$/\1/p' /proc/meminfo)"
+  # An eMMC has the same device name, and the type MMC.
+  if grep -qsx SD "/sys/block/$(disks_of /var/lib | head -n 1)/device/type"; then echo "@sdCard yes"; fi
   if is_cluster_node; then echo "@node yes"; fi
   if [ "$(id -un)" = root ]; then echo "@root already"
   elif ! command -v sudo >/dev/null; then echo "@root su"
@@ -74,15 +77,21 @@ report_machine() {
     if [ "$(lsblk -nro TYPE,FSTYPE,MOUNTPOINT "$disk" 2>/dev/null | sed 's/ *$//')" = disk ]; then
       seen="$seen$disk "
       printf '%s\n' "$link"
+      fact "bytes:$link" "$(lsblk -nbdro SIZE "$disk")"
     fi
   done
 }
 
-# The whole disks below a folder that need not exist, or else the source of its filesystem.
-disks_of() {
+# A folder, or the nearest one above it that exists.
+existing() {
   place=$1
   while [ ! -e "$place" ]; do place=$(dirname "$place"); done
-  device=$(findmnt -nvro SOURCE -T "$place" | tail -n 1)
+  printf '%s\n' "$place"
+}
+
+# The whole disks below a folder that need not exist, or else the source of its filesystem.
+disks_of() {
+  device=$(findmnt -nvro SOURCE -T "$(existing "$1")" | tail -n 1)
   lsblk -nsro NAME,TYPE "$device" 2>/dev/null | sed -n 's/ disk$//p' | grep . || echo "$device"
 }
 
@@ -90,3 +99,5 @@ report_disks() {
   fact backups "$(disks_of "$backups")"
   fact data "$(disks_of "$data")"
 }
+
+report_free_space() { fact free "$(df -PB1 "$(existing "$folder")" | awk 'NR == 2 { print $4 }')"; }

@@ -1,9 +1,7 @@
-import { capacityFaults, parseCapacity } from "../../components/host";
-import { nodeDemand } from "../../components/kubernetes";
 import { parseAddress } from "../../inventory/network";
 import { architectures } from "../../inventory/schema/host";
 import type { Machine } from "./arguments";
-import { type NewHost, withRoles } from "./files";
+import type { NewHost } from "./files";
 import { machineFiles } from "./script";
 
 /** What `inspect` of machine.sh prints. */
@@ -15,6 +13,9 @@ export interface Facts {
   readonly address: string;
   /** For `parseCapacity`. */
   readonly capacity: string;
+  readonly memoryKiB?: string;
+  /** Present if /var/lib is on an SD card. */
+  readonly sdCard?: string;
   /** Present on a node of a cluster. */
   readonly node?: string;
   /** How the user becomes root. "free" is sudo without a password. */
@@ -38,16 +39,6 @@ export function unfitness(given: Machine, { architecture }: Facts): string | und
   return (given.architecture ?? architecture) === architecture
     ? undefined
     : `is ${architecture}; leave out ${given.architecture}`;
-}
-
-/** Why machines cannot take the roles that they will get, a line each. */
-export function roleFaults(machines: readonly { host: NewHost; facts: Facts }[]): string[] {
-  return withRoles(machines.map(({ host }) => host)).flatMap(({ name, roles }, index) => {
-    const { capacity, node } = machines[index]!.facts;
-    return capacityFaults(parseCapacity(capacity), nodeDemand(roles), node !== undefined).map(
-      (fault) => `${name} ${fault}`,
-    );
-  });
 }
 
 /** Its alias, under which later commands find its keys in the SSH configuration, or else its hostname. Installers give all machines the same. */

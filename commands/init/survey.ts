@@ -17,6 +17,8 @@ export interface Found {
   readonly memory: number;
   /** Paths of its empty disks under /dev/disk/by-id/. */
   readonly emptyDisks: readonly string[];
+  /** Their sizes, by path. @default unknown */
+  readonly diskBytes?: Readonly<Record<string, number>>;
 }
 
 /** Reads a machine, and changes nothing. @throws UnreachableError, RemoteError */
@@ -26,11 +28,13 @@ export async function gatherFacts(access: HostAccess, pool: Pool): Promise<Found
     { text: machineScript("report_machine") },
     true,
   );
+  const emptyDisks = stdout.split("\n").filter((line) => line !== "");
   return {
     architecture: facts["architecture"] ?? "",
     hasMemoryCgroup: "cgroup" in facts,
     memory: Math.round(Number(facts["memory"]) / 2 ** 20),
-    emptyDisks: stdout.split("\n").filter((line) => line !== ""),
+    emptyDisks,
+    diskBytes: Object.fromEntries(emptyDisks.map((disk) => [disk, Number(facts[`bytes:${disk}`])])),
   };
 }
 
@@ -39,7 +43,7 @@ export async function survey(
   { host, access, facts }: Inspected,
   pool: Pool,
   { say }: Dialogue,
-): Promise<NewHost> {
+): Promise<Found> {
   if (facts.withoutCgroup) {
     say(`Waiting for ${host.name} to reboot.`);
     const deadline = Date.now() + REBOOT_SECONDS * 1000;
@@ -52,10 +56,11 @@ export async function survey(
     }
   }
   const found = await gatherFacts(access, pool);
-  const machine = completed(host, found);
-  const disks = machine.disks.map((disk) => `\n  Ceph will use the empty disk ${disk}.`).join("");
+  const disks = completed(host, found)
+    .disks.map((disk) => `\n  Ceph will use the empty disk ${disk}.`)
+    .join("");
   say(`${host.name} is ready: ${found.architecture}, ${found.memory} GiB of memory.${disks}`);
-  return machine;
+  return found;
 }
 
 /** What the user specified takes precedence. A storage host uses all its empty disks if none is named. */

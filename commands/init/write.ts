@@ -23,6 +23,8 @@ export interface NewSite {
   readonly complete?: BackupChoice;
   /** @default absent: it has no monitoring, unless a machine has that role */
   readonly receiver?: AlertChoice | undefined;
+  /** Its virtual IP. @default absent: it has none */
+  readonly address?: string | undefined;
 }
 
 /**
@@ -45,7 +47,7 @@ export function filesToWrite(args: NewSite, project: string, croft: string): [st
     ...(existsSync(join(project, "Pulumi.yaml"))
       ? {}
       : projectFiles(sourceOf(croft), complete !== undefined)),
-    ...siteFiles(site, machines, schema, complete, args.receiver),
+    ...siteFiles(site, machines, schema, complete, args.receiver, args.address),
   };
   subjectsOf({ file: inventory, text: files[inventory] ?? "" });
   if (typescript) refuseOwnProgram(project, croft);

@@ -1,4 +1,4 @@
-/** Whether a machine has the CPUs and the disk space for its roles. `init` and the preview both ask. */
+/** Whether a machine has the CPUs, the memory and the disk space for its roles. `init` and the preview both ask. */
 
 /** What a host's roles need. */
 export interface Demand {
@@ -22,6 +22,14 @@ export function parseCapacity(line = ""): Capacity {
     freeGiB: Number(freeKiB || Infinity) / 2 ** 20,
     ...(type === "lvm" && device !== undefined && { logicalVolume: device }),
   };
+}
+
+/** @param neededMiB the `minimumMemoryMiB` of its plan */
+export function memoryFaults(memoryMiB: number, neededMiB: number): string[] {
+  if (memoryMiB >= neededMiB) return [];
+  return [
+    `has ${memoryMiB} MiB of memory; its roles need ${neededMiB}: give it more, or move one of its roles to another machine`,
+  ];
 }
 
 /**

@@ -1,3 +1,3 @@
 /** What commands use of this layer. */
-export { capacityFaults, parseCapacity } from "./capacity";
+export { capacityFaults, memoryFaults, parseCapacity } from "./capacity";
 export { planHost } from "./plan";

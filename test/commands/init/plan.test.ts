@@ -3,7 +3,9 @@ import { parse } from "yaml";
 import { parseMachine } from "../../../commands/init/arguments";
 import { suggestedDestination } from "../../../commands/init/backups";
 import { siteFiles } from "../../../commands/init/files";
-import { nameOf, parseFacts, roleFaults, unfitness } from "../../../commands/init/plan";
+import { roleFaults } from "../../../commands/init/fit";
+import { nameOf, parseFacts, unfitness } from "../../../commands/init/plan";
+import { proposeRoles } from "../../../commands/init/proposal";
 import { subjectsOf } from "../../../commands/trust/subjects";
 import { expandDefaults } from "../../../inventory/default-flags";
 
@@ -58,7 +60,7 @@ test.each([
     host: parseMachine(text),
     facts: parseFacts(`@capacity ${capacity}`),
   }));
-  expect(roleFaults(machines)).toEqual(faults);
+  expect(roleFaults(proposeRoles(machines))).toEqual(faults);
 });
 
 const ten = Array.from({ length: 10 }, (_, n) => `n${n}=192.168.1.${n + 10}`);

@@ -95,7 +95,13 @@ test.each<[string, Partial<MachineFacts>, string[]]>([
   ["fit, clock 60 s fast", { now: 1060 }, []],
   ["61 s fast", { now: 1061 }, ['has a clock that is 61 s fast: set it ("timedatectl")']],
   ["61 s slow", { now: 939 }, ['has a clock that is 61 s slow: set it ("timedatectl")']],
-  ["too little memory", { memoryMiB: 2047 }, ["has 2047 MiB of memory; its roles need 2048"]],
+  [
+    "too little memory",
+    { memoryMiB: 2047 },
+    [
+      "has 2047 MiB of memory; its roles need 2048: give it more, or move one of its roles to another machine",
+    ],
+  ],
   [
     "one CPU",
     { capacity: { cpus: 1, freeGiB: 7 } },

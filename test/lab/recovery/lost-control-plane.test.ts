@@ -30,10 +30,12 @@ test("three machines have a cluster and backups", long, async () => {
     ...login,
     ...login,
     ...login,
+    ["Use these roles?", "y"],
     changes,
     sudo,
     sudo,
     sudo,
+    ["Virtual IP [none]", ""],
     ["[b:/srv/backups]", ""],
     ["[none]", ""],
   );

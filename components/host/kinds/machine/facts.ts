@@ -1,6 +1,6 @@
 import type { Answer } from "../../../../provider/kind";
 import { rows, wordAndRest } from "../../../../provider/text";
-import { type Capacity, capacityFaults, parseCapacity } from "../../capacity";
+import { type Capacity, capacityFaults, memoryFaults, parseCapacity } from "../../capacity";
 import type { MachineInputs } from "./resource";
 import { type SshServer, sshServer } from "./ssh-server";
 
@@ -98,10 +98,8 @@ export function machineFaults(facts: MachineFacts, wanted: MachineInputs, now: n
   for (const [disk, same] of facts.doubles) {
     faults.push(`has one disk under two names, ${same} and ${disk}: keep one of them`);
   }
-  if (facts.memoryMiB < wanted.minimumMemoryMiB) {
-    faults.push(`has ${facts.memoryMiB} MiB of memory; its roles need ${wanted.minimumMemoryMiB}`);
-  }
   faults.push(
+    ...memoryFaults(facts.memoryMiB, wanted.minimumMemoryMiB),
     ...capacityFaults(facts.capacity, wanted.demand, facts.belongs.includes("Kubernetes")),
   );
   if (facts.init !== "systemd") {
