@@ -14,6 +14,8 @@ export interface HostKey {
 export function makeHostKey(): HostKey {
   const pair = utils.generateKeyPairSync("ed25519");
   const pinned = pair.public.split(" ").slice(0, 2).join(" ");
+  // ssh2 drops a leading zero byte of the key, which damages one key in 256.
+  if (Buffer.from(pinned.split(" ")[1]!, "base64").length !== 51) return makeHostKey();
   const lines = pair.private.trim().split("\n");
   const userData = [
     "#cloud-config",
