@@ -119,7 +119,7 @@ test(
     expect(owned()).toEqual(first);
 
     expect(await maas("reset", "opti3", "--yes")).toMatch(
-      /\npulumi up --suppress-outputs --yes .*--stack maas\n$/,
+      /\npulumi up --suppress-outputs --yes .*--stack maas --non-interactive\n$/,
     );
     expect(pinned().map((key, n) => key === first[n])).toEqual([true, true, false]);
     expect(owned()).toEqual(pinned());
