@@ -24,7 +24,11 @@ async function run(command: Command<unknown>, ...line: string[]) {
 
 describe.each<[string, Command<unknown>, string]>([
   ["backup", backupCommand, "write one of --release, --stack, --yes"],
-  ["init", initCommand, "write one of --alerts, --backups, --typescript, --yes"],
+  [
+    "init",
+    initCommand,
+    "write one of --alerts, --backups, --ceph, --typescript, --virtual-ip, --yes",
+  ],
   ["maas", maasCommand, "write one of --stack, --yes"],
   ["picture", pictureCommand, "write one of --stack, --to"],
   ["power", powerCommand, "write one of --stack, --yes"],
