@@ -97,7 +97,7 @@ function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
   }));
 }
 
-/** For machines that were not inspected: on the one with the data. */
+/** Alerts need a monitoring host. Unless the caller has chosen one, it is the machine with the data. */
 function withMonitoring(machines: readonly NewHost[]): readonly NewHost[] {
   if (machines.some(({ roles }) => roles.includes("monitoring"))) return machines;
   const name = dataHostOf(machines) ?? machines[0]!.name;
