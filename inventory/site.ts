@@ -113,13 +113,6 @@ export function isNode({ roles }: Pick<Host, "roles">): boolean {
 /** The taint of control planes, with any value. */
 export const controlPlaneTaint = /^node-role\.kubernetes\.io\/control-plane(=[^:]*)?:NoSchedule$/;
 
-/** Whether CoreDNS can run on a node: the only blocking taint that it tolerates is the control-plane taint. */
-export function takesDns({ taints }: Pick<Host, "taints">): boolean {
-  return taints.every(
-    (taint) => controlPlaneTaint.test(taint) || taint.endsWith(":PreferNoSchedule"),
-  );
-}
-
 /** Whether a taint keeps pods without a toleration, such as Traefik's, off a node. */
 export function isTainted({ taints }: Pick<Host, "taints">): boolean {
   return taints.some((taint) => !taint.endsWith(":PreferNoSchedule"));

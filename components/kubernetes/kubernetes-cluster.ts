@@ -137,6 +137,7 @@ export class KubernetesCluster extends pulumi.ComponentResource {
         serviceNetwork: plan.serviceNetwork,
         corefile: plan.corefile,
         dnsHosts: plan.dnsHosts,
+        ...(plan.dnsTolerations.length > 0 && { dnsTolerations: plan.dnsTolerations }),
       },
       {
         parent: this,

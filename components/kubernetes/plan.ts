@@ -5,7 +5,6 @@ import {
   isNode,
   type Role,
   type Site,
-  takesDns,
   withRole,
 } from "../../inventory/site";
 import { planForwarding } from "../dns/servers";
@@ -15,6 +14,7 @@ import { renderCorefile } from "./corefile";
 import type { Flags } from "./hardening";
 import { reservedMemoryMiB } from "./reserved-memory";
 import { apiBalancers, apiName } from "../api-endpoint";
+import { isToleratedByKubeadm } from "./live/addons/dns";
 
 /** One host of the cluster. */
 export interface NodePlan {
@@ -43,8 +43,9 @@ export interface ClusterPlan {
   /** The owner's options. */
   readonly apiServerArgs: Flags;
   readonly kubeletConfig: Readonly<Record<string, unknown>>;
-  /** How many hosts the two CoreDNS replicas are spread over. */
+  /** How many nodes get a replica of CoreDNS each, and the keys of the taints that it tolerates for that. */
   readonly dnsHosts: number;
+  readonly dnsTolerations: readonly string[];
   /** Names and addresses in the API's certificate besides those of the control plane it belongs to, sorted. */
   readonly certificateNames: readonly string[];
   /** Interface that carries the pods' traffic between nodes. */
@@ -81,12 +82,21 @@ export function planCluster(site: Site): ClusterPlan | undefined {
     hardened: kubernetes.hardened ?? false,
     apiServerArgs: kubernetes.apiServerArgs ?? {},
     kubeletConfig: kubernetes.kubeletConfig ?? {},
-    dnsHosts: Math.min(2, [...controlPlanes, ...workers].filter(takesDns).length),
+    ...planDns(clusterHosts(site)),
     certificateNames: planCertificateNames(site),
     interfaceName: interfaceOf(site.mesh.carriers[0]!),
     mtu: meshMtu(site.mesh.linkMtu),
     controlPlanes,
     workers,
+  };
+}
+
+/** A replica for a node that is off would stay pending. */
+function planDns(nodes: readonly Host[]): Pick<ClusterPlan, "dnsHosts" | "dnsTolerations"> {
+  const keys = nodes.flatMap(({ taints }) => taints.map((taint) => taint.split(/[=:]/)[0]!));
+  return {
+    dnsHosts: Math.max(1, nodes.filter(({ state }) => state === "present").length),
+    dnsTolerations: [...new Set(keys)].filter((key) => !isToleratedByKubeadm(key)).sort(),
   };
 }
 

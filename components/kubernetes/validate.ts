@@ -10,7 +10,7 @@ import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { quoted } from "../../inventory/one-line";
 import { isQualifiedName } from "../../inventory/schema/kubernetes";
-import { isNode, takesDns } from "../../inventory/site";
+import { isNode } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { apiName } from "../api-endpoint";
 import { defaults } from "./schema";
@@ -54,7 +54,6 @@ function kubernetesFindings(draft: Draft): Finding[] {
     ...withoutQuorum(draft),
     ...fieldFindings(draft),
     ...withoutNode(draft),
-    ...withoutDns(draft),
     ...apiNameClashes(draft),
   ];
 }
@@ -79,22 +78,6 @@ function withoutQuorum({ hosts, rolesKnown }: Draft): Finding[] {
   return members
     .filter(({ state }) => state === "stopped")
     .map(({ name }) => ({ path: ["hosts", name, "state"], reason }));
-}
-
-/** With a taint on every node, CoreDNS runs nowhere, and no pod finds a service. */
-function withoutDns({ inventory, hosts, rolesKnown }: Draft): Finding[] {
-  const nodes = hosts.filter(isNode);
-  const [first] = nodes;
-  if (!rolesKnown || first === undefined || nodes.some(takesDns)) return [];
-  const own = inventory.hosts?.[first.name]?.taints !== undefined;
-  return [
-    {
-      path: own ? ["hosts", first.name, "taints"] : ["classes", first.className!, "taints"],
-      reason:
-        "every node has a taint that keeps CoreDNS off, so pods could resolve no names; leave one node without, or write " +
-        "the effect PreferNoSchedule",
-    },
-  ];
 }
 
 /** In every /etc/hosts, the API's name would resolve to that machine too. */

@@ -40,7 +40,7 @@ function declare(hostKey?: string): void {
         address: nodes.solo,
         mesh: "10.66.0.1",
       },
-      // The taint spares the emulated processor Traefik and CoreDNS.
+      // The taint spares the emulated processor Traefik.
       ...(hostKey && { machine: { ...worker, taints: ["emulated:NoSchedule"] } }),
     },
     // `from: internet` needs a way in. Only peers would connect to the endpoint.

@@ -1,45 +1,106 @@
-/** CoreDNS replicas on several hosts. That the scheduler obeys the rule is tested in the lab. */
+/** A CoreDNS replica on each node. That the scheduler and kube-proxy obey is tested in the lab. */
 import { expect, test } from "vitest";
 import { kind } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
-import { hostsOfDns, spreadOver } from "../../../components/kubernetes/live/addons/dns";
+import { whileReplacingAddons } from "../../../components/kubernetes/live/addons/addons";
+import {
+  type DnsPlacement,
+  preferringSameNode,
+  withPlacement,
+} from "../../../components/kubernetes/live/addons/dns";
 import { inputs, member, serving } from "./cluster-inputs";
-import { FakeSession } from "./fake-session";
-import { type Addon, complete, deployment, list, nameOf, recordOf } from "./kubeadm-addons";
+import { access, FakeSession } from "./fake-session";
+import { type Addon, complete, list, nameOf, recordOf } from "./kubeadm-addons";
 
-const spread = spreadOver(deployment(2), 2) as Addon;
-const loose = deployment(2);
+const isDns = (addon: Addon) => ["Deployment/coredns", "Service/kube-dns"].includes(nameOf(addon));
 
-const edited = JSON.parse(JSON.stringify(spread).replace('"maxSkew":1', '"maxSkew":5')) as Addon;
+/** kubeadm's objects, with this placement. */
+const placed = (placement: DnsPlacement) =>
+  complete.map((addon) => {
+    if (!isDns(addon)) return addon;
+    return (
+      addon.kind === "Service" ? preferringSameNode(addon) : withPlacement(addon, placement)
+    ) as Addon;
+  });
 
-const withDeployment = (one: Addon) =>
-  complete.map((it) => (nameOf(it) === "Deployment/coredns" ? one : it));
-/** A cluster whose Deployment is this one. @param noted the one at the time of the record */
-const found = async (one: Addon, noted = loose) =>
-  list([...withDeployment(one), await recordOf(withDeployment(noted))]);
+const onThree = { dnsHosts: 3, dnsTolerations: ["gpu"] };
+const spread = placed(onThree);
+const edited = (from: string, to: string) =>
+  JSON.parse(JSON.stringify(spread).replace(from, to)) as Addon[];
 
-const declared = { ...inputs(), dnsHosts: 2 };
+const found = async (live: readonly Addon[]) => list([...live, await recordOf(complete)]);
+
+/** The objects that a session has replaced last. */
+const replacedBy = ({ ran }: FakeSession) =>
+  (ran.at(-1)?.stdin.match(/\{.*/g) ?? []).map((json) => JSON.parse(json) as Addon);
 
 test.each([
-  ["as kubeadm creates them", loose, { dnsHosts: 1, addons: "in place" }],
-  ["spread", spread, { dnsHosts: 2, addons: "in place" }],
-  ["spread by another rule", edited, { dnsHosts: 2, addons: expect.stringMatching(/^edited: /) }],
+  [
+    "as kubeadm creates them",
+    complete,
+    { dnsHosts: 1, dnsTolerations: undefined, addons: "in place" },
+  ],
+  ["spread", spread, { ...onThree, addons: "in place" }],
+  [
+    "spread by another rule",
+    edited('"maxSkew":1', '"maxSkew":5'),
+    { ...onThree, addons: expect.stringMatching(/^edited: .*maxSkew/) },
+  ],
+  [
+    "behind a Service that prefers no node",
+    edited('"trafficDistribution":"PreferSameNode"', ""),
+    { ...onThree, addons: expect.stringMatching(/^edited: Service.kube-dns .*PreferSameNode/) },
+  ],
 ])("CoreDNS replicas: %s", async (_, live, expected) => {
   const session = new FakeSession({ a: { ...member, found: await found(live) } });
-  expect((await kind.read(session, declared))!.inputs).toMatchObject(expected);
+  expect((await kind.read(session, { ...inputs(), ...onThree }))!.inputs).toMatchObject(expected);
 });
+
+const placedOnThree = [
+  {
+    spec: {
+      replicas: 3,
+      template: {
+        spec: {
+          tolerations: [{ key: "gpu", operator: "Exists" }],
+          topologySpreadConstraints: [{ maxSkew: 1, minDomains: 3 }],
+        },
+      },
+    },
+  },
+  { spec: { trafficDistribution: "PreferSameNode" } },
+];
 
 test.each([
-  ["on a cluster with a second node", loose, 2, [2]],
-  ["after the second node has left", spread, 1, [1]],
-  ["when they are right", spread, 2, []],
-])("the spread of CoreDNS replicas is updated: %s", async (_, live, dnsHosts, expected) => {
+  ["on a cluster with three nodes", complete, onThree, placedOnThree],
+  [
+    "after two have left",
+    spread,
+    { dnsHosts: 1 },
+    [{ spec: { replicas: 2 } }, { kind: "Service" }],
+  ],
+  ["when they are right", spread, onThree, []],
+])("the placement of CoreDNS is updated: %s", async (_, live, placement, expected) => {
   const session = new FakeSession({ a: { ...serving, found: await found(live) } });
-  await kind.update(session, inputs(), { ...inputs(), dnsHosts }, ["dnsHosts"]);
-  const written = session.ran.map(({ stdin }) => JSON.parse(stdin.replace(/^\S+ /, "")) as Addon);
-  expect(written.map(hostsOfDns)).toEqual(expected);
+  await kind.update(session, inputs(), { ...inputs(), ...placement }, ["dnsHosts"]);
+  expect(replacedBy(session)).toMatchObject(expected);
 });
 
-// Broken by: an upgrade, after which the record is made from the live object.
-test("the record holds the Deployment as kubeadm creates it", async () => {
-  expect(await recordOf(withDeployment(spread))).toEqual(await recordOf(withDeployment(loose)));
+// Broken by: failing here, before the control planes that would bring the API back.
+test("a host that is declared offline during an outage of the API does not fail the run", async () => {
+  const session = new FakeSession({ a: member });
+  await kind.update(session, inputs(), { ...inputs(), dnsHosts: 2 }, ["dnsHosts"]);
+  expect(session.ran).toEqual([]);
+});
+
+test("the record holds the objects as kubeadm creates them", async () => {
+  expect(await recordOf(spread)).toEqual(await recordOf(complete));
+});
+
+test("the placement is restored after kubeadm has replaced the objects", async () => {
+  const facts = { found: await found(spread) };
+  const session = new FakeSession({ a: facts });
+  await whileReplacingAddons(session, access("a"), async () => {
+    facts.found = await found(complete);
+  });
+  expect(replacedBy(session)).toMatchObject(placedOnThree);
 });

@@ -32,6 +32,7 @@ const telling = [
   addon("ConfigMap", "kube-proxy", { data: { "config.conf": "mode: iptables" } }),
   addon("ConfigMap", "kubelet-config", { data: { kubelet: "maxPods: 110\n" } }),
   deployment(2),
+  addon("Service", "kube-dns", { spec: {} }),
 ];
 
 /** All objects that are compared, in order. */

@@ -63,27 +63,21 @@ test.each([
   expect(planCluster(smallSite({ hosts: [written] }))!.controlPlanes[0]?.taints).toEqual([taint]);
 });
 
-test.each([
-  ["a single node", [["a", "control-plane", []]], 1],
-  [
-    "a control plane of its own and a worker",
-    [
-      ["a", "control-plane", []],
-      ["b", "worker", []],
-    ],
-    2,
-  ],
-  [
-    "a worker for other pods only",
-    [
-      ["a", "control-plane", []],
-      ["b", "worker", ["gpu:NoSchedule"]],
-    ],
-    1,
-  ],
-] as const)("CoreDNS is spread over as many hosts as will have it: %s", (_, nodes, expected) => {
-  const hosts = nodes.map(([name, role, taints], i) => ({ ...host(name, 21 + i, [role]), taints }));
-  expect(planCluster(smallSite({ hosts }))!.dnsHosts).toBe(expected);
+test("CoreDNS gets a replica for each node that is on, whatever its taints", () => {
+  const hosts = [
+    {
+      ...host("a", 21, ["control-plane"]),
+      taints: ["node-role.kubernetes.io/control-plane:NoSchedule"],
+    },
+    { ...host("b", 22, ["worker"]), taints: ["gpu=yes:NoSchedule", "gpu:NoExecute"] },
+    { ...host("c", 23, ["worker"]), taints: ["camera:NoSchedule"] },
+    { ...host("d", 24, ["worker"]), state: "offline" as const },
+    host("e", 25, ["load-balancer"]),
+  ];
+  expect(planCluster(smallSite({ hosts }))).toMatchObject({
+    dnsHosts: 3,
+    dnsTolerations: ["camera", "gpu"],
+  });
 });
 
 test("kubeadm's configuration for node1", () =>

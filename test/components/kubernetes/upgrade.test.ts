@@ -1,5 +1,5 @@
 /**
- * Upgrades: what is refused, which node goes when, in which order its steps follow, and what becomes of the cluster's DNS.
+ * Upgrades: what is refused, which node goes when, and in which order its steps follow.
  * kubeadm's part is tested in the lab.
  */
 import { expect, test } from "vitest";
@@ -147,16 +147,13 @@ test("a control plane's steps: servers, record of the addons, drain, kubelet", a
 /**
  * Runs the real script that upgrades a control plane's servers to v1.36.2.
  * @param recorded the cluster's version by kubeadm's record
- * @param rules the spread constraints of the cluster's DNS, as JSON
  */
-async function upgradedServers(recorded: string, rules = ""): Promise<StandInHost> {
+async function upgradedServers(recorded: string): Promise<StandInHost> {
   const host = new StandInHost(
     {
       kubectl: `
 case "$*" in
-  *" get deployment coredns "*) printf '%s' '${rules}' ;;
   *" get configmap kubeadm-config "*) echo "kubernetesVersion: ${recorded}" ;;
-  *" patch deployment coredns --patch "*) for patch; do :; done; printf '%s' "$patch" >"$host/patch" ;;
   *" get "*) echo '{"kind":"List","items":[]}' ;;
   *" apply "*) cat >"$host/note" ;;
   *) exit 1 ;;
@@ -187,17 +184,11 @@ test.each([
   expect(host.text("asked")?.match(/^\w+ \w+/gm)).toEqual(subcommands);
 });
 
-// Broken by: a patch whose quotes do not survive the shell. Every upgrade would fail there, with its cluster half upgraded.
-test.each([
-  ["with its rule", '[{"maxSkew":1,"topologyKey":"kubernetes.io/hostname"}]'],
-  ["without one", ""],
-])("kubeadm replaces the Deployment of the cluster's DNS, which continues %s", async (_, rules) => {
-  const host = await upgradedServers("v1.36.1", rules);
+test("kubeadm upgrades by the declared configuration", async () => {
+  const host = await upgradedServers("v1.36.1");
   expect(host.text("asked")).toMatch(/^init phase upload-config .*\nupgrade apply v1.36.2 --yes/);
   // Broken by: leaving etcd's tag out of what kubeadm reads, or claiming there that the upgrade is over.
   expect(host.text("uploaded")).toBe("kubernetesVersion: v1.36.1\netcd: {}\n");
-  const spec = { template: { spec: { topologySpreadConstraints: JSON.parse(rules || "[]") } } };
-  expect(JSON.parse(host.text("patch") ?? "{}")).toEqual(rules === "" ? {} : { spec });
 });
 
 // Broken by: leaving it to the next run. Its kubelet would be newer than its API server.

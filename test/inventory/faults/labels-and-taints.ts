@@ -114,18 +114,6 @@ export const cases = faultCases("labels and taints", [
     ],
   },
   {
-    title: "taints that leave no node to CoreDNS",
-    edits: [
-      [
-        "    labels: { example.org/rack: cellar }",
-        "    taints: [a=b:PreferNoSchedule, example.org/disks:NoSchedule]",
-      ],
-    ],
-    faults: [
-      "site.yaml:10:5 classes.node.taints: every node has a taint that keeps CoreDNS off, so pods could resolve no names; leave one node without, or write the effect PreferNoSchedule",
-    ],
-  },
-  {
     title: "labels of a host that is no node",
     edits: [["address: 192.168.1.10", "address: 192.168.1.10\n    labels: { rack: a }"]],
     faults: [

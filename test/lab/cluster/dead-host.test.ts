@@ -35,6 +35,7 @@ test("a dead host stops nothing once it is declared offline", async () => {
   declare(({ hosts }) => (hosts["node3"]!.state = "offline"));
   // What ran there may start elsewhere.
   expect(await site.up()).toEqual([
+    { op: "update", kind: "croft:kubernetes:Cluster", name: "kubernetes", fields: ["dnsHosts"] },
     { op: "create", kind: "croft:storage:FencedNode", name: "storage-fencing-node3", fields: [] },
   ]);
   expect(await site.preview()).toEqual([]);

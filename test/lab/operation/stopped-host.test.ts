@@ -21,6 +21,7 @@ afterAll(async () => {
 
 const steps = [
   { op: "update", kind: "croft:host:Machine", name: "node3", fields: ["power"] },
+  { op: "update", kind: "croft:kubernetes:Cluster", name: "kubernetes", fields: ["dnsHosts"] },
   { op: "update", kind: "croft:storage:CephCluster", name: "storage", fields: ["flags[0]"] },
 ];
 const ceph = (words: string) =>

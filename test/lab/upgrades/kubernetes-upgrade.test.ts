@@ -94,6 +94,20 @@ test.each([
       `kubectl create secret generic after-${to.version} --from-literal a=b`,
     );
     await expectAllEncrypted(site, "node1");
+    // It has also reset the Deployment and the Service of CoreDNS.
+    const dns = (query: string) => site.on("workstation", `kubectl -n kube-system get ${query}`);
+    expect(await dns("service kube-dns -o jsonpath={.spec.trafficDistribution}")).toBe(
+      "PreferSameNode",
+    );
+    await expect
+      .poll(
+        () =>
+          dns(
+            "pods -l k8s-app=kube-dns --sort-by .spec.nodeName -o 'jsonpath={.items[*].spec.nodeName}'",
+          ),
+        { timeout: 120_000 },
+      )
+      .toBe(nodes.join(" "));
     expect(await site.preview()).toEqual([]);
   },
   3_600_000,

@@ -1,8 +1,15 @@
+import { isDeepStrictEqual } from "node:util";
 import { replaceCommand } from "../../../../inventory/suggest";
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sha256 } from "../../../../provider/text";
-import { addonsStatus, dropCorefile, recordAddons, restoreAddons } from "../../live/addons/addons";
+import {
+  addonsStatus,
+  canReadAddons,
+  dropCorefile,
+  recordAddons,
+  restoreAddons,
+} from "../../live/addons/addons";
 import { etcdStatus, restoreEtcd } from "../../live/etcd/etcd-status";
 import { fileLines, kubeadmFile, sentAuthorities } from "../../live/node/files";
 import { memberFact, foreignFileFaults } from "../../live/membership/members";
@@ -19,6 +26,7 @@ const immutableInputs = ["cluster", "authority", "podNetwork", "serviceNetwork"]
 
 export const kind: Kind<ClusterInputs> = {
   type: "croft:kubernetes:Cluster",
+  optional: ["dnsTolerations"],
   onChange: {
     cluster: "update",
     candidates: "silent",
@@ -30,6 +38,7 @@ export const kind: Kind<ClusterInputs> = {
     serviceNetwork: "update",
     corefile: "update",
     dnsHosts: "update",
+    dnsTolerations: "update",
     addons: "update",
     etcd: "update",
   },
@@ -58,6 +67,7 @@ export const kind: Kind<ClusterInputs> = {
     return {
       inputs: {
         ...declared,
+        dnsTolerations: undefined,
         authority: same ? declared.authority : facts["authority"] || "another one",
         podNetwork: facts["pods"] || declared.podNetwork,
         serviceNetwork: facts["services"] || declared.serviceNetwork,
@@ -104,7 +114,10 @@ export const kind: Kind<ClusterInputs> = {
   },
 
   /** Only etcd, the addons and the Corefile can differ: `refuse` rejects the rest. */
-  async update(session, olds, news) {
+  async update(session, olds, news, changed) {
+    // A host is often declared offline during an outage, and the control planes, which would end that, wait for this resource.
+    // The next read finds the difference again.
+    if (changed.join() === "dnsHosts" && !(await canReadAddons(session, hostsOf(news)))) return;
     // While etcd is full, the API accepts no change.
     await restoreEtcd(session, hostsOf(news));
     if (olds.corefile !== "" && news.corefile === "") await dropCorefile(session, hostsOf(news));
@@ -116,7 +129,8 @@ export const kind: Kind<ClusterInputs> = {
 
 async function settleAddons(session: Session, inputs: ClusterInputs): Promise<void> {
   const live = await addonsStatus(session, hostsOf(inputs), inputs);
-  if ((["addons", "corefile", "dnsHosts"] as const).some((it) => live[it] !== inputs[it]))
+  const compared = ["addons", "corefile", "dnsHosts", "dnsTolerations"] as const;
+  if (compared.some((input) => !isDeepStrictEqual(live[input], inputs[input])))
     await restoreAddons(session, inputs.candidates, inputs);
 }
 

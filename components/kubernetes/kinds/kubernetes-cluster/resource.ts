@@ -31,8 +31,10 @@ export interface ClusterInputs {
   readonly serviceNetwork: string;
   /** CoreDNS's configuration; "" for kubeadm's own, which is then one of the `addons`. */
   readonly corefile: string;
-  /** How many hosts the CoreDNS replicas must be spread over: 2, or 1 if the cluster has no second one for them. */
+  /** How many nodes get a replica of CoreDNS each. */
   readonly dnsHosts: number;
+  /** The keys of the taints that it tolerates besides kubeadm's own. @default absent: none */
+  readonly dnsTolerations?: readonly string[] | undefined;
   /** Declared "in place"; a read names those of kubeadm's objects in the cluster that are missing or edited. */
   readonly addons: string;
   /**

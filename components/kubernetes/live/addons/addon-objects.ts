@@ -1,5 +1,13 @@
 import { isMapping } from "../../../../inventory/is-mapping";
-import { type Dns, dnsDeployment, hostsOfDns, spreadOver } from "./dns";
+import {
+  type Dns,
+  dnsDeployment,
+  type DnsPlacement,
+  dnsService,
+  placementOf,
+  preferringSameNode,
+  withPlacement,
+} from "./dns";
 import { annotated, annotationsOf, type Fields, fieldsOf, without } from "../api/fields";
 import { differingFields } from "./object-differences";
 
@@ -100,9 +108,9 @@ export function faultsOf(found: string, dns: Dns): Faults {
     if (name === corefileMap && dns.corefile !== "")
       return { ...asCreated(live.get(name)!), data: { Corefile: dns.corefile } };
     const created = recorded[name];
-    return name === dnsDeployment && isMapping(created)
-      ? spreadOver(created, dns.dnsHosts)
-      : created;
+    if (!isMapping(created)) return created;
+    if (name === dnsDeployment) return withPlacement(created, dns);
+    return name === dnsService && dns.dnsHosts > 1 ? preferringSameNode(created) : created;
   };
   const differing = there.flatMap((name) => {
     const [is, created] = [live.get(name)!, createdAs(name)];
@@ -130,9 +138,15 @@ export function dnsIn(found: string, declared: Dns): Dns {
   const deployment = live.get(dnsDeployment);
   return {
     corefile: declared.corefile !== "" && typeof text === "string" ? text : declared.corefile,
-    dnsHosts: deployment === undefined ? declared.dnsHosts : hostsOfDns(deployment),
+    ...(deployment === undefined ? placementIn(declared) : placementOf(deployment)),
   };
 }
+
+/** Without the other fields that the argument may have. */
+export const placementIn = ({ dnsHosts, dnsTolerations }: Dns): DnsPlacement => ({
+  dnsHosts,
+  ...(dnsTolerations && { dnsTolerations }),
+});
 
 /**
  * The manifest of a record with the objects as they are now.
@@ -143,7 +157,10 @@ export function recordOf(found: string, only: readonly string[] = objects): stri
   const taken = only.filter((name) => live.has(name));
   const createdAs = (name: string) => {
     const created = asCreated(live.get(name)!);
-    return name === dnsDeployment ? spreadOver(created, 1) : created;
+    if (name === dnsDeployment) return withPlacement(created, { dnsHosts: 1 });
+    return name === dnsService
+      ? { ...created, spec: without(fieldsOf(created["spec"]), "trafficDistribution") }
+      : created;
   };
   const recorded = {
     ...recordedIn(live.get(addonRecord)),

@@ -12,6 +12,7 @@ import {
   recordOf,
   objects,
   parts,
+  placementIn,
   workloads,
 } from "./addon-objects";
 import { administrators, bindAdministrators } from "./administrators";
@@ -57,7 +58,7 @@ export async function addonsStatus(
     return {
       addons: forbidden ? `missing or edited: ${administrators}` : settledCluster.addons,
       corefile: declared.corefile,
-      dnsHosts: declared.dnsHosts,
+      ...placementIn(declared),
     };
   const living = dnsIn(found, declared);
   const { missing, edits, unknown } = faultsOf(found, living);
@@ -116,14 +117,39 @@ async function restoreEdited(
 ): Promise<Faults> {
   if (found === undefined) throw new Error("no API server returned kubeadm's objects");
   const faults = faultsOf(found, dns);
-  const lines = Object.entries(faults.edited).map(
+  if (Object.keys(faults.edited).length > 0)
+    await replaceObjects(session, await readyControlPlane(session, members), faults.edited);
+  return faults;
+}
+
+async function replaceObjects(session: Session, through: HostAccess, wanted: Faults["edited"]) {
+  const lines = Object.entries(wanted).map(
     ([name, object]) => `${name} ${JSON.stringify(object)}\n`,
   );
-  if (lines.length > 0) {
-    const through = await readyControlPlane(session, members);
-    await session.run(through, replace, { stdin: lines.join("") });
-  }
-  return faults;
+  if (lines.length > 0) await session.run(through, replace, { stdin: lines.join("") });
+}
+
+/** Whether any API returns the objects, or would after `restoreAddons` has restored the administrators' permissions. */
+export async function canReadAddons(reader: Reader, members: readonly HostAccess[]) {
+  const { found, forbidden } = await fetchAddons(reader, members);
+  return found !== undefined || forbidden;
+}
+
+/**
+ * Runs a command of kubeadm that may replace the addons, records them, and puts the cluster's DNS back where it was.
+ * @param through a ready control plane
+ */
+export async function whileReplacingAddons(
+  session: Session,
+  through: HostAccess,
+  work: () => Promise<unknown>,
+): Promise<void> {
+  const dns = dnsIn(await awaitAddons(session, through), { corefile: "", dnsHosts: 1 });
+  await work();
+  // If something fails from here on, the next run must not restore their old version from an old record.
+  await recordAddons(session, through);
+  const { edited } = faultsOf(await awaitAddons(session, through), dns);
+  await replaceObjects(session, through, edited);
 }
 
 /** Deletes the Corefile that was declared until now: kubeadm creates its own if there is none. */
@@ -144,11 +170,15 @@ export async function recordAddons(
   through: HostAccess,
   only: readonly string[] = objects,
 ): Promise<void> {
+  await session.run(through, keep, { stdin: recordOf(await awaitAddons(session, through), only) });
+}
+
+async function awaitAddons(session: Session, through: HostAccess): Promise<string> {
   const query = async () => (await session.probe(through, read)).facts["found"];
   const found = await poll(session, 60, query);
   if (found === undefined)
     throw new Error(`the API of ${through.host} did not return kubeadm's objects`);
-  await session.run(through, keep, { stdin: recordOf(found, only) });
+  return found;
 }
 
 interface Fetched {

@@ -1,19 +1,28 @@
+/**
+ * Kubernetes sends queries to the CoreDNS pod of a dead node for about 50 seconds. So every node has a pod, and prefers its own.
+ * kubeadm creates two, wherever they fit, and resets their placement and their Service in an upgrade.
+ */
 import { type Fields, fieldsOf, without } from "../api/fields";
 
 /** What the inventory decides about the cluster's DNS. */
 export interface Dns {
   /** CoreDNS's configuration; "" for kubeadm's own. */
   readonly corefile: string;
-  /** How many hosts its replicas must be spread over. */
+  /** How many nodes get a replica each. */
   readonly dnsHosts: number;
+  /** The keys of the inventory's taints, which the replicas tolerate; sorted. @default absent: none */
+  readonly dnsTolerations?: readonly string[] | undefined;
 }
 
+export type DnsPlacement = Omit<Dns, "corefile">;
+
 export const dnsDeployment = "Deployment/coredns";
+export const dnsService = "Service/kube-dns";
+
+const KUBEADM_REPLICAS = 2;
 
 /**
- * kubeadm creates both replicas while the cluster has a single node, and they stay there when others join: without that
- * host, no name resolves for over five minutes. With this constraint, the second replica waits for the second node.
- * Moving it once would not last: the next outage brings them together again.
+ * With `minDomains`, a replica waits for a node that has yet to join, instead of sharing one.
  * @see kubernetes.io, "Pod Topology Spread Constraints"
  */
 const spread = (hosts: number): Fields => ({
@@ -25,37 +34,60 @@ const spread = (hosts: number): Fields => ({
   matchLabelKeys: ["pod-template-hash"],
 });
 
-const field = "topologySpreadConstraints";
+/** The taints that kubeadm's Deployment tolerates by itself. */
+export const isToleratedByKubeadm = (key: unknown) =>
+  key === "CriticalAddonsOnly" || key === "node-role.kubernetes.io/control-plane";
 
 function podsOf(deployment: Fields): Fields {
   return fieldsOf(fieldsOf(fieldsOf(deployment["spec"])["template"])["spec"]);
 }
 
-/** kubeadm's Deployment, with or without the spread constraint. */
-export function spreadOver(deployment: Fields, hosts: number): Fields {
+const tolerationsOf = (deployment: Fields) => (podsOf(deployment)["tolerations"] ?? []) as Fields[];
+
+/** The Deployment with this placement. With one host and no tolerations, it is as kubeadm creates it. */
+export function withPlacement(
+  deployment: Fields,
+  { dnsHosts, dnsTolerations = [] }: DnsPlacement,
+): Fields {
   const spec = fieldsOf(deployment["spec"]);
-  const bare = without(podsOf(deployment), field);
-  const pods = hosts > 1 ? { ...bare, [field]: [spread(hosts)] } : bare;
+  const tolerations = [
+    ...tolerationsOf(deployment).filter(({ key }) => isToleratedByKubeadm(key)),
+    ...dnsTolerations.map((key) => ({ key, operator: "Exists" })),
+  ];
+  const pods = {
+    ...without(podsOf(deployment), "tolerations", "topologySpreadConstraints"),
+    ...(tolerations.length > 0 && { tolerations }),
+    ...(dnsHosts > 1 && { topologySpreadConstraints: [spread(dnsHosts)] }),
+  };
   return {
     ...deployment,
-    spec: { ...spec, template: { ...fieldsOf(spec["template"]), spec: pods } },
+    spec: {
+      ...spec,
+      replicas: Math.max(KUBEADM_REPLICAS, dnsHosts),
+      template: { ...fieldsOf(spec["template"]), spec: pods },
+    },
   };
 }
 
-/** How many hosts a live Deployment is spread over; 1 without the constraint. */
-export function hostsOfDns(deployment: Fields): number {
-  const constraints = podsOf(deployment)[field];
-  const constraint =
+/** The placement of a live Deployment. */
+export function placementOf(deployment: Fields): DnsPlacement {
+  const constraints = podsOf(deployment)["topologySpreadConstraints"];
+  const { minDomains } =
     Array.isArray(constraints) && constraints.length === 1 ? fieldsOf(constraints[0]) : {};
-  return typeof constraint["minDomains"] === "number" ? constraint["minDomains"] : 1;
+  const keys = tolerationsOf(deployment).flatMap(({ key }) =>
+    typeof key === "string" && !isToleratedByKubeadm(key) ? key : [],
+  );
+  return {
+    dnsHosts: typeof minDomains === "number" ? minDomains : 1,
+    ...(keys.length > 0 && { dnsTolerations: keys }),
+  };
 }
 
 /**
- * A patch that gives the Deployment these spread constraints.
- * @param constraints as JSON; "" for none, which needs no patch
+ * The Service, which sends a query to another node only if the client's own has no ready pod.
+ * @see kubernetes.io, "Virtual IPs and Service Proxies", "Traffic distribution"
  */
-export function spreadPatch(constraints: string): string {
-  if (constraints === "") return "";
-  const pods: Fields = { [field]: JSON.parse(constraints) as unknown };
-  return JSON.stringify({ spec: { template: { spec: pods } } });
-}
+export const preferringSameNode = (service: Fields): Fields => ({
+  ...service,
+  spec: { ...fieldsOf(service["spec"]), trafficDistribution: "PreferSameNode" },
+});

@@ -4,19 +4,9 @@
 . ../node/kubelet.sh
 . ../node/node.sh
 
-# Fact `spread`: the topology spread constraint that spreads the cluster's DNS over hosts, as JSON; "" if there is none.
-read_dns() {
-  on_node
-  use_admin_kubeconfig
-  spread=$(kubectl_with_timeout -n kube-system get deployment coredns --ignore-not-found \
-    -o 'jsonpath={.spec.template.spec.topologySpreadConstraints}')
-  fact spread "$spread"
-}
-
 # The first control plane upgrades the cluster, each later one follows. The cluster's own record shows which case applies,
 # so an interrupted run continues where it stopped. kubeadm takes etcd's tag from that record alone, so the record gets
-# the declared configuration first. The copies of the manifests are renewed too. kubeadm replaces the Deployment of the
-# cluster's DNS as a whole, so `$dns_patch` restores its spread constraint.
+# the declared configuration first. The copies of the manifests are renewed too.
 upgrade_servers() {
   on_node
   set_preflight
@@ -35,7 +25,6 @@ upgrade_servers() {
     kubeadm_step init phase upload-config kubeadm --config $TRANSIENT_CONFIG_FILE
     kubeadm_step upgrade apply "$version" --yes $preflight
   fi
-  [ -z "$dns_patch" ] || kubectl -n kube-system patch deployment coredns --patch "$dns_patch" >/dev/null
   rm -f $TRANSIENT_CONFIG_FILE
   mkdir -p "$own/manifests"
   cp "$etc"/manifests/*.yaml "$own/manifests/"

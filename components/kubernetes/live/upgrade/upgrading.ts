@@ -1,10 +1,8 @@
 import type { HostAccess } from "../../../../provider/access";
 import type { Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
 import { shellScripts } from "../../../../provider/shell-file";
 import { backupSeconds, backupConstants } from "../../../backups/live/places";
-import { recordAddons } from "../addons/addons";
-import { spreadPatch } from "../addons/dns";
+import { whileReplacingAddons } from "../addons/addons";
 import { transientConfigFile, transientConfigLines } from "../node/files";
 import type { NodeInputs } from "../inputs";
 import { readyControlPlane } from "../membership/members";
@@ -18,7 +16,6 @@ const script = shellScripts(__dirname, "upgrading.sh", {
   ...backupConstants,
   TRANSIENT_CONFIG_FILE: transientConfigFile,
 });
-const readDns = { text: script("read_dns") };
 const upgradeServers = { text: script("upgrade_servers") };
 const upgradeConfiguration = { text: script("upgrade_configuration") };
 const drain = { text: script("cordon_and_drain") };
@@ -40,19 +37,14 @@ export async function upgradeControlPlane(
   gate: () => Promise<void>,
 ): Promise<void> {
   const { access, version, configuration } = inputs;
-  const query = async () => (await session.probe(access, readDns)).facts["spread"];
-  const spread = await poll(session, 60, query);
-  if (spread === undefined)
-    throw new Error(`the API of ${access.host} did not return the Deployment of the cluster's DNS`);
-  const vars = { version, dns_patch: spreadPatch(spread) };
-  await session.run(
-    access,
-    { ...upgradeServers, vars },
-    { timeoutSeconds: backupSeconds + pullSeconds, stdin: transientConfigLines(configuration) },
+  // kubeadm decides which control plane upgrades the addons.
+  await whileReplacingAddons(session, access, () =>
+    session.run(
+      access,
+      { ...upgradeServers, vars: { version } },
+      { timeoutSeconds: backupSeconds + pullSeconds, stdin: transientConfigLines(configuration) },
+    ),
   );
-  // kubeadm decides which control plane upgrades the addons. Recorded now: if something fails from here on, the next run
-  // must not restore their old version from an old record.
-  await recordAddons(session, access);
   await gate();
   await upgradeKubelet(session, inputs, access, server);
 }

@@ -44,7 +44,7 @@ export const addonTamperings: readonly Tampering[] = [
       command:
         "kubectl -n kube-system get deployment coredns -o 'jsonpath={.spec.replicas}'; " +
         "kubectl -n kube-system get configmap kube-proxy -o yaml | grep -c evil || true",
-      prints: "20",
+      prints: "30",
     },
   },
   {
@@ -59,16 +59,16 @@ export const addonTamperings: readonly Tampering[] = [
     },
   },
   {
-    title: "both copies of CoreDNS allowed on one host",
+    title: "the replicas of CoreDNS allowed on one host",
     host: "workstation",
     command: `kubectl -n kube-system patch deployment coredns --type json --patch '[{"op":"remove","path":"/spec/template/spec/topologySpreadConstraints"}]'`,
-    rows: [row("croft:kubernetes:Cluster", "kubernetes", "dnsHosts")],
+    rows: [row("croft:kubernetes:Cluster", "kubernetes", "addons", "dnsHosts")],
     inside: haproxy,
     proof: {
       command:
         "kubectl -n kube-system rollout status deployment coredns --timeout 60s >/dev/null; " +
         "kubectl -n kube-system get pods -l k8s-app=kube-dns -o 'jsonpath={range .items[*]}{.spec.nodeName}{\"\\n\"}{end}' | sort -u | wc -l",
-      prints: "2",
+      prints: "3",
     },
   },
   {
