@@ -73,8 +73,8 @@ report_machine() {
   for link in /dev/disk/by-id/*; do
     disk=$(readlink -f "$link")
     case $seen in *" $disk "*) continue ;; esac
-    # An empty disk is one line: no partition below it, no file system on it.
-    if [ "$(lsblk -nro TYPE,FSTYPE,MOUNTPOINT "$disk" 2>/dev/null | sed 's/ *$//')" = disk ]; then
+    # An empty disk is one line: no partition below it, no file system on it. The disks of a twin are loop devices.
+    if [ "$(lsblk -nro TYPE,FSTYPE,MOUNTPOINT "$disk" 2>/dev/null | sed 's/ *$//; s/^loop$/disk/')" = disk ]; then
       seen="$seen$disk "
       printf '%s\n' "$link"
       fact "bytes:$link" "$(lsblk -nbdro SIZE "$disk")"
