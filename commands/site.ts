@@ -47,16 +47,17 @@ export function onSite<Args extends { readonly stack: string }>(
   };
 }
 
-/** Gives some work connections that end with it. */
+/** Gives some work connections that end with it. @param progress takes the session's; by default nobody does */
 export async function withSession<T>(
   env: NodeJS.ProcessEnv,
   work: (session: Session, pool: Pool) => Promise<T>,
+  progress: (text: string) => void = () => undefined,
 ): Promise<T> {
   const pool = new Pool(env);
   const session = new HostSession(pool, new Probes(pool), {
     waitForHost: true,
     signal: new AbortController().signal,
-    progress: () => undefined,
+    progress,
   });
   try {
     return await work(session, pool);

@@ -28,13 +28,16 @@ export const previewedInventory = (stack: string): string | undefined =>
 export function unfinishedReplacement(project: string, stack: string): string | undefined {
   const file = replacementFile(stack);
   if (!existsSync(join(project, file))) return undefined;
-  const { line, done } = JSON.parse(readFileSync(join(project, file), "utf8")) as {
+  const { line, done, ceph } = JSON.parse(readFileSync(join(project, file), "utf8")) as {
     line: string;
     done: string[];
+    ceph?: { isNew: boolean };
   };
   if (done.includes(restoredStep)) return undefined;
+  // Another attempt would take the new Ceph, which is still empty, for the former one.
+  const reinstall = ceph?.isNew ? "reinstall all storage hosts, and " : "";
   const otherwise = done.includes(inventoryStep)
-    ? `To begin again, as with another machine, delete ${file} first.`
+    ? `To begin again, as with another machine, ${reinstall}delete ${file} first.`
     : `To put the former machine back to work, run \`${command("host", `replace --abort --stack ${stack}`)}\`.`;
   return (
     `A host is being replaced, and its data are not back yet. Run \`${command("host", `replace ${line} --stack ${stack}`)}\` ` +

@@ -15,11 +15,14 @@ import { type AddArgs, addHost } from "./add";
 import type { ReplaceArgs } from "./propose";
 import { replaceHosts } from "./replace";
 
-const usage = `${command("host", "replace HOST [USER@]ADDRESS [HOST [USER@]ADDRESS]... [--stack STACK] [--yes]")}
+const usage = `${command("host", "replace HOST [USER@]ADDRESS[,DISK...] [HOST [USER@]ADDRESS[,DISK...]]... [--stack STACK] [--yes]")}
 
 Prepares a freshly installed machine, which takes over the name and the roles of HOST, and gets new keys. The volumes and
 paths of HOST are restored before their releases start, or copied if the former machine still runs. It shows the age of
 each backup, and asks first. The releases start with the versions that their data belong to. If it is interrupted, run it again.
+
+A storage host gives each DISK, a path under /dev/disk/by-id/, to Ceph. Without one, it uses the declared disks if the new
+machine has them, and otherwise asks about its empty ones. The command ends when Ceph has all its replicas again.
 
 ${command("host", "replace --abort [--stack STACK]")}
 
@@ -29,7 +32,7 @@ ${command("host", `add ${form} [--stack STACK] [--yes]`)}
 
 Prepares a machine, writes it into the inventory, and runs \`up\`. Write it as for \`init\`. Without a role, it becomes a worker.
 
-  --yes  do not ask for confirmation. Questions about doubtful data, backups or versions still need a terminal
+  --yes  do not ask for confirmation. Questions about disks, or doubtful data, backups or versions still need a terminal
 ${skipUsage}`;
 
 /** @throws UsageError */
@@ -47,7 +50,9 @@ export function parseHost(line: readonly string[]): AddArgs | ReplaceArgs | Abor
   if (verb === "add" && rest.length === 1) return { stack, machine: parseMachine(rest[0]!), yes };
   if (verb === "add") throw new UsageError("name one machine, like me@192.168.1.14");
   if (verb !== "replace") throw new UsageError("write what to do, `replace` or `add`");
-  if (rest.length === 0 || rest.length % 2 === 1 || rest.some((argument) => /[=,]/.test(argument)))
+  // Only disks may follow an address.
+  const hasAttribute = rest.some((argument) => /=|,(?!\/dev\/)/.test(argument));
+  if (rest.length === 0 || rest.length % 2 === 1 || hasAttribute)
     throw new UsageError(
       "name the host and then its new machine, like nuc me@192.168.1.13; it keeps its roles",
     );

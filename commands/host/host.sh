@@ -113,6 +113,9 @@ await_no_containers() {
 
 site_units() { (cd /etc/systemd/system && find . -maxdepth 1 -type f -name 'croft-*' ! -name '*@.*' ! -name '*firewall*' -printf '%f\n'); }
 
+# The target that starts the daemons of Ceph at boot.
+ceph_targets() { find /etc/systemd/system -maxdepth 1 -name 'ceph-*-*.target' -printf '%f\n'; }
+
 # Ends the machine's part in the site, also after a reboot. Its data stay.
 retire_machine() {
   set -eu
@@ -124,13 +127,16 @@ retire_machine() {
     wait
     [ -z "$(cri ps --quiet)" ] || { echo "a container does not stop; reboot this machine" >&2; exit 1; }
   fi
-  retire $units $MESH_UNITS
+  retire $units $(ceph_targets)
+  # Waits for the daemons, which tell the monitors through the mesh that they stop.
+  systemctl stop 'ceph-*@*.service'
+  retire $MESH_UNITS
 }
 
 # Undoes that, for the mesh in $mesh_units. Units without an [Install] section are started by the others.
 revive_machine() {
   set -eu
-  for unit in $mesh_units $(site_units) kubelet.service; do
+  for unit in $mesh_units $(ceph_targets) $(site_units) kubelet.service; do
     [ "$(systemctl is-enabled "$unit" 2>/dev/null)" != disabled ] || systemctl -q enable --now "$unit"
   done
 }

@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import type { Versions } from "../../components/releases";
 import { replacementFile } from "../../inventory/replacement";
 import type { Host } from "../../inventory/site";
+import type { CephPlan } from "./ceph/plan";
 import type { Entries } from "./entries";
 import type { HostFolder, HostVolume } from "./transfers";
 
@@ -45,6 +46,8 @@ export interface Replacement extends DataPlan {
   readonly formers: readonly Host[];
   readonly dead: readonly string[];
   readonly running: readonly string[];
+  /** @default absent: none of them is a host of Ceph */
+  readonly ceph?: CephPlan;
   /** From `keysOf`. */
   readonly keys: Readonly<Record<string, unknown>>;
   /** The versions that each release's data belonged to at the start, as far as the cluster has said. */

@@ -48,7 +48,13 @@ export function writeEntries(
 }
 
 /** A machine that Croft can log in to. */
-export type Prepared = NewHost & { readonly isNode: boolean };
+export interface Prepared extends NewHost {
+  readonly isNode: boolean;
+  /** Those on the command line. Without any, `disks` has all empty ones. */
+  readonly namedDisks: readonly string[];
+  /** The sizes of its empty disks, by path. */
+  readonly emptyBytes: Readonly<Record<string, number>>;
+}
 
 /**
  * Inspects and prepares machines as `init` does.
@@ -75,10 +81,15 @@ export async function prepareMachines(
   if (!isPrepared) return undefined;
   return withSession(context.env, (_, pool) =>
     Promise.all(
-      inspected.map(async (machine) => ({
-        ...completed(machine.host, await survey(machine, pool, context)),
-        isNode: machine.facts.node !== undefined,
-      })),
+      inspected.map(async (machine) => {
+        const found = await survey(machine, pool, context);
+        return {
+          ...completed(machine.host, found),
+          isNode: machine.facts.node !== undefined,
+          namedDisks: machine.host.disks,
+          emptyBytes: found.diskBytes ?? {},
+        };
+      }),
     ),
   );
 }

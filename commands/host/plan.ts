@@ -3,12 +3,10 @@ import { planCopy } from "../../components/backups";
 import { listNames } from "../../components/units";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { resourcesIn } from "../stack-state";
+import type { CephPlan } from "./ceph/plan";
 
 /** Why this command cannot replace these hosts. */
 export function replacementFault(site: Site, hosts: readonly Host[]): string | undefined {
-  const storage = hosts.filter(({ roles }) => roles.includes("storage"));
-  if (storage.length > 0)
-    return `Ceph has disks in ${listNames(storage)}, and has to replicate their data; follow "A storage host has died" in docs/recovery.md`;
   const all = withRole(site, "control-plane");
   const staying = all.filter((host) => !hosts.includes(host));
   return staying.length > 0 && 2 * staying.length <= all.length
@@ -29,11 +27,20 @@ export const withOffline = (site: Site, names: readonly string[]): Site => ({
   ),
 });
 
-/** The public halves of the hosts' keys for the mesh and the backup server, by URN. @param state as exported */
-export function keysOf(state: string, names: readonly string[]): Record<string, unknown> {
-  const endings = names.flatMap((name) =>
-    ["mesh", "tinc", "backups"].map((layer) => `:PrivateKey::${layer}-${name}`),
-  );
+/**
+ * The public halves of the hosts' keys for the mesh and the backup server, by URN.
+ * @param state as exported
+ * @param ceph a new one gets another key for its orchestrator. Its fsid follows from that, so no former client or disk mistakes it.
+ */
+export function keysOf(
+  state: string,
+  names: readonly string[],
+  ceph?: CephPlan,
+): Record<string, unknown> {
+  const endings = [
+    ...names.flatMap((name) => ["mesh", "tinc", "backups"].map((layer) => `${layer}-${name}`)),
+    ...(ceph?.isNew ? ["storage-orchestrator"] : []),
+  ].map((key) => `:PrivateKey::${key}`);
   const keys = resourcesIn(state).filter(({ urn }) =>
     endings.some((ending) => urn.endsWith(ending)),
   );
@@ -51,6 +58,7 @@ export function ownersSteps(site: Site, before: Host, leftBehind: readonly strin
   const secrets = [
     ...(roles.includes("control-plane") ? ["the cluster's CAs and all its Secrets"] : []),
     ...(roles.includes("worker") ? ["the applications' data"] : []),
+    ...(roles.includes("storage") ? ["Ceph's keys and data"] : []),
     ...(backups ? ["the passphrase of the backups"] : []),
     ...(planCopy(site)?.host.name === name ? ["the keys of the bucket"] : []),
   ];

@@ -1,4 +1,5 @@
 /** Everything before a replacement changes the site: it prepares the machines, shows the plan, and asks. */
+import { planCopy } from "../../components/backups";
 import { registryFolder } from "../../components/builds";
 import { withRenderedCharts } from "../../components/releases";
 import { listNames } from "../../components/units";
@@ -13,16 +14,25 @@ import { type SiteContext, withSession } from "../site";
 import { dataPlacesIn, exportState, storedBackups } from "../stack-state";
 import { whoAnswers } from "../trust/handshake";
 import { describeRemovedReleases, SiteBackups } from "./backups";
+import { hasBackupsOnCeph, storedFsid } from "./ceph/plan";
+import { surveyCeph } from "./ceph/survey";
 import { chooseBackups } from "./choose";
 import { chooseVersions, restartedReleases } from "./choose-versions";
 import { surveyReleases } from "./cluster";
+import { describeReplacement } from "./describe";
 import { withMachine } from "./entries";
-import type { Replacement } from "./journal";
+import type { DataPlan, Replacement } from "./journal";
 import { dataOf, prepareMachines, siteWith } from "./machines";
-import { keysOf, replacementFault, replacesCluster, withOffline } from "./plan";
+import { keysOf, replacementFault, withOffline } from "./plan";
 import { previewNewSite, refuseLostData, refuseLostPins, refuseMovedBackups } from "./refusals";
 import { surveyData } from "./survey";
-import { isCopiedWith, planTransfers, sourceOf, type Transfer } from "./transfers";
+import {
+  type HostVolume,
+  isCopiedWith,
+  planTransfers,
+  type Transfer,
+  volumesOnCeph,
+} from "./transfers";
 import { type RegistryOf, versionSources } from "./versions";
 
 export interface ReplaceArgs {
@@ -35,7 +45,10 @@ export interface ReplaceArgs {
 
 export const lineOf = ({ machines }: ReplaceArgs) =>
   machines
-    .map(({ name, user, address }) => `${name} ${user ? `${user}@` : ""}${address}`)
+    .map(
+      ({ name, user, address, disks }) =>
+        `${name} ${user ? `${user}@` : ""}${[address, ...disks].join(",")}`,
+    )
     .join(" ");
 
 /** @returns undefined if the user does not agree @throws UsageError, InventoryError */
@@ -50,6 +63,13 @@ export async function propose(
   const formers = names.map((name) => hostNamed(before, name));
   const fault = replacementFault(before, formers);
   if (fault !== undefined) throw new UsageError(fault);
+  const withoutCeph = args.machines.find(
+    ({ disks }, at) => disks.length > 0 && !formers[at]!.roles.includes("storage"),
+  );
+  if (withoutCeph !== undefined)
+    throw new UsageError(
+      `${withoutCeph.name} is no storage host, so write its address without disks`,
+    );
   // A wrong passphrase must show before any release is stopped.
   await pulumiOutput(stack, ["stack", "export", "--show-secrets"], context);
   const others = before.hosts.filter((host) => !formers.includes(host));
@@ -81,30 +101,41 @@ export async function propose(
       withMachine(data.hosts[machine.name]!, machine, data),
     ]),
   );
-  const { replacement, site } = await withSession(env, (session) =>
-    planReplacement(
-      args,
-      { formers, running, dead, entries },
-      { ...context, session, site: before },
+  const state = await exportState(stack, context);
+  const leaving = names.filter((_, at) => !isSame(at));
+  const { ceph, disks } = await withSession(env, (session) =>
+    surveyCeph(
+      { machines, running, leaving, fsid: storedFsid(state) },
+      { ...context, session, site: siteWith(entries, stack, context) },
     ),
   );
-  for (const line of describe(replacement, site)) say(line);
+  for (const [name, chosen] of Object.entries(disks))
+    entries[name] = { ...entries[name], disks: chosen.map(({ path }) => path) };
+  const { replacement, site } = await withSession(env, (session) =>
+    planReplacement(args, { formers, running, dead, entries, ...(ceph && { ceph }) }, state, {
+      ...context,
+      session,
+      site: before,
+    }),
+  );
+  for (const line of describeReplacement(replacement, disks, site)) say(line);
   return yes || (await agreed(context, `replace ${names.join(" and ")}`)) ? replacement : undefined;
 }
 
-type Machines = Pick<Replacement, "formers" | "dead" | "entries"> & {
+type Machines = Pick<Replacement, "formers" | "dead" | "entries" | "ceph"> & {
   readonly running: readonly Host[];
 };
 
 /** Runs all refusals, and then asks what only the owner can decide. @returns with the site as it will be */
 async function planReplacement(
   args: ReplaceArgs,
-  { formers, running, dead, entries }: Machines,
+  { running, ...machines }: Machines,
+  state: string,
   context: CommandContext & SiteContext,
 ): Promise<{ replacement: Replacement; site: Site }> {
   const { stack } = args;
+  const { formers, dead, entries, ceph } = machines;
   const names = formers.map(({ name }) => name);
-  const state = await exportState(stack, context);
   const stored = dataPlacesIn(state);
   const silent = names.filter((name) => !running.some((host) => host.name === name));
   const present = { ...context, site: withOffline(withStoredBackups(context.site, state), silent) };
@@ -115,18 +146,20 @@ async function planReplacement(
   const site = withRenderedCharts(siteWith(entries, stack, context), context.project);
   const future = { ...context, site };
   const transfers = transfersOf(site, names, state);
-  const releases = transfers.flatMap((transfer) =>
-    transfer.kind === "volume" ? transfer.release : [],
+  const onCeph = ceph?.isNew ? volumesOnCeph(site, stored?.volumes ?? {}) : [];
+  const releases = [...transfers.filter((transfer) => transfer.kind === "volume"), ...onCeph].map(
+    ({ release }) => release,
   );
   const inCluster = await surveyReleases(restartedReleases(site, { formers, releases }), present);
   const backups = new SiteBackups(args, present);
   const situation = { transfers, stored: stored?.volumes ?? {}, running, backups, ...inCluster };
+  const data = await surveyData(situation, future);
   const replacement: Replacement = {
-    ...{ line: lineOf(args), startedAt: Math.floor(Date.now() / 1000), entries, formers, dead },
+    ...{ line: lineOf(args), startedAt: Math.floor(Date.now() / 1000), ...machines },
     running: running.map(({ name }) => name),
-    keys: keysOf(state, names),
+    keys: keysOf(state, names, ceph),
     ...inCluster,
-    ...(await surveyData(situation, future)),
+    ...(ceph?.isNew ? withLostCeph(data, onCeph, site) : data),
     ...{ damaged: [], gaps: [], done: [] },
   };
   const registryOf = registriesBefore(replacement);
@@ -139,6 +172,19 @@ async function planReplacement(
   const sources = versionSources(stack, state, registryOf, future);
   const versions = await chooseVersions({ ...replacement, choices }, backups, sources, future);
   return { replacement: { ...replacement, choices, versions }, site };
+}
+
+function withLostCeph<Plan extends DataPlan>(
+  plan: Plan,
+  volumes: readonly HostVolume[],
+  site: Site,
+): Plan {
+  return {
+    ...plan,
+    lost: [...plan.lost, ...volumes],
+    releases: [...new Set([...plan.releases, ...volumes.map(({ release }) => release)])],
+    fromCopy: plan.fromCopy || (hasBackupsOnCeph(site) && planCopy(site) !== undefined),
+  };
 }
 
 /** The site with its backups where they are, whatever folder the inventory declares for the new machine. */
@@ -155,10 +201,12 @@ export const transfersOf = (site: Site, names: readonly string[], state: string)
 
 /** Whether the repositories that the new site will have can be read before it is set up. */
 function canReadBackups(
-  { copies, formers, running }: Replacement,
+  { copies, formers, running, ceph }: Replacement,
   transfers: readonly Transfer[],
-  { backups }: Site,
+  site: Site,
 ): boolean {
+  const { backups } = site;
+  if (ceph?.isNew && hasBackupsOnCeph(site)) return false;
   // An external server admits only a host's own key to its repository.
   if (backups && !("folder" in backups.to)) return running.length === formers.length;
   const repositories = transfers.find(({ kind }) => kind === "backups");
@@ -193,48 +241,4 @@ export function answeringAmong(hosts: readonly Host[], env: NodeJS.ProcessEnv): 
     const answers = await Promise.all(present.map((host) => whoAnswers(accessOf(host), pool)));
     return present.filter((_host, at) => answers[at] === "itself");
   });
-}
-
-function describe(
-  { formers, running, dead, copies, lost, releases, choices, leftBehind }: Replacement,
-  site: Site,
-): string[] {
-  const ofHosts = formers.flatMap(({ name, address, roles }) => [
-    `${hostNamed(site, name).address} becomes ${name} (${roles.join(", ")}), with new keys for the mesh and the backups.`,
-    ...(dead.includes(name)
-      ? [
-          `  Nothing is taken from the former machine at ${address}. If that still works, answer no and bring it online.`,
-        ]
-      : []),
-    ...(running.includes(name)
-      ? [
-          `  The former machine at ${address} still runs. Its services are disabled, and its data stay on it.`,
-        ]
-      : []),
-    ...copies
-      .filter(({ host }) => host === name)
-      .map(
-        (copy) =>
-          `  ${sourceOf(copy)} is copied from it${copy.source ? `, to ${copy.folder}` : ""}.`,
-      ),
-    ...(leftBehind[name] ?? []).map((line) => `  Not copied: ${line}.`),
-  ]);
-  return [
-    "",
-    ...ofHosts,
-    ...(replacesCluster(site, formers)
-      ? [
-          "The cluster is created again, so all releases restart, and objects that the project does not declare are gone.",
-        ]
-      : []),
-    ...(releases.length > 0
-      ? [`These releases are down until the end: ${releases.join(", ")}.`]
-      : []),
-    ...(lost.length > 0 && !choices
-      ? [
-          "The backups can be read only once the machine is set up. You will see their ages then, before anything is restored.",
-        ]
-      : []),
-    "This runs `pulumi up` twice, which also applies any other edits of the inventory.",
-  ];
 }

@@ -16,6 +16,7 @@ import { exportState } from "../stack-state";
 import { lockedSite } from "../up/lock";
 import { prepareWorkstation } from "../up/prepare";
 import { reportSite } from "../up/report";
+import { fenceFormers, finishRecovery } from "./ceph/steps";
 import { giveUpFormer, handOver, lastCopyStep } from "./hand-over";
 import { Journal } from "./journal";
 import { siteWith, writeEntries } from "./machines";
@@ -69,6 +70,7 @@ export async function replaceHosts(args: ReplaceArgs, given: CommandContext): Pr
   const replacement = journal.read();
   await onPresentSite(stack, context, (own) => removeRecords(replacement, stack, own));
   const problems = [...replacement.gaps, ...(await awaitApplications(stack, context))];
+  await finishRecovery(replacement, stack, context);
   await reportSite(args, context);
   journal.remove();
   const site = siteOfStack(stack, context);
@@ -116,6 +118,9 @@ async function bringBackData(
 ): Promise<void> {
   const { stack } = args;
   await journal.once(inventoryStep, () => takeOver(journal, stack, context));
+  await journal.once("fence", () =>
+    onPresentSite(stack, context, (own) => fenceFormers(journal.read(), own)),
+  );
   await journal.once("hosts", () => setUpHosts(journal, stack, context));
   await onPresentSite(stack, context, async (own) => {
     await restoreLost(journal, args, own);
@@ -148,12 +153,12 @@ async function takeOver(journal: Journal, stack: string, context: CommandContext
 }
 
 async function setUpHosts(journal: Journal, stack: string, context: CommandContext): Promise<void> {
-  const { entries, keys } = journal.read();
+  const { entries, keys, ceph } = journal.read();
   await lockedSite(stack, context);
   context.say(`\nSetting up ${Object.keys(entries).join(" and ")}, without the releases.`);
   // A key is replaced only once, since an external backup server must be given it between two runs.
   const options = Object.entries(
-    keysOf(await exportState(stack, context), Object.keys(entries)),
+    keysOf(await exportState(stack, context), Object.keys(entries), ceph),
   ).flatMap(([urn, key]) => (keys[urn] === key ? ["--replace", urn] : []));
   const env = { ...context.env, [replacingVariable]: "yes" };
   const { succeeded } = await converge({ stack, scope: "hosts", options }, { ...context, env });

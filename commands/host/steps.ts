@@ -9,6 +9,9 @@ import type { Script } from "../../provider/kind";
 import type { Pool } from "../../provider/ssh/pool";
 import { machineScript } from "../init/script";
 import type { SiteContext } from "../site";
+import { inCeph } from "./ceph/plan";
+import { abandonMounts } from "./ceph/steps";
+import { requireSpare } from "./ceph/survey";
 import { answeringCluster } from "./cluster";
 import type { Steps } from "./hand-over";
 import type { Replacement } from "./journal";
@@ -25,12 +28,13 @@ const asFormer = (host: Host): Host => ({
 
 /** @param hosts as they will be @param context with the site as it was */
 export function stepsOf(
-  { formers, dead, running, releases, startedAt }: Replacement,
+  replacement: Replacement,
   stack: string,
   hosts: readonly Host[],
   pool: Pool,
   context: SiteContext,
 ): Steps {
+  const { formers, dead, running, releases, startedAt, ceph } = replacement;
   const { say } = context;
   const formerOf = (name: string) => asFormer(formers.find((host) => host.name === name)!);
   const successorOf = (name: string) => hosts.find((host) => host.name === name)!;
@@ -86,6 +90,15 @@ export function stepsOf(
       say(`Copying ${sourceOf(copy)} to the new ${copy.host}.`);
       await setAside("begin_copy", copy, { origin: originOf(copy, formerOf(copy.host)) });
       await copyData(copy);
+    },
+
+    async releaseCeph() {
+      if (ceph === undefined) return;
+      if (ceph.isNew) return abandonMounts(replacement, context);
+      // Again, since the first copy may have taken hours.
+      const leaving = inCeph(context.site, running);
+      const site = withOffline(context.site, dead);
+      await requireSpare(site, leaving, leaving.map(formerOf), context.session);
     },
 
     async stopReleases() {

@@ -116,14 +116,26 @@ export function planTransfers(
   return [...ofLayers, ...volumes].filter(({ host }) => names.includes(host));
 }
 
+/** The volumes on the CephFS, which are lost if Ceph is. @param stored the volumes in the state */
+export const volumesOnCeph = (site: Site, stored: DataVolumes): HostVolume[] =>
+  site.releases.flatMap((release) =>
+    hostVolumesOf(site, release, stored, site.storage!.filesystem.mountPoint),
+  );
+
 const movedFrom = (source: string | undefined, folder: string) =>
   source === undefined || source === folder ? {} : { source };
 
-function hostVolumesOf(site: Site, release: Release, stored: DataVolumes): HostVolume[] {
+/** @param mountPoint of the shared filesystem whose volumes are wanted. @default those on the hosts' own disks */
+function hostVolumesOf(
+  site: Site,
+  release: Release,
+  stored: DataVolumes,
+  mountPoint?: string,
+): HostVolume[] {
   const declared = volumesOf(site, release).filter(
     (volume) =>
       isData(volume) &&
-      volume.mountPoint === undefined &&
+      volume.mountPoint === mountPoint &&
       !(release.chart && volume.location === sharedStorage),
   );
   return [
@@ -135,7 +147,7 @@ function hostVolumesOf(site: Site, release: Release, stored: DataVolumes): HostV
       ...(volume.kind === "claim" && { claim: volume.name }),
       ...pastOf(site, volume, stored),
     })),
-    ...sharedClaimsOf(site, release),
+    ...sharedClaimsOf(site, release, mountPoint),
   ];
 }
 
@@ -168,8 +180,8 @@ function pastOf(
 const isOnOneHost = (from: Location, to: Location) =>
   from !== sharedStorage && parseLocation(from).host === parseLocation(to).host;
 
-/** The folder of a chart's namespace on shared storage, if that is one host's disk. */
-function sharedClaimsOf(site: Site, release: Release): HostVolume[] {
+/** The folder of a chart's namespace on shared storage, if that has this mount point, or else is one host's disk. */
+function sharedClaimsOf(site: Site, release: Release, wanted: string | undefined): HostVolume[] {
   if (release.chart === undefined || planVolumes(site) === undefined) return [];
   const claims = release.rendering?.facts?.claims;
   const local = site.releases
@@ -180,7 +192,9 @@ function sharedClaimsOf(site: Site, release: Release): HostVolume[] {
     return [];
   const { host, parent, mountPoint } = placeAt(site, sharedStorage, `${release.namespace}/any`);
   const folder = posix.dirname(parent);
-  return mountPoint ? [] : [{ release: release.name, name: allClaims, host: host.name, folder }];
+  return mountPoint !== wanted
+    ? []
+    : [{ release: release.name, name: allClaims, host: host.name, folder }];
 }
 
 /**

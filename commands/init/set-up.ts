@@ -131,6 +131,8 @@ async function complete(
   const chosen = planned
     .map((one) => (storing.includes(one) ? withRole(one, "storage") : one))
     .map((one) => ({ ...one, host: completed(one.host, found.get(one.host.name)!) }));
+  for (const { host } of isProposed ? [] : chosen)
+    for (const disk of host.disks) context.say(`Ceph will use the disk ${disk} of ${host.name}.`);
   const hostsOf = (machines: readonly Inspected[]) => machines.map(({ host }) => host);
 
   let site: NewSite = { ...args, machines: hostsOf(chosen), complete: "none" };

@@ -56,10 +56,7 @@ export async function survey(
     }
   }
   const found = await gatherFacts(access, pool);
-  const disks = completed(host, found)
-    .disks.map((disk) => `\n  Ceph will use the empty disk ${disk}.`)
-    .join("");
-  say(`${host.name} is ready: ${found.architecture}, ${found.memory} GiB of memory.${disks}`);
+  say(`${host.name} is ready: ${found.architecture}, ${found.memory} GiB of memory.`);
   return found;
 }
 

@@ -87,7 +87,8 @@ export class StorageHost extends pulumi.ComponentResource {
         // the mesh's keys must authenticate both ends.
         options: `from="${args.meshNetwork}"`,
       },
-      onHost,
+      // The orchestrator knows a replaced host already, and deploys daemons as soon as it can log in.
+      { parent: this, dependsOn: [...ready, pulled] },
     );
     this.ready = [binary, pulled, key];
     this.registerOutputs({});

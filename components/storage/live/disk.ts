@@ -1,3 +1,5 @@
+import type { HostAccess } from "../../../provider/access";
+import type { Reader } from "../../../provider/kind";
 import { quote, shellFile } from "../../../provider/shell-file";
 
 /** Shell text that prints what is on the disk at $disk, as JSON. */
@@ -21,6 +23,18 @@ export interface DiskFacts {
 /** @param text what `READ_DISK` printed @throws SyntaxError if it is not JSON */
 export function parseDisk(text: string): DiskFacts {
   return JSON.parse(text) as DiskFacts;
+}
+
+/** @throws Error if the probe fails */
+export async function inspectDisk(
+  reader: Reader,
+  access: HostAccess,
+  disk: string,
+): Promise<DiskFacts> {
+  const answer = await reader.probe(access, { text: READ_DISK, vars: { disk } });
+  if (answer.code !== 0)
+    throw new Error(`reading ${disk} on ${access.host}: ${answer.stderr.trim()}`);
+  return parseDisk(answer.stdout);
 }
 
 /** Why a disk cannot be used at all; undefined if it can be read. */

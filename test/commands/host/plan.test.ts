@@ -41,23 +41,23 @@ test.each([
   expect(mayGoBack(site, "wiki", name, onNuc.slice(-1))).toBe(expected),
 );
 
-test("etcd must keep its quorum or begin anew, and Ceph has its own steps", () => {
+test("etcd must keep its quorum or begin anew", () => {
   const three = siteOf(["a", "b", "c"]);
   expect([1, 2, 3].map((count) => replacementFault(three, three.hosts.slice(0, count)))).toEqual([
     undefined,
     expect.stringContaining("no quorum with c alone"),
     undefined,
   ]);
-  const ceph = siteOf(["a,control-plane,worker,storage,/dev/disk/by-id/ata-a"]);
-  expect(replacementFault(ceph, ceph.hosts)).toContain("A storage host has died");
 });
 
 test("only the host's own keys are replaced", () => {
-  const urns = ["mesh-nuc", "backups-nuc", "mesh-nuc-2", "web-nuc"].map(
+  const urns = ["mesh-nuc", "backups-nuc", "storage-orchestrator", "mesh-nuc-2", "web-nuc"].map(
     (name) => `x:PrivateKey::${name}`,
   );
   const state = JSON.stringify({ deployment: { resources: urns.map((urn) => ({ urn })) } });
   expect(Object.keys(keysOf(state, ["nuc"]))).toEqual(urns.slice(0, 2));
+  const newCeph = { isNew: true, keptOsds: [] };
+  expect(Object.keys(keysOf(state, ["nuc"], newCeph))).toEqual(urns.slice(0, 3));
 });
 
 const data: InventoryData = {

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { containerState, ensureHosts, startHost } from "../../../lab/twin/hosts";
@@ -53,12 +53,25 @@ export class Machines implements Hardware {
 
   /** What cloud-init does with the user data, and MaaS with the user's key. */
   async install(name: string, userData: string): Promise<void> {
-    const { docker, paths, plan, strays } = this.twin;
+    const { paths } = this.twin;
     const { ssh_keys: keys } = parse(userData) as { ssh_keys: Record<string, string> };
     // The lab gives a new container the key that it finds here.
     const key = join(paths.hostKeys, name);
     writeFileSync(key, keys["ed25519_private"]!, { mode: 0o600 });
     writeFileSync(`${key}.pub`, `${keys["ed25519_public"]}\n`);
+    await this.create(name);
+  }
+
+  /** Gives a machine a fresh system with a new host key. Its other disks are emptied, unless they are kept. */
+  async reinstall(name: string, { keepsDisks = false } = {}): Promise<void> {
+    const { docker, paths } = this.twin;
+    await removeHost(docker, { ...this.host(name), ...(keepsDisks && { disks: [] }) });
+    for (const file of [name, `${name}.pub`]) rmSync(join(paths.hostKeys, file));
+    await this.create(name);
+  }
+
+  private async create(name: string): Promise<void> {
+    const { docker, paths, plan, strays } = this.twin;
     const image = await ensureImage(docker, () => undefined);
     const own = { ...plan, hosts: [this.host(name)] };
     const others = [...plan.hosts, ...strays].filter((host) => host.name !== name);

@@ -4,7 +4,10 @@ import { once } from "node:events";
 import { mkdtempSync } from "node:fs";
 import { expect } from "vitest";
 import { parseDocument } from "yaml";
+import { versions } from "../../../artifacts/versions";
+import { cephMountPoint } from "../../../commands/init/files";
 import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
+import { Machines } from "./machines";
 import { type Answer, asInstalled, NewUser, password } from "./new-user";
 import { addressIn, inventoryOf, kubernetesOfInit as kubernetes } from "./own-site";
 import { LabSite } from "./site";
@@ -46,6 +49,9 @@ export const notes = (volume: string, more: object = {}) => ({
   volumes: { "/data": volume.startsWith("/") ? { path: volume } : volume },
   ...more,
 });
+
+/** For `create`: the Ceph that `init` writes. */
+export const labCeph = { version: versions.ceph, filesystem: { mountPoint: cephMountPoint } };
 
 export class RecoverySite {
   user!: NewUser;
@@ -108,6 +114,12 @@ export class RecoverySite {
   }
 
   addressOf = (machine: string) => addressIn(this.stack, 11 + this.names.indexOf(machine));
+
+  /** Leaves a machine as an installer does. */
+  async reinstall(...args: Parameters<Machines["reinstall"]>): Promise<void> {
+    await (await Machines.of(this.stack)).reinstall(...args);
+    await asInstalled(this.machines, args[0]);
+  }
 
   /** One that has only Croft, installed from a package outside the project. The former one is gone. */
   async newWorkstation(): Promise<void> {

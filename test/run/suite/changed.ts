@@ -12,7 +12,7 @@ const migrations = "applications/compose-migration applications/docker-migration
 const takeovers = `upgrades/moving-databases upgrades/released-builds upgrades/released-rollback
   upgrades/released-versions`;
 const recovery = `recovery/recovery recovery/lost-only-host recovery/lost-control-plane
-  recovery/running-host recovery/intruder`;
+  recovery/running-host recovery/intruder recovery/storage-hosts recovery/lost-ceph`;
 const power = "operation/power-off-on operation/stopped-host";
 
 /** By folder. For a path, only the longest folder that contains it counts, and "" has the files at the top level. */

@@ -1,8 +1,8 @@
-import { ceph, type CephCommand, refreshDaemons } from "../../live/commands";
+import { ceph, refreshDaemons } from "../../live/commands";
 import { drainRefusal, factsForDrain } from "../../live/drain";
 import type { ClusterFacts, OsdFacts } from "../../live/facts";
+import { purgeAfterRecovery } from "../../live/purge";
 import type { Members } from "../../live/read-cluster";
-import { untilCopied } from "../../live/space";
 import type { Session } from "../../../../provider/kind";
 
 function osdsOn(hostname: string, { osds }: ClusterFacts): OsdFacts[] {
@@ -21,16 +21,8 @@ export function purgeRefusal(facts: ClusterFacts, hostname: string): string | un
   return osds.length === 0 ? undefined : drainRefusal(facts, osds);
 }
 
-/** Describes what is still to be replicated; undefined if all data is fully replicated. */
-function uncopied({ unclean, health }: ClusterFacts): string | undefined {
-  if (unclean === 0) return undefined;
-  const pgChecks = Object.entries(health.checks).filter(([code]) => code.startsWith("PG_"));
-  return pgChecks.map(([, text]) => text).join("; ") || `${unclean} placement groups left`;
-}
-
 /**
- * Takes the OSDs of a host that is off and will not return out of the cluster. They are purged only after Ceph has
- * re-replicated their data on other hosts: if another disk fails meanwhile, the host may still be revived.
+ * Takes the OSDs of a host that is off and will not return out of the cluster.
  * @throws Error if the host is running, its data has nowhere to go, or the copies are not complete within four hours
  */
 export async function purgeOfflineOsds(
@@ -45,15 +37,7 @@ export async function purgeOfflineOsds(
   if (ids.length > 0) {
     const out = { prefix: "osd out", ids: ids.map(String) };
     await ceph(session, members, [{ to: "mon", command: out }]);
-    await untilCopied(session, members, 4 * 3600, (now) => {
-      const rest = uncopied(now);
-      return rest === undefined ? undefined : `re-replicating the data of ${hostname}: ${rest}`;
-    });
+    await purgeAfterRecovery(session, members, hostname, ids, 4 * 3600);
   }
-  const purge = ids.map((id): CephCommand => {
-    const command = { prefix: "osd purge", id, yes_i_really_mean_it: true };
-    // Ceph itself refuses while it may need the OSD, and until its statistics are up to date.
-    return { to: "mgr", command, retrySeconds: 60 };
-  });
-  await ceph(session, members, [...purge, refreshDaemons]);
+  await ceph(session, members, [refreshDaemons]);
 }

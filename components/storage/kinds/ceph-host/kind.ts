@@ -5,6 +5,7 @@ import { SilentError } from "../../../../provider/silence";
 import { answering, ceph, type CephCommand, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { readClusterOrSilence, noManager } from "../../live/read-cluster";
+import { replacedMark } from "../../live/replacement";
 import { settled } from "../../live/settled";
 import {
   describeAdminFiles,
@@ -80,6 +81,31 @@ async function awaitAdminFiles(
 ): Promise<void> {
   if (!labels.includes("_admin")) return;
   await session.run(access, { text: AWAIT_ADMIN_KEY }, { timeoutSeconds: 660 });
+}
+
+/**
+ * Has the orchestrator contact a host that has a new machine. It would otherwise take the host for offline for up to ten minutes,
+ * and remember the former daemons and disks. It then deploys the daemons that are missing.
+ */
+async function rejoin(session: Session, { access, members, address }: CephHostInputs) {
+  const hostname = access.host;
+  await session.run(access, { text: PREPARE });
+  const toManager = (command: CephCommand["command"]): CephCommand => ({
+    to: "mgr",
+    command,
+    timeoutSeconds: 180,
+    retrySeconds: 120,
+  });
+  await ceph(
+    session,
+    members,
+    [
+      toManager({ prefix: "orch host add", hostname, addr: address }),
+      toManager({ prefix: "orch ps", hostname, refresh: true }),
+      toManager({ prefix: "orch device ls", hostname: [hostname], refresh: true }),
+    ],
+    { timeoutSeconds: 600 },
+  );
 }
 
 export const kind: Kind<CephHostInputs> = {
@@ -175,6 +201,7 @@ export const kind: Kind<CephHostInputs> = {
     if (changed.includes("adminFiles")) await copyAdminFiles(session, seen, access);
     const olds = facts.hosts.find(({ name }) => name === hostname);
     if (olds === undefined) throw new Error(`the orchestrator no longer knows ${hostname}`);
+    if (olds.labels.includes(replacedMark)) await rejoin(session, news);
     const move: CephCommand = {
       to: "mgr",
       command: { prefix: "orch host set-addr", hostname, addr: address },

@@ -1,5 +1,7 @@
 # Prints the digests of the image with this name (of its manifest list and its own manifest); exits with 1 if it is missing.
 read_image() {
+  # The host may have a new machine.
+  command -v podman >/dev/null || exit 1
   getent group "$CEPH_ID" >/dev/null || fact user "no group $CEPH_ID"
   getent passwd "$CEPH_ID" >/dev/null || fact user "no user $CEPH_ID"
   list=$(timeout 15 podman image inspect --format '{{range .RepoDigests}}{{println .}}{{end}}' "$reference") || {

@@ -22,7 +22,9 @@ export const APPLY = script("apply_mount");
 const PREPARE_REJOIN = script("prepare_rejoin");
 const REMOVE = script("remove_mount");
 
-function names({ access, filesystem, mountPoint }: CephMountInputs): Record<string, string> {
+type MountPlace = Pick<CephMountInputs, "access" | "filesystem" | "mountPoint">;
+
+function names({ access, filesystem, mountPoint }: MountPlace): Record<string, string> {
   return {
     ...clientPaths(filesystem),
     unit: mountUnit(filesystem),
@@ -82,6 +84,11 @@ function describeWatchdog(
     : (facts["watchdog"] ?? "");
 }
 
+/** Kills the applications' containers, and ends a mount that may hang. The next run of Pulumi mounts again. */
+export async function abandonMount(session: Session, place: MountPlace): Promise<void> {
+  await session.run(place.access, { text: PREPARE_REJOIN, vars: names(place) });
+}
+
 /** Inputs that a running mount cannot change. It learns of new monitors by itself. */
 const mountedWith: readonly (keyof CephMountInputs)[] = ["fsid", "client", "key"];
 
@@ -99,7 +106,7 @@ async function put(
   if (blocked) {
     // The fence may be unfinished. The kubelet must find the old pods deleted, or it would start them without the mount.
     await changeFence(session, fencing, "hold", access.host);
-    await session.run(access, { text: PREPARE_REJOIN, vars: names(inputs) });
+    await abandonMount(session, inputs);
     await changeFence(session, fencing, "unblock", access.host);
   }
   const outputs = await mount(session, inputs, fresh);

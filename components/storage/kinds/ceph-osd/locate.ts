@@ -1,5 +1,6 @@
-import { type DiskFacts, failure, READ_DISK, parseDisk } from "../../live/disk";
+import { type DiskFacts, failure, inspectDisk } from "../../live/disk";
 import type { ClusterFacts, OsdFacts } from "../../live/facts";
+import { isReplaced } from "../../live/replacement";
 import type { Reader } from "../../../../provider/kind";
 import type { CephOsdInputs } from "./resource";
 
@@ -9,16 +10,14 @@ import type { CephOsdInputs } from "./resource";
  */
 export async function readDisk(reader: Reader, inputs: CephOsdInputs): Promise<DiskFacts> {
   const { access, disk, uuid } = inputs;
-  const answer = await reader.probe(access, { text: READ_DISK, vars: { disk } });
-  if (answer.code !== 0)
-    throw new Error(`reading ${disk} on ${access.host}: ${answer.stderr.trim()}`);
-  const found = parseDisk(answer.stdout);
+  const found = await inspectDisk(reader, access, disk);
   return failure(found, disk) !== undefined && uuid ? { ...found, osd: uuid } : found;
 }
 
-/** The OSD that is on the disk. */
+/** The OSD that is on the disk. One that has stayed in a replaced machine is left to `croft host replace`, which purges it. */
 export function osdOf(facts: ClusterFacts, disk: DiskFacts): OsdFacts | undefined {
-  return disk.osd === undefined ? undefined : facts.osds.find(({ uuid }) => uuid === disk.osd);
+  const osd = disk.osd === undefined ? undefined : facts.osds.find(({ uuid }) => uuid === disk.osd);
+  return osd && isReplaced(osd) && disk.holds !== "bluestore" ? undefined : osd;
 }
 
 /** Why a disk with the label of a removed OSD cannot be one again: its number and data are gone. Undefined if it may. */

@@ -12,6 +12,7 @@ export class RowWriter {
   constructor(
     private readonly site: LabSite,
     readonly release: string,
+    private readonly entry = { domain: "lab.internal", address: "10.77.0.10" },
   ) {
     this.writing = this.write();
   }
@@ -42,10 +43,10 @@ export class RowWriter {
   }
 
   private async request(...more: string[]): Promise<Set<string> | undefined> {
-    const host = `${this.release}.lab.internal`;
+    const host = `${this.release}.${this.entry.domain}`;
     const { code, stdout } = await this.site.run("curl", [
       ...["-skf", "--noproxy", "*", "--max-time", "20", ...more],
-      ...["--resolve", `${host}:443:10.77.0.10`, `https://${host}/`],
+      ...["--resolve", `${host}:443:${this.entry.address}`, `https://${host}/`],
     ]);
     return code === 0 ? new Set(stdout.split("\n")) : undefined;
   }
