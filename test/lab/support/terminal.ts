@@ -1,6 +1,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { stripVTControlCharacters } from "node:util";
 import { expect } from "vitest";
+
+const endsWithQuestion = (said: string) =>
+  /(\[yes, no[^\]]*|\[none)\] $/.test(stripVTControlCharacters(said.slice(-200)));
 
 /**
  * Runs a shell text in a terminal, and expects it to succeed.
@@ -24,7 +28,15 @@ export async function inTerminal(
     answeredUpTo = said.length;
     child.stdin.write(`${open.shift()![1]}\r`);
   });
-  expect((await once(child, "close"))[0], said.slice(-6000)).toBe(0);
+  // An unexpected question would wait until the test's timeout.
+  let saidBefore = "";
+  const watchdog = setInterval(() => {
+    if (said === saidBefore && endsWithQuestion(said)) child.kill();
+    saidBefore = said;
+  }, 15_000);
+  const [code] = (await once(child, "close")) as [number | null];
+  clearInterval(watchdog);
+  expect(code, said.slice(-6000)).toBe(0);
   expect(open, "questions that were not asked").toEqual([]);
   return said;
 }
