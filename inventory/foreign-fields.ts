@@ -15,6 +15,7 @@ const ofContainers: readonly (readonly [string, string, string])[] = [
   ["readinessProbe startupProbe", "healthcheck", "[redis-cli, ping]"],
   ["livenessProbe", "liveness", "2m"],
   ["securityContext", "user", "1000"],
+  ["group_add supplementalGroups", "groups", "[104]"],
   ["hostNetwork network_mode", "network", "host"],
   ["cap_add", "capabilities", "{ add: [NET_ADMIN] }"],
   ["cap_drop", "capabilities", "{ drop: [ALL] }"],

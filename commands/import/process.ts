@@ -34,6 +34,7 @@ export function processOf(member: Member, secrets: Secrets): Omit<ContainerConfi
     cpu: service.deploy?.resources?.limits?.cpus ?? service.cpus,
     sysctls: sysctlsOf(member),
     user: userOf(member),
+    groups: groupsOf(member),
     stopTimeout: stopTimeoutOf(member),
     capabilities: {
       add: service.cap_add?.map(capabilityName),
@@ -87,4 +88,15 @@ function userOf({ service: { user = "" }, warn }: Member): ContainerConfig["user
       `without user "${user}": write the number that \`id\` prints in the container as \`user\``,
     );
   return undefined;
+}
+
+/** A name means the image's group, whose number only the image knows. */
+function groupsOf({ service: { group_add = [] }, warn }: Member): number[] {
+  return group_add.flatMap((group) => {
+    if (/^\d{1,9}$/.test(group)) return Number(group);
+    warn(
+      `without the group "${group}": write the number that \`id\` prints for it in the container in \`groups\``,
+    );
+    return [];
+  });
 }

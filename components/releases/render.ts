@@ -84,6 +84,7 @@ function renderPod(leader: Container, all: readonly Container[], context: Render
     private: privateRegistries(members, context).length > 0,
     tolerations: taints.map((taint) => ({ key: taint.split(/[=:]/)[0], operator: "Exists" })),
     hostNetwork,
+    groups: [...new Set(members.flatMap(({ groups = [] }) => groups))].sort((a, b) => a - b),
     stopsFirst:
       hostNetwork ||
       members.some(

@@ -35,7 +35,11 @@ spec:
       automountServiceAccountToken: false
       {{- /* These would set DB_PORT to a URL for every program beside one that is called db. */}}
       enableServiceLinks: false
-      securityContext: { seccompProfile: { type: RuntimeDefault } }
+      securityContext:
+        seccompProfile: { type: RuntimeDefault }
+        {{- with .groups }}
+        supplementalGroups: {{ toJson . }}
+        {{- end }}
       {{- if .host }}
       nodeSelector: { kubernetes.io/hostname: {{ quote .host }} }
       {{- else if .architecture }}

@@ -181,6 +181,7 @@ export const serviceFields = {
   cpus: cores.describe("1.5"),
   devices: z.array(mount).describe("[/dev/ttyUSB0]"),
   user: text.describe('"1000:1000"'),
+  group_add: texts.describe("[104]"),
   cap_add: texts.describe("[NET_ADMIN]"),
   cap_drop: texts.describe("[ALL]"),
   read_only: flag.describe("true"),

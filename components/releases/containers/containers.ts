@@ -61,6 +61,8 @@ export interface Container {
   readonly stopSeconds: number;
   /** @default absent: the image's */
   readonly user?: { readonly uid: number; readonly gid: number };
+  /** Supplementary GIDs. @default absent: none */
+  readonly groups?: readonly number[];
   /** The CPU limit. @default absent: none */
   readonly millicores?: number;
   /** @default absent: the pod's name */
@@ -153,6 +155,7 @@ function containerOf(
     replicas: config.replicas ?? containerDefaults.replicas,
     stopSeconds: stopSecondsOf(config),
     ...(user === undefined ? {} : { user: { uid, gid } }),
+    ...(config.groups && { groups: config.groups.map(Number) }),
     ...(host === undefined ? {} : { host }),
     ...(config.metrics && {
       metrics: {

@@ -196,6 +196,19 @@ export const containerFields = {
         "becomes the owner of the container's empty volumes.",
     )
     .meta({ examples: [1000] }),
+  groups: z
+    .array(
+      numberOrText(
+        (value) => /^\d{1,9}$/.test(value),
+        "is not a numeric GID; write the number that `getent group NAME` prints on the host, like 104",
+      ),
+    )
+    .optional()
+    .describe(
+      "Numeric IDs of supplementary groups, such as the host's `render` for a GPU in `devices`. They apply to all containers of " +
+        "its pod.",
+    )
+    .meta({ examples: [[104]] }),
   devices: z
     .array(device)
     .optional()

@@ -127,6 +127,7 @@ function inventoryFields(values: Values): Map<string, Values> {
         memoryRequest: fields["memoryRequest"],
         cpu: fields["cpu"],
         user: [security["runAsUser"], security["runAsGroup"]],
+        groups: shared["groups"],
         devices: security["privileged"],
         capabilities: security["capabilities"],
         readOnlyRoot: security["readOnlyRootFilesystem"],

@@ -52,6 +52,7 @@ test.each<[string, object]>([
     "deploy: { replicas: 2, resources: { limits: { memory: 2G } } }",
     { replicas: 2, memory: "2Gi" },
   ],
+  ['group_add: [104, "44"]', { groups: [104, 44] }],
   [
     "cap_add: [sys_time], cap_drop: [ALL], read_only: true",
     { capabilities: { add: ["SYS_TIME"], drop: ["ALL"] }, readOnlyRoot: true },
