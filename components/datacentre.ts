@@ -17,6 +17,7 @@ import { DynamicDnsClient } from "./mesh/dynamic-dns";
 import { Mesh } from "./mesh/mesh";
 import { MetricsServer } from "./metrics-server/metrics-server";
 import { Monitoring } from "./monitoring/monitoring";
+import { connectorFaults } from "./network-policies/connector";
 import { NetworkPolicies } from "./network-policies/network-policies";
 import { NfsShare } from "./nfs/nfs-share";
 import type { DatacentreOutputs } from "./outputs";
@@ -38,6 +39,7 @@ import { hasVolumes } from "./volumes/plan";
 import { recordsSizes } from "./volumes/sizes/plan";
 import { VolumeSizes } from "./volumes/sizes/volume-sizes";
 import { Volumes } from "./volumes/volumes";
+import { DnsChallenge } from "./web/dns-challenge";
 import { Web } from "./web/web";
 
 /** What a site installs: the downloads of its hosts, and its charts. */
@@ -59,7 +61,7 @@ export interface DatacentreArgs {
 /**
  * A whole site, from the bottom up. docs/architecture.md describes the layers.
  *
- * Creates: a ManagedHost per host; the Mesh; the DynamicDnsClient; a LoadBalancer per balancer; the VirtualIp; the NameServers; the
+ * Creates: a ManagedHost per host; the Mesh; the DynamicDnsClient; a LoadBalancer per balancer; the VirtualIp; the DnsChallenge; the NameServers; the
  * KubernetesCluster; the CephStorage; the NfsShare; the cluster's provider; the Volumes; the Addresses; the
  * NetworkPolicies; the Builds; the Releases; the Ports; the Web; the MetricsServer; the Monitoring; the
  * LogCollection; the Backups; the Scripts; the UpsShutdown; with a cluster, the AppliedSite.
@@ -84,6 +86,7 @@ export class Datacentre extends pulumi.ComponentResource {
       ...artifacts.faults,
       ...renderingFaults(site, artifacts),
       ...secretFaults(site, secrets),
+      ...connectorFaults(site),
     ]);
     const record = new AppliedRecord(site);
     super(
@@ -111,8 +114,12 @@ export class Datacentre extends pulumi.ComponentResource {
 
     if (site.kubernetes?.address !== undefined) new VirtualIp("address", { site, hosts }, within);
 
-    const dns = site.dns && new NameServers("dns", { site, hosts, mesh }, within);
-    const nameServers = dns?.ready ?? [];
+    const challenge =
+      site.web?.acme?.dns && new DnsChallenge("web", { site, hosts, artifacts, secrets }, within);
+    const certified = challenge?.ready ?? [];
+
+    const dns = site.dns && new NameServers("dns", { site, hosts, mesh, certified }, within);
+    const nameServers = [...certified, ...(dns?.ready ?? [])];
 
     const kubernetes =
       site.kubernetes &&
@@ -172,7 +179,7 @@ export class Datacentre extends pulumi.ComponentResource {
 
     const web =
       provider && site.web
-        ? new Web("web", { site, hosts, artifacts, provider, secrets }, within)
+        ? new Web("web", { site, hosts, artifacts, provider, secrets, challenge }, within)
         : undefined;
 
     let releases: Releases | undefined;

@@ -90,9 +90,11 @@ function routerPorts(site: Site): Port[] {
   const described = (host: Host) => `${host.name} (${homeAddress(host) ?? host.address})`;
   const to = (forwardTo: string) => (port: Port) => ({ ...port, forwardTo });
   const web = planWeb(site);
-  const needsWeb =
-    !site.hosts.some(isRentedBalancer) &&
-    (publicUrls(site).length > 0 || connectionOf(site).expectsVisitors);
+  const hasVisitors =
+    site.web?.tunnel === undefined
+      ? publicUrls(site).length > 0 || connectionOf(site).expectsVisitors
+      : web?.acme !== undefined && web.acme.dns === undefined;
+  const needsWeb = hasVisitors && !site.hosts.some(isRentedBalancer);
   const front = site.hosts.find(({ address }) => address === web?.front);
   return [
     ...meshPorts(site).map(to(described(meshHost))),

@@ -6,7 +6,11 @@ import { withBuiltTags } from "../../components/builds";
 import { unprotectedWarnings } from "../../components/exposure";
 import { layers } from "../../components/layers";
 import { uncoveredWarnings } from "../../components/lifecycle/data";
-import { blockedWarnings, openChartWarnings } from "../../components/network-policies";
+import {
+  blockedWarnings,
+  connectorFaults,
+  openChartWarnings,
+} from "../../components/network-policies";
 import type { ComponentFault } from "../../components/refuse";
 import {
   alteredChartFaults,
@@ -89,6 +93,7 @@ async function check({ stack, expand }: CheckArgs, context: CommandContext): Pro
   // A CI job need not have Helm.
   const ofCharts = renderingFaults(site, artifacts);
   requireNone(ofCharts.filter(({ reason }) => !reason.endsWith(missingHelm)));
+  requireNone(connectorFaults(site));
   for (const { path, reason } of ofCharts) say(`warning: ${path}: ${reason}`);
   for (const text of [...imageWarnings(site, artifacts), ...renderingWarnings(site, artifacts)])
     say(`warning: ${text}`);

@@ -1,4 +1,4 @@
-import type { Page } from "../../components/releases";
+import { hostOfPage, type Page } from "../../components/releases";
 import type { Site } from "../../inventory/site";
 import type { Variables } from "./environment";
 import { headerLoginOf, isOfHeaderLogin } from "./logins";
@@ -95,7 +95,7 @@ export function ownUrls(member: Member, { release, members, variables }: UrlArgs
 function webAppsOf(pages: readonly Page[], args: UrlArgs) {
   const { members, site } = args;
   const backend = ({ service }: Page) => members.find(({ name }) => name === service)!;
-  const hostOf = ({ name }: Page) => `${name}.${site.web!.domain}`;
+  const hostOf = (page: Page) => hostOfPage(page, site.web!.domain);
   const hadHost = (page: Page, { host }: Url) =>
     /\.[a-z]+$/i.test(host) &&
     [...routesOf(backend(page).service), ...ownUrls(backend(page), args)].some(

@@ -26,6 +26,9 @@ export interface InitArgs {
   readonly ceph?: boolean;
   /** An address, or "none". @default absent: the user is asked */
   readonly virtualIp?: string;
+  /** That of the web apps, or "none". @default absent: the user is asked */
+  readonly domain?: string;
+  readonly dnsProvider?: string;
   readonly yes?: boolean;
 }
 
@@ -67,9 +70,12 @@ export function parseInit(line: readonly string[]): InitArgs | SwitchArgs {
     alerts: { type: "string" },
     ceph: { type: "string" },
     "virtual-ip": { type: "string" },
+    domain: { type: "string" },
+    "dns-provider": { type: "string" },
     ...yesOption,
   });
   const { typescript = false, backups, alerts, ceph, "virtual-ip": virtualIp, yes } = values;
+  const { domain, "dns-provider": dnsProvider } = values;
   const [site, ...machines] = positionals;
   if (site === undefined && typescript) return { typescript };
   if (site === undefined || /[=@]/.test(site))
@@ -89,6 +95,8 @@ export function parseInit(line: readonly string[]): InitArgs | SwitchArgs {
     ...(alerts && { alerts }),
     ...(ceph && { ceph: ceph === "yes" }),
     ...(virtualIp && { virtualIp }),
+    ...(domain && { domain }),
+    ...(dnsProvider && { dnsProvider }),
     ...(yes && { yes }),
   };
 }

@@ -23,7 +23,7 @@ const attributes = `  ${roles.join(", ")}
   ${architectures.join(", ")}         its architecture, if it is not inspected; amd64 by default. arm64 is experimental
   /dev/disk/by-id/...  a disk for storage; everything on it will be erased`;
 
-const usage = `${command("init", `NAME [${form}]... [--ceph yes|no] [--virtual-ip ADDRESS] [--backups DESTINATION] [--alerts RECEIVER] [--yes] [--typescript]`)}
+const usage = `${command("init", `NAME [${form}]... [--ceph yes|no] [--virtual-ip ADDRESS] [--backups DESTINATION] [--alerts RECEIVER] [--domain DOMAIN --dns-provider PROVIDER] [--yes] [--typescript]`)}
 ${command("init", "--typescript")}
 
 Creates a site in this folder, with DNS, HTTPS, volumes and backups, and overwrites nothing. NAME is the name of the site
@@ -38,6 +38,8 @@ ${attributes}
   --virtual-ip ADDRESS   an unused address for the API and the web apps, or none; offered with three control planes
   --backups DESTINATION  HOST:/FOLDER, ssh://USER@SERVER/FOLDER, or none
   --alerts RECEIVER      where alerts go; none by default with --yes
+  --domain DOMAIN        the web apps' domain if you own one, like home.example.org, or none; none by default with --yes
+  --dns-provider PROVIDER  who serves that domain, by its name in lego, like cloudflare
   --yes                  accept the roles and the changes. Without a terminal, known_hosts must have the host keys
   --typescript           make the Pulumi program an index.ts, to which you can add resources of your own. In an existing
                          project, this replaces the index.js, and edits Pulumi.yaml, package.json and .gitignore
@@ -74,9 +76,15 @@ async function init(given: InitArgs | SwitchArgs, context: CommandContext): Prom
   const warning = kubernetesWarning(machines);
   if (warning !== undefined) say(warning);
   const inspects =
-    [args.yes, args.backups, args.alerts, args.ceph, args.virtualIp].some(
-      (one) => one !== undefined,
-    ) ||
+    [
+      args.yes,
+      args.backups,
+      args.alerts,
+      args.ceph,
+      args.virtualIp,
+      args.domain,
+      args.dnsProvider,
+    ].some((one) => one !== undefined) ||
     machines.some(({ name }) => name === "") ||
     (ask !== undefined && isYes(await ask(offer)));
   const site = inspects ? await setUp(args, context) : args;

@@ -33,6 +33,18 @@ export type AlertChoice =
   | { readonly discord: true }
   | { readonly telegram: { readonly chat: number } };
 
+/** The fields of `web` for a domain that the user owns. */
+export interface DomainChoice {
+  readonly domain: string;
+  readonly dnsProvider: string;
+}
+
+/** How clients find the site. */
+interface Naming {
+  readonly virtualIp?: string | undefined;
+  readonly web?: DomainChoice | undefined;
+}
+
 export const cephMountPoint = "/srv/home";
 
 /** A file of a new site: its path in the project's folder, and its text. */
@@ -78,12 +90,12 @@ export function siteFiles(
   schema: string,
   complete?: BackupChoice,
   receiver?: AlertChoice,
-  virtualIp?: string,
+  naming: Naming = {},
 ): Files {
   const hosts = receiver ? withMonitoring(withRoles(machines)) : withRoles(machines);
   return {
     [`Pulumi.${site}.yaml`]: `config:\n  croft:inventory: stacks/${site}.yaml\n`,
-    [`stacks/${site}.yaml`]: renderInventory(site, hosts, schema, complete, receiver, virtualIp),
+    [`stacks/${site}.yaml`]: renderInventory(site, hosts, schema, complete, receiver, naming),
   };
 }
 
@@ -112,7 +124,7 @@ function renderInventory(
   schema: string,
   complete?: BackupChoice,
   receiver?: AlertChoice,
-  virtualIp?: string,
+  { virtualIp, web }: Naming = {},
 ): string {
   const having = (...roles: string[]) =>
     machines.filter((machine) => roles.some((role) => machine.roles.includes(role))).length;
@@ -148,11 +160,7 @@ ${virtualIp ? `  # The virtual IP of the API and the web apps. It moves to anoth
     having("worker") > 0 &&
       `
 # HTTPS for each release that has a \`page\`. Only the home network and the mesh may visit, unless it says \`from: internet\`.
-# The domain itself has a start page, with the web apps and the root certificate.
-web:
-  domain: ${site}.internal
-  certificates: own
-`,
+${web ? renderOwnDomain(web) : renderInternalDomain(site)}`,
     having("storage") > 0 &&
       `
 # Ceph, with one filesystem that every node of the cluster mounts.
@@ -172,6 +180,23 @@ ${receiver ? stringify({ alerts: receiver }, { lineWidth: 0 }).replace(/^(?=.)/g
     .filter((part) => part !== false)
     .join("");
 }
+
+const renderInternalDomain = (site: string) =>
+  `# The domain itself has a start page, with the web apps and the root certificate.
+web:
+  domain: ${site}.internal
+  certificates: own
+`;
+
+const renderOwnDomain = ({ domain, dnsProvider }: DomainChoice) =>
+  `web:
+  domain: ${domain}
+  # One wildcard certificate by DNS-01, which needs no open port.
+  certificates: letsencrypt
+  dnsProvider: ${dnsProvider}
+  # The domain itself has a page with the web apps.
+  startPage: true
+`;
 
 /** The worker that gets the volumes; undefined with Ceph. */
 export function dataHostOf(machines: readonly NewHost[]): string | undefined {

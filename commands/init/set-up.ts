@@ -6,6 +6,7 @@ import { agreed, type CommandContext } from "../run";
 import { chooseAlerts, parseReceiver } from "./alerts";
 import type { InitArgs } from "./arguments";
 import { chooseBackups } from "./backups";
+import { chooseDomain, parseDomain } from "./domain";
 import { roleFaults } from "./fit";
 import { inspect, type Inspected } from "./inspect";
 import { acceptsCeph, chooseVirtualIp } from "./offers";
@@ -31,12 +32,13 @@ const noRoomForMonitoring = "no machine has the memory for monitoring beside its
  */
 export async function setUp(args: InitArgs, context: CommandContext): Promise<NewSite | undefined> {
   const validate = (site: NewSite) => filesToWrite(site, context.project, packageRoot());
-  // The site's name, this folder and --alerts, before anybody types a password.
+  // The site's name, this folder and the options, before anybody types a password.
   validate({
     ...args,
     machines: [{ name: "node", address: "192.168.1.11", roles: [], disks: [] }],
   });
   parseReceiver(args.alerts ?? "none");
+  parseDomain(args);
   const inspected: Inspected[] = [];
   // A pool remembers the keys that there were, and the logins that have failed.
   const [before, after] = [new Pool(context.env), new Pool(context.env)];
@@ -157,5 +159,7 @@ async function complete(
   if (monitored === undefined)
     context.say(`\nThe site gets no alerts, since ${noRoomForMonitoring}.`);
   const receiver = monitored && (await chooseAlerts(args, context));
-  return receiver ? { ...site, machines: hostsOf(monitored), receiver } : site;
+  if (receiver) site = { ...site, machines: hostsOf(monitored), receiver };
+  const servesWebApps = site.machines.some(({ roles }) => roles.includes("worker"));
+  return servesWebApps ? { ...site, web: await chooseDomain(args, context) } : site;
 }

@@ -7,6 +7,7 @@ import { subjectsOf } from "../trust/subjects";
 import {
   type AlertChoice,
   type BackupChoice,
+  type DomainChoice,
   type NewHost,
   projectFiles,
   siteFiles,
@@ -25,6 +26,8 @@ export interface NewSite {
   readonly receiver?: AlertChoice | undefined;
   /** Its virtual IP. @default absent: it has none */
   readonly address?: string | undefined;
+  /** @default absent: its web apps are in SITE.internal, with the site's own CA */
+  readonly web?: DomainChoice | undefined;
 }
 
 /**
@@ -47,7 +50,10 @@ export function filesToWrite(args: NewSite, project: string, croft: string): [st
     ...(existsSync(join(project, "Pulumi.yaml"))
       ? {}
       : projectFiles(sourceOf(croft), complete !== undefined)),
-    ...siteFiles(site, machines, schema, complete, args.receiver, args.address),
+    ...siteFiles(site, machines, schema, complete, args.receiver, {
+      virtualIp: args.address,
+      web: args.web,
+    }),
   };
   subjectsOf({ file: inventory, text: files[inventory] ?? "" });
   if (typescript) refuseOwnProgram(project, croft);

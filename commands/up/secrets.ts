@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { receiverSettings, secretKindOf, secretReceivers } from "../../components/monitoring";
 import { secretSettings, seedSetting } from "../../components/releases";
 import { upsPasswordSetting } from "../../components/ups";
+import { missingDnsVariables } from "../../components/web";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
@@ -21,8 +22,26 @@ export function generableSecrets({ backups, releases, monitoring, ups }: Site): 
   ];
 }
 
+/** The secrets that only the owner knows, and that the stack lacks. @param keys of its configuration */
+function questionsFor(site: Site, keys: readonly string[]): [name: string, question: string][] {
+  const receivers = secretReceivers(site.monitoring ?? {}).filter(
+    (receiver) => !keys.includes(`croft:${receiverSettings[receiver]}`),
+  );
+  const variables = keys.flatMap((key) => /^lego:(.*)/.exec(key)?.[1] ?? []);
+  return [
+    ...receivers.map((receiver): [string, string] => [
+      receiverSettings[receiver],
+      `The ${secretKindOf(receiver)} for alerts by ${receiver}: `,
+    ]),
+    ...missingDnsVariables(site, variables).map((variable): [string, string] => [
+      `lego:${variable}`,
+      `${variable}, for the certificate of ${site.web!.domain}: `,
+    ]),
+  ];
+}
+
 /**
- * Generates those that the stack lacks, and asks for those of the alerts' receivers.
+ * Generates those that the stack lacks, and asks for those of the alerts' receivers and of the DNS provider.
  * @param isWatched whether the output goes to a person, and not to a log
  * @returns what the user has to write down
  * @throws UsageError if existing backups have another passphrase
@@ -43,12 +62,8 @@ export async function ensureSecrets(
         `\`npx croft secret set ${backupSetting}\` with the one that you wrote down`,
     );
   const secrets = new Map(missing.map((name) => [name, randomBytes(16).toString("hex")]));
-  for (const receiver of isWatched ? secretReceivers(site.monitoring ?? {}) : []) {
-    const name = receiverSettings[receiver];
-    const answer =
-      `croft:${name}` in config
-        ? ""
-        : await context.askSecretly?.(`The ${secretKindOf(receiver)} for alerts by ${receiver}: `);
+  for (const [name, question] of isWatched ? questionsFor(site, Object.keys(config)) : []) {
+    const answer = await context.askSecretly?.(question);
     if (answer) secrets.set(name, answer);
   }
   await storeSecrets(stack, [...secrets], context);

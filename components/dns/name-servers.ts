@@ -14,6 +14,8 @@ export interface NameServersArgs {
   /** Every managed host of the site, by name. */
   readonly hosts: Readonly<Record<string, ManagedHost>>;
   readonly mesh: Mesh;
+  /** What gets the certificate for the web apps' names. The servers keep their former records until then. @default none */
+  readonly certified?: readonly pulumi.Resource[];
 }
 
 /**
@@ -38,6 +40,7 @@ export class NameServers extends pulumi.ComponentResource {
     if (plan === undefined) throw new Error("a site without DNS");
     super(NameServers.type, name, {}, opts);
 
+    const { certified = [] } = args;
     const services: Service[] = [];
     for (const server of plan.servers) {
       const { access, ready } = args.hosts[server.name]!;
@@ -56,7 +59,7 @@ export class NameServers extends pulumi.ComponentResource {
             files: dnsPaths,
           },
           // Never both at once: if one does not start again, the other still answers.
-          { parent: this, dependsOn: [...ready, ...services.slice(-1)] },
+          { parent: this, dependsOn: [...ready, ...certified, ...services.slice(-1)] },
         ),
       );
     }
@@ -75,7 +78,7 @@ export class NameServers extends pulumi.ComponentResource {
           new Service(
             `${name}-${server.name}.peers`,
             { access, ...unit, restartOn, files: peerDnsPaths },
-            { parent: this, dependsOn: [...ready, ...before] },
+            { parent: this, dependsOn: [...ready, ...certified, ...before] },
           ),
         ];
       }

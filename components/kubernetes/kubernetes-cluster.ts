@@ -41,7 +41,7 @@ export interface KubernetesClusterArgs {
   readonly balancers: readonly LoadBalancer[];
   /** Must have passed `clusterArtifactFaults`. */
   readonly artifacts: ArtifactSources;
-  /** What CoreDNS needs to forward queries to the site's DNS servers. @default absent: the site has none */
+  /** The site's DNS servers, to which CoreDNS forwards queries, and the certificate for their names. @default absent: none */
   readonly nameServers?: readonly pulumi.Resource[];
 }
 

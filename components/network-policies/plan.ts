@@ -60,6 +60,8 @@ export interface EgressPlan {
   readonly networks: readonly string[];
   /** The addresses at which the web apps are served, CIDR. @default absent: it may not connect to them */
   readonly webApps?: readonly string[];
+  /** Whether it may connect to Traefik's entry point for the tunnel. @default absent: it is not the connector */
+  readonly toTunnel?: true;
 }
 
 /** One for each isolated release. */
@@ -160,6 +162,7 @@ function planEgress(site: Site, release: Release): EgressPlan {
     closed,
     networks: blocks(to),
     ...(toWebApps && site.web && { webApps: blocks([...entrances, virtualIp ?? []].flat()) }),
+    ...(site.web?.tunnel === release.name && { toTunnel: true }),
   };
 }
 

@@ -1,6 +1,7 @@
 import ipaddr from "ipaddr.js";
 import { bits, parseNetwork } from "../../inventory/network";
 import { isIpv6 } from "../host/forwarding";
+import { tunnelEntryPoint } from "../kubernetes/ingress-class";
 import { podLabel, podLabels, releaseLabel } from "../releases/containers/containers";
 import { traefik } from "../web/render";
 import type { EgressPlan, PolicyPlan, ReleasePods } from "./plan";
@@ -54,12 +55,16 @@ export const policiesName = ({ namespace, release }: PolicyPlan) =>
 export const releaseOfPolicies = (addon: string) => /^policies of .*\/(.*)$/.exec(addon)?.[1];
 
 /** The enforcer sees a packet after its destination has been translated, so a Service or a host port counts as its pod. */
-function egressRules({ releases, closed, networks, webApps }: EgressPlan, podNetwork: string) {
+function egressRules(
+  { releases, closed, networks, webApps, toTunnel }: EgressPlan,
+  podNetwork: string,
+) {
   const internet = { ipBlock: { cidr: everything(podNetwork), except: closed } };
   const port = (number: number, protocol = "TCP") => ({ port: number, protocol });
   return [
     { to: [...releases.map(peerOf), internet, ...networks.map(block)] },
     { to: [dnsPods], ports: [port(53, "UDP"), port(53)] },
+    ...(toTunnel ? [{ to: [traefikPods], ports: [port(tunnelEntryPoint.port)] }] : []),
     ...(webApps
       ? [{ to: [traefikPods] }, { to: webApps.map(block), ports: [port(80), port(443)] }]
       : []),

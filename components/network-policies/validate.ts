@@ -6,6 +6,7 @@ import { hostNetwork } from "../releases/containers/containers";
 import { draftContainers, type DraftRelease, found } from "../releases/validate/drafts";
 import { isReleaseName } from "../releases/schema/network-policy";
 import { draftPages } from "../releases/schema/page";
+import { connectorFindings } from "./connector";
 import { isPublicRelease } from "./public-release";
 
 function policyFindings(draft: Draft): Finding[] {
@@ -96,7 +97,7 @@ function egressWarnings(draft: Draft, name: string, release: DraftRelease, path:
       to !== undefined &&
         "has no effect, since a release that is not public may connect to anything; remove this",
     );
-  if (toHome) return [];
+  if (toHome || draft.inventory.web?.tunnel === name) return [];
   return draftContainers(draft).flatMap((container) =>
     warned(
       [...container.path, "network"],
@@ -108,5 +109,9 @@ function egressWarnings(draft: Draft, name: string, release: DraftRelease, path:
 }
 
 export const networkPoliciesValidation: LayerValidation = {
-  findings: (draft) => [...settingFindings(draft), ...policyFindings(draft)],
+  findings: (draft) => [
+    ...settingFindings(draft),
+    ...policyFindings(draft),
+    ...connectorFindings(draft),
+  ],
 };

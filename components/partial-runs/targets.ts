@@ -8,7 +8,7 @@ const prefixes = ["releases", "ports", "policies", "web", "monitoring-pods"];
 export const ownTargets = ({ name, programs = [] }: Release): string[] => [
   "**:ReleaseData::releases",
   ...prefixes.map((prefix) => `**::${prefix}-${name}`),
-  ...[`**::releases-${name}.secrets`, `**::web-${name}.*`, `**::web-${name} exempt`],
+  ...[`**::releases-${name}.secrets`, `**::web-${name}.*`, `**::web-${name} *`],
   ...(programs.some(({ build }) => build) ? ["**:KeptImages::*"] : []),
 ];
 
@@ -24,7 +24,9 @@ export const sharedTargets: readonly string[] = [
     "Volumes",
     "VolumeSizes",
   ].flatMap((component) => [`**:${component}::*`, `**:${component}$**`]),
-  ...["Builds", "Monitoring", "Web", "AcmeCertificates"].map((one) => `**:${one}$croft:host:**`),
+  ...["Builds", "Monitoring", "Web", "AcmeCertificates", "DnsChallenge"].map(
+    (one) => `**:${one}$croft:host:**`,
+  ),
   ...["**::builds", "**::ports", "**::releases", "**::monitoring-pods", "**::policies-*"],
   ...["**:ClusterReader$**", "**::web", "**::web.*", "**::web-croft-web.*"],
 ];

@@ -49,7 +49,7 @@ export {
 } from "./schema/build";
 export { type ContainerConfig, containerDefaults, isNamespacedSysctl } from "./schema/container";
 export type { Exposure, Reach } from "./schema/expose";
-export { isRoutePath, type Page } from "./schema/page";
+export { hostOfPage, isRoutePath, type Page } from "./schema/page";
 export { defaultMemoryLimit, unlimited } from "./schema/resources";
 export {
   fullName,

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { shown } from "../../inventory/one-line";
-import { dnsLabel, httpUrl, named, oneOf, text } from "../../inventory/schema/texts";
+import { dnsLabel, httpUrl, named, network, oneOf, text } from "../../inventory/schema/texts";
 import { audiences, loginField } from "../releases/schema/page";
 
 /** Who checks the logins of a site. */
@@ -39,6 +39,20 @@ export const accessFields = {
         "the mesh. `internet`: everybody. It does not apply to `pages`.",
     )
     .meta({ default: "internet", examples: ["home"] }),
+  homeNetworks: z
+    .array(network("100.64.0.0/10"))
+    .optional()
+    .describe(
+      "Further networks whose clients count as being at home, such as [Tailscale's](web.md#tailscale), in CIDR notation.",
+    )
+    .meta({ examples: [["100.64.0.0/10"]] }),
+  tunnel: dnsLabel
+    .optional()
+    .describe(
+      "The release that is the connector of a [tunnel](web.md#a-tunnel), such as cloudflared. It reaches only the routes " +
+        "with `from: internet`.",
+    )
+    .meta({ examples: ["cloudflared"] }),
   users: z
     .array(dnsLabel)
     .min(1, { error: "is empty; remove it" })

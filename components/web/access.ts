@@ -20,24 +20,29 @@ interface Connection {
   readonly endpoint: string | undefined;
   /** Whether its certificates need HTTP-01 challenges, or `web.fromInternet` lists a web app. */
   readonly expectsVisitors: boolean;
+  /** `web.tunnel` */
+  readonly tunnel: string | undefined;
 }
 
 export const isRentedBalancer = ({ roles, facing }: Connection["hosts"][number]): boolean =>
   facing === "internet" && roles.includes("load-balancer");
 
 /** Whether requests from the internet may arrive at Traefik, as far as the inventory shows. Croft cannot see the router. */
-export function hasWayIn({ hosts, endpoint, expectsVisitors }: Connection): boolean {
+export function hasWayIn({ hosts, endpoint, expectsVisitors, tunnel }: Connection): boolean {
   const hasPublicAddress = hosts.some(
     ({ facing, address = "", ssh = "" }) =>
       facing === "home" && (isPublic(address) || (!parseAddress(address) && isPrivate(ssh))),
   );
   return (
-    hosts.some(isRentedBalancer) || endpoint !== undefined || hasPublicAddress || expectsVisitors
+    hosts.some(isRentedBalancer) ||
+    (endpoint ?? tunnel) !== undefined ||
+    hasPublicAddress ||
+    expectsVisitors
   );
 }
 
 export function connectionOf({ hosts, mesh, web }: Site): Connection {
   const { acme, pages = [] } = web ?? {};
   const expectsVisitors = (!!acme && !acme.dns) || pages.some(({ from }) => from === "internet");
-  return { hosts, endpoint: mesh.endpoint?.address, expectsVisitors };
+  return { hosts, endpoint: mesh.endpoint?.address, expectsVisitors, tunnel: web?.tunnel };
 }

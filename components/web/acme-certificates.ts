@@ -3,26 +3,15 @@ import type { Release } from "@pulumi/kubernetes/helm/v3/release";
 import { Ingress } from "@pulumi/kubernetes/networking/v1/ingress";
 import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import { type Site, withRole } from "../../inventory/site";
-import { Artifact } from "../../provider/kinds/artifact/resource";
-import { File } from "../../provider/kinds/file/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
-import type { Secrets } from "../secrets";
-import { dnsVariablesIn } from "./dns-variables";
+import type { DnsChallenge } from "./dns-challenge";
 import { Certificate } from "./kinds/certificate/resource";
-import type { CertifiedApp, WebPlan } from "./plan";
-import { certificateName, outsideApps, traefik, wildcardName } from "./render";
-import {
-  renewalUnit,
-  legoFolder,
-  renderRenewalFiles,
-  renderVariables,
-  renderChallengeRoute,
-  variablesFile,
-} from "./render-acme";
+import { type CertifiedApp, type WebPlan, wildcardNames } from "./plan";
+import { certificateName, outsideApps } from "./render";
+import { renewalUnit, renderRenewalFiles, renderChallengeRoute } from "./render-acme";
 
 export interface AcmeCertificatesArgs {
   readonly site: Site;
@@ -34,18 +23,15 @@ export interface AcmeCertificatesArgs {
   readonly traefik: pulumi.Resource;
   /** The releases that the web apps belong to, by name. */
   readonly releases: ReadonlyMap<string, Release>;
-  /** Must have passed `webArtifactFaults`. */
-  readonly artifacts: ArtifactSources;
-  /** Must have passed `dnsVariableFaults`. */
-  readonly secrets: Secrets;
+  /** @default absent: the site has no DNS provider */
+  readonly challenge?: DnsChallenge | undefined;
 }
 
 /**
  * The web apps' certificates from an ACME CA, such as Let's Encrypt.
  *
  * Creates: on each control plane, the service that renews them; a Service and an Ingress for HTTP-01 challenges; a
- * Certificate for each host name. With a DNS provider, DNS-01 is used instead: each control plane gets lego and the
- * provider's variables, and one wildcard Certificate covers all web apps.
+ * Certificate for each host name. With a DNS provider, one wildcard Certificate covers all web apps instead.
  *
  * Delete removes them. The CA keeps the account.
  */
@@ -58,7 +44,7 @@ export class AcmeCertificates extends pulumi.ComponentResource {
 
   constructor(name: string, args: AcmeCertificatesArgs, opts?: pulumi.ComponentResourceOptions) {
     super(AcmeCertificates.type, name, {}, opts);
-    const { site, plan, hosts, provider, releases } = args;
+    const { site, plan, hosts, provider, releases, challenge } = args;
     const controlPlanes = withRole(site, "control-plane").map((host) => hosts[host.name]!);
 
     const renewers = controlPlanes.map(({ host, access, ready }) => {
@@ -75,16 +61,21 @@ export class AcmeCertificates extends pulumi.ComponentResource {
         { parent: this, dependsOn: [...ready] },
       );
     });
-    const common = { members: controlPlanes.map(({ access }) => access), server: plan.acme.server };
 
-    if (plan.acme.dns !== undefined) {
-      const clients = controlPlanes.flatMap((host) => this.client(name, host, args));
+    if (challenge !== undefined) {
+      const { domain } = site.web!;
+      const isShadowed = site.dns !== undefined && wildcardNames(site).includes(domain);
+      const shadowed = { name: domain, resolvers: plan.acme.dns!.resolvers };
       this.wildcard = new Certificate(
         name,
-        { ...common, secret: `${traefik}/${wildcardName}`, hostname: `*.${site.web!.domain}` },
-        { parent: this, dependsOn: [...renewers, ...clients, args.traefik] },
+        { ...challenge.wanted, ...(isShadowed && { shadowed }) },
+        { parent: this, dependsOn: [...renewers, ...challenge.ready, args.traefik] },
       );
     } else {
+      const common = {
+        members: controlPlanes.map(({ access }) => access),
+        server: plan.acme.server,
+      };
       const challenges = renderChallengeRoute(plan);
       const inCluster = { parent: this, provider, dependsOn: [args.traefik] };
       const service = new KubernetesService(name, challenges.service, inCluster);
@@ -102,22 +93,5 @@ export class AcmeCertificates extends pulumi.ComponentResource {
       this.pages = Object.fromEntries([...plan.certified, ...outsideApps(plan)].map(certify));
     }
     this.registerOutputs({});
-  }
-
-  /** What a control plane needs to talk to the DNS provider. */
-  private client(
-    name: string,
-    { host, access, ready }: ManagedHost,
-    { artifacts, secrets }: AcmeCertificatesArgs,
-  ): pulumi.Resource[] {
-    const within = { parent: this, dependsOn: [...ready] };
-    const { version, ...archive } = foundArtifact(artifacts, "lego", host.architecture);
-    const downloads = [{ ...archive, path: legoFolder, mode: "0755", strip: 0 }];
-    const content = pulumi.secret(pulumi.all(dnsVariablesIn(secrets)).apply(renderVariables));
-    const file = { access, path: variablesFile, content, mode: "0600", sensitive: true };
-    return [
-      new Artifact(`${name}-${host.name}`, { access, set: "lego", version, downloads }, within),
-      new File(`${name}-${host.name}`, file, within),
-    ];
   }
 }

@@ -39,6 +39,13 @@ const subjectOf = ({ metadata: { name, namespace } }: Named): Subject | undefine
 const ingress: Describer<RouteIngress> = {
   describe(change) {
     const { op, inputs, live } = change;
+    const [, refused] = /^(.*)-page-tunnel$/.exec(inputs.metadata.name) ?? [];
+    if (refused !== undefined)
+      return describeAs(change, {
+        subject: { release: releaseOfId(refused) },
+        object: `the tunnel's refusal of ${routerOfIngress(inputs).url}`,
+        isComplete: true,
+      });
     if (!/-page(-exempt)?$/.test(inputs.metadata.name)) return asUsual(types.ingress, change);
     const subject = subjectOf(inputs);
     const router = routerOfIngress(inputs);

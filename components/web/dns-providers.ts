@@ -1,3 +1,6 @@
+import { shown } from "../../inventory/one-line";
+import { suggest } from "../../inventory/suggest";
+
 /** Where lego describes its providers. */
 export const providersManual = "https://go-acme.github.io/lego/dns/";
 
@@ -41,3 +44,11 @@ export const logins: Readonly<Record<string, readonly (readonly string[])[]>> = 
   namecheap: [["NAMECHEAP_API_USER", "NAMECHEAP_API_KEY"]],
   porkbun: [["PORKBUN_API_KEY", "PORKBUN_SECRET_API_KEY"]],
 };
+
+/** Why a name is not that of a provider; undefined if it is. */
+export function dnsProviderFault(name: string): string | undefined {
+  if (dnsProviders.includes(name)) return undefined;
+  const meant = suggest(name, dnsProviders);
+  const advice = meant === undefined ? "write one like cloudflare" : `did you mean ${meant}?`;
+  return `${shown(name)} is not one of lego's providers (${providersManual}); ${advice}`;
+}

@@ -1,4 +1,14 @@
 /** What commands use of this layer. */
 export { userPasswordSetting } from "./access-schema";
-export { planWeb, type Route, runningRoutes, urlOf, webAppHosts, webAppRoutes } from "./plan";
+export { dnsProviderFault, logins as dnsCredentials } from "./dns-providers";
+export {
+  missingDnsVariables,
+  planWeb,
+  type Route,
+  runningRoutes,
+  urlOf,
+  webAppHosts,
+  webAppRoutes,
+} from "./plan";
 export { certificateFingerprint } from "./render-start-page";
+export { ownedDomainFault } from "./validate";

@@ -6,7 +6,14 @@ import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 import type { ComponentFault } from "../refuse";
 import { type ChartRoute, chartRoutes } from "../releases/charts/ingress";
 import type { Release } from "../releases/schema";
-import { type Audience, isPublicWebApp, type Login, type Page } from "../releases/schema/page";
+import {
+  apex,
+  type Audience,
+  hostOfPage,
+  isPublicWebApp,
+  type Login,
+  type Page,
+} from "../releases/schema/page";
 import { usesFromHome } from "./access";
 import type { Authentication } from "./access-schema";
 import { logins, providersManual } from "./dns-providers";
@@ -41,6 +48,8 @@ export interface WebAppPlan {
   readonly from: Audience;
   /** @default absent: it has none */
   readonly login?: Login;
+  /** @default absent: the site has no tunnel, or it is private */
+  readonly throughTunnel?: true;
   /** The priority of its routers in Traefik. */
   readonly priority: number;
   /** Its place in the inventory: "releases.wiki.page". */
@@ -55,6 +64,8 @@ export interface OutsidePlan {
   readonly home: readonly string[];
   /** @default absent: the start page's middleware is not needed */
   readonly hasStartPage?: true;
+  /** @default absent: the site has none */
+  readonly hasTunnel?: true;
 }
 
 export interface WebPlan {
@@ -116,6 +127,7 @@ export function planWeb(site: Site): WebPlan | undefined {
         pages: (web.pages ?? []).map((page) => ({ ...page, host: `${page.name}.${web.domain}` })),
         home: homeNetworks(site),
         ...(web.startPage && { hasStartPage: true }),
+        ...(web.tunnel && { hasTunnel: true }),
       },
     }),
     ...(authentication && { authentication }),
@@ -128,14 +140,17 @@ export function planWeb(site: Site): WebPlan | undefined {
  * resources and its certificate when it gets more routes. No release has a dot in its name.
  */
 function hostId({ name, pages }: Release, page: Page): string {
-  return page.name === pages[0]!.name ? name : `${name}.${page.name}`;
+  return page.name === pages[0]!.name ? name : `${name}.${labelOf(page)}`;
 }
+
+/** For the names of resources. No other label has a dot. */
+const labelOf = ({ name }: Pick<Page, "name">) => (name === apex ? "domain.apex" : name);
 
 /** The release in the id of a web app or of its host name. */
 export const releaseOfId = (id: string): string => id.split(".")[0]!;
 
-const fullId = (release: string, { name, path = "" }: Pick<Page, "name" | "path">) =>
-  `${release}.${name}${path}`;
+const fullId = (release: string, page: Pick<Page, "name" | "path">) =>
+  `${release}.${labelOf(page)}${page.path ?? ""}`;
 
 function routesOf(release: Release, web: Web): Omit<WebAppPlan, "priority">[] {
   const { name, namespace, pages } = release;
@@ -143,12 +158,13 @@ function routesOf(release: Release, web: Web): Omit<WebAppPlan, "priority">[] {
     id: page.path === undefined ? hostId(release, page) : fullId(name, page),
     release: name,
     namespace,
-    host: `${page.name}.${web.domain}`,
+    host: hostOfPage(page, web.domain),
     ...(page.path !== undefined && { path: page.path }),
     service: page.service,
     port: page.port,
     from: isPublicWebApp(web, page) ? "internet" : "home",
     ...(page.login && { login: page.login }),
+    ...(web.tunnel && isPublicWebApp(web, page) && { throughTunnel: true }),
     at: pathText(["releases", name, "page", ...(pages.length > 1 ? [index] : [])]),
   }));
 }
@@ -167,7 +183,7 @@ function certifiedApps(releases: readonly Release[], domain: string): CertifiedA
       id: hostId(release, page),
       release: release.name,
       namespace: release.namespace,
-      host: `${page.name}.${domain}`,
+      host: hostOfPage(page, domain),
     }));
 }
 
@@ -191,7 +207,7 @@ export function runningRoutes(site: Site): Route[] {
   const stopped = site.releases.flatMap((release) =>
     release.pages
       .filter(({ service }) => isDeclaredStopped(release, service))
-      .map((page) => urlOf({ ...page, host: `${page.name}.${site.web?.domain}` })),
+      .map((page) => urlOf({ ...page, host: hostOfPage(page, site.web?.domain) })),
   );
   return webAppRoutes(site).filter((route) => !stopped.includes(urlOf(route)));
 }
@@ -199,6 +215,12 @@ export function runningRoutes(site: Site): Route[] {
 /** Fully qualified names of all web apps, each once: "wiki.home.internal". */
 export function webAppHosts(site: Site): string[] {
   return [...new Set(webAppRoutes(site).map(({ host }) => host))];
+}
+
+/** The names in the certificate of a site with a DNS provider. The domain itself is among them only if a web app has it. */
+export function wildcardNames(site: Site): string[] {
+  const { domain } = site.web!;
+  return [`*.${domain}`, ...webAppHosts(site).filter((host) => host === domain)];
 }
 
 export const urlOf = ({ host, path = "/" }: Pick<Route, "host" | "path">): string =>
@@ -217,7 +239,7 @@ export function webAppUrls(site: Site): Record<string, string> {
     ),
   ];
   const url = (page: Pick<Page, "name" | "path">) =>
-    urlOf({ ...page, host: `${page.name}.${web!.domain}` });
+    urlOf({ ...page, host: hostOfPage(page, web!.domain) });
   return Object.fromEntries([
     ...releases.flatMap((release) =>
       namedRoutesOf(release).map(
@@ -229,9 +251,16 @@ export function webAppUrls(site: Site): Record<string, string> {
   ]);
 }
 
+/** The variables that the provider's usual credentials still lack; none if any of its sets is complete, or if it is not known. */
+export function missingDnsVariables({ web }: Site, known: readonly string[]): string[] {
+  const sets = logins[web?.acme?.dns?.provider ?? ""] ?? [];
+  const missing = sets.map((names) => names.filter((name) => !known.includes(name)));
+  return missing.every(({ length }) => length > 0) ? (missing[0] ?? []) : [];
+}
+
 /** @param known names of the variables that the stack's configuration has for lego */
-export function dnsVariableFaults({ web }: Site, known: readonly string[]): ComponentFault[] {
-  const provider = web?.acme?.dns?.provider;
+export function dnsVariableFaults(site: Site, known: readonly string[]): ComponentFault[] {
+  const provider = site.web?.acme?.dns?.provider;
   if (provider === undefined) return [];
   const reasons = known
     .filter((name) => !/^[A-Z][A-Z0-9_]*$/.test(name))
@@ -240,11 +269,9 @@ export function dnsVariableFaults({ web }: Site, known: readonly string[]): Comp
         `lego's variables have only A-Z, digits and _ in their names; run \`pulumi config rm lego:${name}\``,
     );
   const set = (name: string) => `\`npx croft secret set lego:${name}\``;
-  const missing = logins[provider]?.map((login) => login.filter((name) => !known.includes(name)));
-  if (missing?.every(({ length }) => length > 0))
-    reasons.push(
-      `there are no credentials for ${provider}; run ${missing[0]!.map(set).join(" and ")}`,
-    );
+  const missing = missingDnsVariables(site, known);
+  if (missing.length > 0)
+    reasons.push(`there are no credentials for ${provider}; run ${missing.map(set).join(" and ")}`);
   else if (known.length === 0)
     reasons.push(
       `there are no credentials for ${provider}; run ${set("VARIABLE")} for each of those that ${providersManual} lists`,

@@ -1,9 +1,11 @@
 import { stringify } from "yaml";
+import { entryPointsOf } from "../kubernetes/ingress-class";
 import type { Authentication } from "./access-schema";
 import type { OutsidePlan } from "./plan";
 import { isRestricted, priorityOf } from "./priority";
 import { outsideRoutes, traefik } from "./render";
 import { exemptPattern, middlewaresOf } from "./render-access";
+import { refusal } from "./render-tunnel";
 
 type App = OutsidePlan["pages"][number];
 
@@ -13,7 +15,7 @@ type App = OutsidePlan["pages"][number];
  * @see doc.traefik.io, "Routing Configuration", "File"
  */
 export function renderOutside(
-  { pages, home, hasStartPage }: OutsidePlan,
+  { pages, home, hasStartPage, hasTunnel }: OutsidePlan,
   authentication?: Authentication,
 ) {
   const serviceOf = ({ name, url }: App) =>
@@ -21,10 +23,14 @@ export function renderOutside(
   // Traefik refuses a file with an empty section.
   const ifAny = <Section>(section: Section) => (pages.length > 0 ? section : undefined);
   const http = {
-    routers: ifAny(Object.fromEntries(pages.flatMap((app) => routersOf(app, authentication)))),
+    routers: ifAny(
+      Object.fromEntries(pages.flatMap((app) => routersOf(app, authentication, hasTunnel))),
+    ),
     services: ifAny(Object.fromEntries(pages.map(serviceOf))),
     middlewares: {
       home: { ipAllowList: { sourceRange: home } },
+      // No connection comes from this address.
+      ...(hasTunnel && { [refusal]: { ipAllowList: { sourceRange: ["255.255.255.255/32"] } } }),
       // Otherwise a browser would show an old start page for a tenth of its age.
       ...(hasStartPage && {
         uncached: { headers: { customResponseHeaders: { "Cache-Control": "no-cache" } } },
@@ -40,11 +46,14 @@ export function renderOutside(
 }
 
 /** By name. That of the exempt paths ranks higher. */
-function routersOf(app: App, authentication: Authentication | undefined): [string, object][] {
+function routersOf(
+  app: App,
+  authentication: Authentication | undefined,
+  hasTunnel = false,
+): [string, object][] {
   const { name, host, login } = app;
   const router = (condition: string, middlewares: readonly string[]) => ({
-    // Only on this entry point does Traefik get the client's address, and not that of the balancer in between.
-    entryPoints: ["https"],
+    entryPoints: entryPointsOf(hasTunnel && app.from === "internet"),
     rule: `Host(\`${host}\`)${condition}`,
     service: name,
     ...(isRestricted(app) && { priority: priorityOf(app, [app]) + (condition ? 1 : 0) }),

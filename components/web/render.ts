@@ -1,5 +1,10 @@
 import { parseAddress } from "../../inventory/network";
-import { routerAnnotation, traefik } from "../kubernetes/ingress-class";
+import {
+  entryPointsOf,
+  routerAnnotation,
+  traefik,
+  tunnelEntryPoint,
+} from "../kubernetes/ingress-class";
 import { shortHash } from "../releases/containers/containers";
 import type { Authentication } from "./access-schema";
 import type { CertifiedApp, Route, WebAppPlan, WebPlan } from "./plan";
@@ -7,7 +12,7 @@ import { exemptPattern, middlewaresOf } from "./render-access";
 
 export { routerAnnotation, traefik };
 
-const labels = { "app.kubernetes.io/name": traefik };
+export const labels = { "app.kubernetes.io/name": traefik };
 /** Ports inside its pods, where it runs as an unprivileged user. */
 const ports = { http: 8000, https: 8443, health: 8080 };
 
@@ -16,6 +21,20 @@ export const outsideRoutes = { name: "outside", mountPath: "/outside" };
 
 /** The Secret with the login's middlewares, which is mounted in the same folder. */
 export const loginFile = "login";
+
+/**
+ * An Ingress that names no entry point gets the default ones, so only those that name the tunnel's are served there. It trusts no
+ * forwarding header.
+ */
+const tunnelArgs = [
+  "--entrypoints.http.asdefault=true",
+  "--entrypoints.https.asdefault=true",
+  ...[
+    `address=:${tunnelEntryPoint.port}`,
+    "http.tls=true",
+    "transport.respondingtimeouts.readtimeout=12h",
+  ].map((option) => `--entrypoints.${tunnelEntryPoint.name}.${option}`),
+];
 
 /**
  * Traefik on every worker, at the worker's own ports 80 and 443.
@@ -73,6 +92,7 @@ export function renderTraefik(plan: WebPlan, image: string) {
                 "--entrypoints.https.http.tls=true",
                 // Applies to an entire request. The default of a minute cuts off the upload of a video.
                 "--entrypoints.https.transport.respondingtimeouts.readtimeout=12h",
+                ...(outside?.hasTunnel ? tunnelArgs : []),
                 ...(balancers.length === 0
                   ? []
                   : [`--entrypoints.https.proxyprotocol.trustedips=${balancers.join(",")}`]),
@@ -168,11 +188,14 @@ const backendOf = ({ service, port }: WebAppPlan) => ({
 });
 
 /** Traefik disables a router whose middleware it lacks, so a web app is never served without. */
-function routerAnnotations(middlewares: readonly string[], priority: number) {
+export function routerAnnotations(
+  entryPoints: readonly string[],
+  middlewares: readonly string[],
+  priority: number,
+) {
   return {
     [`${routerAnnotation}.priority`]: String(priority),
-    // Over plain HTTP, the path /.well-known would take the ACME challenges, and every client has a balancer's address.
-    [`${routerAnnotation}.entrypoints`]: "https",
+    [`${routerAnnotation}.entrypoints`]: entryPoints.join(","),
     ...(middlewares.length > 0 && {
       [`${routerAnnotation}.middlewares`]: middlewares.map((name) => `${name}@file`).join(","),
     }),
@@ -188,7 +211,7 @@ export function renderIngress(
   secretName: string | undefined,
   authentication?: Authentication,
 ) {
-  const { namespace, host, path } = app;
+  const { namespace, host, path, throughTunnel } = app;
   const paths = ingressPaths(app, backendOf(app));
   const middlewares = [
     ...middlewaresOf(app, authentication),
@@ -196,7 +219,8 @@ export function renderIngress(
   ];
   // The rule for the exact path is shorter than that for "/", so it cannot have the default priority.
   const annotations =
-    (path !== undefined || middlewares.length > 0) && routerAnnotations(middlewares, app.priority);
+    (path !== undefined || middlewares.length > 0 || throughTunnel) &&
+    routerAnnotations(entryPointsOf(throughTunnel), middlewares, app.priority);
   return {
     metadata: { name: ingressName(app), namespace, ...(annotations && { annotations }) },
     spec: {
@@ -214,7 +238,11 @@ export function renderIngress(
 export function renderExemptIngress(app: WebAppPlan, authentication: Authentication | undefined) {
   const { namespace, host, login } = app;
   const annotations = {
-    ...routerAnnotations(middlewaresOf(app, authentication, true), app.priority + 1),
+    ...routerAnnotations(
+      entryPointsOf(app.throughTunnel),
+      middlewaresOf(app, authentication, true),
+      app.priority + 1,
+    ),
     [`${routerAnnotation}.pathmatcher`]: "PathRegexp",
   };
   // Kubernetes demands a slash at the beginning, which is here repeated zero times.

@@ -1,5 +1,11 @@
 import { z } from "zod";
-import { canonical, isLoopback, parseAddress, specialRangeOf } from "../../inventory/network";
+import {
+  canonical,
+  canonicalNetwork,
+  isLoopback,
+  parseAddress,
+  specialRangeOf,
+} from "../../inventory/network";
 import { shown } from "../../inventory/one-line";
 import {
   dnsLabel,
@@ -11,10 +17,9 @@ import {
   text,
 } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
-import { suggest } from "../../inventory/suggest";
 import { type Audience, type Login, loginOf } from "../releases/schema/page";
 import { accessFields, type Authentication, authenticationOf } from "./access-schema";
-import { dnsProviders, providersManual } from "./dns-providers";
+import { dnsProviderFault } from "./dns-providers";
 
 export interface Web {
   /** "home.internal" */
@@ -31,6 +36,10 @@ export interface Web {
   readonly chartLogins?: true;
   /** Who may visit the web apps of releases that do not say it themselves. @default absent: everybody */
   readonly from?: Audience;
+  /** Further networks that count as home, CIDR. @default absent: none */
+  readonly homeNetworks?: readonly string[];
+  /** The release that is a tunnel's connector. @default absent: the site has no tunnel */
+  readonly tunnel?: string;
   /** @default absent: no web app has a login */
   readonly authentication?: Authentication;
 }
@@ -82,13 +91,6 @@ const certificates = text((value) =>
     : "is not a certificate; write its PEM text, from -----BEGIN CERTIFICATE----- on",
 );
 
-const provider = text((value) => {
-  if (dnsProviders.includes(value)) return undefined;
-  const meant = suggest(value, dnsProviders);
-  const advice = meant === undefined ? "write one like cloudflare" : `did you mean ${meant}?`;
-  return `${shown(value)} is not one of lego's providers (${providersManual}); ${advice}`;
-});
-
 /** Cloudflare's and Quad9's. A DNS server at home may serve the domain itself, and so hide the provider's records. */
 const publicResolvers = ["1.1.1.1", "9.9.9.9"];
 
@@ -127,12 +129,11 @@ const schema = z
           "internet (HTTP-01), unless `dnsProvider` is set.",
       )
       .meta({ examples: ["own"] }),
-    dnsProvider: provider
+    dnsProvider: text(dnsProviderFault)
       .optional()
       .describe(
         "The domain's DNS provider, by its name in lego, for the DNS-01 challenge. All web apps then share one " +
-          "wildcard certificate, and no port has to be open. Set the provider's variables as stack secrets: `pulumi " +
-          "config set --secret lego:VARIABLE`.",
+          "wildcard certificate, and no port has to be open. The provider's variables are the stack secrets `lego:VARIABLE`.",
       )
       .meta({ examples: ["cloudflare"] }),
     dnsResolvers: z
@@ -229,6 +230,8 @@ export const webSection = section(schema.optional(), (web): Web | undefined => {
     ...(web.chartIngresses && { chartIngresses: true as const }),
     ...(web.chartIngresses && web.chartLogins && { chartLogins: true as const }),
     ...(web.from && { from: web.from }),
+    ...(web.homeNetworks && { homeNetworks: web.homeNetworks.map(canonicalNetwork).sort() }),
+    ...(web.tunnel !== undefined && { tunnel: web.tunnel }),
     ...(authentication && { authentication }),
   };
   if (web.certificates === "own") return names;

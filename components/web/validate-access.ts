@@ -1,7 +1,7 @@
 import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
 import { suggest } from "../../inventory/suggest";
-import { type DraftLogin, type DraftPage, draftPages } from "../releases/schema/page";
+import { type DraftLogin, type DraftPage, draftPages, hostOfPage } from "../releases/schema/page";
 import { hasWayIn } from "./access";
 
 /** Faults of `from` and of logins, and warnings about web apps that are public without saying so. */
@@ -26,12 +26,12 @@ export function accessFindings(draft: Draft, isTwin: boolean): Finding[] {
 
 function audienceFindings(draft: Draft, pages: readonly DraftPage[]): Finding[] {
   const { hosts, inventory, isRefused, rolesKnown } = draft;
-  const { from, certificates, dnsProvider, fromInternet = [], domain } = inventory.web!;
+  const { from, certificates, dnsProvider, fromInternet = [], domain, tunnel } = inventory.web!;
   const deciding = [
     ["defaults"],
     ["mesh"],
     ["mesh", "endpoint"],
-    ...["certificates", "dnsProvider", "from"].map((field) => ["web", field]),
+    ...["certificates", "dnsProvider", "from", "tunnel"].map((field) => ["web", field]),
     ...hosts.flatMap(({ name, className = "" }) => [
       ["hosts", name, "facing"],
       ["classes", className, "facing"],
@@ -40,7 +40,7 @@ function audienceFindings(draft: Draft, pages: readonly DraftPage[]): Finding[] 
   if (!rolesKnown || deciding.some(isRefused)) return [];
   const expectsVisitors =
     (certificates === "letsencrypt" && dnsProvider === undefined) || fromInternet.length > 0;
-  if (!hasWayIn({ hosts, endpoint: inventory.mesh?.endpoint, expectsVisitors }))
+  if (!hasWayIn({ hosts, endpoint: inventory.mesh?.endpoint, expectsVisitors, tunnel }))
     return [
       ...[{ from, at: ["web"] }, ...pages].map((it) => ({
         from: it.from,
@@ -56,14 +56,14 @@ function audienceFindings(draft: Draft, pages: readonly DraftPage[]): Finding[] 
         path,
         reason:
           "the internet has no way in, since no load balancer faces it and the router has no public name; write home, " +
-          "or add `endpoint: home.example.org` to `mesh`",
+          "or add `endpoint: home.example.org` to `mesh`, or a `tunnel` to `web`",
       }));
-  if (from !== undefined || domain === undefined) return [];
+  if ((from ?? tunnel) !== undefined || domain === undefined) return [];
   return pages
     .filter((it) => it.name && it.from === undefined && !isRefused([...it.at, "from"]))
     .map(({ at, name, path = "/" }) => ({
       path: [...at, "from"],
-      reason: `is missing, so https://${name}.${domain}${path} is open to the internet; write \`from: home\`, or write \`from: internet\``,
+      reason: `is missing, so https://${hostOfPage({ name: name! }, domain)}${path} is open to the internet; write \`from: home\`, or write \`from: internet\``,
       warning: true,
     }));
 }

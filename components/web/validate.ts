@@ -1,5 +1,6 @@
 import type { Draft, DraftHost } from "../../inventory/draft";
 import { type Finding, pathText } from "../../inventory/fault";
+import { domainName } from "../../inventory/schema/texts";
 import {
   type LayerValidation,
   type Listener,
@@ -7,10 +8,12 @@ import {
   type ValidationContext,
 } from "../../inventory/validate/contract";
 import { workerFindings } from "../../inventory/validate/roles";
-import { draftPages } from "../releases/schema/page";
+import { apex, draftPages } from "../releases/schema/page";
 import { draftContainers, found } from "../releases/validate/drafts";
 import { accessFindings } from "./validate-access";
+import { formerDomainFindings } from "./validate-former-domain";
 import { outsideFindings } from "./validate-outside";
+import { tunnelFindings } from "./validate-tunnel";
 
 /** Traefik on the workers, and the balancers in front of it. */
 function webListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
@@ -20,6 +23,13 @@ function webListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
 
 /** Domains that only mean something inside a network. */
 const unowned = /(^|\.)(internal|local|localhost|lan|home|home\.arpa|test|invalid)$/i;
+
+/** Why a text is not a domain that Let's Encrypt can certify; undefined if it is. */
+export const ownedDomainFault = (domain: string): string | undefined =>
+  domainName.safeParse(domain).error?.issues[0]?.message ??
+  (unowned.test(domain) || !domain.includes(".")
+    ? `${domain} is unknown outside your network; write a domain that you own, like example.org`
+    : undefined);
 
 /** What Let's Encrypt needs, and the site's own CA does not. */
 function certificateFindings({ inventory, isRefused }: Draft): Finding[] {
@@ -54,20 +64,35 @@ function resolverFindings({ inventory: { web }, isRefused }: Draft): Finding[] {
 function issuerFindings(draft: Draft): Finding[] {
   const { web } = draft.inventory;
   const lacksCa = web ? web.certificates === "letsencrypt" : !draft.isRefused(["web"]);
-  return [
-    ...found(
-      ["web", "startPage"],
-      web?.startPage &&
-        web.dnsProvider &&
-        "is at the domain itself, which a wildcard certificate does not cover; remove this",
+  return draftContainers(draft).flatMap(({ path, config }) =>
+    found(
+      [...path, "trustSiteCa"],
+      config.trustSiteCa && lacksCa && "is for a site with `web.certificates: own`; remove this",
     ),
-    ...draftContainers(draft).flatMap(({ path, config }) =>
+  );
+}
+
+function apexFindings({ inventory: { web, releases = {} } }: Draft): Finding[] {
+  return Object.entries(releases)
+    .flatMap(([name, release]) => draftPages(name, release))
+    .flatMap(({ name, at }) =>
       found(
-        [...path, "trustSiteCa"],
-        config.trustSiteCa && lacksCa && "is for a site with `web.certificates: own`; remove this",
+        [...at, "name"],
+        name === apex &&
+          web?.startPage &&
+          "the start page is at the domain itself; write `startPage: false` in `web`, or another name",
       ),
+    );
+}
+
+function homeNetworkFindings({ inventory: { web } }: Draft): Finding[] {
+  return (web?.homeNetworks ?? []).flatMap((network, index) =>
+    found(
+      ["web", "homeNetworks", index],
+      network?.endsWith("/0") &&
+        "is the whole internet; remove this, and write `from: internet` in the public routes",
     ),
-  ];
+  );
 }
 
 function sectionFindings({ inventory, isRefused }: Draft): Finding[] {
@@ -110,6 +135,10 @@ function webFindings(draft: Draft, { isTwin }: ValidationContext): Finding[] {
     ...certificateFindings(draft),
     ...resolverFindings(draft),
     ...issuerFindings(draft),
+    ...apexFindings(draft),
+    ...homeNetworkFindings(draft),
+    ...formerDomainFindings(draft),
+    ...tunnelFindings(draft),
     ...outsideFindings(draft),
     ...accessFindings(draft, isTwin),
     ...sectionFindings(draft),

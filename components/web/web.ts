@@ -20,6 +20,7 @@ import type { Secrets } from "../secrets";
 import { AcmeCertificates } from "./acme-certificates";
 import { caBundles } from "./ca-bundles";
 import { PageAuthority } from "./certificate-authority";
+import type { DnsChallenge } from "./dns-challenge";
 import { loginSecret } from "./login";
 import { type CertifiedApp, planWeb, serviceFaults, webAppUrls, type WebPlan } from "./plan";
 import {
@@ -36,6 +37,7 @@ import {
 } from "./render";
 import { renderFallback } from "./render-fallback";
 import { renderOutside } from "./render-outside";
+import { tunnel } from "./tunnel";
 import { startPage } from "./start-page";
 
 export interface WebArgs {
@@ -46,8 +48,10 @@ export interface WebArgs {
   /** Must have passed `webArtifactFaults`. */
   readonly artifacts: ArtifactSources;
   readonly provider: Provider;
-  /** Must have passed `dnsVariableFaults` and `userPasswordFaults`. */
+  /** Must have passed `userPasswordFaults`. */
   readonly secrets: Secrets;
+  /** @default absent: the site has no DNS provider */
+  readonly challenge?: DnsChallenge | undefined;
 }
 
 /**
@@ -57,7 +61,7 @@ export interface WebArgs {
  * Secret for each host name, or else the AcmeCertificates; an Ingress for each entry of a release's `page`, and a second one
  * if paths are exempt from its login; a ConfigMap with the routes to the other web apps and the home's networks; a Secret
  * with the login; an Ingress for the other web apps' certificates, or for the wildcard; a fallback Ingress and its Service, if
- * a release from a chart has a restricted route; the start page; a CA bundle on each worker, if a container needs it.
+ * a release from a chart has a restricted route; the start page; the Service and Ingresses of a tunnel; a CA bundle on each worker, if a container needs it.
  *
  * Delete removes the ingress routes and keeps the releases.
  */
@@ -76,6 +80,8 @@ export class Web extends pulumi.ComponentResource {
     readonly namespace: Namespace;
     readonly daemons: DaemonSet;
     readonly authority: PageAuthority | undefined;
+    /** From `tunnel`. */
+    readonly refusalsAt: (host: string) => pulumi.Resource[];
   };
 
   constructor(name: string, args: WebArgs, opts?: pulumi.ComponentResourceOptions) {
@@ -128,6 +134,8 @@ export class Web extends pulumi.ComponentResource {
       new Ingress(`${name}.fallback`, ingress, { ...within, dependsOn: [backend] });
     }
 
+    const refusalsAt = site.web!.tunnel === undefined ? () => [] : tunnel(name, plan, inNamespace);
+
     const all = [...plan.certified, ...outsideApps(plan)];
     const authority = plan.acme
       ? undefined
@@ -142,7 +150,7 @@ export class Web extends pulumi.ComponentResource {
       ? caBundles(name, workers, this.authority!, this)
       : [];
     this.pages = webAppUrls(site);
-    this.parts = { name, args, plan, namespace, daemons, authority };
+    this.parts = { name, args, plan, namespace, daemons, authority, refusalsAt };
   }
 
   /**
@@ -154,7 +162,7 @@ export class Web extends pulumi.ComponentResource {
     releases: ReadonlyMap<string, Release>,
     ready: ReadonlyMap<string, pulumi.Resource>,
   ): void {
-    const { name, args, plan, namespace, daemons, authority } = this.parts;
+    const { name, args, plan, namespace, daemons, authority, refusalsAt } = this.parts;
     const { site, provider } = args;
     const { acme, pages, certified, authentication } = plan;
     const within = { parent: this, provider };
@@ -209,7 +217,13 @@ export class Web extends pulumi.ComponentResource {
       });
       // A preview that changes the release does not know `checked`. If the others were hidden in it, `--target` would take them
       // from the state, and refuse them as duplicates when they follow.
-      const after = [daemons, certificate, ready.get(app.release)!, checked];
+      const after = [
+        daemons,
+        certificate,
+        ready.get(app.release)!,
+        checked,
+        ...refusalsAt(app.host),
+      ];
       new Ingress(
         `${name}-${app.id}`,
         renderIngress(app, own && !wildcard ? secretOf(own) : undefined, authentication),

@@ -178,6 +178,11 @@ const list: readonly GoBinary[] = [
     stamps: { "miniflux.app/v2/internal/version.Version": "2.3.5" },
   },
   {
+    ...simple("tailscale", "1.102.5", "tailscale", "tailscale.com"),
+    // The first is the control server, `testcontrol`.
+    packages: [".", "tailscale.com/cmd/tailscale", "tailscale.com/cmd/tailscaled"],
+  },
+  {
     name: "pause",
     version: versions.pauseImage,
     module: "lab/mirror/images/pause",

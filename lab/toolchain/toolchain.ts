@@ -132,11 +132,16 @@ export async function ensureTools(
   return folder;
 }
 
-/** Upstream publishes no binary of it. @returns its path */
-export async function ensureWireguardGo(progress: Progress): Promise<string> {
-  const binary = goBinary("wireguard-go");
+/** For a program that is always built from its Go module. @returns the folder with its files */
+export async function ensureBuilt(name: string, progress: Progress): Promise<string> {
+  const binary = goBinary(name);
   const { folder } =
     (await knownGoBinary(binary, architecture)) ??
     (await withFileLock(cacheLock(), () => ensureGoBinary(binary, architecture, progress)));
-  return join(folder, binary.name);
+  return folder;
+}
+
+/** Upstream publishes no binary of it. @returns its path */
+export async function ensureWireguardGo(progress: Progress): Promise<string> {
+  return join(await ensureBuilt("wireguard-go", progress), "wireguard-go");
 }

@@ -98,8 +98,8 @@ releases: { wiki: { image: "a:1", page: { name: wiki, path: /docs, port: 80 } } 
   });
 });
 
-test("a wildcard certificate has no start page, and no CA to trust", () =>
+test("a wildcard certificate has no CA to trust", () =>
   expect(
     remarksOn(`web: { domain: example.org, certificates: letsencrypt, dnsProvider: cloudflare, startPage: true }
 releases: { a: { image: "a:1", trustSiteCa: true } }`).map((line) => line.split(":")[0]),
-  ).toEqual(["web.startPage", "releases.a.trustSiteCa"]));
+  ).toEqual(["releases.a.trustSiteCa"]));

@@ -1,7 +1,7 @@
 import type { Site } from "../../../inventory/site";
 import { loginMiddlewares, traefik } from "../../kubernetes/ingress-class";
 import type { Release } from "../schema";
-import { type Audience, isPublicWebApp, isRoutePath, type Login } from "../schema/page";
+import { type Audience, hostOfPage, isPublicWebApp, isRoutePath, type Login } from "../schema/page";
 import type { IngressRule } from "./rendering";
 import type { ChartEdits } from "./post-render";
 import { bypassesLogin, type Logins } from "./routing";
@@ -31,6 +31,7 @@ export function ingressEdits(site: Site, release: Release): Pick<ChartEdits, "in
   return {
     ingress: {
       from: release.ingressFrom ?? "home",
+      ...(web.tunnel && release.ingressFrom === "internet" && { throughTunnel: true }),
       otherClasses: otherClassesOf(site),
       ...(web.chartLogins &&
         mayBypass && { logins: { ...logins, middlewares: loginMiddlewares(web.authentication) } }),
@@ -48,7 +49,7 @@ export function loginsAround({ web, releases }: Site, { namespace }: Release): L
     backends: pages.filter(({ login }) => login).map(({ service, port }) => ({ service, port })),
     outranking: pages
       .filter((page) => page.login || !isPublicWebApp(web, page))
-      .map(({ name, path = "" }) => `${name}.${web?.domain}${path}/`),
+      .map((page) => `${hostOfPage(page, web?.domain)}${page.path ?? ""}/`),
   };
 }
 
@@ -81,7 +82,7 @@ export function pageOver({ web, releases }: Site, { host, path }: IngressRule) {
     .flatMap(({ pages }) => pages)
     .find(
       (page) =>
-        `${page.name}.${web?.domain}` === host && `${path}/`.startsWith(`${page.path ?? ""}/`),
+        hostOfPage(page, web?.domain) === host && `${path}/`.startsWith(`${page.path ?? ""}/`),
     );
 }
 

@@ -1,6 +1,6 @@
 import { type Document, isMap, isScalar, isSeq, parseAllDocuments } from "yaml";
 import { helmYaml } from "../../../inventory/helm-yaml";
-import { routerAnnotation, traefik } from "../../kubernetes/ingress-class";
+import { entryPointsOf, routerAnnotation, traefik } from "../../kubernetes/ingress-class";
 import {
   annotated,
   annotationsOf,
@@ -30,6 +30,8 @@ export interface ChartEdits {
   /** @default absent: its Ingresses stay as they are */
   readonly ingress?: {
     readonly from: Audience;
+    /** @default absent: the site has no tunnel, or they are private */
+    readonly throughTunnel?: true;
     /** The classes of ingress controllers that the owner has installed. Their Ingresses stay too. */
     readonly otherClasses: readonly string[];
     /** @default absent: none of them gets a login */
@@ -73,7 +75,7 @@ function splicesOf(
     return itemsAt("items").flatMap((one) => splicesOf(one, document, edits, services));
   if (kind === "Ingress" && edits.ingress) {
     const ingress = node.toJS(document) as Released;
-    const { from, otherClasses, logins } = edits.ingress;
+    const { from, throughTunnel, otherClasses, logins } = edits.ingress;
     if (otherClasses.includes(ingressClassOf(ingress))) return [];
     const needsLogin =
       logins && rulesOf(ingress, services).some((rule) => bypassesLogin(rule, logins, services));
@@ -81,7 +83,13 @@ function splicesOf(
       ...(from === "home" ? ["home"] : []),
       ...(needsLogin ? logins.middlewares : []),
     ];
-    return [[node.range![0], node.range![1], JSON.stringify(served(ingress, guards))]];
+    return [
+      [
+        node.range![0],
+        node.range![1],
+        JSON.stringify(served(ingress, guards, entryPointsOf(throughTunnel))),
+      ],
+    ];
   }
   // The API would refuse the first pin of one that exists.
   if (kind === "Job") return [];
@@ -119,13 +127,16 @@ const choosesNodes = ({ nodeName, nodeSelector, affinity, topologySpreadConstrai
   );
 
 /** Traefik disables a router whose middleware it lacks, so a private Ingress is never served without it. */
-function served(ingress: Fields, guards: readonly string[]): Fields {
+function served(
+  ingress: Fields,
+  guards: readonly string[],
+  entryPoints: readonly string[],
+): Fields {
   const own = without(annotationsOf(ingress), legacyClassAnnotation);
   const middlewares = `${routerAnnotation}.middlewares`;
   const annotations = {
     ...own,
-    // Over plain HTTP, every client has a load balancer's address.
-    [`${routerAnnotation}.entrypoints`]: "https",
+    [`${routerAnnotation}.entrypoints`]: entryPoints.join(","),
     ...(guards.length > 0 && {
       [middlewares]: [guards.map((name) => `${name}@file`), own[middlewares] || []]
         .flat()

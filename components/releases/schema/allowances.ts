@@ -7,19 +7,20 @@ const allowances = [
   "oom-kills",
   "secret-changes",
   "shrinking-backups",
+  "unconfined-tunnel",
   "unmounted-paths",
   "upgrade-without-backup",
   "writes-outside-volumes",
 ] as const;
 
-/** A risk to a release's data that its owner has accepted. */
+/** A risk that a release's owner has accepted. */
 export type Allowance = (typeof allowances)[number];
 
 export const allowField = z
   .array(oneOf(allowances))
   .optional()
   .describe(
-    "Risks to its data that are intended, so that Croft neither reports nor prevents them ([data-safety.md](data-safety.md)).",
+    "Risks that are intended, so that Croft neither reports nor prevents them ([data-safety.md](data-safety.md)).",
   )
   .meta({ examples: [["forced-stop"]] });
 

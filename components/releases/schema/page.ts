@@ -6,6 +6,7 @@ import { dnsLabel, oneOf, port, text } from "../../../inventory/schema/texts";
 
 /** An ingress route of a release: a label below the site's web domain, and the Service behind it. */
 export interface Page {
+  /** Or `apex`. */
   readonly name: string;
   /** "/api", without a slash at its end. @default absent: all paths that no other route has */
   readonly path?: string;
@@ -22,6 +23,13 @@ export interface Login {
   /** Paths that need no login, like "/api", each with those below it. @default absent: none */
   readonly except?: readonly string[];
 }
+
+/** The name of a route at the domain itself, as in a zone file. */
+export const apex = "@";
+
+/** "wiki.home.internal" */
+export const hostOfPage = ({ name }: Pick<Page, "name">, domain: string | undefined): string =>
+  name === apex ? `${domain}` : `${name}.${domain}`;
 
 export const audiences = ["home", "internet"] as const;
 
@@ -72,9 +80,11 @@ export const loginOf = ({ except = [] }: z.infer<typeof loginField>): Login =>
   except.length > 0 ? { except } : {};
 
 const page = z.strictObject({
-  name: dnsLabel
+  name: text((value) =>
+    value === apex ? undefined : dnsLabel.safeParse(value).error?.issues[0]?.message,
+  )
     .describe(
-      "Subdomain of the web app: `wiki` with `domain: example.org` is served at https://wiki.example.org.",
+      'Subdomain of the web app: `wiki` with `domain: example.org` is served at https://wiki.example.org, and `"@"` at the domain itself.',
     )
     .meta({ examples: ["wiki"] }),
   path: routePath

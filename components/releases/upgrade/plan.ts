@@ -9,6 +9,7 @@ import { allows } from "../schema/allowances";
 import { isDeclaredStopped } from "../containers/containers";
 import { majorOf } from "./postgres/layout";
 import { planDatabases } from "./postgres/pgdata";
+import { hostOfPage } from "../schema/page";
 
 /**
  * What surrounds a change of a release's versions.
@@ -81,7 +82,7 @@ export function backendsOf(site: Site, release: Release): WebAppBackend[] {
   const ofPages = release.pages
     .filter(({ service }) => !isDeclaredStopped(release, service))
     .map(({ name, path = "/", service, port }) => ({
-      hostname: `${name}.${site.web!.domain}`,
+      hostname: hostOfPage({ name }, site.web!.domain),
       path,
       service,
       port,

@@ -51,7 +51,7 @@ const inventoryOf = (machines: readonly Candidate[], address?: string) => ({
     "schema.json",
     "none",
     undefined,
-    address,
+    { virtualIp: address },
   )["stacks/home.yaml"]!,
 });
 

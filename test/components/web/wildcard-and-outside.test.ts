@@ -135,15 +135,23 @@ const built = (of: Site) =>
 test("one certificate covers all web apps, and the token is secret", async () => {
   const { resources, outputs, one } = await built(site);
   const children = resources
-    .filter((r) => r.parent === "croft:web:AcmeCertificates web")
+    .filter((r) => /^croft:web:(AcmeCertificates|DnsChallenge) web$/.test(r.parent ?? ""))
     .map((r) => `${r.type} ${r.name}`)
     .sort();
   const onHosts = ["Artifact", "File", "Service"].flatMap((kind) =>
     [1, 2].map((n) => `croft:host:${kind} web-node${n}`),
   );
-  expect(children).toEqual([...onHosts, "croft:web:Certificate web"]);
+  expect(children).toEqual([
+    ...onHosts,
+    "croft:web:Certificate web",
+    "croft:web:EarlyCertificate web",
+  ]);
   const before = ancestors(resources);
   expect([...before.get("croft:web:Certificate web")!]).toEqual(expect.arrayContaining(onHosts));
+  // Broken by: a cluster that takes the new names, although the CA may still refuse them.
+  expect([...before.get("croft:kubernetes:Cluster kubernetes")!]).toContain(
+    "croft:web:EarlyCertificate web",
+  );
   // Broken by: a web app that drops its former certificate before Traefik has the wildcard.
   expect([...before.get(`${ingress} web-wiki`)!]).toContain(`${ingress} web.keyring`);
   expect(JSON.stringify(one(ingress, "web-wiki").inputs)).not.toContain("secretName");

@@ -72,7 +72,7 @@ test(
   long,
   async () => {
     await site.user.type(
-      `npx croft init home me@${addressOf("nuc")},control-plane,worker me@${addressOf("nas")},worker,storage --backups nuc:/srv/backups --alerts none`,
+      `npx croft init home me@${addressOf("nuc")},control-plane,worker me@${addressOf("nas")},worker,storage --backups nuc:/srv/backups --alerts none --domain none`,
       ...[...login, ...login, changes, sudo, sudo],
     );
     ledger.declare();

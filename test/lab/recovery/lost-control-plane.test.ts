@@ -38,6 +38,7 @@ test("three machines have a cluster and backups", long, async () => {
     ["Virtual IP [none]", ""],
     ["[b:/srv/backups]", ""],
     ["[none]", ""],
+    ["Your domain [none]", ""],
   );
   site.edit({
     releases: {

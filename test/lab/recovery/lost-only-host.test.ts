@@ -91,7 +91,7 @@ const typeBackups = () => ["Passphrase of the backups:", site.backupPassphrase] 
 
 test("one machine backs up to its USB disk", long, async () => {
   await site.user.type(
-    `npx croft init home me@${addressOf("nuc")} --backups nuc:/mnt/usb/backups --alerts none`,
+    `npx croft init home me@${addressOf("nuc")} --backups nuc:/mnt/usb/backups --alerts none --domain none`,
     ...preparation,
   );
   writeFiles(site.user.path("datacentre/shop"), chart);

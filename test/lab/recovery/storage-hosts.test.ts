@@ -90,6 +90,7 @@ test("`init` offers Ceph and a virtual IP, and the site comes up", long, async (
     ["Virtual IP [none]", virtualIp],
     ["[a:/srv/backups]", "c:/srv/backups"],
     ["[none]", ""],
+    ["Your domain [none]", ""],
   );
   for (const host of hosts) expect(shown).toContain(`${host}: ${diskOf(host)} (10 GiB)`);
   site.edit({

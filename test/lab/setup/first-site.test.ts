@@ -92,6 +92,7 @@ test("init prepares the machines, and writes a site that is valid", async () => 
     sudo,
     ["[nas:/srv/backups]", ""],
     ["[none]", ""],
+    ["Your domain [none]", ""],
   );
   expect(shown).not.toContain(password);
   expect(await user.type("npx croft check")).not.toContain("warning");

@@ -91,6 +91,7 @@ test("after a wrong password for su, the same command continues", async () => {
     ["Use it anyway?", "n"],
     ["[raspberrypi:/srv/backups]", "laptop:/mnt/backups"],
     ["[none]", ""],
+    ["Your domain [none]", ""],
   );
   expect(shown).toContain("did you mean laptop:/srv/backups?");
   expect(shown).toContain("laptop:/srv/backups is on the same disk");

@@ -150,6 +150,13 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     hostname: "needs an ACME server; changed and lost in web/acme",
     server: "needs an ACME server; changed and lost in web/acme",
     standing: "needs an ACME server; changed and lost in web/acme",
+    shadowed: "only decides a warning",
+  },
+  "croft:web:EarlyCertificate": {
+    members,
+    secret: "the Certificate reads it",
+    hostname: "the Certificate reads it",
+    server: "the Certificate reads it",
   },
   "croft:web:ConstrainedRoot": {
     template: "exists only in the state",

@@ -69,16 +69,17 @@ export class RecoverySite {
     this.controlPlane = names[0]!;
   }
 
-  /** @param more what the site needs later: further images, BuildKit for a build context, Ceph with a disk in each machine, and an older Croft's containerd */
+  /** @param more what the site needs later: further images, BuildKit for a build context, Ceph with a disk in each machine, an older Croft's containerd, and lego for a `web` with a DNS provider */
   async create(
     more: {
       images?: { image: string }[];
       build?: string;
       storage?: object;
       containerd?: string;
+      web?: object;
     } = {},
   ): Promise<void> {
-    const { images = [], build, storage, containerd = kubernetes.containerd } = more;
+    const { images = [], build, storage, web, containerd = kubernetes.containerd } = more;
     const { stack, names } = this;
     const { busybox, guestbook, mariadb, python } = applicationRecipes;
     // They only fill the mirror.
@@ -101,6 +102,7 @@ export class RecoverySite {
         kubernetes: { ...kubernetes, containerd },
         releases: { ...releases, ...built },
         storage,
+        web,
       }),
     );
     this.machines = await LabSite.bare(stack);
@@ -165,7 +167,11 @@ export class RecoverySite {
   }
 
   /** Runs `init`, and accepts the place that it suggests for the backups. */
-  init(machines: readonly string[], alerts = ""): Promise<string> {
+  init(
+    machines: readonly string[],
+    alerts = "",
+    domain: readonly Answer[] = [["Your domain [none]", ""]],
+  ): Promise<string> {
     return this.user.type(
       `npx croft init home ${machines.map((one) => `me@${this.addressOf(one)}`).join(" ")}`,
       ...machines.flatMap(() => login),
@@ -174,6 +180,7 @@ export class RecoverySite {
       [":/srv/backups]", ""],
       ...(machines.length === 1 ? [yesTo("Use it anyway?")] : []),
       ["[none]", alerts],
+      ...domain,
     );
   }
 

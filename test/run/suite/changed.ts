@@ -92,7 +92,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/ups": "operation/ups",
   "components/volumes": `storage/chart-volumes setup/growth storage/data-guards
     storage/local-and-shared storage/local-volumes storage/volumes`,
-  "components/web": `web/acme web/routes-and-clients web/web web/wildcard-certificate web/access
+  "components/web": `web/acme web/routes-and-clients web/web web/wildcard-certificate web/access web/ways-in
     web/foreign-ingress network/isolation`,
   devices: `setup/maas ${power}`,
   inventory: "twin/isolation setup/first-up setup/first-site",

@@ -63,7 +63,7 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
       recovery/lost-only-host recovery/recovery recovery/running-host recovery/intruder
       setup/first-site setup/fresh-machines setup/maas
       setup/single-node storage/chart-volumes upgrades/debian-upgrade upgrades/released-builds
-      upgrades/released-rollback web/routes-and-clients`,
+      upgrades/released-rollback web/routes-and-clients web/ways-in`,
   },
   alone: {
     preloaded: "operation/ups",

@@ -9,6 +9,12 @@ list_certificates() {
   fact list "$list"
 }
 
+has_namespace() {
+  on_node
+  use_admin_kubeconfig
+  [ -n "$(member)" ] && kubectl_with_timeout get namespace "${place%/*}" >/dev/null
+}
+
 get_certificate() {
   on_node
   use_admin_kubeconfig

@@ -17,7 +17,7 @@ export function observeCertificate(
   const certificate = parsed(Buffer.from(base64, "base64"));
   if (certificate === undefined) return { ...declared, server, standing: "damaged" };
   const { subjectAltName = "" } = certificate;
-  const names = subjectAltName.replaceAll("DNS:", "");
+  const names = subjectAltName.replaceAll("DNS:", "").split(", ").sort().join(",");
   return { ...declared, server, hostname: names, standing: statusOf(certificate, now) };
 }
 
