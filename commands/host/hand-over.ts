@@ -15,8 +15,8 @@ export interface Steps {
   prepare(): Promise<void>;
   /** Sets aside what Croft has not copied there, marks the folder as unfinished, and copies while the release runs. */
   copyFirst(copy: HostFolder): Promise<void>;
-  /** Fails unless Ceph can spare the former machines. If it is lost, ends the mounts that hang. */
-  releaseCeph(): Promise<void>;
+  /** Fails unless Ceph can still spare the former machines. The first copy may have taken hours. */
+  checkCeph(): Promise<void>;
   stopReleases(): Promise<void>;
   /** Disables the services of the former machines. */
   retire(): Promise<void>;
@@ -40,7 +40,7 @@ export async function handOver(journal: Journal, steps: Steps): Promise<void> {
     for (const copy of copies) await steps.copyFirst(copy);
   });
   await journal.once("stop", async () => {
-    await steps.releaseCeph();
+    await steps.checkCeph();
     await steps.stopReleases();
   });
   await journal.once(lastCopyStep, async () => {

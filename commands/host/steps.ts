@@ -1,6 +1,12 @@
 /** The steps of the hand-over on real machines. */
 import { posix } from "node:path";
-import { mirror, releaseNamed, routeBetween, withLease } from "../../components/lifecycle/data";
+import {
+  type LeasedRelease,
+  mirror,
+  releaseNamed,
+  routeBetween,
+  withLease,
+} from "../../components/lifecycle/data";
 import { runWatched } from "../../components/lifecycle";
 import { keep, readKept, secretsPlaceOf } from "../../components/releases";
 import type { Host } from "../../inventory/site";
@@ -92,29 +98,29 @@ export function stepsOf(
       await copyData(copy);
     },
 
-    async releaseCeph() {
-      if (ceph === undefined) return;
-      if (ceph.isNew) return abandonMounts(replacement, context);
-      // Again, since the first copy may have taken hours.
+    async checkCeph() {
+      if (ceph === undefined || ceph.isNew) return;
       const leaving = inCeph(context.site, running);
       const site = withOffline(context.site, dead);
       await requireSpare(site, leaving, leaving.map(formerOf), context.session);
     },
 
     async stopReleases() {
-      const site = withOffline(context.site, dead);
+      const own = { ...context, site: withOffline(context.site, dead) };
       // Without an API that outlives the replacement, no pod starts again before the second `pulumi up`.
       const isReplaced = replacesCluster(context.site, formers);
-      if (isReplaced && (await answeringCluster({ ...context, site })) === undefined) return;
+      if (isReplaced && (await answeringCluster(own)) === undefined) return;
+      const onRelease = (name: string, work: (leased: LeasedRelease) => Promise<void>) =>
+        withLease({ name: "restore", stack }, releaseNamed(own.site, name), own, work);
+      if (ceph?.isNew) {
+        // Their pods hang until the mount is gone, and would then restart on the bare mount point.
+        for (const name of releases) await onRelease(name, (leased) => leased.beginStop());
+        await abandonMounts(replacement, context);
+      }
       // Their pods would start on an empty `path` as soon as the new node has joined. A stopped release gets no backup either.
       for (const name of releases) {
         say(`Stopping ${name}.`);
-        await withLease(
-          { name: "restore", stack },
-          releaseNamed(site, name),
-          { ...context, site },
-          (leased) => leased.stop(),
-        );
+        await onRelease(name, (leased) => leased.stop());
       }
     },
 

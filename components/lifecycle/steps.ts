@@ -23,6 +23,7 @@ export interface Steps {
   claim_mounts: [object, [claim: string, mountPath: string][]];
   stopped_for: [object, StopReason[]];
   stop: [{ volumes: readonly string[] }, boolean];
+  begin_stop: [object, null];
   start: [{ reasons: readonly StopReason[] }, null];
   restart: [{ seconds: number }, boolean];
   await_ready: [{ seconds: number }, string[]];

@@ -22,7 +22,7 @@ import { inCeph, membersOf } from "./plan";
 const FAILOVER_SECONDS = 180;
 const PROGRESS_SECONDS = 15;
 
-/** The pods of the hosts that stay hang in the lost CephFS, and could not be stopped otherwise. */
+/** Ends the mounts of the lost CephFS on the hosts that stay. */
 export async function abandonMounts({ formers }: Replacement, { site, session, say }: SiteContext) {
   const { name: filesystem, mountPoint } = site.storage!.filesystem;
   for (const host of mountingHosts(site.hosts)) {

@@ -85,13 +85,19 @@ def suspend_jobs(release: Release, lease: Lease, reason: str) -> None:
         raise Failure(f"the run {run} of a job has not ended within an hour; {advice}")
 
 
-def scale_down(release: Release, lease: Lease, reason: str) -> None:
-    """Returns when its pods have ended. The jobs must be suspended first, since they may need these pods."""
+def begin_scale_down(release: Release, lease: Lease, reason: str) -> list[Object]:
+    """Returns its workloads, whose pods may still run."""
     lease.renew()
     workloads = release.workloads()
     for one in workloads:
         if not is_cron_job(one) and wanted_replicas(one):
             update(release, one, f"{wanted_replicas(one)} {reason}", replicas=0)
+    return workloads
+
+
+def scale_down(release: Release, lease: Lease, reason: str) -> None:
+    """Returns when its pods have ended. The jobs must be suspended first, since they may need these pods."""
+    workloads = begin_scale_down(release, lease, reason)
     seconds = 120 + max(
         (pod["spec"].get("terminationGracePeriodSeconds", 30) for pod in release.pods(workloads)), default=0
     )

@@ -53,6 +53,9 @@ class Steps:
         scaling.stop_for_command(self.release, self.lease, volumes)
         return bool(self.stopped_for())
 
+    def begin_stop(self) -> None:
+        scaling.begin_scale_down(self.release, self.lease, scaling.COMMAND)
+
     def start(self, reasons: list[str]) -> None:
         scaling.start(self.release, self.lease, reasons)
 

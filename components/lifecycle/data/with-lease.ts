@@ -69,6 +69,11 @@ export class LeasedRelease {
     await this.operation?.step("stop", { volumes: [] });
   }
 
+  /** Scales it to zero, and does not wait for pods that may hang. */
+  async beginStop(): Promise<void> {
+    await this.operation?.step("begin_stop", {});
+  }
+
   /** Starts it after `stop`. */
   async start(): Promise<void> {
     await this.operation?.step("start", { reasons: ["command"] });

@@ -75,7 +75,7 @@ export class World {
       await this.onFormer();
       this.mirror(copy);
     },
-    releaseCeph: () => Promise.resolve(),
+    checkCeph: () => Promise.resolve(),
     stopReleases: async () => {
       await this.onFormer();
       this.isStopped = true;

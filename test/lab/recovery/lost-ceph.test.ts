@@ -119,6 +119,9 @@ test("the only storage host is lost, and its volumes come from the backups", lon
   await croft(line, yesTo("Is it the same?"), yesTo("Create a new Ceph?"));
   await expectRestored("one");
   expect(await fsid()).not.toBe(formerFsid);
+  // Broken by: unmounting first, so that the applications restart on the node's own disk.
+  const belowMount = "unshare --mount sh -c 'umount --lazy /srv/home && find /srv/home -type f'";
+  expect(await site.machines.on("nuc", belowMount)).toBe("");
 });
 
 test(
