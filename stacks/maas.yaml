@@ -72,4 +72,4 @@ kubernetes:
 # Not supported yet:
 # - Configuring the bond and the VLAN, and one address of the Zotac per network: every host connects to the one above.
 #
-# Not tested: a real MaaS, and Ubuntu itself (docs/lab.md#what-was-tried-on-what).
+# Not tested: a real MaaS, and Ubuntu itself (docs/lab.md#what-is-supported).

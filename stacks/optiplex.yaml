@@ -176,4 +176,4 @@ releases:
 # Not supported yet:
 # - A second UPS, and one that is reached over the network without a NUT server.
 #
-# Not tested: a real UPS, only NUT's simulator (docs/lab.md#what-was-tried-on-what).
+# Not tested: a real UPS, only NUT's simulator (docs/lab.md#what-is-supported).

@@ -155,4 +155,4 @@ releases:
 # Not supported yet:
 # - Leaving a host out of the copy in the bucket.
 #
-# Not tested: Ubuntu itself (docs/lab.md#what-was-tried-on-what).
+# Not tested: Ubuntu itself (docs/lab.md#what-is-supported).

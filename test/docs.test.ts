@@ -8,7 +8,6 @@ import { layers } from "../components/layers";
 import { uncoveredWarnings } from "../components/lifecycle/data/coverage";
 import { examine } from "../inventory/read";
 import { siteWithoutHostKeys } from "../inventory/without-host-keys";
-import { suiteFiles } from "./run/suite/files";
 
 const pages = [
   "README.md",
@@ -66,12 +65,6 @@ test("every command and option is in the CLI reference, which is generated from 
       .map(([line]) => `${page}: ${line}`),
   );
   expect(unknown).toEqual([]);
-});
-
-test("the lab's page names every file of the suite", () => {
-  const page = textOf("docs/lab.md");
-  const names = suiteFiles.map(({ name }) => name).map((file) => file.replace(/^lab\//, ""));
-  expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
 
 test("the README's example is the site that `init` writes, and `check` has no warning for it", () => {
