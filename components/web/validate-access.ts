@@ -55,8 +55,8 @@ function audienceFindings(draft: Draft, pages: readonly DraftPage[]): Finding[] 
       .map(({ path }) => ({
         path,
         reason:
-          "the internet has no way in, since no load balancer faces it and the router has no public name; write home, " +
-          "or add `endpoint: home.example.org` to `mesh`, or a `tunnel` to `web`",
+          "the internet has no way in, since no load balancer faces it, the router has no public name, and there is no `web.tunnel`; " +
+          "write home, or add `endpoint: home.example.org` to `mesh`",
       }));
   if ((from ?? tunnel) !== undefined || domain === undefined) return [];
   return pages

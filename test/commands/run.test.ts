@@ -27,7 +27,7 @@ describe.each<[string, Command<unknown>, string]>([
   [
     "init",
     initCommand,
-    "write one of --alerts, --backups, --ceph, --typescript, --virtual-ip, --yes",
+    "write one of --alerts, --backups, --ceph, --dns-provider, --domain, --typescript, --virtual-ip, --yes",
   ],
   ["maas", maasCommand, "write one of --stack, --yes"],
   ["picture", pictureCommand, "write one of --stack, --to"],

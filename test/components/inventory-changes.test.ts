@@ -160,12 +160,15 @@ test("turning two workers into control planes replaces their membership in the c
   ]);
 });
 
-test("declaring a host offline changes only the access to it, and has its pods rescheduled", async () => {
+test("declaring a host offline changes only the access to it and the replicas of CoreDNS, and has its pods rescheduled", async () => {
   const { added, removed, changed, edges } = await changeOf("lab", ({ hosts }) => {
     hosts["node3"]!["state"] = "offline";
   });
   expect(added).toEqual(["croft:storage:FencedNode storage-fencing-node3"]);
-  expect([removed, loud(changed)]).toEqual([[], {}]);
+  expect([removed, loud(changed)]).toEqual([
+    [],
+    { "croft:kubernetes:Cluster kubernetes": ["dnsHosts"] },
+  ]);
   // A release would otherwise wait for a pod that cannot move yet.
   expect(edges["croft:releases:ReleaseObjects releases-visits"]).toEqual([`+ ${added[0]}`]);
 });
@@ -178,6 +181,7 @@ test("declaring a host stopped switches its machine, and keeps its data where th
   expect([added, removed, edges]).toEqual([[], [], {}]);
   expect(loud(changed)).toEqual({
     "croft:host:Machine node3": ["power", "switching"],
+    "croft:kubernetes:Cluster kubernetes": ["dnsHosts"],
     "croft:storage:CephCluster storage": ["flags"],
   });
 });

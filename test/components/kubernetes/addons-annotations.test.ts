@@ -6,7 +6,10 @@ import { type Addon, addon, complete, deployment, list, nameOf, recordOf } from 
 import { addonsOfA, restoreAddonsOfA } from "./one-control-plane";
 
 /** kubeadm's Service has annotations with which Prometheus finds it. */
-const annotated = (annotations: object, of = addon("Service", "kube-dns")): Addon => ({
+const annotated = (
+  annotations: object,
+  of = addon("Service", "kube-dns", { spec: {} }),
+): Addon => ({
   ...of,
   metadata: { ...of.metadata, annotations },
 });
@@ -50,7 +53,7 @@ test("other people's annotations are no difference, and survive a repair", async
   const edited = { ...beside, spec: { ports: [] } };
   const sent = await sentOf(await turned(annotated(scraped), edited));
   expect(sent.metadata["annotations"]).toEqual({ ...scraped, ...lent });
-  expect(sent["spec"]).toBe(undefined);
+  expect(sent["spec"]).toEqual({});
 });
 
 test.each([

@@ -134,7 +134,7 @@ test("releases are managed as super-administrator, and people get an administrat
   expect(holds(kubeconfig, own)).toBe(true);
 });
 
-test("one more worker adds its own resources and changes no other member of the cluster", async () => {
+test("one more worker adds its own resources and a replica of CoreDNS, and changes no other member of the cluster", async () => {
   const before = await graph();
   const after = await graph(smallSite({ hosts: [...site.hosts, host("node9", 59, ["worker"])] }));
   const { added, removed, changed, edges } = difference(before.resources, after.resources);
@@ -146,7 +146,9 @@ test("one more worker adds its own resources and changes no other member of the 
     "croft:kubernetes:Worker kubernetes-node9",
   ]);
   expect(removed).toEqual([]);
-  expect(ofCluster([...Object.keys(changed), ...Object.keys(edges)])).toEqual([]);
+  const cluster = "croft:kubernetes:Cluster kubernetes";
+  expect(ofCluster([...Object.keys(changed), ...Object.keys(edges)])).toEqual([cluster]);
+  expect(changed[cluster]).toEqual(["dnsHosts"]);
 });
 
 // Broken by: replacing the binaries of the old version while nodes still run them.
@@ -198,7 +200,7 @@ test("one more control plane changes only how the others reach it, not their con
   );
   expect(ofCluster).toEqual({
     "croft:kubernetes:Addon kubernetes-flannel": ["members"],
-    "croft:kubernetes:Cluster kubernetes": ["candidates"],
+    "croft:kubernetes:Cluster kubernetes": ["candidates", "dnsHosts"],
     [`${controlPlane} kubernetes-node1`]: ["peers"],
     [`${controlPlane} kubernetes-node2`]: ["peers"],
   });

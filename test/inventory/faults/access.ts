@@ -49,8 +49,8 @@ export const cases = faultCases("access", [
     title: "`from: internet` without a way in",
     edits: app(", from: internet", ", from: internet"),
     faults: [
-      "site.yaml:59:50 web.from: the internet has no way in, since no load balancer faces it and the router has no public name; write home, or add `endpoint: home.example.org` to `mesh`",
-      "site.yaml:64:44 releases.visits.page.from: the internet has no way in, since no load balancer faces it and the router has no public name; write home, or add `endpoint: home.example.org` to `mesh`",
+      "site.yaml:59:50 web.from: the internet has no way in, since no load balancer faces it, the router has no public name, and there is no `web.tunnel`; write home, or add `endpoint: home.example.org` to `mesh`",
+      "site.yaml:64:44 releases.visits.page.from: the internet has no way in, since no load balancer faces it, the router has no public name, and there is no `web.tunnel`; write home, or add `endpoint: home.example.org` to `mesh`",
     ],
   },
   {

@@ -129,7 +129,7 @@ export const cases = faultCases("releases", [
       ],
     ],
     faults: [
-      "site.yaml:66:3 releases.wiki: is empty; write its fields between { and } (namespace, chart, version, image, build, entrypoint, command, environment, files, trustSiteCa, ports, metrics, volumes, memory, memoryRequest, cpu, hostname, sysctls, user, devices, capabilities, readOnlyRoot, tmpfs, healthcheck, liveness, stopTimeout, host, network, sidecar, runBefore, schedule, replicas, programs, secrets, values, valuesFiles, ingressFrom, disk, prerender, timeout, expose, address, atAddress, externalTrafficPolicy, page, networkPolicy, allow, after), or remove the line",
+      "site.yaml:66:3 releases.wiki: is empty; write its fields between { and } (namespace, chart, version, image, build, entrypoint, command, environment, files, trustSiteCa, ports, metrics, volumes, memory, memoryRequest, cpu, hostname, sysctls, user, groups, devices, capabilities, readOnlyRoot, tmpfs, healthcheck, liveness, stopTimeout, host, network, sidecar, runBefore, schedule, replicas, programs, secrets, values, valuesFiles, ingressFrom, disk, prerender, timeout, expose, address, atAddress, externalTrafficPolicy, page, networkPolicy, allow, after), or remove the line",
     ],
   },
   {

@@ -166,6 +166,7 @@ noOutsideAddress:
   - releases.*.hostname
   - releases.*.sysctls.*
   - releases.*.user
+  - releases.*.groups
   - releases.*.devices
   - releases.*.capabilities.add
   - releases.*.capabilities.drop
@@ -201,6 +202,8 @@ noOutsideAddress:
   - web.acme.authority
   - web.fromInternet
   - web.from
+  - web.homeNetworks
+  - web.tunnel
   - web.users
   - web.forwardAuth.headers
   - web.logins.*.except

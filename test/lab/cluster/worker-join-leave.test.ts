@@ -31,6 +31,7 @@ const elsewhere = (steps: readonly Step[]): string[] =>
 
 const others = ["gate", "node1", "node2", "node3"];
 const edges = [
+  "update kubernetes dnsHosts",
   ...others.map((host) => `update ${host}-hosts content`),
   ...[...others, "laptop"].map((member) => `update mesh-${member} hosts.node4`),
 ].sort();

@@ -72,6 +72,18 @@ export const addonTamperings: readonly Tampering[] = [
     },
   },
   {
+    title: "a toleration added to CoreDNS",
+    host: "workstation",
+    command: `kubectl -n kube-system patch deployment coredns --type json --patch '[{"op":"add","path":"/spec/template/spec/tolerations/-","value":{"key":"evil","operator":"Exists"}}]'`,
+    rows: [row("croft:kubernetes:Cluster", "kubernetes", "dnsTolerations")],
+    inside: haproxy,
+    proof: {
+      command:
+        "kubectl -n kube-system get deployment coredns -o 'jsonpath={.spec}' | grep -c evil || true",
+      prints: "0",
+    },
+  },
+  {
     title: "an annotation by which CoreDNS is measured",
     host: "workstation",
     // Somebody else's annotation beside it must survive the repair.
