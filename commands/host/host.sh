@@ -119,7 +119,7 @@ ceph_targets() { find /etc/systemd/system -maxdepth 1 -name 'ceph-*-*.target' -p
 # Ends the machine's part in the site, also after a reboot. Its data stay.
 retire_machine() {
   set -eu
-  units=$(site_units)
+  units=$(site_units && ceph_targets)
   retire() { for unit; do ! systemctl cat "$unit" >/dev/null 2>&1 || systemctl -q disable --now "$unit"; done; }
   retire kubelet.service
   if systemctl -q is-active containerd.service; then
@@ -127,7 +127,7 @@ retire_machine() {
     wait
     [ -z "$(cri ps --quiet)" ] || { echo "a container does not stop; reboot this machine" >&2; exit 1; }
   fi
-  retire $units $(ceph_targets)
+  retire $units
   # Waits for the daemons, which tell the monitors through the mesh that they stop.
   systemctl stop 'ceph-*@*.service'
   retire $MESH_UNITS

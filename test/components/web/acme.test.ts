@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { planHost } from "../../../components/host/plan";
 import { layers } from "../../../components/layers";
-import { observeCertificate } from "../../../components/web/kinds/certificate/observe";
+import { observeCertificate } from "../../../components/web/live/acme/observe";
 import { planWeb } from "../../../components/web/plan";
 import { renderRenewalFiles, renderChallengeRoute } from "../../../components/web/render-acme";
 import { webSection } from "../../../components/web/schema";

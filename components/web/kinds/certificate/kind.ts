@@ -1,9 +1,9 @@
 import type { Kind } from "../../../../provider/kind";
 import { SilentError } from "../../../../provider/silence";
 import { readyControlPlane } from "../../../kubernetes/live/membership/members";
-import { ensureCertificate, listCertificates, script } from "./issue";
-import { observeCertificate } from "./observe";
-import type { CertificateInputs } from "./resource";
+import { ensureCertificate, listCertificates, script } from "../../live/acme/issue";
+import { observeCertificate } from "../../live/acme/observe";
+import type { CertificateInputs } from "../../live/acme/inputs";
 import { shadowWarnings } from "./shadowed";
 
 const REMOVE = script("remove_certificate");

@@ -1,5 +1,5 @@
 import { Resolver } from "node:dns/promises";
-import type { CertificateInputs } from "./resource";
+import type { CertificateInputs } from "../../live/acme/inputs";
 
 /** Warns of the public records that the site's DNS servers would hide, since they answer for this name with addresses alone. */
 export async function shadowWarnings({

@@ -1,5 +1,6 @@
 import type { Kind, Session } from "../../../../provider/kind";
-import { ensureCertificate, script, type WantedCertificate } from "../certificate/issue";
+import type { WantedCertificate } from "../../live/acme/inputs";
+import { ensureCertificate, script } from "../../live/acme/issue";
 
 const HAS_NAMESPACE = script("has_namespace");
 

@@ -1,5 +1,5 @@
 import { kindResource } from "../../../../provider/resource";
-import type { WantedCertificate } from "../certificate/issue";
+import type { WantedCertificate } from "../../live/acme/inputs";
 
 /**
  * Gets a Certificate for new names before the DNS servers and the cluster change, so that the former names keep working if the CA

@@ -1,5 +1,5 @@
 import { X509Certificate } from "node:crypto";
-import type { CertificateInputs } from "./resource";
+import type { CertificateInputs } from "./inputs";
 
 /**
  * The certificate as the cluster has it.

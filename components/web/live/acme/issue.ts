@@ -3,16 +3,11 @@ import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers } from "../../../../provider/silence";
 import { readyControlPlane } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
-import { certificateLabel, certificateList, renewalFolder } from "../../live/certificates";
+import { certificateLabel, certificateList, renewalFolder } from "../certificates";
 import { observeCertificate } from "./observe";
-import type { CertificateInputs } from "./resource";
+import type { WantedCertificate } from "./inputs";
 
-export type WantedCertificate = Pick<
-  CertificateInputs,
-  "members" | "secret" | "hostname" | "server"
->;
-
-export const script = shellScripts(__dirname, "kind.sh", {
+export const script = shellScripts(__dirname, "issue.sh", {
   ...nodeConstants,
   LABEL: certificateLabel,
   LIST: certificateList,
