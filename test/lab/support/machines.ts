@@ -62,10 +62,11 @@ export class Machines implements Hardware {
     await this.create(name);
   }
 
-  /** Gives a machine a fresh system with a new host key. Its other disks are emptied, unless they are kept. */
+  /** Gives a machine, also an erased one, a fresh system with a new host key. Its other disks are emptied, unless they are kept. */
   async reinstall(name: string, { keepsDisks = false } = {}): Promise<void> {
     const { docker, paths } = this.twin;
-    await removeHost(docker, { ...this.host(name), ...(keepsDisks && { disks: [] }) });
+    if ((await this.stateOf(name)) !== undefined)
+      await removeHost(docker, { ...this.host(name), ...(keepsDisks && { disks: [] }) });
     for (const file of [name, `${name}.pub`]) rmSync(join(paths.hostKeys, file));
     await this.create(name);
   }
