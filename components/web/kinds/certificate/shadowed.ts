@@ -20,6 +20,6 @@ export async function shadowWarnings({
   if (hidden.length === 0) return [];
   return [
     `the site's DNS servers will answer for ${name} itself, which hides its public ${hidden.join(" and ")} from the home; ` +
-      `to keep them, write \`domain: home.${name}\` in \`web\`, or give the domain itself neither the start page nor a \`page\``,
+      `to prevent that, write \`domain: home.${name}\` in \`web\`, or give the domain itself neither the start page nor a \`page\``,
   ];
 }
