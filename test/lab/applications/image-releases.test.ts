@@ -88,9 +88,9 @@ afterAll(async () => {
 });
 
 test("a missing password is refused with the command that sets it", async () => {
-  const command = "config set --secret croft:diary.word";
-  expect(await pulumi("preview", false)).toContain(`run "pulumi ${command}"`);
-  await pulumi(`${command} ${first}`);
+  const command = "secret set diary.word";
+  expect(await pulumi("preview", false)).toContain(`run "npx croft ${command}"`);
+  said += await run(`echo ${first} | node dist/program/croft.js ${command} --stack lab 2>&1`);
 });
 
 test("secrets arrive as a variable, a file, a chart's value and its Secret", async () => {
