@@ -160,7 +160,9 @@ describe.runIf(has("engine", "controlPlane"))("a published chart", { timeout: 30
 
   test("whose pod never starts says why, while it waits and in its error", async () => {
     const [progress, diagnostics] = (await up({ a: { pod: true } })).split("Diagnostics:");
-    expect(progress).toMatch(/(?<!error: )pod app-\S+: is not scheduled yet/);
-    expect(diagnostics).toMatch(/error: pod app-\S+: is not scheduled yet/);
+    expect(progress).toMatch(/; pod app-\S+ is not scheduled yet/);
+    expect(diagnostics).toMatch(
+      /error: a is not ready after 300 s: pod app-\S+ is not scheduled yet/,
+    );
   });
 });

@@ -5,7 +5,6 @@ import {
   type ContainerStatus,
   isReady,
   type Pod,
-  troubleOf,
 } from "../../kubernetes/live/pods/pod";
 
 export type PodEvent = FromApi<core.v1.Event, "involvedObject">;
@@ -42,7 +41,7 @@ type Verdict = Omit<Finding, "pod" | "container">;
 /** @param events of the pod's namespace */
 export function findingsOf(pod: Pod, events: readonly PodEvent[]): Finding[] {
   if (isReady(pod)) return [];
-  if (pod.spec?.nodeName === undefined) return [{ pod, ...unscheduled(troubleOf(pod)) }];
+  if (pod.spec?.nodeName === undefined) return [{ pod, ...unscheduled(pod) }];
   const own = events
     .filter(({ involvedObject }) => involvedObject.uid === pod.metadata.uid)
     .sort((one, other) => (one.lastTimestamp ?? "").localeCompare(other.lastTimestamp ?? ""));
@@ -56,8 +55,11 @@ export function findingsOf(pod: Pod, events: readonly PodEvent[]): Finding[] {
   return findings.length > 0 ? findings : [{ pod, ...judgePod(pod, own) }];
 }
 
-function unscheduled(message: string): Verdict {
-  const cause = `it has no node: ${message.replace(/\.? (no new claims|preemption:).*/, "")}`;
+function unscheduled({ metadata, status }: Pod): Verdict {
+  const message = status?.conditions?.find(({ type }) => type === "PodScheduled")?.message;
+  if (message === undefined)
+    return { condition: "starting", cause: `pod ${metadata.name} is not scheduled yet` };
+  const cause = `pod ${metadata.name} has no node: ${message.replace(/\.? (no new claims|preemption:).*/, "")}`;
   if (/Insufficient (memory|cpu)/.test(message)) {
     const remedy = { action: "Make room on a node, or ask for less", fields: ["memoryRequest"] };
     return { condition: "stuck", cause, remedy };
@@ -76,11 +78,14 @@ function judgePod(pod: Pod, events: readonly PodEvent[]): Verdict {
     return { condition: "stuck", cause, remedy };
   }
   if (reason?.startsWith("Failed") && reason !== "FailedScheduling")
-    return { condition: "starting", cause: `its pod cannot start yet: ${message}` };
+    return {
+      condition: "starting",
+      cause: `pod ${pod.metadata.name} cannot start yet: ${message}`,
+    };
   const hasRun = containersOf(pod).some(({ state }) => state.running);
   const cause = hasRun
-    ? `${pod.spec?.nodeName} does not report its pod as ready`
-    : "its pod is starting";
+    ? `${pod.spec?.nodeName} does not report pod ${pod.metadata.name} as ready`
+    : `pod ${pod.metadata.name} is starting`;
   return { condition: "starting", cause };
 }
 

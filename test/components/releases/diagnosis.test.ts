@@ -160,7 +160,7 @@ test("a pod that fits on no node has the scheduler's reason", async () => {
   expect(
     await diagnosed({ metadata: { name: "app-1" }, spec: {}, status: { conditions } }),
   ).toEqual([
-    "stuck: it has no node: 0/2 nodes are available: 2 Insufficient memory. Make room on a node, or ask for less: see `memoryRequest` of wiki.",
+    "stuck: pod app-1 has no node: 0/2 nodes are available: 2 Insufficient memory. Make room on a node, or ask for less: see `memoryRequest` of wiki.",
   ]);
 });
 
