@@ -192,7 +192,7 @@ describe.runIf(has("controlPlane"))("the objects of a release", () => {
       "Deployment web/hi": expect.stringMatching(/^cannot be changed in place: .*spec\.selector/),
     });
     expect(
-      kind.refuse!(new FakeSession({}), site.inputs, { ...site.inputs, differences: found }),
+      await kind.refuse!(new FakeSession({}), site.inputs, { ...site.inputs, differences: found }),
     ).toEqual([expect.stringMatching(/^Deployment web\/hi cannot be changed in place: /)]);
     await site.remove(at.deployment);
     expect(await site.mended()).toEqual({});
