@@ -38,7 +38,7 @@ beforeAll(async () => {
     `set -e; echo 'root:${rootPassword}' | chpasswd; gpasswd -d me sudo; dpkg --purge sudo
     printf 'Port 22\\nPort 2222\\n' >/etc/ssh/sshd_config.d/ports.conf
     mkdir -p /srv/bus/input; echo 'N: Name="Lid Switch"' >/srv/bus/input/devices; mount --bind /srv/bus /proc/bus
-    mount -t tmpfs usb /mnt; systemctl restart ssh`,
+    mount -t tmpfs -o size=1g usb /mnt; systemctl restart ssh`,
   );
   await machines.on(
     "raspberrypi",
@@ -90,11 +90,13 @@ test("after a wrong password for su, the same command continues", async () => {
     ["[raspberrypi:/srv/backups]", "laptop:/srv/backups"],
     ["Use it anyway?", "n"],
     ["[raspberrypi:/srv/backups]", "laptop:/mnt/backups"],
+    ["Use it anyway?", "y"],
     ["[none]", ""],
     ["Your domain [none]", ""],
   );
   expect(shown).toContain("did you mean laptop:/srv/backups?");
   expect(shown).toContain("laptop:/srv/backups is on the same disk");
+  expect(shown).toContain("laptop:/mnt/backups has ");
   expect(shown).not.toContain(rootPassword);
   expect(written("home")).toMatchObject({
     hosts: {

@@ -37,6 +37,6 @@ export async function inTerminal(
   const [code] = (await once(child, "close")) as [number | null];
   clearInterval(watchdog);
   expect(code, said.slice(-6000)).toBe(0);
-  expect(open, "questions that were not asked").toEqual([]);
+  expect(open, `questions that were not asked after\n${said.slice(-2000)}`).toEqual([]);
   return said;
 }
