@@ -55,8 +55,9 @@ reset_containerd() {
   # Checks "enabled" and not "active": without containerd, the kubelet may just have exited.
   if systemctl -q is-enabled kubelet.service 2>/dev/null; then kubelet=yes; fi
   systemctl stop kubelet.service
+  # Also the pods that have started next to the strays: kube-network-policies tries only once to open its queue.
+  remove_pods
   if lost; then
-    remove_pods
     systemctl stop containerd.service
     mv -f "$root/io.containerd.metadata.v1.bolt/meta.db" "$root/meta.db.old" 2>/dev/null || :
     rm -rf "$root"/io.containerd.*
