@@ -49,6 +49,8 @@ export function widened(inventory: string): string {
 
 /** Kinds that this change leaves alone, each with the reason why there is nothing to restore. */
 export const leftAlone: Readonly<Record<string, string>> = {
+  "croft:kubernetes:EncryptedSecrets": "acts only on Secrets that etcd has in plain text",
+  "croft:partial-runs:AppliedSite": "is only a record in the state, and shows no step",
   "croft:storage:CephClient": "the site's own key, made once",
   "croft:storage:CephHealth": "asks Ceph and changes nothing",
   "croft:storage:CephRemount": "acts only on mounts that 0.1.0 or 0.2.0 has made",
