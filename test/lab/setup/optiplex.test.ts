@@ -115,6 +115,9 @@ test("the other balancer takes over when the active one loses power", long, asyn
   await expect.poll(() => publish("cellar", "13.5"), patiently).toBe("");
   await temperature().toBe("13.5");
   await example.site.lab("fault", "start", active!);
+  // Pulumi uses the first balancer's own address, which serves the API once that host is back in the mesh.
+  const readiness = "curl -sk -m 10 https://127.0.0.1:6443/readyz || true";
+  await expect.poll(() => example.site.on(active!, readiness), patiently).toBe("ok");
   await expect.poll(activeBalancers, patiently).toHaveLength(1);
   await expectServicesAtVirtualIp();
 });
