@@ -265,9 +265,8 @@ test("the example of a command runs on the host", async () => {
   expect(await site.output("kernel")).toBe((await site.on("pi1", "uname -r")).trim());
 });
 
-const [ofRelease, ofHost] = exampleOf("Applying one release or one host")
-  .split("\n")
-  .map((line) => line.replace("pulumi up", up)) as [string, string];
+const ofRelease = `${up} --parallel=1 --target '**::releases-wiki' --target '**::releases'`;
+const ofHost = exampleOf("Applying one host").replace("pulumi up", up);
 
 test("a targeted run applies one release, or one host, and nothing else", async () => {
   LabSite.declare(
