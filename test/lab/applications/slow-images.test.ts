@@ -1,4 +1,4 @@
-/** A release whose image takes longer than Helm waits, and one whose image does not exist, on a site of one node. Each takes over five minutes. */
+/** A release whose image takes longer than Helm waits, and one whose image does not exist, on a site of one node. The first takes over five minutes. */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -12,6 +12,7 @@ const roles = { one: ["control-plane", "worker"] };
 const chart = ".lab/slow-chart";
 /** Some 50 MB, which no node of a site without `web` uses. */
 const image = `docker.io/library/traefik:v${versions.traefik}`;
+const missingImage = "croft.internal/visits:none";
 const free = "nft delete table inet slow-line";
 
 const pod = `apiVersion: v1
@@ -21,8 +22,8 @@ spec:
   containers: [{ name: main, image: "{{ .Values.image }}", args: [--global.checknewversion=false] }]
 `;
 
-function declare(values: object): void {
-  const releases = { slow: { namespace: "slow", chart, values } };
+function declare(values: object, others: object = {}): void {
+  const releases = { slow: { namespace: "slow", chart, values }, ...others };
   LabSite.declare(stack, inventoryOf(stack, roles, { kubernetes, releases }));
 }
 
@@ -37,6 +38,11 @@ afterAll(async () => {
   await LabSite.remove(stack);
   rmSync(chart, { recursive: true });
 });
+
+async function revisionStates(release: string): Promise<string[]> {
+  const history = await site.on("workstation", `helm history ${release} -n ${release} -o json`);
+  return (JSON.parse(history) as { status: string }[]).map(({ status }) => status);
+}
 
 test("the run waits for an image that comes over a slow line", async () => {
   await site.on(
@@ -58,12 +64,21 @@ test("the run waits for an image that comes over a slow line", async () => {
   expect(await site.preview()).toEqual([]);
 });
 
-test("an image that does not exist gets no second attempt", async () => {
-  declare({ image: "croft.internal/visits:none" });
+test("an upgrade to an image that does not exist fails before Helm runs", async () => {
+  const before = await revisionStates("slow");
+  declare({ image: missingImage });
+  const { code, output } = await site.tryUp();
+  expect(code).not.toBe(0);
+  expect(output).toContain(missingImage);
+  expect(await revisionStates("slow")).toEqual(before);
+  expect(await site.on("workstation", "kubectl -n slow get pods")).toMatch(/1\/1 +Running/);
+});
+
+test("a new release whose image does not exist gets no second attempt", async () => {
+  const missing = { namespace: "missing", chart, values: { image: missingImage }, timeout: "1m" };
+  declare({ image }, { missing });
   const { code, remarks } = await site.tryUp();
   expect(code).not.toBe(0);
   expect(remarks.filter(({ text }) => /pulling the images|retrying/.test(text))).toEqual([]);
-  const history = await site.on("workstation", "helm history slow -n slow -o json");
-  const states = (JSON.parse(history) as { status: string }[]).map(({ status }) => status);
-  expect(states.slice(-2)).toEqual(["deployed", "failed"]);
+  expect(await revisionStates("missing")).toEqual(["failed"]);
 });
