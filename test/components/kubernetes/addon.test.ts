@@ -107,6 +107,19 @@ test("objects are applied once the namespace that somebody has deleted is gone, 
   ]);
 });
 
+// Broken by: taking a ready API for a repaired control plane.
+test("after an outage, objects are applied once a control plane's kubeconfig works again", async () => {
+  const kubectl = `shift 2; [ "$1" = apply ] || exit 0
+    cat >/dev/null
+    [ -e "$host/said" ] || { echo unauthorized >"$host/said"; exit 1; }
+    echo applied >>"$host/said"`;
+  const host = new StandInHost({ kubectl, curl: "echo ok" }, { "own/member": "digest" });
+  const inputs = { cluster: "small", addon: "flannel", comparison: "compared", objects: declared };
+  const news = { ...inputs, members: [access("a")], order: Object.keys(declared) };
+  await kind.update!(host, { ...news, comparison: "unknown: a: Unauthorized" }, news);
+  expect(host.text("said")).toBe("unauthorized\napplied\n");
+});
+
 // Broken by: a Namespace among the objects. Deleting the policies of a release would delete its volumes.
 test("a namespace that is not among the objects is created if it is missing, and never deleted", async () => {
   const kubectl = `shift 2; case "$*" in

@@ -6,6 +6,7 @@ import { onTestFinished } from "vitest";
 import type { HostAccess } from "../../../provider/access";
 import type { Answer, RunOptions, Script, Session } from "../../../provider/kind";
 import { answerOf } from "../../../provider/ssh/answer";
+import { RemoteError } from "../../../provider/ssh/errors";
 import { FrameReader } from "../../../provider/ssh/frame-reader";
 import { renderProbes, renderRun } from "../../../provider/ssh/script";
 
@@ -43,10 +44,10 @@ export class StandInHost implements Session {
     return this.play(renderProbes([this.here(script)]), "").answer;
   }
 
-  async run(_access: HostAccess, script: Script, options: RunOptions = {}): Promise<Answer> {
+  async run(access: HostAccess, script: Script, options: RunOptions = {}): Promise<Answer> {
     const stdin = this.moved(String(options.stdin ?? ""));
     const { answer, stderr } = this.play(renderRun(this.here(script)), stdin);
-    if (answer.code !== 0) throw new Error(stderr);
+    if (answer.code !== 0) throw new RemoteError(access.host, answer.code, stderr);
     return answer;
   }
 

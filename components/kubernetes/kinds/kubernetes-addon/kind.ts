@@ -1,8 +1,10 @@
 import { parse } from "yaml";
 import type { HostAccess } from "../../../../provider/access";
 import type { Answer, Kind, Live, Session } from "../../../../provider/kind";
+import { poll } from "../../../../provider/poll";
 import { shellScripts } from "../../../../provider/shell-file";
 import { firstThenOthers } from "../../../../provider/silence";
+import { RemoteError } from "../../../../provider/ssh/errors";
 import { fieldsOf } from "../../live/api/fields";
 import { readyControlPlane, controlPlaneStatuses } from "../../live/membership/members";
 import { outlivedPods, restartOutlived } from "../../live/pods/outlived";
@@ -14,6 +16,9 @@ const flags = "--server-side --force-conflicts --field-manager=croft -f -";
 
 /** Exit code of a host that is not a member of a cluster. */
 const noMember = 9;
+
+/** How long an update waits for the repair of the control planes. */
+const repairSeconds = 300;
 
 const script = shellScripts(__dirname, "kind.sh", {
   ...nodeConstants,
@@ -69,15 +74,12 @@ export const kind: Kind<AddonInputs> = {
   },
 
   async create(session, inputs) {
-    const through = await readyControlPlane(session, inputs.members);
-    await applyObjects(session, through, inputs);
+    await applyObjects(session, inputs);
   },
 
   async update(session, olds, news) {
-    // During an outage, this waits for control planes that are being repaired one after another.
     const wasUnreachable = olds.comparison !== news.comparison;
-    const through = await readyControlPlane(session, news.members, wasUnreachable ? 300 : 60);
-    await applyObjects(session, through, news);
+    const through = await (wasUnreachable ? applyAfterOutage : applyObjects)(session, news);
     await restartOutlived(session, news.members, workloadsOf(news));
     const readers = staleReaders(olds, news).join("\n");
     if (readers !== "") await session.run(through, { ...restart, vars: { readers } });
@@ -116,13 +118,34 @@ export function staleReaders(
   });
 }
 
-async function applyObjects(session: Session, through: HostAccess, inputs: AddonInputs) {
+/**
+ * The same run repairs the control planes, one after another. Until it is done, one whose API is ready may still have an expired
+ * kubeconfig, or be restarted during the request.
+ */
+async function applyAfterOutage(session: Session, inputs: AddonInputs): Promise<HostAccess> {
+  const attempt = () =>
+    applyObjects(session, inputs, repairSeconds).catch((error: unknown) => {
+      if (error instanceof RemoteError) return undefined;
+      throw error;
+    });
+  // The last attempt reports its error.
+  return (await poll(session, repairSeconds, attempt, 2)) ?? applyObjects(session, inputs);
+}
+
+/** @returns the control plane that has applied them */
+async function applyObjects(
+  session: Session,
+  inputs: AddonInputs,
+  timeoutSeconds?: number,
+): Promise<HostAccess> {
+  const through = await readyControlPlane(session, inputs.members, timeoutSeconds);
   const keys = Object.keys(inputs.objects);
   const foreign = keys
     .flatMap((key) => /^\S+ (.+)\//.exec(key)?.[1] ?? [])
     .filter((name) => !keys.includes(`Namespace ${name}`));
   const vars = { foreign_namespaces: [...new Set(foreign)].join(" ") };
   await session.run(through, { ...apply, vars }, { stdin: documents(inputs) });
+  return through;
 }
 
 function live(
