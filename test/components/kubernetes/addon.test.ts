@@ -116,7 +116,8 @@ test("after an outage, objects are applied once a control plane's kubeconfig wor
   const host = new StandInHost({ kubectl, curl: "echo ok" }, { "own/member": "digest" });
   const inputs = { cluster: "small", addon: "flannel", comparison: "compared", objects: declared };
   const news = { ...inputs, members: [access("a")], order: Object.keys(declared) };
-  await kind.update!(host, { ...news, comparison: "unknown: a: Unauthorized" }, news);
+  const olds = { ...news, comparison: "unknown: a: Unauthorized" };
+  await kind.update(host, olds, news, ["comparison"]);
   expect(host.text("said")).toBe("unauthorized\napplied\n");
 });
 
