@@ -258,6 +258,7 @@ test(
 test("the state of an older Croft leads to no backup and no restart", long, async () => {
   type Resource = {
     type: string;
+    dependencies?: string[];
     inputs: Record<string, unknown>;
     outputs: Record<string, unknown>;
   };
@@ -265,7 +266,12 @@ test("the state of an older Croft leads to no backup and no restart", long, asyn
     deployment: { resources: Resource[] };
   };
   const { deployment } = state;
-  deployment.resources = deployment.resources.filter(({ type }) => !type.endsWith(":ReleaseCheck"));
+  deployment.resources = deployment.resources
+    .filter(({ type }) => !type.endsWith(":ReleaseCheck"))
+    .map((resource) => ({
+      ...resource,
+      dependencies: resource.dependencies?.filter((urn) => !urn.includes(":ReleaseCheck::")) ?? [],
+    }));
   for (const { inputs, outputs } of deployment.resources.filter(({ type }) =>
     type.endsWith(":ReleaseObjects"),
   )) {
