@@ -36,7 +36,8 @@ test("Croft 0.4.0 sets the site up, with a link of the owner's to another disk",
   const released = releasedProject("fe6342c7", stack);
   await site.install(released);
   rmSync(released, { recursive: true });
-  await site.init(["nuc", "nas"]);
+  // That version does not ask for a domain.
+  await site.init(["nuc", "nas"], "", []);
   for (const host of ["nuc", "nas"])
     await on(host, "mkdir -p /srv/outside/new; echo of the host >/srv/outside/new/secret");
   await on("nas", "mkdir -p /srv/disk/in/new /srv/disk/own/new; ln -s disk /srv/media");

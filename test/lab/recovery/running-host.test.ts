@@ -75,7 +75,8 @@ test("Croft 0.4.0 sets the site up", long, async () => {
   const released = releasedProject("fe6342c7", stack);
   await site.install(released);
   rmSync(released, { recursive: true });
-  await site.init(["nuc", "nas"]);
+  // That version does not ask for a domain.
+  await site.init(["nuc", "nas"], "", []);
   await onMain("mkdir /etc/db; echo mine >/etc/db/setting");
   for (const machine of ["nuc", "b"]) await addDisk(machine, "/mnt/photos");
   writeFiles(site.user.path("datacentre/toy"), toyFiles("first"));
