@@ -236,6 +236,8 @@ test(
     expect(await site.on("one", "systemctl is-active kubelet croft-ups-monitor")).toBe(
       "active\nactive\n",
     );
+    // Exporters that have started before the mesh bind their address at the second attempt.
+    await site.quiet(120);
   },
 );
 
