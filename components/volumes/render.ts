@@ -87,7 +87,13 @@ export function renderProvisioner({ directory }: VolumesPlan, image: string) {
             ],
             // It reads the helper pod's template again when that has changed.
             env: [{ name: "CONFIG_MOUNT_PATH", value: "/etc/config" }],
-            readinessProbe: { httpGet: { path: "/ready", port }, periodSeconds: 5 },
+            // The check makes five requests to the API server, which take longer than the default timeout on a busy site.
+            // Pulumi's plugin would then find the Deployment unready, and plan an update that changes no field.
+            readinessProbe: {
+              httpGet: { path: "/ready", port },
+              periodSeconds: 5,
+              timeoutSeconds: 10,
+            },
             securityContext: {
               allowPrivilegeEscalation: false,
               readOnlyRootFilesystem: true,
