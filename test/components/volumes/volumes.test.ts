@@ -79,6 +79,11 @@ test("every pod has a memory limit", () => {
     });
 });
 
+test("the provisioner stays ready while the API server is slow, so that the preview stays empty", () => {
+  const [container] = renderProvisioner(plan, "image").template.spec.containers;
+  expect(container?.readinessProbe.timeoutSeconds).toBeGreaterThanOrEqual(10);
+});
+
 describe("the scripts", () => {
   let directory: string;
   beforeEach(() => (directory = mkdtempSync(join(tmpdir(), "croft-volumes-"))));
