@@ -79,7 +79,7 @@ test("every pod has a memory limit", () => {
     });
 });
 
-test("the provisioner stays ready while the API server is slow, so that the preview stays empty", () => {
+test("the provisioner's readiness probe allows ten seconds for its API requests", () => {
   const [container] = renderProvisioner(plan, "image").template.spec.containers;
   expect(container?.readinessProbe.timeoutSeconds).toBeGreaterThanOrEqual(10);
 });
