@@ -74,8 +74,8 @@ test("a volume that is abandoned on purpose is listed, and keeps its last backup
   await data.site.on("node1", "rm -rf /srv/croft/volumes/book/database-var-lib-mysql");
 });
 
-test("a renamed secret is warned of, and the status then sees the error that visitors get", async () => {
-  edit((document) => {
+test("a renamed secret is warned of, fails the run and shows in the status, until the edit is undone", async () => {
+  const undo = data.edit((document) => {
     const renamed = JSON.stringify(book).replaceAll(/(secret:|")database(?=[)"])/g, "$1password");
     document.setIn(["releases", "book"], JSON.parse(renamed));
   });
@@ -85,8 +85,16 @@ test("a renamed secret is warned of, and the status then sees the error that vis
     /book\/db gets the secret book.password in place of book.database.*secret-changes/,
   );
   expect(said).not.toContain("book/app gets");
-  await data.site.up();
+  const failed = await data.site.tryUp();
+  expect(failed.code).not.toBe(0);
+  expect(failed.output).toMatch(
+    /book does not work after this edit: .* gives error 503[^]*undo the edit of releases.book, and run `npx croft up book /,
+  );
   expect(await data.attention(/book.lab.internal/)).toEqual([expect.stringMatching(/^error 503/)]);
+
+  undo();
+  await data.must("up", "book", "--yes");
+  expect(await data.rows()).toEqual(rows);
 });
 
 test("data beside an empty volume are reported, and the backup does not stop their pod", async () => {
